@@ -157,8 +157,11 @@ describe('a student needs help', () => {
 
 describe('nobody hurries a student', () => {
   test('whose letters are on their way, or lie before somebody else', () => {
-    const all = people([sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a')], { stage: RESTING });
-    expect(at('P1', all)).toMatchObject({ doing: 'waits', trouble: null });
+    const after = (now: number) =>
+      at('P1', people([sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a')], { stage: RESTING, now }));
+    expect(after(50_000)).toMatchObject({ doing: 'waits', trouble: null });
+    // By now it may try again, and need not.
+    expect(after(5 * STILL_MS)).toMatchObject({ doing: 'writes', trouble: null });
   });
 
   test('whose part in the lesson has not come yet, or is over', () => {

@@ -175,7 +175,8 @@ describe('players', () => {
     expect(officers(both, 5 * STILL_MS)).toEqual([['P3', 'first', 0]]);
     const all = [...both, prepare(5000, 3, 'P3')];
     expect(officers(all)).toEqual([]);
-    expect(officers(all, 5 * STILL_MS)).toEqual([['P1', 'again', 5000]]);
+    // The minute in which it was told to wait does not count.
+    expect(officers(all, 5 * STILL_MS)).toEqual([['P1', 'again', 64_000]]);
     const order: GameEvent = { ...numbered(0), type: 'ordered', army: 1, by: 'A1', value: null };
     expect(officers([order]).map(([seat]) => seat)).toEqual(['P2', 'P3']);
   });

@@ -51,6 +51,6 @@ test('a bot is as patient as its part says, and begins above the numbers that it
   expect(used).toEqual([10, 13, 16]);
 });
 
-test('a bot without a part gives people the time to answer', () => {
-  expect(writingTimes({}, [], true)).toEqual([0, 120_000]);
+test('a bot without a part gives people a minute to answer', () => {
+  expect(writingTimes({}, [], true)).toEqual([0, 60_000, 120_000]);
 });

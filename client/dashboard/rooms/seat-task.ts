@@ -66,9 +66,10 @@ function deedOf({ type }: PlayerCommand, { proposer }: PlayerView): Deed {
   return type === 'answer' ? 'letter' : type;
 }
 
-/** When the last letter came that this act needed. */
-function readySince({ received, header }: PlayerView, act: PlayerCommand): number {
-  if (act.type === 'prepare') return 0;
+/** When the last letter came that this act needed. For a further number: when the wait for answers was over. */
+function readySince(view: PlayerView, act: PlayerCommand): number {
+  const { received, header, proposer, lastSentAt } = view;
+  if (act.type === 'prepare') return proposer.highest === 0 ? 0 : lastSentAt + patienceOf(view);
   const needed = [...received.values()].filter(({ letter }) =>
     act.type === 'accept' ? letter.kind === 'promise' && letter.n === act.n : letter.kind !== 'reject',
   );
