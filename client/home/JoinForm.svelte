@@ -102,6 +102,7 @@
     label={m.join_name()}
     bind:value={name}
     error={nameError}
+    note={atDoor ? 'way-back' : null}
     maxlength={100}
     autocomplete="nickname"
     dir="auto"

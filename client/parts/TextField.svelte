@@ -7,8 +7,10 @@
     value: string;
     /** What is wrong with it, in words; null while nothing is. */
     error?: string | null;
+    /** The id of what speaks of it elsewhere on the page. */
+    note?: string | null;
   }
-  let { id, label, value = $bindable(), error = null, ...rest }: Props = $props();
+  let { id, label, value = $bindable(), error = null, note = null, ...rest }: Props = $props();
 </script>
 
 <div class="text-field">
@@ -18,7 +20,7 @@
     bind:value
     type="text"
     aria-invalid={error !== null}
-    aria-describedby={error === null ? null : `${id}-error`}
+    aria-describedby={error === null ? note : `${id}-error`}
     {...rest}
   />
   {#if error !== null}<p id="{id}-error" class="error" role="alert">{error}</p>{/if}

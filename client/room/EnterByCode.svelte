@@ -103,6 +103,7 @@
           label={m.join_name()}
           bind:value={name}
           error={atDoor ? null : (error?.() ?? null)}
+          note={atDoor ? 'way-back' : null}
           maxlength={100}
           autocomplete="nickname"
           dir="auto"

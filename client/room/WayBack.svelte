@@ -66,7 +66,7 @@
 </script>
 
 <div class="way stack-2 full-row">
-  <div role="status">
+  <div id="way-back" role="status">
     {#if waiting}
       <p><b>{words.asked()}</b></p>
       <p>{m.class_claim_wait()}</p>
