@@ -35,7 +35,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
   const phone = student.page;
   await phone.goto(pathname);
   await expect(phone.getByRole('heading', { level: 1, name: 'Week 3' })).toBeVisible();
-  await expect(phone.getByText('没有任何提醒和帮助。')).toBeVisible();
+  await expect(phone.getByText('出错之前没有人提醒你。')).toBeVisible();
   await expect(phone.getByText(/^2099年1月1日.*之前可以开始。$/)).toBeVisible();
   await look(phone, 'assignment-start', 'phone-dark-zh');
   await phone.getByRole('button', { name: '开始一次' }).tap();
@@ -139,7 +139,7 @@ async function play(phone: Page): Promise<void> {
   await button('进攻').tap();
   await phone.getByLabel('进攻时间', { exact: true }).last().fill('06:00');
   await button('下达命令').tap();
-  const [open, dawn] = [button(/^拆开/).last(), button('让天亮')];
+  const [open, dawn] = [button(/^拆开/).last(), button('结束：让天亮')];
   // Whoever has letters to open is not tempted to end the night, and another one may come at any moment.
   await expect(async () => {
     if (await open.isVisible()) await open.tap({ timeout: 2000 });
