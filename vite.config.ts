@@ -1,8 +1,7 @@
-import { paraglideVitePlugin } from '@inlang/paraglide-js';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
 import { dictionaries } from './tools/dictionaries.ts';
-import { MESSAGES } from './tools/messages.ts';
+import { compileMessages } from './tools/messages.ts';
 
 /**
  * Each file is a request, and costs a slow phone more than its length. So the first page is one. What a game needs is two: the
@@ -23,7 +22,7 @@ export default defineConfig({
   root: 'client',
   // The server may stand under a path: the page's files find each other wherever they are.
   base: './',
-  plugins: [svelte(), paraglideVitePlugin({ ...MESSAGES, strategy: [...MESSAGES.strategy] }), dictionaries()],
+  plugins: [svelte(), { name: 'messages', buildStart: compileMessages }, dictionaries()],
   build: {
     outDir: '../dist/client',
     emptyOutDir: true,

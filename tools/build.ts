@@ -15,10 +15,11 @@ const SOURCES = [
   'tools/build.ts',
   'tools/dictionaries.ts',
   'tools/first-screen.ts',
+  'tools/messages.ts',
   'tools/page-in-node.ts',
   'package-lock.json',
 ];
-const MADE = [path.join('client', 'i18n', 'generated'), path.join('messages', 'project.inlang')];
+const MADE = path.join('client', 'i18n', 'generated');
 /** They stand where their loaders stand in the source. */
 const THREADS = ['worker', 'store-thread'];
 const STAMP = path.join(ROOT, 'dist', 'build.stamp');
@@ -28,7 +29,7 @@ export const BUILT_SERVER = path.join(ROOT, 'dist', 'server', 'main.js');
 
 function* filesIn(entry: string): Generator<string> {
   const stat = statSync(path.join(ROOT, entry), { throwIfNoEntry: false });
-  if (stat === undefined || MADE.includes(entry)) return;
+  if (stat === undefined || entry === MADE) return;
   if (!stat.isDirectory()) yield entry;
   else for (const name of readdirSync(path.join(ROOT, entry)).sort()) yield* filesIn(path.join(entry, name));
 }

@@ -40,6 +40,6 @@ const steps: readonly Step[] = [
 
 if (code.length === 0) console.error(`No code changed since ${since}.`);
 else {
-  await compileMessages();
+  compileMessages();
   process.exitCode = (await runAll(steps, 2)).length > 0 ? 1 : 0;
 }

@@ -1,6 +1,6 @@
 /**
  * The built page has its sentences in dictionaries: for each part that is loaded by itself, one file a language. While we
- * develop and test, all sentences are there at once, as Paraglide's typed functions.
+ * develop and test, all sentences are there at once (tools/messages.ts).
  *
  * Which sentences a part needs is read from its source and from all that it imports.
  */
@@ -8,20 +8,16 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Plugin } from 'vite';
+import { ROOT } from './command.ts';
+import { catalogueOf, type Catalogue } from './messages.ts';
 
-const ROOT = path.join(import.meta.dirname, '..');
 const CLIENT = path.join(ROOT, 'client');
 const GENERATED = path.join(CLIENT, 'i18n/generated/messages.js');
-/** What stands in the place of the generated functions. */
+/** What stands in the place of the generated module. */
 const SENTENCES = path.join(CLIENT, 'i18n/sentences.ts');
 /** It has the version. */
 const NAMES = path.join(CLIENT, 'i18n/dictionaries.ts');
 const LANGUAGES = ['en', 'zh'] as const;
-
-type Catalogue = Readonly<Record<string, string>>;
-
-const catalogueOf = (language: string): Catalogue =>
-  JSON.parse(readFileSync(path.join(ROOT, 'messages', `${language}.json`), 'utf8')) as Catalogue;
 
 interface Source {
   /** Files of the client that come with this one. */

@@ -21,6 +21,6 @@ export const PRETTIER_AND_KNIP: readonly Step[] = [
 ];
 
 if (import.meta.filename === process.argv[1]) {
-  await compileMessages();
+  compileMessages();
   process.exitCode = (await runAll([...lint(), ...PRETTIER_AND_KNIP], 2)).length > 0 ? 1 : 0;
 }

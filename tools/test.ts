@@ -83,7 +83,7 @@ if (import.meta.filename === process.argv[1]) {
   const args = process.argv.slice(2);
   const alone = args.length > 0;
   forgetResults();
-  await compileMessages();
+  compileMessages();
   const failedSteps = await runAll(alone ? [unit(args)] : [UNIT_TESTS, BROWSER_TESTS]);
   console.log(`\n${totals(!alone)}`);
   process.exitCode = failedSteps.length > 0 ? 1 : 0;

@@ -13,6 +13,6 @@ export const SVELTE_CHECK: Step = packageStep('svelte-check', 'svelte-check/bin/
 ]);
 
 if (import.meta.filename === process.argv[1]) {
-  await compileMessages();
+  compileMessages();
   process.exitCode = (await runAll([SVELTE_CHECK, ...TSC], 2)).length > 0 ? 1 : 0;
 }

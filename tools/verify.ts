@@ -15,7 +15,7 @@ const BUILD: Step = {
 
 if (process.argv.includes('--long')) process.env['SEEDS'] = 'all';
 forgetResults();
-await compileMessages();
+compileMessages();
 const failedSteps = [
   // Both kinds of tests start the built server.
   ...(await runAll([BUILD, ...PRETTIER_AND_KNIP], 2)),

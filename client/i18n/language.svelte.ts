@@ -1,6 +1,7 @@
 /** The page's language: first the remembered one, then the browser's. Messages read it, so switching redraws them. */
-import { overwriteGetLocale, type Locale } from './generated/runtime.js';
 import { recall, remember } from '../browser/storage.ts';
+
+export type Locale = 'en' | 'zh';
 
 /** The language tag that fonts and screen readers want. */
 const TAGS: Record<Locale, string> = { en: 'en', zh: 'zh-CN' };
@@ -58,4 +59,3 @@ class Language {
 }
 
 export const language = new Language();
-overwriteGetLocale(() => language.locale);

@@ -1,13 +1,11 @@
 /**
  * The sentences of the built page. They are fetched with the part that says them, in one language. tools/dictionaries.ts puts
- * this module in the place of the generated functions.
+ * this module in the place of the generated one, which has all sentences.
  */
 import { BASE } from '../browser/base.ts';
 import { VERSION } from './dictionaries.ts';
-import type { Locale } from './generated/runtime.js';
-import { bringWith, language } from './language.svelte.ts';
-
-type Sentence = (params?: Readonly<Record<string, unknown>>) => string | undefined;
+import { bringWith, language, type Locale } from './language.svelte.ts';
+import { messagesOf } from './message-functions.ts';
 
 const known: Readonly<Record<Locale, Record<string, string>>> = { en: {}, zh: {} };
 /** The parts that were asked for. The first is there by itself. */
@@ -15,29 +13,8 @@ const parts = new Set(['main']);
 /** By address: the files that are here or on their way. */
 const files = new Map<string, Promise<void>>();
 const here = new Set<string>();
-const sayings = new Map<string, Sentence>();
 
-function saying(key: string): Sentence {
-  return (params) => {
-    const text = known[language.locale][key];
-    if (text === undefined) console.error(`No sentence ${key} in ${language.locale}`);
-    return text?.replace(/\{(\w+)\}/g, (_, name: string) => String(params?.[name]));
-  };
-}
-
-/** A part may ask for a sentence before it has come, and say it later. */
-export const m = new Proxy<Record<string, Sentence>>(
-  {},
-  {
-    has: (_, key) => typeof key === 'string' && key in known[language.locale],
-    get: (_, key) => {
-      const name = String(key);
-      const one = sayings.get(name) ?? saying(name);
-      sayings.set(name, one);
-      return one;
-    },
-  },
-);
+export const m = messagesOf(known);
 
 const addressOf = (part: string, locale: Locale): string => `${BASE}/assets/${part}-${locale}-${VERSION}.json`;
 

@@ -9,7 +9,7 @@ const parts = sentencesByPart();
 
 test('every sentence comes with a part that says it', () => {
   const found = new Set([...parts.values()].flat());
-  expect(Object.keys(EN).filter((key) => key !== '$schema' && !found.has(key))).toEqual([]);
+  expect(Object.keys(EN).filter((key) => !found.has(key))).toEqual([]);
 });
 
 test('the first part has what it says itself, what its imports say, and the families that they reach by an id', () => {

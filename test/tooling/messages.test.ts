@@ -17,7 +17,6 @@ function catalogue(language: string): { readonly messages: Catalogue; readonly t
   const text = readFileSync(path.join(ROOT, 'messages', `${language}.json`), 'utf8');
   const keys = [...text.matchAll(/^ {2}"([^"]+)":/gm)].map(([, key = '']) => key);
   const parsed = JSON.parse(text) as Record<string, string>;
-  delete parsed['$schema'];
   return {
     messages: new Map(Object.entries(parsed)),
     twice: keys.filter((key, i) => keys.indexOf(key) !== i),
