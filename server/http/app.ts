@@ -9,6 +9,7 @@ import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
 import { askerOf, type ClientOf } from '../system/client-address.ts';
 import type { Metrics } from '../system/metrics.ts';
 import { isAtServer } from '../system/network-addresses.ts';
+import { assetsIn } from './assets.ts';
 import { pageUnder } from './base-path.ts';
 
 export interface AppOptions {
@@ -28,8 +29,6 @@ export interface AppOptions {
   /** What is asked by plain requests beside the page. No log has them: they may carry secrets. */
   readonly routes: Router;
 }
-
-const YEAR = 365 * 24 * 60 * 60 * 1000;
 
 /** Everything the page needs comes from here; nothing inline runs, and nothing else may frame or be fetched. */
 const POLICY = {
@@ -58,6 +57,7 @@ export function createApp(options: AppOptions): Express {
       strictTransportSecurity: false,
     }),
   );
+  app.get('/assets/:name', assetsIn(path.join(page, 'assets')));
   app.use(compression());
   app.use(routes);
   const serializers = {
@@ -84,8 +84,6 @@ export function createApp(options: AppOptions): Express {
         .send(await metrics.registry.metrics());
   });
 
-  // Names under assets/ carry a hash of their content: they never change.
-  app.use('/assets', express.static(path.join(page, 'assets'), { immutable: true, maxAge: YEAR, fallthrough: true }));
   app.use(express.static(page, { cacheControl: false, index: false, setHeaders: revalidate }));
   const html = async (file: string) => pageUnder(base, await readFile(path.join(page, file), 'utf8'));
   app.get([...PAGE_ADDRESSES], async (request, response) => {

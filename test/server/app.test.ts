@@ -99,7 +99,7 @@ describe('the server', () => {
     expect(await response.text()).toContain('elsewhere');
   });
 
-  test.each(['/nowhere', '/assets/nothing.js', '/../package.json', '/%2e%2e/package.json'])(
+  test.each(['/nowhere', '/assets/nothing.js', '/assets/..%2findex.html', '/../package.json', '/%2e%2e/package.json'])(
     'finds nobody at %s',
     async (where) => {
       const response = await fetch(`${origin}${where}`);
