@@ -6,7 +6,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { configFrom } from '../../server/config.ts';
 import { troubleWith } from '../../server/store/open-folder.ts';
-import { startProcess } from '../support/server-process.ts';
+import { SERVER, startProcess } from '../support/server-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
@@ -14,7 +14,7 @@ const ROOT = path.join(import.meta.dirname, '../..');
 /** What a server says that does not start there. */
 async function refusalIn(folder: string): Promise<string> {
   const env = { ...process.env, HOST: '127.0.0.1', PORT: '0', DATA: folder };
-  const child = spawn(process.execPath, ['tools/run.mjs', 'server/main.ts'], { cwd: ROOT, env });
+  const child = spawn(process.execPath, SERVER, { cwd: ROOT, env });
   let said = '';
   child.stderr.on('data', (text: Buffer) => (said += text.toString()));
   expect(await once(child, 'close')).toEqual([1, null]);

@@ -2,8 +2,12 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
+import { BUILT_SERVER, isBuilt } from '../../tools/build.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
+
+/** Node's arguments. The built server starts in a quarter of the time. */
+export const SERVER = isBuilt() ? [BUILT_SERVER] : ['tools/run.mjs', 'server/main.ts'];
 
 export interface ServerProcess {
   readonly origin: string;
@@ -18,7 +22,7 @@ export async function startProcess(
   limits: object = {},
   flags: readonly string[] = [],
 ): Promise<ServerProcess> {
-  const child = spawn(process.execPath, [...flags, 'tools/run.mjs', 'server/main.ts'], {
+  const child = spawn(process.execPath, [...flags, ...SERVER], {
     cwd: ROOT,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {
