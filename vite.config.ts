@@ -30,6 +30,8 @@ export default defineConfig({
     target: ['chrome109', 'edge109', 'firefox115', 'safari15.4'],
     // A data: address would need a hole in the content security policy.
     assetsInlineLimit: 0,
+    // All styles are 25 kB. In 80 files they cost more time, and a part could come without its own.
+    cssCodeSplit: false,
     modulePreload: { polyfill: false },
     rolldownOptions: {
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },

@@ -6,7 +6,6 @@ import './styles/parts.css';
 import './styles/print.css';
 import App from './App.svelte';
 import { HAS_SERVER } from './browser/base.ts';
-import { askAgainForStyles } from './browser/late-styles.ts';
 import { startRouter } from './browser/navigation.ts';
 import { followTranslation } from './browser/translated-texts.ts';
 import { language } from './i18n/language.svelte.ts';
@@ -36,6 +35,5 @@ async function begin(): Promise<void> {
 
 startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, fetchAhead);
 followTranslation(document);
-askAgainForStyles();
 void begin();
 fetchFiles();

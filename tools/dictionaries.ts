@@ -123,7 +123,7 @@ export function dictionaries(): Plugin {
       },
     },
     buildStart() {
-      parts = sentencesByPart();
+      parts = new Map([...sentencesByPart()].filter(([, keys]) => keys.length > 0));
     },
     load(id) {
       if (id !== NAMES) return null;
@@ -146,7 +146,7 @@ export function dictionaries(): Plugin {
       if (!isOurs(id) || id === SENTENCES) return null;
       const changed = code.replaceAll(LATER, (asked: string, _quote: string, name: string) => {
         const file = path.join(path.dirname(id), name);
-        if (!isOurs(file)) return asked;
+        if (!isOurs(file) || !parts.has(partName(file))) return asked;
         return `withSentences('${partName(file)}', () => ${asked})`;
       });
       if (changed === code) return null;

@@ -29,7 +29,7 @@ export async function buildForNode(entry: string, folder: string): Promise<strin
     // Its libraries come along: the folder has none.
     ssr: { noExternal: true },
     build: {
-      ...{ ssr: entry, outDir: folder, copyPublicDir: false, ssrEmitAssets: true, cssCodeSplit: false },
+      ...{ ssr: entry, outDir: folder, copyPublicDir: false, ssrEmitAssets: true },
       // One file: what is loaded anew is new as a whole.
       rolldownOptions: { output: { codeSplitting: false, entryFileNames: 'page.js', assetFileNames: 'page[extname]' } },
     },
