@@ -64,6 +64,8 @@ export async function openDatabase(
     pool.on('error', (error) => {
       log.warn({ error }, 'a connection to the database is gone');
     });
+    // Of one that is in use. Its query is rejected as well. An error without a listener would end the process.
+    pool.on('connect', (client) => client.on('error', () => undefined));
     return pool;
   };
   const writing = poolOf(1, WRITING_MS);

@@ -122,6 +122,21 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
     line.close();
   });
 
+  test('a line that breaks within a transaction rejects what was asked, and does not end the server', async () => {
+    const { port } = new URL(address);
+    const line = await badLineTo(Number(port));
+    const own = await opened(address.replace(port, String(line.port)));
+    await own.commit([append('broken', 0)]);
+    line.state = 'deaf';
+    // An error that nobody listens to fails the whole run.
+    await expect(own.remove('broken')).rejects.toThrow();
+    line.state = 'whole';
+    await own.remove('broken');
+    expect(await own.read('broken')).toEqual([]);
+    await own.close();
+    line.close();
+  });
+
   describe('what cannot be is said in a sentence that tells what to do', () => {
     const at = (change: (url: URL) => void): string => {
       const url = new URL(address);
