@@ -2,6 +2,7 @@
 import { createStore, promisifyRequest as done } from 'idb-keyval';
 import { checkAppends } from '../../shared/host/base/check-appends.ts';
 import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
+import { groupsOf } from '../../shared/host/base/tied-appends.ts';
 
 interface Head {
   readonly stream: string;
@@ -23,17 +24,15 @@ export function browserStore(now: () => number, name = 'three-armies-games'): St
   const get = <Value>(rows: IDBObjectStore, shelf: Shelf, stream: string): Promise<Value | undefined> =>
     done(rows.get([shelf, stream]) as IDBRequest<Value | undefined>);
 
-  async function append(
-    rows: IDBObjectStore,
-    { stream, after, lines, commands, quiet }: Append,
-    moment: number,
-  ): Promise<Kept> {
-    const head = await get<Head>(rows, 'head', stream);
-    if ((head?.length ?? 0) !== after) return 'stale';
-    rows.put({ after, lines, commands } satisfies Stretch, ['lines', stream, after]);
-    const at = quiet === true && head !== undefined ? head.at : moment;
-    rows.put({ stream, length: after + lines.length, at } satisfies Head, ['head', stream]);
-    return 'kept';
+  async function append(rows: IDBObjectStore, group: readonly Append[], moment: number): Promise<readonly Kept[]> {
+    const heads = await Promise.all(group.map(({ stream }) => get<Head>(rows, 'head', stream)));
+    if (group.some(({ after }, i) => (heads[i]?.length ?? 0) !== after)) return group.map(() => 'stale');
+    return group.map(({ stream, after, lines, commands, quiet }, i) => {
+      rows.put({ after, lines, commands } satisfies Stretch, ['lines', stream, after]);
+      const at = quiet === true ? (heads[i]?.at ?? moment) : moment;
+      rows.put({ stream, length: after + lines.length, at } satisfies Head, ['head', stream]);
+      return 'kept';
+    });
   }
 
   /** Carries out a change, and waits until it is durable. */
@@ -59,7 +58,7 @@ export function browserStore(now: () => number, name = 'three-armies-games'): St
       return change(async (rows) => {
         const kept: Kept[] = [];
         const moment = now();
-        for (const one of appends) kept.push(await append(rows, one, moment));
+        for (const group of groupsOf(appends)) kept.push(...(await append(rows, group, moment)));
         return kept;
       });
     },

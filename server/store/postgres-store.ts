@@ -4,6 +4,7 @@ import { checkAppends } from '../../shared/host/base/check-appends.ts';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import { LOG_VERSION, NewerStream } from '../../shared/host/base/newer-stream.ts';
 import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
+import { groupsOf } from '../../shared/host/base/tied-appends.ts';
 import { wallTime } from '../system/system-clock.ts';
 import { isSound, sumOf } from './row-check.ts';
 
@@ -11,11 +12,8 @@ import { isSound, sumOf } from './row-check.ts';
  * Each stream once. The length in its head is the only lock: whoever comes second waits for the first, and finds another
  * length. What does not come back is stale.
  */
-const APPEND = `
-  WITH new AS (
-    SELECT * FROM unnest($1::text[], $2::integer[], $3::integer[], $4::text[], $5::text[], $6::bigint[], $7::boolean[])
-      AS new (stream, after, count, commands, lines, sum, quiet)
-  ), begun AS (
+const KEEP_NEW = `
+  begun AS (
     INSERT INTO three_armies.heads (stream, length, at, version)
       SELECT stream, count, $8::bigint, $9::integer FROM new WHERE after = 0
       ON CONFLICT DO NOTHING
@@ -33,6 +31,27 @@ const APPEND = `
       SELECT stream, after, commands, lines, sum FROM new JOIN kept USING (stream)
   )
   SELECT stream FROM kept`;
+
+const COLUMNS = '$1::text[], $2::integer[], $3::integer[], $4::text[], $5::text[], $6::bigint[], $7::boolean[]';
+const NAMES = 'stream, after, count, commands, lines, sum, quiet';
+const APPEND = `WITH new AS (SELECT * FROM unnest(${COLUMNS}) AS new (${NAMES})), ${KEEP_NEW}`;
+
+/**
+ * Locks the heads first, and leaves out each group that has a stale append. It is one statement, too: a server that hangs
+ * holds no lock. A new stream has no head to lock, but its name is drawn by chance.
+ * `seen` is a head as the update will find it, `locked` as it is by now: both must fit.
+ */
+const APPEND_TIED = `
+  WITH said AS (
+    SELECT * FROM unnest(${COLUMNS}, $10::integer[]) AS said (${NAMES}, tie)
+  ), locked AS (
+    SELECT stream, length, version FROM three_armies.heads WHERE stream = ANY($1) ORDER BY stream FOR UPDATE
+  ), new AS (
+    SELECT * FROM said WHERE tie <> ALL (ARRAY(
+      SELECT tie FROM said LEFT JOIN locked USING (stream) LEFT JOIN three_armies.heads AS seen USING (stream)
+        WHERE coalesce(locked.length, 0) <> after OR coalesce(seen.length, 0) <> after OR locked.version > $9::integer
+    ))
+  ), ${KEEP_NEW}`;
 
 /** From the row that has the line after the first `$2`; below 0, so many before the end. Head and rows are of one moment. */
 const READ = `
@@ -121,7 +140,10 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
       sumOf({ stream, after, commands: commands[i] ?? '', lines: lines[i] ?? '' }),
     );
     const quiet = sorted.map((one) => one.quiet === true);
-    const { rows } = await to.query<{ stream: string }>(APPEND, [...columns, sums, quiet, wallTime(), version]);
+    const values = [...columns, sums, quiet, wallTime(), version];
+    const { rows } = await (appends.some(({ tied }) => tied === true)
+      ? to.query<{ stream: string }>(APPEND_TIED, [...values, tiesOf(appends, sorted)])
+      : to.query<{ stream: string }>(APPEND, values));
     return rows.map(({ stream }) => stream);
   }
 
@@ -141,7 +163,10 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
   async function commitInTurn(appends: readonly Append[]): Promise<readonly Kept[]> {
     return inTransaction(async (client) => {
       const kept: Kept[] = [];
-      for (const one of appends) kept.push((await append(client, [one])).length === 0 ? 'stale' : 'kept');
+      for (const group of groupsOf(appends)) {
+        const streams = await append(client, group);
+        for (const { stream } of group) kept.push(streams.includes(stream) ? 'kept' : 'stale');
+      }
       return kept;
     });
   }
@@ -255,4 +280,10 @@ function columnsOf(appends: readonly Append[]) {
     appends.map(({ commands }) => commands.join(' ')),
     appends.map(({ lines }) => written(lines.join('\n'))),
   ] as const;
+}
+
+/** The number of each one's group, in the order of `sorted`. */
+function tiesOf(appends: readonly Append[], sorted: readonly Append[]): readonly (number | undefined)[] {
+  const ties = new Map(groupsOf(appends).flatMap((group, i) => group.map((one) => [one, i] as const)));
+  return sorted.map((one) => ties.get(one));
 }

@@ -6,6 +6,7 @@ import { isSound, sumOf, type Row } from './row-check.ts';
 import { openSqliteFile } from './sqlite-file.ts';
 import { sweeperOf } from './sweeper.ts';
 import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
+import { appendInGroups } from '../../shared/host/base/tied-appends.ts';
 
 interface Head {
   readonly length: number;
@@ -55,7 +56,9 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
   }
 
   // Immediate: nobody else writes between reading a head and setting it. Whatever is thrown rolls everything back.
-  const commit = db.transaction((appends: readonly Append[]) => appends.map(append));
+  const commit = db.transaction((appends: readonly Append[]) =>
+    appendInGroups(appends, (stream) => head.get(stream)?.length ?? 0, append),
+  );
 
   /** Walks back from the end. Rows that do not join up are damage; each step is shorter, so no damage leads in circles. */
   function read(stream: string, after: number): readonly Stretch[] {

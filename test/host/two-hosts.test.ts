@@ -85,6 +85,31 @@ test('whoever writes to a copy that is behind is told to go on elsewhere, and no
   expect([...again.state.members.values()]).toEqual(['host', 'Ann', 'Bo']);
 });
 
+test('a seat that changes on a copy whose game is behind changes in both logs, or in none', async () => {
+  const store = memoryStore(() => 0);
+  const [here, there] = [hostOn(store), hostOn(store)];
+  const room = await here.rooms.open();
+  await join(room, 'host');
+  await join(room, 'Ann');
+  await new Promise((resolve) => {
+    room.arrange('m2', 'sit', { type: 'sit', seat: 'A1' }, resolve);
+  });
+  await ask(room, 'fill');
+  await ask(room, 'start');
+  const behind = await find(there, room.code);
+  await new Promise((resolve) => {
+    room.act('m1', 'pause', { type: 'pause' }, resolve);
+  });
+  const leave = (copy: Room) =>
+    new Promise((resolve) => {
+      copy.arrange('m2', 'leave', { type: 'leave' }, resolve);
+    });
+  expect(await leave(behind)).toMatchObject({ code: 'moved' });
+  expect(await leave(await find(there, room.code))).toBeNull();
+  const [last] = await store.read(sessionStream(room.state.session ?? ''), -1);
+  expect(JSON.parse(last?.lines.at(-1) ?? '')).toMatchObject({ type: 'seated', seat: 'A1', player: null });
+});
+
 test('whoever only reads is told as well, once somebody looks; a copy that is not behind stays', async () => {
   const store = memoryStore(() => 0);
   const [here, there] = [hostOn(store), hostOn(store)];

@@ -42,6 +42,20 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
       for (const one of stores) await one.close();
     });
 
+    test('I3: that race for one of two tied streams never keep half of them', async () => {
+      const other = await opened(address);
+      await store.commit([append('game', 0), append('room', 0)]);
+      for (let game = 1, room = 1; game < 30; game += 1) {
+        const [[alone], tied] = await Promise.all([
+          other.commit([append('game', game)]),
+          store.commit([append('game', game), { ...append('room', room), tied: true }]),
+        ]);
+        expect(tied).toEqual(alone === 'kept' ? ['stale', 'stale'] : ['kept', 'kept']);
+        if (alone === 'stale') room += 1;
+      }
+      await other.close();
+    });
+
     test('I3: that append to the same streams all the time lose nothing, and never the same place', async () => {
       await sql(address, EMPTY);
       const streams = ['a', 'b', 'c', 'd', 'e'];

@@ -126,6 +126,28 @@ export function storeContract(open: () => Store | Promise<Store>): void {
       expect(await store.commit([append('a', 2)])).toEqual(['kept']);
     });
 
+    test.each([
+      ['the first is behind', append('a', 1), append('b', 2), 'stale'],
+      ['the second is behind', append('a', 2), append('b', 1), 'stale'],
+      ['one is new, the other behind', append('new', 0), append('b', 1), 'stale'],
+      ['one is taken to be new', append('a', 0), append('b', 2), 'stale'],
+      ['one is gone', append('a', 2), append('gone', 2), 'stale'],
+      ['one is new, the other fits', append('new', 0), append('b', 2), 'kept'],
+      ['both fit', append('a', 2), append('b', 2), 'kept'],
+    ])('I3: tied appends are all kept, or none: %s', async (_what, first, second, both) => {
+      await store.commit([append('a', 0, 2), append('b', 0, 2)]);
+      const appends = [append('c', 0), first, { ...second, tied: true }, append('d', 0)];
+      expect(await store.commit(appends)).toEqual(['kept', both, both, 'kept']);
+      const lengths = await store.lengths(['a', 'b', 'new', 'gone']);
+      expect([...lengths.values()].reduce((sum, length) => sum + length)).toBe(both === 'kept' ? 6 : 4);
+    });
+
+    test('I3: tied appends are stale where the same commit has taken the place of one', async () => {
+      const appends = [append('a', 0), append('b', 0), { ...append('a', 0), tied: true }];
+      expect(await store.commit(appends)).toEqual(['kept', 'stale', 'stale']);
+      expect(await store.read('b')).toEqual([]);
+    });
+
     test('I3: a stale append does not make a stream', async () => {
       expect(await store.commit([append('a', 1)])).toEqual(['stale']);
       expect(await store.read('a')).toEqual([]);

@@ -5,6 +5,7 @@
 import type { Clock } from './clock.ts';
 import type { HostMetrics } from './deps.ts';
 import type { Append, Kept, Store } from './store.ts';
+import { tie } from './tied-appends.ts';
 
 /** Somebody who has something to append. */
 export interface CommitWriter {
@@ -70,7 +71,7 @@ export class GroupCommit {
   async #commitAll(): Promise<void> {
     const writers = [...this.#waiting];
     this.#waiting.clear();
-    const taken = writers.map((writer) => writer.take());
+    const taken = writers.map((writer) => tie(writer.take()));
     const results = await this.#persist(taken.flat());
     let at = 0;
     writers.forEach((writer, i) => {

@@ -1,6 +1,7 @@
 /** A store that keeps nothing beyond the process: for tests, and for trying things out. */
 import { checkAppends } from './check-appends.ts';
 import type { Append, Kept, Store, Stretch } from './store.ts';
+import { appendInGroups } from './tied-appends.ts';
 
 interface Stream {
   length: number;
@@ -27,7 +28,7 @@ export function memoryStore(now: () => number): Store {
     commit: (appends) =>
       new Promise((resolve) => {
         checkAppends(appends);
-        resolve(appends.map(append));
+        resolve(appendInGroups(appends, (name) => streams.get(name)?.length ?? 0, append));
       }),
     read: (name, after = 0) => {
       const { length, stretches } = streams.get(name) ?? { length: 0, stretches: [] };

@@ -14,6 +14,8 @@ export interface Append {
   readonly commands: readonly string[];
   /** Nobody has used the stream: it is as old as it was before. */
   readonly quiet?: boolean;
+  /** To the append before it, which is of another stream: both are kept, or both are stale. */
+  readonly tied?: boolean;
 }
 
 /** `stale`: the stream is longer or shorter than the writer took it to be; nothing of this append is kept. */
@@ -35,8 +37,8 @@ export function sizeOf(stretches: readonly Stretch[]): number {
 
 export interface Store {
   /**
-   * In one transaction, in order, durable when it resolves. A stale append fails alone, the others are kept. Rejects
-   * when nothing could be written; then nothing of it is kept.
+   * In one transaction, in order, durable when it resolves. A stale append fails with those that are tied to it.
+   * The others are kept. Rejects when nothing could be written; then nothing of it is kept.
    */
   commit: (appends: readonly Append[]) => Promise<readonly Kept[]>;
   /**
