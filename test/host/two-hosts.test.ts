@@ -153,7 +153,7 @@ test('bots and messengers of two copies never act twice', async () => {
   const session = room.state.session ?? '';
   for (let step = 0; step < 150; step += 1) {
     // Somebody has it open at each of them all the time.
-    for (const host of hosts) await find(host, code);
+    for (const host of hosts) watching(await find(host, code), 'm1');
     clock.advance(400);
     await settled();
   }
@@ -165,6 +165,31 @@ test('bots and messengers of two copies never act twice', async () => {
   expect(answered.length).toBeGreaterThan(5);
   expect(new Set(arrived).size).toBe(arrived.length);
   expect(new Set(answered).size).toBe(answered.length);
+});
+
+test('a copy that is only looked at rests: its bots and its time go on once somebody enters', async () => {
+  const store = memoryStore(() => 0);
+  const [here, there] = [hostOn(store), hostOn(store)];
+  const room = await here.rooms.open(settingsWith({ walk: [500, 900] }));
+  await join(room, 'host');
+  await ask(room, 'fill');
+  await ask(room, 'start');
+  const pass = async (steps: number): Promise<void> => {
+    for (let step = 0; step < steps; step += 1) {
+      clock.advance(400);
+      await settled();
+    }
+  };
+  while (room.game?.untilArrival() === null) await pass(1);
+  // Only the other copy could write now.
+  await here.stop();
+  const copy = await find(there, room.code);
+  const [seq = 0, now] = [copy.game?.seq, copy.game?.now()];
+  await pass(20);
+  expect([copy.game?.seq, copy.game?.now()]).toEqual([seq, now]);
+  watching(copy, 'm1');
+  await pass(20);
+  expect(copy.game?.seq).toBeGreaterThan(seq);
 });
 
 test('a host that leaves hands over all that it has decided, and acts no more', async () => {

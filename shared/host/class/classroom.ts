@@ -53,8 +53,10 @@ export class Classroom implements Running, StreamOwner {
   #roster: readonly RosterEntry[];
   readonly held = (): readonly HeldStream[] => [this.#stream.held];
   readonly settled = (): Promise<void> => this.#writer.settled();
-  /** Finds out which rooms cannot be read. */
-  readonly readRooms = (): Promise<unknown> => this.#rooms.all();
+  /** Finds out which rooms cannot be read. The others go on. */
+  readonly readRooms = async (): Promise<void> => {
+    for (const room of await this.#rooms.all()) room.wake();
+  };
 
   constructor(code: string, deps: ClassDeps, { state, length, size, commands, names, roster }: ClassPast) {
     this.code = code;

@@ -15,8 +15,8 @@ import type { ViewerEvent } from './viewer-stream.ts';
 export interface BotsOwner {
   readonly code: string;
   readonly deps: Pick<HostDeps, 'clock' | 'chance' | 'store' | 'log'>;
-  /** Nothing can be asked of the room at the moment. */
-  readonly stalled: boolean;
+  /** No bot may act at the moment. */
+  readonly waiting: boolean;
   /** False where it is refused. */
   readonly actForBot: (game: Game, seat: Seat, command: PlayerCommand) => boolean;
 }
@@ -76,7 +76,7 @@ export class Bots {
       chance,
       company: () => this.#company,
       now: () => game.now(),
-      running: () => !owner.stalled && !game.still,
+      running: () => !owner.waiting && !game.still,
       act: (own, command) => owner.actForBot(game, own, command),
     });
     this.#all.set(seat, bot);

@@ -119,7 +119,7 @@ export class Game {
     return this.header.id;
   }
 
-  /** Time stands still though nobody has paused the game: the store cannot write, and nobody could act. */
+  /** Time stands still though nobody has paused the game: the store cannot write, or the room rests. */
   hold(): void {
     this.#heldAt ??= this.now();
   }

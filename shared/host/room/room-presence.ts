@@ -37,6 +37,11 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     this.#room = room;
   }
 
+  override enter(subscriber: RoomSubscriber): void {
+    this.#room.wake();
+    super.enter(subscriber);
+  }
+
   tabsOf(member: Member): number {
     let tabs = 0;
     for (const { member: other } of this.sent.keys()) if (other === member) tabs += 1;

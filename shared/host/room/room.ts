@@ -49,6 +49,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
   #stopClock: (() => void) | null = null;
   /** The game whose verdict was sent to everyone. */
   #told: string | null = null;
+  #resting = true;
   readonly held = (): readonly HeldStream[] => this.#pending.held;
   readonly settled = (): Promise<void> => this.#writer.settled();
 
@@ -64,8 +65,8 @@ export class Room implements Running, StreamOwner, PendingOwner {
     this.classControl = new ClassControl(this, this.#pending);
     this.presence = new RoomPresence(this);
     this.door = new Door(this, deps.clock);
+    this.#pending.game?.hold();
     this.#pending.fillBots();
-    this.#setClock();
     this.#closeIfOver();
   }
 
@@ -86,6 +87,11 @@ export class Room implements Running, StreamOwner, PendingOwner {
   /** Nothing can be asked of this room at the moment. */
   get stalled(): boolean {
     return this.#writer.stalled;
+  }
+
+  /** Bots and messengers wait, and game time with them. */
+  get waiting(): boolean {
+    return this.#resting || this.stalled;
   }
 
   /** A game is on, or is about to be. */
@@ -241,11 +247,22 @@ export class Room implements Running, StreamOwner, PendingOwner {
     if (reason !== null) this.presence.dismiss(reason, () => true);
   }
 
+  /** A room rests until somebody enters or changes it. Another host may have its players: a mere look must not disturb them. */
+  wake(): void {
+    if (!this.#resting) return;
+    this.#resting = false;
+    this.#holdOrRelease();
+  }
+
   /** The store has come back, or is gone: everyone sees that. */
   storeChanged(): void {
     this.presence.changed();
+    this.#holdOrRelease();
+  }
+
+  #holdOrRelease(): void {
     const { game, bots } = this.#pending;
-    if (this.stalled) game?.hold();
+    if (this.waiting) game?.hold();
     else {
       game?.release();
       this.#setClock();
@@ -263,6 +280,11 @@ export class Room implements Running, StreamOwner, PendingOwner {
   }
 
   take(): readonly Append[] {
+    // Bots and messengers follow once this is published.
+    if (this.#resting && this.gathered > 0) {
+      this.#resting = false;
+      this.#pending.game?.release();
+    }
     return this.#pending.take();
   }
 
@@ -329,7 +351,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
   #setClock(): void {
     this.#stopClock?.();
     this.#stopClock = null;
-    const due = this.stalled ? null : (this.#pending.game?.untilClockRings() ?? null);
+    const due = this.waiting ? null : (this.#pending.game?.untilClockRings() ?? null);
     if (due === null) return;
     this.#stopClock = this.deps.clock.after(due, () => {
       this.#stopClock = null;
