@@ -65,7 +65,11 @@ export function createApp(options: AppOptions): Express {
   };
   app.use(pinoHttp({ logger: log, useLevel: 'debug', quietReqLogger: true, serializers }));
 
-  for (const [address, holds] of Object.entries({ '/healthz': healthy, '/readyz': ready })) {
+  for (const [address, holds] of Object.entries({
+    '/healthz': healthy,
+    '/readyz': ready,
+    '/livez': (): boolean => true,
+  })) {
     app.get(address, (_request, response) => {
       const ok = holds();
       response

@@ -72,6 +72,13 @@ describe('the server', () => {
     expect(await response.json()).toEqual({ ok: false });
   });
 
+  test('says that it is alive, though the store cannot write', async () => {
+    healthy = false;
+    const response = await fetch(`${origin}/livez`);
+    healthy = true;
+    expect(response.status).toBe(200);
+  });
+
   test('tells its metrics to this machine', async () => {
     const text = await (await fetch(`${origin}/metrics`)).text();
     for (const name of ['rooms', 'sockets', 'commands_total', 'refusals_total', 'commit_seconds', 'publish_seconds'])
