@@ -31,7 +31,7 @@ export function countingIn(database: string): CountTogether {
     duration: TEN_MINUTES,
   });
   return (key) =>
-    // It has an address in it, which nobody is to read there.
+    // It has an address in it. The hash hides that from a glance, not from a search: see SECURITY.md.
     limiter.penalty(hashOf(key)).then(
       ({ consumedPoints }) => consumedPoints,
       () => 0,
