@@ -46,17 +46,23 @@ function troubleWith(address: string, error: unknown): string {
   return `The games cannot be kept in ${nameOf(address)}.\n${known?.[1] ?? message}`;
 }
 
-/** `version`: of the logs that this server can read. */
+export interface DatabaseOptions {
+  /** Of the logs that this server can read. */
+  readonly version?: number;
+  /** Milliseconds after which a silent line counts as dead, in place of the usual ones. */
+  readonly patience?: number;
+}
+
 export async function openDatabase(
   address: string,
   log: Pick<Log, 'warn'>,
-  version = LOG_VERSION,
+  { version = LOG_VERSION, patience }: DatabaseOptions = {},
 ): Promise<Store | string> {
   const poolOf = (max: number, query_timeout: number): Pool => {
     const config: PoolConfig = { connectionString: address, max, query_timeout, types: TYPES };
     const pool = new Pool({
       ...config,
-      connectionTimeoutMillis: CONNECTING_MS,
+      connectionTimeoutMillis: patience ?? CONNECTING_MS,
       keepAlive: true,
       application_name: 'three-armies',
     });
@@ -68,17 +74,19 @@ export async function openDatabase(
     pool.on('connect', (client) => client.on('error', () => undefined));
     return pool;
   };
-  const writing = poolOf(1, WRITING_MS);
+  const writing = poolOf(1, patience ?? WRITING_MS);
+  const reading = poolOf(READERS, patience ?? READING_MS);
   try {
-    const client = await writing.connect();
+    // This may take longer than a commit, and waits for others who do the same.
+    const client = await reading.connect();
     try {
       await prepareTables(client);
     } finally {
       client.release(true);
     }
-    return postgresStore({ writing, reading: poolOf(READERS, READING_MS) }, version);
+    return postgresStore({ writing, reading }, version);
   } catch (error) {
-    await writing.end();
+    await Promise.all([writing.end(), reading.end()]);
     return troubleWith(address, error);
   }
 }

@@ -4,6 +4,7 @@ import type { Store } from '../../shared/host/base/store.ts';
 import { openDatabase } from '../../server/store/open-database.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { badLineTo } from '../support/bad-line.ts';
+import { PATIENCE_MS } from '../support/patience.ts';
 import { newDatabase, sql } from '../support/postgres.ts';
 import { append, lineAt, linesOf, storeContract } from '../support/store-contract.ts';
 
@@ -13,7 +14,7 @@ const SILENT = { warn: () => undefined };
 const EMPTY = 'DELETE FROM three_armies.heads; DELETE FROM three_armies.log; DELETE FROM three_armies.names';
 
 async function opened(address: string): Promise<Store> {
-  const store = await openDatabase(address, SILENT);
+  const store = await openDatabase(address, SILENT, { patience: PATIENCE_MS });
   if (typeof store === 'string') throw new Error(store);
   return store;
 }
@@ -121,9 +122,11 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
       ['lost', false],
       ['taken', true],
     ] as const) {
-      line.state = other ? 'dead' : 'deaf';
-      await expect(own.commit([append(stream, 0)])).rejects.toThrow();
+      // The line is there before it breaks.
+      await own.lengths([]);
       if (other) await store.commit([append(stream, 0, 2)]);
+      line.state = 'deaf';
+      await expect(own.commit([append(stream, 0)])).rejects.toThrow();
       line.state = 'whole';
       expect(await own.commit([append(stream, 0), append(`${stream} too`, 0)])).toEqual([
         other ? 'stale' : 'kept',

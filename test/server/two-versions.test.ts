@@ -11,6 +11,7 @@ import { comeBack, tryToComeBack } from '../support/live-return.ts';
 import { startServer } from '../support/live-server.ts';
 import { seatTable } from '../support/live-table.ts';
 import { startBalancer } from '../support/nginx.ts';
+import { PATIENCE_MS } from '../support/patience.ts';
 import { newDatabase } from '../support/postgres.ts';
 import { StubbornPlayer } from '../support/stubborn-player.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -23,7 +24,7 @@ test.runIf(hasNginx && hasPostgres)(
     const address = await newDatabase();
     const servers = await Promise.all(
       [0, 0, 1].map(async (newer) => {
-        const store = await openDatabase(address, log, LOG_VERSION + newer);
+        const store = await openDatabase(address, log, { version: LOG_VERSION + newer, patience: PATIENCE_MS });
         if (typeof store === 'string') throw new Error(store);
         return startServer({ store, shared: true });
       }),

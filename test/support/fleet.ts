@@ -80,6 +80,8 @@ export async function startFleet(folder: string): Promise<Fleet> {
   nginx = await startBalancer(
     servers.map(({ origin }) => origin),
     path.join(folder, 'nginx'),
+    // With the very times of the documents.
+    (recipe) => recipe,
   );
   const { origin: address } = nginx;
   return {

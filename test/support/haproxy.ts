@@ -6,6 +6,7 @@ import path from 'node:path';
 import { freePort } from '../../tools/free-port.ts';
 import { eventually } from './eventually.ts';
 import type { Balancer } from './nginx.ts';
+import { PATIENCE_MS } from './patience.ts';
 
 const PAGE = path.join(import.meta.dirname, '../../docs/many-servers.md');
 const ENV = { ...process.env, PATH: `${process.env['PATH'] ?? ''}:/usr/sbin` };
@@ -15,13 +16,17 @@ export const hasHaproxy = spawnSync('haproxy', ['-v'], { env: ENV }).status === 
 export async function startHaproxy(servers: readonly string[], folder: string): Promise<Balancer> {
   const port = await freePort();
   const [, recipe = ''] = /```haproxy\n(.*?)```/s.exec(readFileSync(PAGE, 'utf8')) ?? [];
+  // It takes no slow server for a dead one.
+  const patient = recipe
+    .replace('timeout connect', 'timeout check 1s\n    $&')
+    .replaceAll(/^( +timeout \w+) \w+/gm, `$1 ${PATIENCE_MS}ms`);
   const file = path.join(folder, 'haproxy.cfg');
   mkdirSync(folder, { recursive: true });
   writeFileSync(
     file,
     servers.reduce(
       (said, origin, i) => said.replace(`10.0.0.${i + 1}:3000`, origin.replace('http://', '')),
-      recipe.replace('bind :80', `bind 127.0.0.1:${port}`),
+      patient.replace('bind :80', `bind 127.0.0.1:${port}`),
     ),
   );
   const child = spawn('haproxy', ['-db', '-f', file], { env: ENV, stdio: ['ignore', 'ignore', 'inherit'] });

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { nginxIn, recipeIn } from '../../tools/local-nginx.ts';
 import { eventually } from './eventually.ts';
+import { PATIENCE_MS } from './patience.ts';
 import { freePort } from '../../tools/free-port.ts';
 
 export interface Balancer {
@@ -36,12 +37,15 @@ export function startNginx(
   return start(folder, (port) => `server { listen 127.0.0.1:${port}; ${location} }`);
 }
 
+/** It takes no slow server for a dead one. */
+const patient = (said: string): string => said.replaceAll(/(proxy_\w+_timeout) \w+/g, `$1 ${PATIENCE_MS}ms`);
+
 /** In front of three. */
-export function startBalancer(servers: readonly string[], folder: string): Promise<Balancer> {
+export function startBalancer(servers: readonly string[], folder: string, change = patient): Promise<Balancer> {
   return start(folder, (port) =>
     servers.reduce(
       (said, origin, i) => said.replace(`10.0.0.${i + 1}:3000`, origin.replace('http://', '')),
-      recipe('many-servers.md').replace('listen 80', `listen 127.0.0.1:${port}`),
+      change(recipe('many-servers.md')).replace('listen 80', `listen 127.0.0.1:${port}`),
     ),
   );
 }

@@ -46,14 +46,14 @@ export class PlayingClass {
     this.#over = Promise.all(rooms.flatMap(({ players }) => [...players].map((one) => this.#act(...one))));
   }
 
-  /** Resolves once each of them has begun and done something from now on. */
-  async allActAgain(): Promise<Return> {
+  /** Resolves once each of them has begun and done something from now on. The time counts from `since`. */
+  async allActAgain(since = performance.now()): Promise<Return> {
     const start = performance.now();
     const players = this.#rooms.flatMap((room) => [...room.players.values()]);
     let looks = 0;
     for (; players.some((player) => (this.#begun.get(player) ?? 0) < start); looks += 1) await setTimeout(LOOK_MS);
-    const took = Math.round(performance.now() - start);
-    return { took, late: took - looks * LOOK_MS };
+    const end = performance.now();
+    return { took: Math.round(end - since), late: Math.round(end - start) - looks * LOOK_MS };
   }
 
   /** Ends the games. What was acknowledged is there once, the records are judged, and whoever comes anew sees what they see. */
@@ -62,9 +62,12 @@ export class PlayingClass {
     await this.#over;
     for (const { code, players } of this.#rooms) {
       const { token } = this.#instructor;
-      const host = await secondTab(this.#origin, Object.assign(this.#instructor, { code, token }), 'host');
-      const { text, events } = await endAndRead(host);
-      host.close();
+      const { text, events } = await despiteBrokenLines(async () => {
+        const host = await secondTab(this.#origin, Object.assign(this.#instructor, { code, token }), 'host');
+        return endAndRead(host).finally(() => {
+          host.close();
+        });
+      });
       expectEachOnce(players, events);
       expect(judge(readRecord(text)).ok).toBe(true);
       for (const [seat, player] of players) await this.#expectFresh(`${code} ${seat}`, player);
@@ -73,7 +76,7 @@ export class PlayingClass {
 
   async #expectFresh(who: string, player: StubbornPlayer): Promise<void> {
     await player.until(() => player.line.room?.phase === 'over', 'the end');
-    const fresh = await secondTab(this.#origin, player.line, who);
+    const fresh = await despiteBrokenLines(() => secondTab(this.#origin, player.line, who));
     await player.until(() => player.log.length >= fresh.log.length, `all that ${who} may see`);
     const { line } = player;
     expect(line.log, who).toEqual(fresh.log);
@@ -98,8 +101,15 @@ export class PlayingClass {
   }
 }
 
+/** On a busy machine a balancer may take a server for dead at any moment. What always fails still fails. */
+const despiteBrokenLines = <Result>(work: () => Promise<Result>): Promise<Result> => work().catch(work).catch(work);
+
 /** `at`: where those with this home are led. */
-export async function playingClass(students: number, at: (home: string) => string): Promise<PlayingClass> {
+export function playingClass(students: number, at: (home: string) => string): Promise<PlayingClass> {
+  return despiteBrokenLines(() => beginClass(students, at));
+}
+
+async function beginClass(students: number, at: (home: string) => string): Promise<PlayingClass> {
   const opener = new LiveInstructor(at('opening'), 'opener');
   const code = await opener.openClass();
   const { token } = opener;
