@@ -12,6 +12,7 @@ import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import { NewerStream } from '../../shared/host/base/newer-stream.ts';
 import { canTakeMore } from './backpressure.ts';
 import type { SocketDeps } from './deps.ts';
+import { leaveToNewer } from './newer-homes.ts';
 import { ConnectedGuest } from '../limits/guest.ts';
 import { classSubscriber, RoomSocket, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
@@ -32,9 +33,6 @@ const COSTS: Readonly<Record<string, number>> = {
 
 /** An instructor enters all rooms of a class at once, and acts in all of them: so much more may they ask. */
 const INSTRUCTOR_FACTOR = 10;
-
-/** Anybody may name any home. */
-const MOST_ELSEWHERE = 10_000;
 
 type Acknowledge = (answer: Reply<RequestName>) => void;
 
@@ -140,8 +138,11 @@ export class Session implements RoomReader {
         return;
       }
       if (error instanceof NewerStream) {
-        respond(refused('moved'));
-        this.#sendElsewhere();
+        const home = String(this.#socket.handshake.query['home']);
+        void leaveToNewer(home, parsed.output, this.deps).then(() => {
+          respond(refused('moved'));
+          this.#socket.conn.close();
+        });
         return;
       }
       this.deps.log.error({ error, request: name }, 'a request could not be served');
@@ -155,14 +156,6 @@ export class Session implements RoomReader {
     } catch (error) {
       failed(error);
     }
-  }
-
-  /** The balancer asks another server as soon as this one does not take them in. */
-  #sendElsewhere(): void {
-    const { elsewhere } = this.deps;
-    if (elsewhere.size >= MOST_ELSEWHERE) elsewhere.clear();
-    elsewhere.add(String(this.#socket.handshake.query['home']));
-    this.#socket.conn.close();
   }
 
   #answer(request: string, acknowledge: Acknowledge | null, answer: Reply<RequestName>): void {

@@ -3,10 +3,14 @@ import path from 'node:path';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import { openDatabase } from '../../server/store/open-database.ts';
-import { LOG_VERSION } from '../../shared/host/base/newer-stream.ts';
+import { LOG_VERSION, NewerStream } from '../../shared/host/base/newer-stream.ts';
+import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { hasNginx } from '../../tools/local-nginx.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
+import { instructorAt, studentsAt } from '../support/live-class.ts';
+import { LivePlayer } from '../support/live-player.ts';
 import { comeBack, tryToComeBack } from '../support/live-return.ts';
 import { startServer } from '../support/live-server.ts';
 import { seatTable } from '../support/live-table.ts';
@@ -54,7 +58,35 @@ test.runIf(hasNginx && hasPostgres)(
     expect(await tryToComeBack(`${old}?home=${code}`, player.line, 'A1 at the old one')).toBeNull();
     expect(await handshake(code)).toBe(404);
     expect([await handshake('OTHER'), await handshake('OTHER', WIRE_VERSION + 1)]).toEqual([200, 404]);
+    // Nobody bars a home by asking for what is not of it.
+    expect(await tryToComeBack(`${old}?home=OTHER`, player.line, 'A1 under another home')).toBeNull();
+    expect(await handshake('OTHER')).toBe(200);
     for (const line of [other, player.line]) line.close();
     table.close();
   },
 );
+
+test('a room of a class is at home in it: where the room is newer, that class goes elsewhere, and no other', async () => {
+  const store = memoryStore(Date.now);
+  const latest = await startServer({ store, shared: true });
+  onTestFinished(latest.close);
+  const [instructor, stranger] = [instructorAt(latest), instructorAt(latest)];
+  const [own, other] = [await instructor.openClass(), await stranger.openClass()];
+  const [student] = await studentsAt(latest, own, 1);
+  await instructor.rule({ type: 'seat', all: false });
+  await student?.enterRoom();
+  const code = student?.code ?? '';
+  expect(await stranger.request('look', { code })).toMatchObject({ room: { code }, home: own });
+
+  const read: typeof store.read = (stream, after) =>
+    stream === roomStream(code) ? Promise.reject(new NewerStream(stream)) : store.read(stream, after);
+  const old = await startServer({ store: { ...store, read }, shared: true });
+  onTestFinished(old.close);
+  const afterALook = async (home: string): Promise<number> => {
+    const line = new LivePlayer(`${old.origin}?home=${home}`, home);
+    expect(await line.request('look', { code })).toMatchObject({ code: 'moved' });
+    await line.until(() => !line.socket.connected, 'the end of the line');
+    return (await fetch(`${old.origin}/socket.io/?EIO=4&transport=polling&home=${home}`)).status;
+  };
+  expect([await afterALook(other), await afterALook(own)]).toEqual([200, 404]);
+});
