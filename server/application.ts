@@ -7,6 +7,7 @@ import type { Clock } from '../shared/host/base/clock.ts';
 import type { Ids } from '../shared/host/base/deps.ts';
 import { createHost } from '../shared/host/host.ts';
 import type { Store } from '../shared/host/base/store.ts';
+import { WIRE_VERSION } from '../shared/wire/wire.ts';
 import type { Config } from './config.ts';
 import { createApp } from './http/app.ts';
 import { serveUnder } from './http/base-path.ts';
@@ -33,6 +34,8 @@ export interface ApplicationOptions {
   readonly shared?: boolean;
   /** They count guesses with this one. */
   readonly together?: CountTogether | null;
+  /** The newest that it speaks. A test has servers of two versions. */
+  readonly wireVersion?: number;
   readonly store: Store;
   readonly log: Logger;
   readonly clock?: Clock;
@@ -59,7 +62,7 @@ const FAREWELL_MS = 1000;
 
 export function createApplication(options: ApplicationOptions): Application {
   const { page, config, log, clock = systemClock, wallTime = systemWallTime, chance = Math.random } = options;
-  const { shared = false } = options;
+  const { shared = false, wireVersion = WIRE_VERSION } = options;
   const { host: address, base, limits, origins, classPassword } = config;
   const store = namingDamage(options.store, log);
   const metrics = newMetrics();
@@ -115,10 +118,11 @@ export function createApplication(options: ApplicationOptions): Application {
     log,
     origins,
     shared,
+    wireVersion,
     tokenHash: randomIds.tokenHash,
     keepName: (code, member, name) => store.setName(roomStream(code), member, name),
   });
-  const many = shared ? oneOfMany(host, sockets, log, elsewhere) : null;
+  const many = shared ? oneOfMany(host, sockets, log, { elsewhere, wireVersion }) : null;
   serveUnder(base, http);
   const deleteOld = (): void => {
     host.deleteOld().then(

@@ -4,8 +4,7 @@
  */
 import type { Log } from '../shared/host/base/deps.ts';
 import type { Host } from '../shared/host/host.ts';
-import { WIRE_VERSION } from '../shared/wire/wire.ts';
-import type { Sockets } from './socket/socket-server.ts';
+import type { Sockets, SocketsOptions } from './socket/socket-server.ts';
 
 export interface OneOfMany {
   /** Whoever comes may stay here. */
@@ -22,7 +21,12 @@ const PATIENCE_MS = 500;
 const BETWEEN_MS = 100;
 
 /** `elsewhere`: homes of which only a newer server can read everything. */
-export function oneOfMany(host: Host, sockets: Sockets, log: Log, elsewhere: ReadonlySet<string>): OneOfMany {
+export function oneOfMany(
+  host: Host,
+  sockets: Sockets,
+  log: Log,
+  { elsewhere, wireVersion }: Pick<SocketsOptions, 'elsewhere' | 'wireVersion'>,
+): OneOfMany {
   let leaving = false;
   /** The store did not answer when it was asked last. */
   let silent = false;
@@ -34,7 +38,7 @@ export function oneOfMany(host: Host, sockets: Sockets, log: Log, elsewhere: Rea
     const said = new URL(url, 'http://here').searchParams;
     if (said.has('sid')) return null;
     if (!ready()) return 503;
-    const isNewer = Number(said.get('version') ?? 0) > WIRE_VERSION;
+    const isNewer = Number(said.get('version') ?? 0) > wireVersion;
     return isNewer || elsewhere.has(said.get('home') ?? '') ? 404 : null;
   };
 

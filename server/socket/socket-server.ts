@@ -1,7 +1,7 @@
 /** Socket.IO on the page's own server: who may connect at all. */
 import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import { Server } from 'socket.io';
-import { OLDEST_WIRE_VERSION, WIRE_VERSION, type ClientToServer, type ServerToClient } from '../../shared/wire/wire.ts';
+import { OLDEST_WIRE_VERSION, type ClientToServer, type ServerToClient } from '../../shared/wire/wire.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
 import { askerOf } from '../system/client-address.ts';
 import { BatchingServer } from './batching-websocket.ts';
@@ -15,6 +15,8 @@ export interface SocketsOptions extends SocketDeps {
   readonly origins: readonly string[];
   /** Other servers have the same store. */
   readonly shared: boolean;
+  /** The newest that this server speaks. */
+  readonly wireVersion: number;
 }
 
 /** As Engine.IO has it, below Socket.IO. */
@@ -61,7 +63,7 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
   });
   sockets.use((socket, next) => {
     const version: unknown = socket.handshake.auth['version'];
-    const isSpoken = typeof version === 'number' && version >= OLDEST_WIRE_VERSION && version <= WIRE_VERSION;
+    const isSpoken = typeof version === 'number' && version >= OLDEST_WIRE_VERSION && version <= options.wireVersion;
     next(isSpoken ? undefined : new Error('old-version'));
   });
   sockets.engine.on('connection', (connection: Handshake) => {

@@ -12,27 +12,56 @@ import { hasPostgres } from '../../tools/local-postgres.ts';
 import { instructorAt, studentsAt } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { comeBack, tryToComeBack } from '../support/live-return.ts';
-import { startServer } from '../support/live-server.ts';
+import { startServer, type LiveServer } from '../support/live-server.ts';
 import { seatTable } from '../support/live-table.ts';
 import { startBalancer } from '../support/nginx.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
+import { playingClass } from '../support/playing-class.ts';
 import { newDatabase } from '../support/postgres.ts';
 import { StubbornPlayer } from '../support/stubborn-player.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const log = pino({ level: 'silent' });
 
+/** So many versions ahead of this one, in its logs and on the wire. */
+async function serverOn(address: string, newer: number, port = 0): Promise<LiveServer> {
+  const store = await openDatabase(address, log, { version: LOG_VERSION + newer, patience: PATIENCE_MS });
+  if (typeof store === 'string') throw new Error(store);
+  return startServer({ store, shared: true, wireVersion: WIRE_VERSION + newer, port });
+}
+
+test.runIf(hasNginx && hasPostgres)(
+  'a class plays on with its old pages while one server after another is replaced by a newer one',
+  async () => {
+    const address = await newDatabase();
+    const servers = await Promise.all([0, 0, 0].map((newer) => serverOn(address, newer)));
+    const nginx = await startBalancer(
+      servers.map(({ origin }) => origin),
+      path.join(temporaryFolder(), 'nginx'),
+    );
+    onTestFinished(async () => {
+      await nginx.end();
+      await Promise.all(servers.map((server) => server.close()));
+    });
+    const playing = await playingClass(8, (home) => `${nginx.origin}?home=${home}`);
+    const version = WIRE_VERSION + 1;
+    for (const [i, { origin, close }] of servers.entries()) {
+      await close();
+      servers[i] = await serverOn(address, 1, Number(new URL(origin).port));
+      await playing.allActAgain();
+      const newPage = new LivePlayer(`${origin}?version=${version}`, 'a new page', { version });
+      await expect(newPage.connected()).resolves.toBeUndefined();
+      newPage.close();
+    }
+    await playing.endAndExpectAll();
+  },
+);
+
 test.runIf(hasNginx && hasPostgres)(
   'an older server leaves a game to the newer one that has written there, and a newer page as well',
   async () => {
     const address = await newDatabase();
-    const servers = await Promise.all(
-      [0, 0, 1].map(async (newer) => {
-        const store = await openDatabase(address, log, { version: LOG_VERSION + newer, patience: PATIENCE_MS });
-        if (typeof store === 'string') throw new Error(store);
-        return startServer({ store, shared: true });
-      }),
-    );
+    const servers = await Promise.all([0, 0, 1].map((newer) => serverOn(address, newer)));
     const [old, , latest] = servers.map(({ origin }) => origin);
     if (old === undefined || latest === undefined) throw new Error('no servers');
     const nginx = await startBalancer(

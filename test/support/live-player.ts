@@ -23,6 +23,8 @@ export interface LineOptions {
   readonly transports?: string[];
   readonly headers?: Record<string, string>;
   readonly path?: string;
+  /** Of the wire. */
+  readonly version?: number;
 }
 
 /** First a plain request, and then a WebSocket. */
@@ -54,7 +56,7 @@ export class LivePlayer {
     this.#name = name;
     this.options = options;
     this.socket = io(origin, {
-      auth: { version: WIRE_VERSION },
+      auth: { version: options.version ?? WIRE_VERSION },
       forceNew: true,
       path: options.path ?? '/socket.io',
       reconnection: false,

@@ -7,6 +7,7 @@ import { LIMITS, type Limits } from '../../server/limits/limits.ts';
 import { trustedProxies } from '../../server/system/client-address.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
+import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 
 export interface LiveServer {
   readonly origin: string;
@@ -33,6 +34,9 @@ export interface LiveOptions {
   readonly shared?: boolean;
   /** Where the server believes to listen. */
   readonly host?: string;
+  /** That of a server whose place it takes. */
+  readonly port?: number;
+  readonly wireVersion?: number;
 }
 
 export async function startServer(options: LiveOptions = {}): Promise<LiveServer> {
@@ -64,6 +68,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
     },
     store,
     shared,
+    wireVersion: options.wireVersion ?? WIRE_VERSION,
     log,
     chance: () => 0.5,
     ...(clock ? { clock } : {}),
@@ -71,7 +76,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
     ...(ids ? { ids } : {}),
   });
   const { http } = application;
-  await new Promise<void>((resolve) => http.listen(0, '127.0.0.1', resolve));
+  await new Promise<void>((resolve) => http.listen(options.port ?? 0, '127.0.0.1', resolve));
   const origin = `http://127.0.0.1:${(http.address() as AddressInfo).port}`;
   return { origin, application, close: application.close };
 }
