@@ -3,7 +3,7 @@
  *
  * What a server of a fleet does beside one that is alone: the same letters, kept in PostgreSQL and in a file. Both wait for the disk.
  * Then one server, and two, with the same work for each: what each costs, and what the database does for them.
- * Prints tables and, last, one line of JSON.
+ * Prints tables and, last, one line of JSON. Fails where PostgreSQL carries too few letters beside the file.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -26,6 +26,9 @@ const PLAN = {
   seconds: 2,
 };
 
+/** Of the letters a second that a server with a file carries. */
+const LEAST_RATIO = 0.7;
+
 /** For each server of several. */
 const SHARE = { boards: 50, rate: 3000, seconds: 5 };
 const PEOPLE_OF_BOARD = 7;
@@ -42,7 +45,7 @@ const alone = ours(newFolder());
 const cluster = clusterIn(folder, port);
 cluster.start();
 const DATABASE_URL = `postgresql://postgres@127.0.0.1:${port}/postgres`;
-const figures: Record<string, object> = {};
+const figures: Record<string, Readonly<Record<string, number>>> = {};
 const shares: Record<string, object> = {};
 
 /** Microseconds of processor time: of a server for a letter and for somebody who only sits there a second, of PostgreSQL for a letter. */
@@ -110,4 +113,7 @@ try {
 }
 console.table(figures);
 console.table(shares);
-console.log(JSON.stringify({ ...figures, ...shares }));
+const ratio = (figures['PostgreSQL']?.['perSecond'] ?? 0) / (figures['a file']?.['perSecond'] ?? 1);
+console.log(`PostgreSQL carries ${ratio.toFixed(2)} of what a file does. It must be ${LEAST_RATIO} or more.`);
+console.log(JSON.stringify({ ...figures, ...shares, ratio }));
+if (ratio < LEAST_RATIO) process.exitCode = 1;
