@@ -53,6 +53,10 @@ configs:
           location = /metrics {
               return 404;
           }
+          location /share {
+              proxy_pass http://three_armies;
+              proxy_next_upstream error timeout http_503 http_404 non_idempotent;
+          }
           location /socket.io/ {
               proxy_pass http://three_armies;
               proxy_read_timeout 1500ms;

@@ -3,6 +3,7 @@ import express, { Router, type ErrorRequestHandler, type Response } from 'expres
 import type { Logger } from 'pino';
 import * as v from 'valibot';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
+import { NewerStream } from '../../shared/host/base/newer-stream.ts';
 import type { Forks } from '../../shared/host/room/fork.ts';
 import { tidyName } from '../../shared/room/names.ts';
 import { FORK } from '../../shared/wire/fork-schema.ts';
@@ -125,6 +126,8 @@ export function createRoutes({ forks, share, rateLimits, limits, log, clientOf, 
     if (response.headersSent) next(error);
     else if (error.type === 'entity.too.large') answer(response, refused('too-large', { bytes: error.limit ?? bytes }));
     else if (error instanceof DamagedStream) answer(response, refused('damaged'));
+    // The balancer asks the next server. After a 503 it would take this one for dead.
+    else if (error instanceof NewerStream) response.status(404).json(refused('store-down'));
     else if (error.status === undefined || error.status >= 500) {
       log.error({ error, request: request.path }, 'a request could not be served');
       answer(response, refused('store-down'));

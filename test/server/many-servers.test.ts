@@ -1,9 +1,11 @@
 /** Three servers on one store, behind the real nginx and the real HAProxy as the documents set them up. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import { NewerStream } from '../../shared/host/base/newer-stream.ts';
+import { newToken } from '../../server/system/random-ids.ts';
 import { hasNginx, recipeIn } from '../../tools/local-nginx.ts';
 import { eventually } from '../support/eventually.ts';
 import { hasHaproxy, startHaproxy } from '../support/haproxy.ts';
@@ -13,6 +15,7 @@ import { seatTable } from '../support/live-table.ts';
 import { moodyStore, type MoodyStore } from '../support/moody-store.ts';
 import { startBalancer, type Balancer } from '../support/nginx.ts';
 import { RawSocket } from '../support/raw-socket.ts';
+import { offeredTo } from '../support/sharing.ts';
 import { StubbornPlayer } from '../support/stubborn-player.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
@@ -111,6 +114,19 @@ describe.each(BALANCERS.filter(({ isThere }) => isThere))('three servers behind 
     await silent.until(() => silent.closed || signs() > 3, 'signs of life');
     expect(silent.closed).toBe(false);
     silent.close();
+  });
+
+  test('what is asked of links goes on to the next server, where the first is too old for the game', async () => {
+    for (const store of stores.slice(1)) {
+      const read = vi.spyOn(store, 'read').mockRejectedValue(new NewerStream('room/NEWER2'));
+      onTestFinished(() => {
+        read.mockRestore();
+      });
+    }
+    const asking = { code: 'NEWER2', token: newToken(), session: 'some-session' };
+    // Each of them is the first once. Only a server that can read the log finds the token wrong.
+    for (const { origin } of servers)
+      expect(await offeredTo(balancer, asking), origin).toMatchObject({ code: 'bad-token' });
   });
 
   test('a server that cannot write sends its people to the others, and takes nobody until it can', async () => {
