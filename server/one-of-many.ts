@@ -2,6 +2,7 @@
  * What a server does whose games others may have as well. No server knows of the others: the log decides between them, and the
  * balancer in front says who goes where.
  */
+import { ServerResponse, STATUS_CODES, type IncomingMessage } from 'node:http';
 import type { Log } from '../shared/host/base/deps.ts';
 import type { Host } from '../shared/host/host.ts';
 import type { Sockets, SocketsOptions } from './socket/socket-server.ts';
@@ -43,20 +44,15 @@ export function oneOfMany(
   };
 
   // A balancer that hears this asks the next server. After a 503 it leaves this one alone for a while.
-  sockets.engine.use(
-    (
-      request: { url: string },
-      response: { writeHead: (status: number) => void; end: () => void },
-      next: () => void,
-    ) => {
-      const status = refusalOf(request.url);
-      if (status === null) next();
-      else {
-        response.writeHead(status);
-        response.end();
-      }
-    },
-  );
+  sockets.engine.use((request: IncomingMessage, response: unknown, next: () => void) => {
+    const status = refusalOf(request.url ?? '');
+    if (status === null) next();
+    else if (response instanceof ServerResponse) response.writeHead(status).end();
+    else refuseUpgrade(request, status);
+  });
+  sockets.httpServer.on('upgrade', (request: IncomingMessage) => {
+    if (request.url?.startsWith(`${sockets.path()}/`) !== true) refuseUpgrade(request, 404);
+  });
 
   const looking = setInterval(() => {
     host.dropBehind().then(
@@ -91,4 +87,11 @@ export function oneOfMany(
       clearInterval(watching);
     },
   };
+}
+
+/** Engine.IO would hang up without a word. A balancer takes that for a dead server. */
+function refuseUpgrade({ socket }: IncomingMessage, status: number): void {
+  socket.on('error', () => undefined);
+  socket.write(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
+  socket.destroySoon();
 }

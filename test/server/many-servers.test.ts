@@ -1,6 +1,8 @@
 /** Three servers on one store, behind the real nginx and the real HAProxy as the documents set them up. */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { get, type IncomingMessage } from 'node:http';
+import { once } from 'node:events';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
@@ -127,6 +129,17 @@ describe.each(BALANCERS.filter(({ isThere }) => isThere))('three servers behind 
     // Each of them is the first once. Only a server that can read the log finds the token wrong.
     for (const { origin } of servers)
       expect(await offeredTo(balancer, asking), origin).toMatchObject({ code: 'bad-token' });
+  });
+
+  test.each([
+    ['is too new', '/socket.io/?EIO=4&transport=websocket&version=9999'],
+    ['leads nowhere', '/nowhere'],
+  ])('a WebSocket that %s is refused, and the balancer takes no server for dead', async (_what, address) => {
+    const key = { 'Sec-WebSocket-Version': '13', 'Sec-WebSocket-Key': Buffer.alloc(16).toString('base64') };
+    const asking = get(balancer.origin + address, { headers: { Connection: 'Upgrade', Upgrade: 'websocket', ...key } });
+    const [answer] = (await once(asking, 'response')) as [IncomingMessage];
+    answer.resume();
+    expect([answer.statusCode, (await fetch(`${balancer.origin}/readyz`)).status]).toEqual([404, 200]);
   });
 
   test('a server that cannot write sends its people to the others, and takes nobody until it can', async () => {
