@@ -2,10 +2,10 @@
  * What a server does whose games others may have as well. No server knows of the others: the log decides between them, and the
  * balancer in front says who goes where.
  */
+import { ServerResponse, STATUS_CODES, type IncomingMessage } from 'node:http';
 import type { Log } from '../shared/host/base/deps.ts';
 import type { Host } from '../shared/host/host.ts';
-import { WIRE_VERSION } from '../shared/wire/wire.ts';
-import type { Sockets } from './socket/socket-server.ts';
+import type { Sockets, SocketsOptions } from './socket/socket-server.ts';
 
 export interface OneOfMany {
   /** Whoever comes may stay here. */
@@ -22,7 +22,12 @@ const PATIENCE_MS = 500;
 const BETWEEN_MS = 100;
 
 /** `elsewhere`: homes of which only a newer server can read everything. */
-export function oneOfMany(host: Host, sockets: Sockets, log: Log, elsewhere: ReadonlySet<string>): OneOfMany {
+export function oneOfMany(
+  host: Host,
+  sockets: Sockets,
+  log: Log,
+  { elsewhere, wireVersion }: Pick<SocketsOptions, 'elsewhere' | 'wireVersion'>,
+): OneOfMany {
   let leaving = false;
   /** The store did not answer when it was asked last. */
   let silent = false;
@@ -34,25 +39,20 @@ export function oneOfMany(host: Host, sockets: Sockets, log: Log, elsewhere: Rea
     const said = new URL(url, 'http://here').searchParams;
     if (said.has('sid')) return null;
     if (!ready()) return 503;
-    const isNewer = Number(said.get('version') ?? 0) > WIRE_VERSION;
+    const isNewer = Number(said.get('version') ?? 0) > wireVersion;
     return isNewer || elsewhere.has(said.get('home') ?? '') ? 404 : null;
   };
 
   // A balancer that hears this asks the next server. After a 503 it leaves this one alone for a while.
-  sockets.engine.use(
-    (
-      request: { url: string },
-      response: { writeHead: (status: number) => void; end: () => void },
-      next: () => void,
-    ) => {
-      const status = refusalOf(request.url);
-      if (status === null) next();
-      else {
-        response.writeHead(status);
-        response.end();
-      }
-    },
-  );
+  sockets.engine.use((request: IncomingMessage, response: unknown, next: () => void) => {
+    const status = refusalOf(request.url ?? '');
+    if (status === null) next();
+    else if (response instanceof ServerResponse) response.writeHead(status).end();
+    else refuseUpgrade(request, status);
+  });
+  sockets.httpServer.on('upgrade', (request: IncomingMessage) => {
+    if (request.url?.startsWith(`${sockets.path()}/`) !== true) refuseUpgrade(request, 404);
+  });
 
   const looking = setInterval(() => {
     host.dropBehind().then(
@@ -87,4 +87,11 @@ export function oneOfMany(host: Host, sockets: Sockets, log: Log, elsewhere: Rea
       clearInterval(watching);
     },
   };
+}
+
+/** Engine.IO would hang up without a word. A balancer takes that for a dead server. */
+function refuseUpgrade({ socket }: IncomingMessage, status: number): void {
+  socket.on('error', () => undefined);
+  socket.write(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
+  socket.destroySoon();
 }

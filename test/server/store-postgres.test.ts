@@ -4,6 +4,7 @@ import type { Store } from '../../shared/host/base/store.ts';
 import { openDatabase } from '../../server/store/open-database.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { badLineTo } from '../support/bad-line.ts';
+import { PATIENCE_MS } from '../support/patience.ts';
 import { newDatabase, sql } from '../support/postgres.ts';
 import { append, lineAt, linesOf, storeContract } from '../support/store-contract.ts';
 
@@ -13,7 +14,7 @@ const SILENT = { warn: () => undefined };
 const EMPTY = 'DELETE FROM three_armies.heads; DELETE FROM three_armies.log; DELETE FROM three_armies.names';
 
 async function opened(address: string): Promise<Store> {
-  const store = await openDatabase(address, SILENT);
+  const store = await openDatabase(address, SILENT, { patience: PATIENCE_MS });
   if (typeof store === 'string') throw new Error(store);
   return store;
 }
@@ -40,6 +41,20 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
       const kept = await Promise.all(stores.map((one) => one.commit([append('a', 0)])));
       expect(kept.flat().sort()).toEqual(['kept', 'stale', 'stale', 'stale']);
       for (const one of stores) await one.close();
+    });
+
+    test('I3: that race for one of two tied streams never keep half of them', async () => {
+      const other = await opened(address);
+      await store.commit([append('game', 0), append('room', 0)]);
+      for (let game = 1, room = 1; game < 30; game += 1) {
+        const [[alone], tied] = await Promise.all([
+          other.commit([append('game', game)]),
+          store.commit([append('game', game), { ...append('room', room), tied: true }]),
+        ]);
+        expect(tied).toEqual(alone === 'kept' ? ['stale', 'stale'] : ['kept', 'kept']);
+        if (alone === 'stale') room += 1;
+      }
+      await other.close();
     });
 
     test('I3: that append to the same streams all the time lose nothing, and never the same place', async () => {
@@ -107,9 +122,11 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
       ['lost', false],
       ['taken', true],
     ] as const) {
-      line.state = other ? 'dead' : 'deaf';
-      await expect(own.commit([append(stream, 0)])).rejects.toThrow();
+      // The line is there before it breaks.
+      await own.lengths([]);
       if (other) await store.commit([append(stream, 0, 2)]);
+      line.state = 'deaf';
+      await expect(own.commit([append(stream, 0)])).rejects.toThrow();
       line.state = 'whole';
       expect(await own.commit([append(stream, 0), append(`${stream} too`, 0)])).toEqual([
         other ? 'stale' : 'kept',
@@ -118,6 +135,21 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
     }
     expect(await linesOf(store, 'lost')).toHaveLength(1);
     expect(await own.commit([append('lost', 0)])).toEqual(['stale']);
+    await own.close();
+    line.close();
+  });
+
+  test('a line that breaks within a transaction rejects what was asked, and does not end the server', async () => {
+    const { port } = new URL(address);
+    const line = await badLineTo(Number(port));
+    const own = await opened(address.replace(port, String(line.port)));
+    await own.commit([append('broken', 0)]);
+    line.state = 'deaf';
+    // An error that nobody listens to fails the whole run.
+    await expect(own.remove('broken')).rejects.toThrow();
+    line.state = 'whole';
+    await own.remove('broken');
+    expect(await own.read('broken')).toEqual([]);
     await own.close();
     line.close();
   });

@@ -3,31 +3,65 @@ import path from 'node:path';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
 import { openDatabase } from '../../server/store/open-database.ts';
-import { LOG_VERSION } from '../../shared/host/base/newer-stream.ts';
+import { LOG_VERSION, NewerStream } from '../../shared/host/base/newer-stream.ts';
+import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { hasNginx } from '../../tools/local-nginx.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
+import { instructorAt, studentsAt } from '../support/live-class.ts';
+import { LivePlayer } from '../support/live-player.ts';
 import { comeBack, tryToComeBack } from '../support/live-return.ts';
-import { startServer } from '../support/live-server.ts';
+import { startServer, type LiveServer } from '../support/live-server.ts';
 import { seatTable } from '../support/live-table.ts';
 import { startBalancer } from '../support/nginx.ts';
+import { PATIENCE_MS } from '../support/patience.ts';
+import { playingClass } from '../support/playing-class.ts';
 import { newDatabase } from '../support/postgres.ts';
 import { StubbornPlayer } from '../support/stubborn-player.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const log = pino({ level: 'silent' });
 
+/** So many versions ahead of this one, in its logs and on the wire. */
+async function serverOn(address: string, newer: number, port = 0): Promise<LiveServer> {
+  const store = await openDatabase(address, log, { version: LOG_VERSION + newer, patience: PATIENCE_MS });
+  if (typeof store === 'string') throw new Error(store);
+  return startServer({ store, shared: true, wireVersion: WIRE_VERSION + newer, port });
+}
+
+test.runIf(hasNginx && hasPostgres)(
+  'a class plays on with its old pages while one server after another is replaced by a newer one',
+  async () => {
+    const address = await newDatabase();
+    const servers = await Promise.all([0, 0, 0].map((newer) => serverOn(address, newer)));
+    const nginx = await startBalancer(
+      servers.map(({ origin }) => origin),
+      path.join(temporaryFolder(), 'nginx'),
+    );
+    onTestFinished(async () => {
+      await nginx.end();
+      await Promise.all(servers.map((server) => server.close()));
+    });
+    const playing = await playingClass(8, (home) => `${nginx.origin}?home=${home}`);
+    const version = WIRE_VERSION + 1;
+    for (const [i, { origin, close }] of servers.entries()) {
+      await close();
+      servers[i] = await serverOn(address, 1, Number(new URL(origin).port));
+      await playing.allActAgain();
+      const newPage = new LivePlayer(`${origin}?version=${version}`, 'a new page', { version });
+      await expect(newPage.connected()).resolves.toBeUndefined();
+      newPage.close();
+    }
+    await playing.endAndExpectAll();
+  },
+);
+
 test.runIf(hasNginx && hasPostgres)(
   'an older server leaves a game to the newer one that has written there, and a newer page as well',
   async () => {
     const address = await newDatabase();
-    const servers = await Promise.all(
-      [0, 0, 1].map(async (newer) => {
-        const store = await openDatabase(address, log, LOG_VERSION + newer);
-        if (typeof store === 'string') throw new Error(store);
-        return startServer({ store, shared: true });
-      }),
-    );
+    const servers = await Promise.all([0, 0, 1].map((newer) => serverOn(address, newer)));
     const [old, , latest] = servers.map(({ origin }) => origin);
     if (old === undefined || latest === undefined) throw new Error('no servers');
     const nginx = await startBalancer(
@@ -53,7 +87,35 @@ test.runIf(hasNginx && hasPostgres)(
     expect(await tryToComeBack(`${old}?home=${code}`, player.line, 'A1 at the old one')).toBeNull();
     expect(await handshake(code)).toBe(404);
     expect([await handshake('OTHER'), await handshake('OTHER', WIRE_VERSION + 1)]).toEqual([200, 404]);
+    // Nobody bars a home by asking for what is not of it.
+    expect(await tryToComeBack(`${old}?home=OTHER`, player.line, 'A1 under another home')).toBeNull();
+    expect(await handshake('OTHER')).toBe(200);
     for (const line of [other, player.line]) line.close();
     table.close();
   },
 );
+
+test('a room of a class is at home in it: where the room is newer, that class goes elsewhere, and no other', async () => {
+  const store = memoryStore(Date.now);
+  const latest = await startServer({ store, shared: true });
+  onTestFinished(latest.close);
+  const [instructor, stranger] = [instructorAt(latest), instructorAt(latest)];
+  const [own, other] = [await instructor.openClass(), await stranger.openClass()];
+  const [student] = await studentsAt(latest, own, 1);
+  await instructor.rule({ type: 'seat', all: false });
+  await student?.enterRoom();
+  const code = student?.code ?? '';
+  expect(await stranger.request('look', { code })).toMatchObject({ room: { code }, home: own });
+
+  const read: typeof store.read = (stream, after) =>
+    stream === roomStream(code) ? Promise.reject(new NewerStream(stream)) : store.read(stream, after);
+  const old = await startServer({ store: { ...store, read }, shared: true });
+  onTestFinished(old.close);
+  const afterALook = async (home: string): Promise<number> => {
+    const line = new LivePlayer(`${old.origin}?home=${home}`, home);
+    expect(await line.request('look', { code })).toMatchObject({ code: 'moved' });
+    await line.until(() => !line.socket.connected, 'the end of the line');
+    return (await fetch(`${old.origin}/socket.io/?EIO=4&transport=polling&home=${home}`)).status;
+  };
+  expect([await afterALook(other), await afterALook(own)]).toEqual([200, 404]);
+});
