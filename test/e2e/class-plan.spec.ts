@@ -7,7 +7,7 @@ import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { playRound } from '../support/live-round.ts';
 import { expect, test } from './fixtures.ts';
 import { attend } from './table/class.ts';
-import { look } from './table/look.ts';
+import { look, PHONE } from './table/look.ts';
 import type { Person } from './table/person.ts';
 
 const BROWSERS = 12;
@@ -52,7 +52,8 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
 
   // Who comes first is seated first: officers.
   const people: Person[] = [];
-  for (let i = 1; i <= BROWSERS; i += 1) people.push(await attend(browser, code, `Browser ${i}`, { baseURL: origin }));
+  for (let i = 1; i <= BROWSERS; i += 1)
+    people.push(await attend(browser, code, `Browser ${i}`, { baseURL: origin, viewport: PHONE }));
   const simulated = Array.from({ length: SIMULATED }, (_, i) => new LiveStudent(origin, `simulated ${i + 1}`));
   for (const [i, student] of simulated.entries()) {
     expect(await student.attend(code, NAMES[i] ?? `Student ${i + 1}`)).toMatchObject({ ok: true });

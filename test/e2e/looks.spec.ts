@@ -1,5 +1,6 @@
 import { expect, test } from './fixtures.ts';
 import { DAMAGED, FATAL, SOUND } from './records.ts';
+import { violations } from './table/axe.ts';
 import { change, check, LAPTOP, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
 
 /** Each size in each language and theme. */
@@ -34,6 +35,14 @@ test('the judge, before and after: nothing sticks out, and axe finds nothing', a
     await change(page, looks);
     await check(page, `${looks.name}, with records`);
   }
+});
+
+test('axe finds words that are too pale, in a colour that it has met before', async ({ page }) => {
+  await page.goto('/lessons/none-such');
+  await check(page, 'as it is');
+  await page.getByRole('heading', { level: 1 }).evaluate(({ style }) => style.setProperty('color', 'var(--raised)'));
+  for (const time of ['first', 'second'])
+    expect(await violations(page), time).toMatchObject([{ id: 'color-contrast' }]);
 });
 
 test('a way through a room: first page, lobby, watching, verdict', async ({ page, browser }) => {

@@ -2,15 +2,12 @@
  * A look at a page: no words overflow, and axe finds nothing. A test plays its way to a state once; the page that is
  * open then changes its size, theme and language. SCREENS=1 keeps the pictures in test-results/screens.
  */
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
-import type axe from 'axe-core';
 import { expect } from '../fixtures.ts';
+import { violations } from './axe.ts';
 import { overflowing } from './overflow.ts';
 
-/** The short one of its two builds: each new document reads it. */
-const AXE = readFileSync(path.join(import.meta.dirname, '../../../node_modules/axe-core/axe.min.js'), 'utf8');
 const SCREENS = path.join(import.meta.dirname, '../../../test-results/screens');
 const KEEP = process.env['SCREENS'] === '1';
 
@@ -93,13 +90,4 @@ export function smallFields(page: Page): Promise<readonly string[]> {
       .filter((field) => field.checkVisibility() && Number.parseFloat(getComputedStyle(field).fontSize) < 16)
       .map((field) => `${field.tagName} ${field.id} ${field.className}`),
   );
-}
-
-/** Axe comes into each document once: reading its source takes as long as half a look. */
-async function violations(page: Page): Promise<readonly unknown[]> {
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`${AXE}; axe.configure({ noHtml: true })`);
-  return page.evaluate(async () => {
-    const { run } = (window as unknown as { readonly axe: typeof axe }).axe;
-    return (await run({ resultTypes: ['violations'] })).violations;
-  });
 }

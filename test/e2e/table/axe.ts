@@ -1,0 +1,36 @@
+/** What axe finds on a page, by all of its rules. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Page } from '@playwright/test';
+import type axeCore from 'axe-core';
+
+/** The short one of its two builds: each new document reads it. */
+const SOURCE = readFileSync(path.join(import.meta.dirname, '../../../node_modules/axe-core/axe.min.js'), 'utf8');
+
+type Channels = Readonly<Record<'r' | 'g' | 'b' | 'alpha', number>>;
+interface Color extends Channels {
+  parseString: (this: Color, text: string) => Color;
+}
+/** In the page. */
+declare const axe: typeof axeCore & { commons: { color: { Color: { prototype: Color } } } };
+
+/** Axe parses the same few colours for every word, which takes a third of its time. */
+function parseColorsOnce(): void {
+  const { prototype } = axe.commons.color.Color;
+  const parse = prototype.parseString;
+  const known = new Map<string, Channels>();
+  prototype.parseString = function (text) {
+    const { r, g, b, alpha } = known.get(text) ?? parse.call(this, text);
+    known.set(text, { r, g, b, alpha });
+    return Object.assign(this, { r, g, b, alpha });
+  };
+}
+
+/** Axe comes into each document once: reading its source takes as long as half a look. */
+export async function violations(page: Page): Promise<readonly axeCore.Result[]> {
+  if (!(await page.evaluate(() => 'axe' in window))) {
+    await page.evaluate(`${SOURCE}; axe.configure({ noHtml: true })`);
+    await page.evaluate(parseColorsOnce);
+  }
+  return page.evaluate(async () => (await axe.run({ resultTypes: ['violations'] })).violations);
+}
