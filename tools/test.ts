@@ -1,6 +1,7 @@
 /** npm test: everything, the tests in a real browser included. Arguments are passed to vitest, and then it runs alone. */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { buildIfStale } from './build.ts';
 import { ensureChromium } from './chromium.ts';
 import { ROOT, runAll, runPackage, type Step } from './command.ts';
 import { compileMessages } from './messages.ts';
@@ -84,7 +85,9 @@ if (import.meta.filename === process.argv[1]) {
   const alone = args.length > 0;
   forgetResults();
   compileMessages();
-  const failedSteps = await runAll(alone ? [unit(args)] : [UNIT_TESTS, BROWSER_TESTS]);
+  // Both kinds of tests start the built server.
+  if (!alone) await buildIfStale();
+  const failedSteps = await runAll(alone ? [unit(args)] : [BROWSER_TESTS, UNIT_TESTS], alone ? 1 : 2);
   console.log(`\n${totals(!alone)}`);
   process.exitCode = failedSteps.length > 0 ? 1 : 0;
 }

@@ -15,6 +15,11 @@ import { WatchedGame } from '../support/watched-game.ts';
 
 const GAMES = Array.from({ length: 300 }, (_, i) => randomGame(9000 + i));
 
+/** Asked a million times: `expect` would take ten times as long as the advice does. */
+function expectNone(found: readonly unknown[], where: string): void {
+  if (found.length > 0) expect(found, where).toEqual([]);
+}
+
 describe('advice', () => {
   test('fog: it sees a view and nothing else', () => {
     expectTypeOf(adviceOn).parameters.toEqualTypeOf<[PlayerView, string]>();
@@ -33,12 +38,13 @@ describe('advice', () => {
           for (const { letter } of view.received.values()) {
             if (!isRequest(letter)) continue;
             const { entry, reply } = adviceOn(view, letter.id);
-            expect(hintsOn(view, { type: 'answer', re: letter.id, entry, reply })).toEqual([]);
+            const where = `${game.header.id} ${event.seq}`;
+            expectNone(hintsOn(view, { type: 'answer', re: letter.id, entry, reply }), where);
             const answered: ProtocolEvent = {
               ...{ seq: event.seq + 1, at: event.at, type: 'answered', by: view.seat, re: letter.id },
               ...{ notebook: enter(view.notebook, entry), reply: reply && toReply(reply, letter, 'new') },
             };
-            expect(findings(watched.referee, answered), `${game.header.id} ${event.seq}`).toEqual([]);
+            expectNone(findings(watched.referee, answered), where);
             given += 1;
           }
         }
@@ -59,13 +65,13 @@ describe('advice', () => {
           if (command === null) continue;
           types.add(command.type);
           const where = `${game.header.id} ${event.seq}`;
-          expect(hintsOn(view, command), where).toEqual([]);
+          expectNone(hintsOn(view, command), where);
           for (const asked of eventsOf(command, view.seat)) {
             const found = findings(watched.referee, asked);
-            expect(
+            expectNone(
               found.filter(({ rule }) => rule !== 'O6'),
               where,
-            ).toEqual([]);
+            );
           }
         }
       }
@@ -171,7 +177,8 @@ function eventsOf(command: PlayerCommand, by: Seat): readonly ProtocolEvent[] {
       const { to, ...contents } = command;
       const { type: kind, ...rest } = contents;
       return to.map((addressee) => ({
-        ...stamp,
+        seq: stamp.seq,
+        at: stamp.at,
         type: 'sent',
         letter: { id: 'new', from: by, to: addressee, kind, ...rest } as SentLetter,
       }));

@@ -4,13 +4,12 @@ import { once } from 'node:events';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Cluster } from '../../tools/local-postgres.ts';
-import { BUILT_SERVER, isBuilt } from '../../tools/build.ts';
 import { freePort } from '../../tools/free-port.ts';
 import { badLineTo, type BadLine } from './bad-line.ts';
 import { metricAt } from './eventually.ts';
 import { startBalancer, type Balancer } from './nginx.ts';
 import { newCluster } from './postgres.ts';
-import { readyAt } from './server-process.ts';
+import { readyAt, SERVER } from './server-process.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 const LIMITS = JSON.stringify({ requestsPerSecond: 10_000, requestsAtOnce: 10_000 });
@@ -31,10 +30,9 @@ export class FleetServer {
   }
 
   async start(): Promise<void> {
-    const args = isBuilt() ? [BUILT_SERVER] : ['tools/run.mjs', 'server/main.ts'];
     const env = { HOST: '127.0.0.1', PORT: String(this.#port), DATABASE_URL: this.#database, LIMITS };
     const stdio = ['ignore', 'pipe', 'pipe'] as const;
-    this.#process = spawn(process.execPath, args, { cwd: ROOT, stdio: [...stdio], env: { ...process.env, ...env } });
+    this.#process = spawn(process.execPath, SERVER, { cwd: ROOT, stdio: [...stdio], env: { ...process.env, ...env } });
     await readyAt(this.#process);
   }
 
