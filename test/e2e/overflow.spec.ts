@@ -75,7 +75,9 @@ test('lessons of one’s own, sound and with faults', async ({ page }) => {
   await fits(page, 'editor with faults');
 });
 
-test('a room before its game, a class that nobody has come to, and where nothing is', async ({ page }) => {
+test('words fit, and no field makes an iPhone zoom in: a lobby, an empty class, and where nothing is', async ({
+  page,
+}) => {
   await page.goto('/');
   await page.getByLabel(/your name|你的名字/).fill('Ada 小明');
   await page.getByRole('button', { name: /^(Open a room|开房间)$/ }).click();

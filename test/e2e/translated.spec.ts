@@ -31,7 +31,7 @@ async function translate(page: Page): Promise<void> {
   });
 }
 
-test('every text changes that would change otherwise', async ({ page }) => {
+test('translated by the browser, every text changes that would change otherwise', async ({ page }) => {
   const words = () => page.locator('body').innerText();
   const change = () => page.locator('header button[lang]').click();
   await page.goto('/');
