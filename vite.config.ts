@@ -1,22 +1,8 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
+import { chunkGroups } from './tools/chunk-groups.ts';
 import { dictionaries } from './tools/dictionaries.ts';
 import { compileMessages } from './tools/messages.ts';
-
-/**
- * Each file is a request, and costs a slow phone more than its length. So the first page is one. What a game needs is two: the
- * first page fetches them while nothing else is to do. Each has all that its modules import. The rest is what many parts share.
- */
-const GROUPS = [
-  { name: 'first', tags: ['$initial' as const] },
-  { name: 'room', test: /\/client\/pages\/Room(Page|Pages)\.svelte$/ },
-  { name: 'table', test: /\/client\/table\/PlayerTable\.svelte$/ },
-  {
-    name: 'common',
-    minShareCount: 7,
-    test: (id: string) => !/\/shared\/(diagram|replay)\/|\/client\/library\//.test(id),
-  },
-];
 
 export default defineConfig({
   root: 'client',
@@ -35,7 +21,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },
-      output: { codeSplitting: { groups: GROUPS } },
+      output: { codeSplitting: { groups: chunkGroups() } },
     },
   },
   worker: { format: 'es' },

@@ -13,6 +13,7 @@ const SOURCES = [
   'examples',
   'vite.config.ts',
   'tools/build.ts',
+  'tools/chunk-groups.ts',
   'tools/dictionaries.ts',
   'tools/first-screen.ts',
   'tools/messages.ts',

@@ -60,7 +60,7 @@ const sentences = (): string =>
     .join('');
 
 /** What a game needs. The home page fetches it while it is made: the line has nothing else to do (client/pages/ahead.ts). */
-const SOON = /^(?:room|table|alone-host\.worker)-.*\.js$/;
+const SOON = /^(?:rules|lessons|room|table|alone-host\.worker)-.*\.js$/;
 const soon = (): string =>
   readdirSync(path.join(PAGE, 'assets'))
     .flatMap((name) => (SOON.test(name) ? [`<meta name="soon" content="./assets/${name}" />`] : []))

@@ -19,7 +19,10 @@ export const PAGES: Pages = {
   '/glossary': () => comes(() => import('./GlossaryPage.svelte')),
   '/replay': () => comes(() => import('./LibraryPage.svelte')),
   '/replay/shared': () => comes(() => import('./SharedReplayPage.svelte')),
-  '/replay/:id': () => comes(() => import('./ReplayPage.svelte')),
+  '/replay/:id': () => {
+    void Promise.allSettled([import('./OpenSession.svelte')]);
+    return comes(() => import('./ReplayPage.svelte'));
+  },
   '/replay/:id/retry': () => comes(() => import('./RetryPage.svelte')),
   '/retry': () => comes(() => import('./RetryPage.svelte')),
   '/room/:code': () => {

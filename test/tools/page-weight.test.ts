@@ -39,7 +39,7 @@ function whole(file: string, found = new Set<string>()): ReadonlySet<string> {
 const stem = (file: string): string => file.replace(/-[\w-]{8}\.\w+$/, '');
 
 /** The first page, and what a game needs: the first page fetches that while nothing else is to do (client/pages/ahead.ts). */
-const SOON = ['index', 'room', 'table'];
+const SOON = ['index', 'rules', 'lessons', 'room', 'table'];
 /** Whose sentences a file has, where that is not its own name. */
 const SAYS: Readonly<Record<string, readonly string[]>> = {
   index: ['main'],
