@@ -26,9 +26,11 @@ async function firstPaint(): Promise<void> {
 }
 
 async function begin(): Promise<void> {
-  await Promise.all([language.arrives(), firstPaint()]);
-  const target = document.getElementById('app');
+  await firstPaint();
+  fetchFiles();
   document.body.insertAdjacentHTML('beforeend', SYMBOLS);
+  await language.arrives();
+  const target = document.getElementById('app');
   if (target) mount(App, { target });
   document.getElementById('not-started')?.remove();
 }
@@ -36,4 +38,3 @@ async function begin(): Promise<void> {
 startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, fetchAhead);
 followTranslation(document);
 void begin();
-fetchFiles();

@@ -26,6 +26,7 @@
   import { pictureWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
   import { summaryWords } from './summary.ts';
+  import Soon from '../parts/Soon.svelte';
 
   interface Props {
     armies: number;
@@ -279,9 +280,9 @@
       {@attach picks}
     >
       <desc id="{id}-words">{drawn.words}</desc>
-      <PictureShapes {picture} cursor={cursorAt} />
+      <Soon><PictureShapes {picture} cursor={cursorAt} /></Soon>
       {#if cursorLine !== null}<path class="cursor" d={cursorLine} />{/if}
-      <Spots {items} from={looked?.seq ?? 0} {onpick} {turnpage} />
+      <Soon><Spots {items} from={looked?.seq ?? 0} {onpick} {turnpage} /></Soon>
     </svg>
   </div>
   {#if shown.length < whole.length}
@@ -302,11 +303,13 @@
   {/if}
   <p class="hidden" id="{id}-keys">{m.diagram_keys()}</p>
 
-  <section class="hidden" aria-label={m.diagram_events()}>
-    <ol>
-      {#each listed as { seq: event, words } (event)}<li>{words}</li>{/each}
-    </ol>
-  </section>
+  <Soon
+    ><section class="hidden" aria-label={m.diagram_events()}>
+      <ol>
+        {#each listed as { seq: event, words } (event)}<li>{words}</li>{/each}
+      </ol>
+    </section></Soon
+  >
 </figure>
 
 <style>

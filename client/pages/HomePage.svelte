@@ -4,6 +4,7 @@
 </script>
 
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import type { Seat } from '../../shared/paxos/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import StartHere from '../lessons/StartHere.svelte';
@@ -15,6 +16,7 @@
   import { HAS_SERVER } from '../browser/base.ts';
   import NeedsServer from '../parts/NeedsServer.svelte';
   import Page from '../parts/Page.svelte';
+  import Soon from '../parts/Soon.svelte';
   import { goToDesk, goToRoom, readyRoom } from '../browser/navigation.ts';
   import { openClass } from '../net/own-classes.ts';
   import BackToClass from '../home/BackToClass.svelte';
@@ -25,6 +27,9 @@
   import Story from '../home/Story.svelte';
 
   type Way = 'play' | 'open';
+
+  /** Only then is the map seen, and the doors may be in sight. The styles have the same width. */
+  const wide = new MediaQuery('min-width: 1241px', true);
 
   let name = $state(recallName());
   let code = $state(typed);
@@ -66,7 +71,7 @@
 <Page title={m.home_title()}>
   {#if HAS_SERVER}<BackToClass />{/if}
   <section class="hero" aria-labelledby="pitch">
-    <Valley />
+    {#if wide.current}<Valley />{/if}
     <div class="pitch">
       <h1 id="pitch">{m.home_heading()}</h1>
       <!-- Most who come have a code: from a wall or from a friend. -->
@@ -82,41 +87,43 @@
       {/if}
     </div>
   </section>
-  <ul class="doors">
-    <Door title={m.home_play()} words={m.home_play_words()}>
-      {#snippet picture()}<DoorPicture door="play" />{/snippet}
-      <button class="button" aria-disabled={opening !== null} onclick={() => void play('P1')}>
-        {m.home_play_officer()}
-      </button>
-      <button class="button" aria-disabled={opening !== null} onclick={() => void play('A1')}>
-        {m.home_play_general()}
-      </button>
-      {@render said('play')}
-    </Door>
-    {#if HAS_SERVER}
-      <Door title={m.home_open()} words={m.home_open_words()}>
-        {#snippet picture()}<DoorPicture door="open" />{/snippet}
-        <button class="button" aria-disabled={opening !== null} onclick={() => void open()}
-          >{m.home_open_button()}</button
-        >
-        {@render said('open')}
+  <Soon now={wide.current}
+    ><ul class="doors">
+      <Door title={m.home_play()} words={m.home_play_words()}>
+        {#snippet picture()}<DoorPicture door="play" />{/snippet}
+        <button class="button" aria-disabled={opening !== null} onclick={() => void play('P1')}>
+          {m.home_play_officer()}
+        </button>
+        <button class="button" aria-disabled={opening !== null} onclick={() => void play('A1')}>
+          {m.home_play_general()}
+        </button>
+        {@render said('play')}
       </Door>
-      <Door title={m.desk_open()} words={m.desk_open_words()}>
-        {#snippet picture()}<DoorPicture door="class" />{/snippet}
-        <OpenClass />
+      {#if HAS_SERVER}
+        <Door title={m.home_open()} words={m.home_open_words()}>
+          {#snippet picture()}<DoorPicture door="open" />{/snippet}
+          <button class="button" aria-disabled={opening !== null} onclick={() => void open()}
+            >{m.home_open_button()}</button
+          >
+          {@render said('open')}
+        </Door>
+        <Door title={m.desk_open()} words={m.desk_open_words()}>
+          {#snippet picture()}<DoorPicture door="class" />{/snippet}
+          <OpenClass />
+        </Door>
+      {:else}
+        <Door title={m.serverless_title()} words={m.serverless_words()}>
+          {#snippet picture()}<DoorPicture door="open" />{/snippet}
+          <NeedsServer />
+        </Door>
+      {/if}
+      <Door title={m.library_door()} words={m.library_door_words()}>
+        {#snippet picture()}<DoorPicture door="judge" />{/snippet}
+        <a class="button" href="/replay">{m.library_door_link()}</a>
+        <a class="button" href="/judge">{m.home_judge_link()}</a>
       </Door>
-    {:else}
-      <Door title={m.serverless_title()} words={m.serverless_words()}>
-        {#snippet picture()}<DoorPicture door="open" />{/snippet}
-        <NeedsServer />
-      </Door>
-    {/if}
-    <Door title={m.library_door()} words={m.library_door_words()}>
-      {#snippet picture()}<DoorPicture door="judge" />{/snippet}
-      <a class="button" href="/replay">{m.library_door_link()}</a>
-      <a class="button" href="/judge">{m.home_judge_link()}</a>
-    </Door>
-  </ul>
+    </ul></Soon
+  >
 </Page>
 
 {#snippet said(way: Way)}

@@ -2,6 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
+  import { isAlone } from '../net/alone-code.ts';
   import { Connection } from '../net/connection.svelte.ts';
   import { lineTo } from '../net/line.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
@@ -57,7 +58,7 @@
         />
       {/snippet}
     </Later>
-  {:else if view?.you.host}
+  {:else if view?.you.host ?? isAlone(place.code)}
     <Later part={() => import('./RoomPages.svelte')}>
       {#snippet children(RoomPages)}<RoomPages {model} />{/snippet}
     </Later>

@@ -15,6 +15,7 @@
   import LessonSheet from '../lessons/LessonSheet.svelte';
   import StartButton from '../lessons/StartButton.svelte';
   import { localized } from '../words/lesson-texts.ts';
+  import Soon from '../parts/Soon.svelte';
 
   const lesson = $derived(lessonWith(String(route.params.id ?? '')));
   let chosen = $state<Role | null>(null);
@@ -49,7 +50,7 @@
         <StartButton lesson={() => Promise.resolve(lesson)} {role}>{m.lesson_start()}</StartButton>
       </div>
       {#snippet below()}
-        <LessonSheet {lesson} />
+        <Soon><LessonSheet {lesson} /></Soon>
         <p class="line-2 screen-only"><PrintButton /><span class="quiet">{m.paper_words()}</span></p>
       {/snippet}
     </LessonIntro>

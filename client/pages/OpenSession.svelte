@@ -16,6 +16,7 @@
   import TourStop from '../replay/tour/TourStop.svelte';
   import type { Viewpoint } from '../replay/track.ts';
   import { VerdictOn } from '../replay/verdict.svelte.ts';
+  import Soon from '../parts/Soon.svelte';
 
   interface Props {
     /** Under which the library keeps it; null where it does not. */
@@ -92,7 +93,7 @@
           </Later>
           <Later part={() => import('../replay/tour/Tour.svelte')}>
             {#snippet children(Tour)}
-              <Tour index={session.index} {verdict} {guide} />
+              <Soon><Tour index={session.index} {verdict} {guide} /></Soon>
             {/snippet}
           </Later>
         {:else if judged.failed}

@@ -1,14 +1,12 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
+  import { inOwnFrame } from '../browser/frame-queue.ts';
 
-  /** Made a moment after what is looked at first: a slow phone answers in between. */
-  let { children }: { children: Snippet } = $props();
+  /** Made a moment after what is looked at first: a slow phone answers in between. `now`: it is in sight. */
+  let { now = false, children }: { now?: boolean; children: Snippet } = $props();
 
   let due = $state(false);
-  onMount(() => {
-    const timer = setTimeout(() => (due = true));
-    return () => clearTimeout(timer);
-  });
+  onMount(() => inOwnFrame(() => (due = true)));
 </script>
 
-{#if due}{@render children()}{/if}
+{#if now || due}{@render children()}{/if}

@@ -9,6 +9,7 @@
   import MapPanel from './MapPanel.svelte';
   import MindBoard from './MindBoard.svelte';
   import OfficerBoard from './OfficerBoard.svelte';
+  import Soon from '../parts/Soon.svelte';
 
   /** All that held at one moment, whoever knew it. Each is looked up, and none is worked out anew. */
   interface Props {
@@ -38,8 +39,8 @@
   );
 </script>
 
-<MapPanel {index} {seq} {moment} />
-<GaugeCard {reading} {chosen} />
-<NotebookBoard rows={notebooks} />
-<OfficerBoard rows={officers} quorum={quorumOf(armies)} />
-<MindBoard rows={minds} since={facts.since} {onseek} />
+<Soon><MapPanel {index} {seq} {moment} /></Soon>
+<Soon><GaugeCard {reading} {chosen} /></Soon>
+<Soon><NotebookBoard rows={notebooks} /></Soon>
+<Soon><OfficerBoard rows={officers} quorum={quorumOf(armies)} /></Soon>
+<Soon><MindBoard rows={minds} since={facts.since} {onseek} /></Soon>

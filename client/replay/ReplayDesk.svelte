@@ -184,37 +184,40 @@
         <p class="quiet">{m.replay_only_own({ who: seatLabel(seen.log.seat) })}</p>
       {/if}
       <div class="line" bind:clientWidth={width}>
-        {#if whole !== null && facts !== null && !follows}<GaugeBars {facts} {track} {scale} {place} />{/if}
+        {#if whole !== null && facts !== null && !follows}<Soon><GaugeBars {facts} {track} {scale} {place} /></Soon
+          >{/if}
       </div>
       <p class="event" aria-live={head.playing || hushed || follows ? 'off' : 'polite'}>{read.words}</p>
-      {#if !follows}<Jumps {jumps} seq={read.seq} onjump={go} />{/if}
+      {#if !follows}<Soon><Jumps {jumps} seq={read.seq} onjump={go} /></Soon>{/if}
       {#if whole !== null && !follows}
         {@const { armies, id } = whole.header}
-        <div class="tools screen-only wrap-2-4">
-          <Later part={() => import('../diagram/DiagramFilter.svelte')}>
-            {#snippet children(DiagramFilter)}
-              <DiagramFilter {armies} {numbers} bind:filter />
-            {/snippet}
-          </Later>
-          <Later part={() => import('../diagram/ExportMenu.svelte')}>
-            {#snippet children(ExportMenu)}
-              <ExportMenu
-                {armies}
-                session={id}
-                seen={whole.seen}
-                now={head.ends}
-                name={name === '' ? id : name}
-                {stretch}
-                {filter}
-              />
-            {/snippet}
-          </Later>
-        </div>
+        <Soon
+          ><div class="tools screen-only wrap-2-4">
+            <Later part={() => import('../diagram/DiagramFilter.svelte')}>
+              {#snippet children(DiagramFilter)}
+                <DiagramFilter {armies} {numbers} bind:filter />
+              {/snippet}
+            </Later>
+            <Later part={() => import('../diagram/ExportMenu.svelte')}>
+              {#snippet children(ExportMenu)}
+                <ExportMenu
+                  {armies}
+                  session={id}
+                  seen={whole.seen}
+                  now={head.ends}
+                  name={name === '' ? id : name}
+                  {stretch}
+                  {filter}
+                />
+              {/snippet}
+            </Later>
+          </div></Soon
+        >
       {/if}
     </section>
     {#if whole !== null && facts !== null}
       <div class="side stack-4">
-        <Soon><Boards index={whole} {facts} seq={read.head} moment={read.moment} onseek={go} /></Soon>
+        <Boards index={whole} {facts} seq={read.head} moment={read.moment} onseek={go} />
       </div>
     {:else if seen.log !== null}
       <div class="table">
@@ -240,11 +243,13 @@
     />
   </div>
 </div>
-<Later part={() => import('./KeyList.svelte')}>
-  {#snippet children(KeyList)}
-    <KeyList bind:open={listing} led={led !== undefined} />
-  {/snippet}
-</Later>
+<Soon
+  ><Later part={() => import('./KeyList.svelte')}>
+    {#snippet children(KeyList)}
+      <KeyList bind:open={listing} led={led !== undefined} />
+    {/snippet}
+  </Later></Soon
+>
 
 <style>
   .desk,

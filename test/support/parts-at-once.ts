@@ -1,7 +1,8 @@
-/** In tests of components the parts that the page fetches later are there at once. */
+/** In tests of components the parts that the page fetches or makes later are there at once. */
 import type { Plugin } from 'vite';
 
 const PART = /part=\{\(\) => import\('([^']+)'\)\}/g;
+const AT_ONCE = '<script>let { children } = $props();</script>{@render children()}';
 
 export function partsAtOnce(): Plugin {
   return {
@@ -9,6 +10,7 @@ export function partsAtOnce(): Plugin {
     enforce: 'pre',
     transform(code, id) {
       if (!id.endsWith('.svelte')) return null;
+      if (id.endsWith('/Soon.svelte')) return AT_ONCE;
       const names = [...new Set([...code.matchAll(PART)].map(([, name = '']) => name))];
       if (names.length === 0) return null;
       const imports = names.map((name, i) => `import * as part${i} from '${name}';`).join(' ');

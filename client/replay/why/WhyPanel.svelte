@@ -8,6 +8,7 @@
   import { showThere } from '../show-event.ts';
   import BlameChains from './BlameChains.svelte';
   import MendedGame from './MendedGame.svelte';
+  import Soon from '../../parts/Soon.svelte';
 
   /** What the judge says of the whole session; whatever it names leads to where it happened. */
   let { session, verdict, head }: { session: FullSession; verdict: Verdict; head: Playhead } = $props();
@@ -19,13 +20,13 @@
 
 <section class="card stack-3 pad-4-5" aria-labelledby="why-heading">
   <h2 class="heading-5" id="why-heading">{m.why_heading()}</h2>
-  <VerdictSheet {verdict} under={2} />
+  <Soon><VerdictSheet {verdict} under={2} /></Soon>
 </section>
 {#if verdict.blame.length > 0}
   <section class="card stack-3 pad-4-5" aria-labelledby="chain-heading">
     <h2 class="heading-5" id="chain-heading">{m.why_chain_heading()}</h2>
     <p class="quiet">{m.why_chain_words()}</p>
-    <BlameChains index={session.index} {verdict} />
+    <Soon><BlameChains index={session.index} {verdict} /></Soon>
     <p>
       <button class="button" aria-expanded={repaired} aria-controls="mended" onclick={() => (repaired = !repaired)}
         >{repaired ? m.why_mended_hide() : m.why_mended_show()}</button

@@ -9,8 +9,11 @@ const CUTS = 'data-cuts';
 
 /** A line for each element whose words overflow. */
 export async function overflowing(page: Page): Promise<readonly string[]> {
-  // Another typeface is as wide as it is.
-  await page.evaluate(() => document.fonts.ready);
+  await page.evaluate(async () => {
+    while (document.body.hasAttribute('data-unfinished')) await new Promise(requestAnimationFrame);
+    // Another typeface is as wide as it is.
+    await document.fonts.ready;
+  });
   return page.evaluate((cuts) => {
     /** Rounding, and the slant of a letter. */
     const SLACK = 1.5;
