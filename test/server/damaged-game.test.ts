@@ -4,6 +4,7 @@ import Database from 'better-sqlite3';
 import { pino } from 'pino';
 import { expect, test } from 'vitest';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
+import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { secondTab } from '../support/live-return.ts';
 import { startServer } from '../support/live-server.ts';
@@ -48,5 +49,30 @@ test('a changed order is not believed: its game is refused as damaged and named 
   expect(back.log).toMatchObject([{ type: 'ordered', value: '06:00' }]);
   expect(await back.act({ type: 'order', value: '05:00' })).toMatchObject({ ok: true });
   for (const player of [late, back]) player.close();
+  await server.close();
+});
+
+test('a stored game of an unknown format is not played on: it is refused, and named in the log once', async () => {
+  const store = memoryStore(Date.now);
+  const before = await startServer({ store });
+  const { host, close } = await seatTable(before);
+  const stream = `session/${host.session}`;
+  close();
+  await before.close();
+  const lines = (await store.read(stream))
+    .flatMap((one) => one.lines)
+    .map((line) => line.replace('record/1', 'record/9'));
+  await store.remove(stream);
+  await store.commit([{ stream, after: 0, lines, commands: [] }]);
+
+  const logged: string[] = [];
+  const log = pino({ level: 'warn' }, { write: (line: string) => void logged.push(line) });
+  const server = await startServer({ store, log });
+  const back = new LivePlayer(server.origin, 'back');
+  const place = { code: host.code, token: host.token, session: null, have: 0 };
+  for (let times = 0; times < 2; times += 1)
+    expect(await back.request('enter', place)).toMatchObject({ code: 'damaged' });
+  expect(logged).toEqual([expect.stringContaining(stream)]);
+  back.close();
   await server.close();
 });

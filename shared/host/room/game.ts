@@ -7,7 +7,7 @@ import type { Actor, Command } from '../../game/commands.ts';
 import { decide } from '../../game/decide.ts';
 import { nextRing } from '../../game/delivery.ts';
 import type { GameEvent } from '../../game/events.ts';
-import { playerHeader, type GameHeader } from '../../game/header.ts';
+import { playerHeader, RECORD_FORMAT, type GameHeader } from '../../game/header.ts';
 import { redact, redactionContext, type RedactionContext, type Viewer } from '../../game/redact.ts';
 import type { Refusal } from '../../game/refusal.ts';
 import { followEvent, newParts, type Parts } from '../../game/script-progress.ts';
@@ -17,6 +17,7 @@ import { seatsOf, type Seat } from '../../paxos/seats.ts';
 import type { Sight } from '../../room/state.ts';
 import type { GameView } from '../../wire/room-view.ts';
 import type { Clock } from '../base/clock.ts';
+import { DamagedStream } from '../base/damaged-stream.ts';
 import type { Append, Stretch } from '../base/store.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { inSteps } from '../base/in-steps.ts';
@@ -98,6 +99,8 @@ export class Game {
   static async resume(stretches: readonly Stretch[], options: Omit<GameOptions, 'header'>): Promise<Game> {
     const [first = '', ...lines] = stretches.flatMap((stretch) => stretch.lines);
     const header = JSON.parse(first) as GameHeader;
+    const format: string = header.format;
+    if (format !== RECORD_FORMAT) throw new DamagedStream(sessionStream(header.id), `unknown format: ${format}`);
     const game = new Game({ header, ...options }, lines.length + 1);
     const logs = new Map<ViewerKey, string[]>([...game.viewers.keys()].map((key) => [key, []]));
     await inSteps(lines, options.clock, (line) => {

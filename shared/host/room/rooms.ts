@@ -14,6 +14,8 @@ import { Room, type OfClass } from './room.ts';
 
 export class Rooms extends Registry<Room> {
   readonly #deps: RoomDeps;
+  /** Games that cannot be played on. The log names each once. */
+  readonly #setAside = new Set<string>();
 
   constructor(deps: Omit<RoomDeps, 'drop'>) {
     super(
@@ -48,7 +50,7 @@ export class Rooms extends Registry<Room> {
   }
 
   async #load(code: string): Promise<Room | null> {
-    const { store, clock, limits, ids, tellClass } = this.#deps;
+    const { store, clock, limits, ids, log, tellClass } = this.#deps;
     const stretches = await store.read(roomStream(code));
     if (stretches.length === 0) return null;
     const commands = new Set(stretches.flatMap((stretch) => stretch.commands));
@@ -84,6 +86,11 @@ export class Rooms extends Registry<Room> {
         keep: limits.tailEvents,
         speed: state.speed,
         red: state.class !== null || state.red !== null,
+      }).catch((error: unknown) => {
+        const stream = sessionStream(session);
+        if (!this.#setAside.has(stream)) log.error({ error, stream }, 'a game cannot be played on, and is set aside');
+        this.#setAside.add(stream);
+        throw error;
       });
     }
     const names = await store.names(roomStream(code));
