@@ -174,7 +174,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
       });
     } else {
       const { member, token } = knock;
-      this.#writer.run(null, null, () => this.#pending.deed({ type: 'rekey', member, token }), answer);
+      this.#writer.run(null, { who: by }, () => this.#pending.deed({ type: 'rekey', member, token }), answer);
     }
   }
 

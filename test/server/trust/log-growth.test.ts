@@ -1,13 +1,14 @@
 /** Whatever somebody asks for, as fast as a socket can: what it adds to the logs is bounded. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ClassCommand, StudentCommand } from '../../../shared/class/commands.ts';
+import { newToken } from '../../../server/system/random-ids.ts';
 import { systemClock } from '../../../server/system/system-clock.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { sizeOf, type Store } from '../../../shared/host/base/store.ts';
 import { oneOfficer } from '../../../shared/lessons/ladder/one-officer.ts';
 import type { RoomCommand } from '../../../shared/room/commands.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
-import { REQUESTS, type WireCommand } from '../../../shared/wire/schemas.ts';
+import { REQUESTS, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
 import { instructorAt, QUICK, studentsAt, type LiveInstructor, type LiveStudent } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
@@ -58,7 +59,12 @@ function typesOf(schema: unknown): readonly string[] {
 
 async function expectBounded(all: Readonly<Record<string, Again>>, schema: unknown, allowed: number): Promise<void> {
   expect(Object.keys(all).sort()).toEqual(typesOf(schema));
+  await expectEachBounded(all, allowed);
+}
+
+async function expectEachBounded(all: Readonly<Record<string, Again | null>>, allowed: number): Promise<void> {
   for (const [type, again] of Object.entries(all)) {
+    if (again === null) continue;
     // Whoever has waited has everything once more.
     now += HOUR;
     const before = written;
@@ -215,6 +221,47 @@ describe('in a class', () => {
       remove: (i) => teach({ type: 'remove', student: `s${(i % 7) + 1}` }),
     };
     await expectBounded(commands, REQUESTS.teach.entries.command, INSTRUCTOR);
+  });
+
+  test('no request makes a log grow without bound', async () => {
+    const { code } = instructor;
+    const host = await new LivePlayer(server.origin, 'host').open();
+    const guest = await new LivePlayer(server.origin, 'guest').join(host.code);
+    const room = host.code;
+    await instructor.rule({ type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null });
+    // A new request does not compile until it stands here.
+    const requests: Readonly<Record<RequestName, Again | null>> = {
+      // Their commands have the other tests of this file.
+      ...{ act: null, arrange: null, teach: null, study: null },
+      // Each begins a log of its own. They are opened in turns.
+      ...{ open: null, openClass: null, attempt: null },
+      // It adds what `relink` adds, and both pay together.
+      recover: null,
+      // One line for each game that somebody has paid for.
+      deleteSession: null,
+      // They add to no log.
+      ...{ look: null, enter: null, enterClass: null, record: null, assignment: null, results: null },
+      ...{ session: null, breaches: null, deeds: null, lesson: null, nameStudent: null },
+      ...{ stuck: null, nudge: null, lead: null, follow: null, debrief: null },
+      claim: async (i) => {
+        await guest.request('claim', { code: room, name: 'guest', token: newToken(), again: false });
+        await host.request('answerClaim', { claim: i + 1, admit: true, room });
+      },
+      answerClaim: async (i) => {
+        await guest.request('claim', { code, name: 'Student 1', token: newToken(), again: false });
+        await instructor.request('answerClaim', { claim: i + 1, admit: true });
+      },
+      join: (i) => guest.request('join', { code: room, name: `guest ${i}` }),
+      attend: (i) => guest.request('attend', { code, name: `guest ${i}`, token: newToken() }),
+      roster: (i) => instructor.request('roster', { students: [], only: i % 2 === 0 }),
+      relink: async () => {
+        const token = newToken();
+        await instructor.request('relink', { token });
+        await instructor.request('enterClass', { code, token });
+      },
+    };
+    expect(Object.keys(requests).sort()).toEqual(Object.keys(REQUESTS).sort());
+    await expectEachBounded(requests, AT_ONCE);
   });
 
   test('every command of a student', async () => {
