@@ -103,3 +103,14 @@ describe('a way back', () => {
     expect(entered).toMatchObject({ ok: true, room: { you: { name: 'Host', host: true } } });
   });
 });
+
+test('knocks under invented names block nobody’s way back, and no newcomer', async () => {
+  await begin();
+  const pest = guest('pest');
+  for (let i = 0; i < 60; i += 1)
+    await pest.request('claim', { code: host.code, name: `Nobody ${i}`, token: newToken(), again: false });
+  for (const name of ['Ann', 'Bea']) expect(await ask(name)).toEqual({ ok: true, in: false });
+  await host.until(() => asked().at(-1)?.[0] === 'Bea', 'the newcomer');
+  expect(asked()).toContainEqual(['Ann', 'm2']);
+  expect(asked()).toHaveLength(51);
+});

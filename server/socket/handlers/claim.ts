@@ -63,7 +63,6 @@ function knock(room: Room, { name, token, again }: Claiming): Answer<'claim'> {
   return asked === 'open' ? refused('unknown-member') : answerTo(asked);
 }
 
-function answerTo(asked: 'waits' | 'over' | 'full'): Answer<'claim'> {
-  if (asked === 'full') return refused('too-many', { seconds: 10 });
+function answerTo(asked: 'waits' | 'over'): Answer<'claim'> {
   return asked === 'over' ? refused('claim-over') : { ok: true, in: false };
 }

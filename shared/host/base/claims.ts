@@ -15,8 +15,6 @@ interface Claim {
   down: boolean;
 }
 
-/** So many wait at once. */
-export const MOST_CLAIMS = 50;
 /** Whoever has not asked for so long does not wait any more: a phone in a pocket may be silent for a while. */
 const SILENT_MS = 120_000;
 
@@ -34,6 +32,11 @@ export class Claims<Whose extends string> {
     this.#changed = changed;
   }
 
+  /** All that are asked for, also in vain. The oldest comes first. */
+  get places(): readonly Whose[] {
+    return [...this.#claims.keys()];
+  }
+
   /** `since` is in seconds. */
   get waiting(): readonly { readonly claim: number; readonly whose: Whose; readonly since: number }[] {
     const now = this.#clock.now();
@@ -44,16 +47,15 @@ export class Claims<Whose extends string> {
 
   /**
    * Somebody asks for this student's place. The newest one waits for it; whoever asks `again` does not take it back from
-   * them. `full`: too many wait already.
+   * them.
    */
-  ask(whose: Whose, token: string, again: boolean): 'waits' | 'over' | 'full' {
+  ask(whose: Whose, token: string, again: boolean): 'waits' | 'over' {
     const before = this.#claims.get(whose);
     if (before?.token === token) {
       before.heard = this.#clock.now();
       return before.down ? 'over' : 'waits';
     }
     if (before !== undefined && again) return 'over';
-    if (before === undefined && this.#claims.size >= MOST_CLAIMS) return 'full';
     const now = this.#clock.now();
     // Behind all others: they are shown in the order in which they were made.
     this.#claims.delete(whose);

@@ -23,6 +23,9 @@ export interface Knock {
   readonly token: string;
 }
 
+/** Anybody can invent names, so only the latest wait. Whoever has to give way is noted again when they ask again. */
+const MOST_NEWCOMERS = 50;
+
 export class Door {
   readonly #room: DoorOwner;
   readonly #claims: Claims<Place>;
@@ -35,11 +38,14 @@ export class Door {
   }
 
   /** `open`: nobody need be asked. */
-  knock(name: string, token: string, again: boolean): 'waits' | 'over' | 'full' | 'open' {
+  knock(name: string, token: string, again: boolean): 'waits' | 'over' | 'open' {
     const { state, names } = this.#room;
     const member = [...names].find(([one, other]) => state.members.has(one) && sameName(other, name))?.[0];
     if (member === undefined && isOpen(state)) return 'open';
-    return this.#claims.ask(member ?? `new ${name}`, token, again);
+    const asked = this.#claims.ask(member ?? `new ${name}`, token, again);
+    const newcomers = this.#claims.places.filter((place) => place.startsWith('new '));
+    for (const place of newcomers.slice(0, -MOST_NEWCOMERS)) this.#claims.drop(place);
+    return asked;
   }
 
   /** The host answers. Who waits for the host's own place is let in by anybody, as long as the host is away. */

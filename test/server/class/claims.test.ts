@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { newToken } from '../../../server/system/random-ids.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
-import { MOST_CLAIMS } from '../../../shared/host/base/claims.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { fakeClock } from '../../support/fake-clock.ts';
 import { instructorAt, LiveStudent, studentsAt, type LiveInstructor } from '../../support/live-class.ts';
@@ -117,7 +116,7 @@ test('not-student, unknown-student, not-instructor: nobody has the instructor’
   expect(await claim(true)).toMatchObject({ code: 'unknown-student' });
 });
 
-test('whoever asks no more does not wait any more; so many wait at once', async () => {
+test('whoever asks no more does not wait any more', async () => {
   await server.close();
   const clock = fakeClock();
   server = await startServer({ clock });
@@ -126,11 +125,10 @@ test('whoever asks no more does not wait any more; so many wait at once', async 
   if (!opened.ok) throw new Error(opened.code);
   ({ code } = opened);
   instructor.code = code;
-  await studentsAt(server, code, MOST_CLAIMS + 1);
-  const askers = Array.from({ length: MOST_CLAIMS + 1 }, (_, i) => asker(`Student ${i + 1}`));
+  await studentsAt(server, code, 3);
+  const askers = Array.from({ length: 3 }, (_, i) => asker(`Student ${i + 1}`));
   const last = askers.pop();
   for (const { claim } of askers) expect(await claim()).toMatchObject({ ok: true });
-  expect(await last?.claim()).toMatchObject({ code: 'too-many' });
   clock.advance(100_000);
   expect(await askers[0]?.claim(true)).toMatchObject({ ok: true });
   clock.advance(100_000);
@@ -138,6 +136,6 @@ test('whoever asks no more does not wait any more; so many wait at once', async 
   expect(await instructor.enterClass(opened.token)).toMatchObject({ ok: true });
   expect(instructor.desk.claims.map(({ student, since }) => [student, since])).toEqual([
     ['s1', 200],
-    [`s${MOST_CLAIMS + 1}`, 0],
+    ['s3', 0],
   ]);
 });
