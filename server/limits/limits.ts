@@ -7,7 +7,7 @@ export const LIMITS = {
   hastyRequests: 400,
   /** Sockets of all players together. */
   sockets: 10_000,
-  /** Those of one address: some are left for others. Beyond, whoever is in no room and no class makes room. */
+  /** Those of one address: some are left for others. Beyond either, whoever is in no room and no class makes room. */
   socketsPerAddress: 8000,
   /** Bytes of one message; anything larger closes the socket that sent it. A roster of the longest names and ids fits in. */
   messageBytes: 192 * 1024,

@@ -19,17 +19,11 @@ export class Connections {
     this.#most = most;
   }
 
-  /** Whether this address may have one more, if need be in the place of one that it has. */
-  makeRoom(address: string): boolean {
+  /** Whether this address may have one more. On a full server, addresses that have the most give way first. */
+  makeRoom(address: string, isFull: boolean): boolean {
     const here = this.#byAddress.get(address) ?? new Map<Connection, Place | null>();
-    if (here.size < this.#most) return true;
-    for (const [connection, place] of here) {
-      if (place?.isNowhere === false) continue;
-      here.delete(connection);
-      connection.close();
-      return true;
-    }
-    return false;
+    if (here.size >= this.#most) return closeIdle(here);
+    return !isFull || [...this.#byAddress.values()].sort((a, b) => b.size - a.size).some(closeIdle);
   }
 
   add(address: string, connection: Connection): void {
@@ -46,4 +40,15 @@ export class Connections {
     const here = this.#byAddress.get(address);
     if (here?.has(connection) === true) here.set(connection, place);
   }
+}
+
+/** Closes the oldest that is in no room and no class. False where there is none. */
+function closeIdle(connections: Map<Connection, Place | null>): boolean {
+  for (const [connection, place] of connections) {
+    if (place?.isNowhere === false) continue;
+    connections.delete(connection);
+    connection.close();
+    return true;
+  }
+  return false;
 }

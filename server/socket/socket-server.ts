@@ -54,8 +54,8 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
     // With `cors` set a foreign origin would still connect by WebSocket: only this refuses it on both transports.
     allowRequest: (request, decide) => {
       const isOurs = isSameOrigin(request, origins);
-      const full =
-        isOurs && (sockets.engine.clientsCount >= limits.sockets || !connections.makeRoom(clientOf(askerOf(request))));
+      const isCrowded = sockets.engine.clientsCount >= limits.sockets;
+      const full = isOurs && !connections.makeRoom(clientOf(askerOf(request)), isCrowded);
       decide(full ? 'full' : null, isOurs && !full);
     },
   });

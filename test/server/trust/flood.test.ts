@@ -74,6 +74,17 @@ test('one address takes no more sockets than its share, and whoever is in a room
   for (const one of [player, ...others, elsewhere]) one.close();
 });
 
+test('idle sockets that fill the server shut nobody out: the address with the most gives way', async () => {
+  server = await startServer({ limits: { sockets: 3 } });
+  const from = (last: number) => ({ headers: { 'x-forwarded-for': `203.0.113.${last}` } });
+  const idle: RawSocket[] = [];
+  for (const last of [1, 2, 2]) idle.push(await RawSocket.connect(server.origin, from(last)));
+  const late = await RawSocket.connect(server.origin, from(3));
+  await idle[1]?.until(() => idle.some(({ closed }) => closed), 'room for another');
+  expect([...idle, late].map(({ closed }) => closed)).toEqual([false, true, false, false]);
+  for (const one of [...idle, late]) one.close();
+});
+
 describe('10 MB at once', () => {
   test('F9: by a websocket: only that socket is closed', async () => {
     server = await startServer();
