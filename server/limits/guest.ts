@@ -5,6 +5,8 @@
  * What that leaves to whoever guesses codes: `missesInAll` in ten minutes, and five a second in turns. That is some 8 a second,
  * from all addresses together. There are 30⁶ codes. One certain code takes more than a year. Any of a thousand takes a day,
  * and shows no more than that it is there. Tokens have 192 random bits: nobody guesses them, so nobody counts them.
+ *
+ * Codes in use at the guesser's own address are answered at once. Each two tries at those cost a new connection.
  */
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Limits } from './limits.ts';
@@ -34,6 +36,10 @@ class Counter implements Guest {
     return !this.#connection.connected;
   }
 
+  get waiting(): number {
+    return this.#waiting;
+  }
+
   get counted(): number {
     return this.#done + this.#waiting;
   }
@@ -58,7 +64,7 @@ class Counter implements Guest {
 }
 
 interface GuestDeps {
-  readonly rateLimits: Pick<RateLimits, 'codes' | 'passphrases' | 'openings'>;
+  readonly rateLimits: Pick<RateLimits, 'codes' | 'known' | 'passphrases' | 'openings'>;
   readonly limits: Pick<Limits, 'requestsAtOnce'>;
 }
 
@@ -67,6 +73,7 @@ export class ConnectedGuest {
   readonly #deps: GuestDeps;
   readonly #guesses: Counter;
   readonly #openings: Counter;
+  #code: string | null = null;
 
   constructor(address: string, connection: Connection, deps: GuestDeps) {
     this.address = address;
@@ -75,9 +82,27 @@ export class ConnectedGuest {
     this.#openings = new Counter(address, connection, deps.limits.requestsAtOnce);
   }
 
+  /** The code that it has shown to know last. Null: it has left. */
+  uses(code: string | null): void {
+    const { known } = this.#deps.rateLimits;
+    const before = this.#code;
+    this.#code = this.#guesses.gone ? null : code;
+    if (this.#code !== null) known.add(this.address, this.#code);
+    if (before !== null) known.release(this.address, before);
+  }
+
   /** What a code stands for, or `unknown`. */
-  lookUp<Found extends object>(find: () => Promise<Found | null>, unknown: Refused): Promise<Found | Refused> {
-    return this.#guess(this.#deps.rateLimits.codes, '', find, unknown);
+  async lookUp<Found extends object>(
+    code: string,
+    find: () => Promise<Found | null>,
+    unknown: Refused,
+  ): Promise<Found | Refused> {
+    const { codes, known } = this.#deps.rateLimits;
+    // One mistyped code may still wait. With more, a program would see which of them is answered first.
+    const isKnown = this.#guesses.waiting <= 1 && known.has(this.address, code);
+    const found = isKnown ? ((await find()) ?? unknown) : await this.#guess(codes, '', find, unknown);
+    if (!('ok' in found)) this.uses(code);
+    return found;
   }
 
   /** Null for the right passphrase of this class; `''`: for the password of the server. */

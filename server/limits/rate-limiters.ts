@@ -4,6 +4,7 @@ import type { Clock } from '../../shared/host/base/clock.ts';
 import { nameKey } from '../../shared/room/names.ts';
 import { blocked, consume, TEN_MINUTES } from './consume.ts';
 import type { CountTogether } from './count-together.ts';
+import { KnownCodes } from './known-codes.ts';
 import type { Limits } from './limits.ts';
 import { TurnLimit } from './turn-limit.ts';
 
@@ -15,6 +16,7 @@ const UNLIMITED = Number.MAX_SAFE_INTEGER;
 
 export interface RateLimits {
   readonly codes: TurnLimit;
+  readonly known: KnownCodes;
   /** Of classes, and the password of the server. People choose them, so they are tried out more slowly. */
   readonly passphrases: TurnLimit;
   /** Of rooms, and of classes. */
@@ -69,6 +71,7 @@ export function newRateLimits(limits: Limits, clock: Clock, together: CountToget
   };
   return {
     codes: new TurnLimit(codes, clock),
+    known: new KnownCodes(clock),
     passphrases: new TurnLimit(passphrases, clock),
     openings: new TurnLimit(openings, clock),
     forks: tally(limits.roomsPerAddress, TEN_MINUTES),

@@ -18,7 +18,7 @@ export type Counts<Done> = (done: Done) => boolean;
 
 interface Waiting {
   readonly guest: Guest;
-  readonly go: () => void;
+  readonly go: (hasTurn: boolean) => void;
 }
 
 export class Turns {
@@ -35,7 +35,7 @@ export class Turns {
 
   /** What `work` gives, once it is this guest's turn. */
   async take<Done>(guest: Guest, work: () => Promise<Done>, counts: Counts<Done>): Promise<Done | null> {
-    if (this.#taken) await this.#wait(guest);
+    if (this.#taken && !(await this.#wait(guest))) return null;
     this.#taken = true;
     let isCounted = false;
     try {
@@ -50,7 +50,7 @@ export class Turns {
     }
   }
 
-  #wait(guest: Guest): Promise<void> {
+  #wait(guest: Guest): Promise<boolean> {
     return new Promise((go) => {
       const line = this.#lines.get(guest.address) ?? [];
       line.push({ guest, go });
@@ -77,8 +77,12 @@ export class Turns {
     if (first === undefined) return;
     const [address, line] = first;
     const next = line.reduce((best, one) => (one.guest.counted < best.guest.counted ? one : best));
-    line.splice(line.indexOf(next), 1);
-    if (line.length === 0) this.#lines.delete(address);
-    next.go();
+    // Whoever has left would else stay in line for as long as others come first.
+    const others = line.filter((one) => one !== next);
+    for (const { guest, go } of others) if (guest.gone) go(false);
+    const rest = others.filter(({ guest }) => !guest.gone);
+    if (rest.length === 0) this.#lines.delete(address);
+    else this.#lines.set(address, rest);
+    next.go(true);
   }
 }

@@ -63,6 +63,7 @@ export class Session implements RoomReader {
       this.#receive(name, args);
     });
     socket.on('disconnect', () => {
+      this.guest.uses(null);
       this.places.leaveAll();
       this.#leaveClass();
     });
@@ -82,6 +83,7 @@ export class Session implements RoomReader {
   }
 
   subscribe(code: string, member: Member): RoomSocket {
+    if (this.#class === null) this.guest.uses(code);
     return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes, this.places);
   }
 
@@ -92,6 +94,7 @@ export class Session implements RoomReader {
       if (this.#class?.subscriber === subscriber) this.#class = null;
     });
     this.#class = { classroom, subscriber };
+    this.guest.uses(classroom.code);
     classroom.presence.enter(subscriber);
     // There are many rooms to enter now.
     if (who === INSTRUCTOR && !this.#hasTaught) this.#bucket.tokens = requestsAtOnce * INSTRUCTOR_FACTOR;

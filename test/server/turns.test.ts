@@ -62,3 +62,19 @@ test('whoever is gone takes no turn', async () => {
   await settled();
   expect(await next()).toEqual(['wrong', 'here']);
 });
+
+test('whoever is gone leaves the line, though others come first', async () => {
+  const clock = fakeClock();
+  const turns = new Turns(clock, PAUSE_MS);
+  const guess = (counted: number, gone: boolean) =>
+    turns.take(
+      { address: 'school', counted, gone },
+      () => Promise.resolve(false),
+      () => true,
+    );
+  await guess(1, false);
+  const left = guess(9, true);
+  void guess(1, false);
+  clock.advance(PAUSE_MS);
+  expect(await Promise.race([left, settled()])).toBeNull();
+});

@@ -25,7 +25,7 @@ interface Claiming {
 export const CLAIM = {
   claim: async ({ deps, guest }, { code, name: raw, token, again }) => {
     const find = async () => (await deps.classes.find(code)) ?? openRoom(code, deps);
-    const found = await guest.lookUp<Classroom | Room>(find, refused('unknown-room', { code }));
+    const found = await guest.lookUp<Classroom | Room>(code, find, refused('unknown-room', { code }));
     if ('ok' in found) return found;
     const name = tidyName(raw);
     if (name === null) return refused('bad-name');

@@ -18,6 +18,7 @@ export const JOIN = {
 
   look: async ({ deps, guest }, { code }) => {
     const card = await guest.lookUp(
+      code,
       async () => (await classCard(code, deps)) ?? roomCard(code, deps),
       refused('unknown-room', { code }),
     );
@@ -25,7 +26,7 @@ export const JOIN = {
   },
 
   join: async ({ deps, guest }, { code, name, token }) => {
-    const room = await guest.lookUp(() => openRoom(code, deps), refused('unknown-room', { code }));
+    const room = await guest.lookUp(code, () => openRoom(code, deps), refused('unknown-room', { code }));
     if ('ok' in room) return room;
     if (room.state.class !== null) return refused('class-seats');
     const tidy = tidyName(name);

@@ -22,7 +22,7 @@ export function withClassCode<Payload extends { readonly code: string }, Given>(
   return async (session: Session, payload: Payload): Promise<Given | Refused> => {
     const { code } = payload;
     const find = () => session.deps.classes.find(code);
-    const classroom = await session.guest.lookUp(find, refused('unknown-class', { code }));
+    const classroom = await session.guest.lookUp(code, find, refused('unknown-class', { code }));
     return 'ok' in classroom ? classroom : serve(classroom, payload, session);
   };
 }

@@ -75,6 +75,20 @@ describe('guessing', () => {
     await Promise.allSettled(more);
   });
 
+  test('a guesser with a new socket for each wrong code keeps nobody at the school from a room or class', async () => {
+    // The clock stands still: whoever waits for a turn waits for ever.
+    server = await startServer({ clock: fakeClock(), limits: { missesPerAddress: 1 } });
+    const [teacher, host, token] = [stranger(), await stranger().open(), newToken()];
+    const { code } = await teacher.request('openClass', { token });
+    await teacher.request('enterClass', { code, token });
+    for (let i = 0; i < 2; i += 1) await stranger().request('look', wrongCode(i));
+    stranger()
+      .request('look', wrongCode(2))
+      .catch(() => undefined);
+    expect(await stranger().request('attend', { code, name: 'Ann', token: newToken() })).toMatchObject({ ok: true });
+    expect(await stranger().request('join', { code: host.code, name: 'Bea' })).toMatchObject({ ok: true });
+  });
+
   test('who has mistyped a code often still gets in with the right one', async () => {
     server = await startServer();
     const { host, close } = await seatTable(server);
