@@ -112,9 +112,9 @@ export class ConnectedGuest {
     return 'ok' in found ? found : null;
   }
 
-  /** Rooms and classes are counted apart: nobody who opens rooms keeps an instructor from opening a class. */
+  /** Each kind is counted apart: nobody who opens rooms keeps an instructor from opening a class. */
   async open<Opened extends { readonly ok: boolean }>(
-    kind: 'room' | 'class',
+    kind: 'room' | 'class' | 'attempt',
     work: () => Promise<Opened>,
   ): Promise<Opened | Refused> {
     const isOpen = (opened: Opened | null) => opened?.ok === true;

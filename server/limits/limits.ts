@@ -28,8 +28,8 @@ export const LIMITS = {
   passphraseMs: 6000,
   /**
    * Rooms that are opened at once: by one connection, and from one address within ten minutes. A school shares one, and who plays a
-   * lesson alone opens a room. Beyond, rooms are opened in turns: after each, the next waits so many milliseconds. Classes have the
-   * same numbers, and are counted apart.
+   * lesson alone opens a room. Beyond, rooms are opened in turns: after each, the next waits so many milliseconds. Classes and
+   * attempts at assignments have the same numbers, and are counted apart.
    */
   roomsPerConnection: 30,
   roomsPerAddress: 1500,
@@ -46,8 +46,6 @@ export const LIMITS = {
   arrivalsPerClass: 500,
   /** People who join one room from one address within a minute. They count in the same way. */
   joinsPerRoom: 120,
-  /** Attempts that are begun under one name at one address within a minute; all together no more than `arrivalsPerClass`. */
-  attemptsPerName: 6,
   /**
    * Characters in the logs of one room, with all its games, and in the log of one class. A full room ends its game. Then it
    * takes no more changes, nor does a full class: whoever wants to go on opens another one.

@@ -1,7 +1,6 @@
 /** Against guessing and flooding: counts of what was guessed wrong, or was opened. */
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import { nameKey } from '../../shared/room/names.ts';
 import { blocked, consume, TEN_MINUTES } from './consume.ts';
 import type { CountTogether } from './count-together.ts';
 import { KnownCodes } from './known-codes.ts';
@@ -19,7 +18,7 @@ export interface RateLimits {
   readonly known: KnownCodes;
   /** Of classes, and the password of the server. People choose them, so they are tried out more slowly. */
   readonly passphrases: TurnLimit;
-  /** Of rooms, and of classes. */
+  /** Of rooms, of classes, and of attempts at assignments. */
   readonly openings: TurnLimit;
   /** Games that somebody goes on with in a new room. */
   readonly forks: Tally;
@@ -31,8 +30,6 @@ export interface RateLimits {
   /** Who has joined this room, or come into this class, from this address. */
   readonly joins: Tally;
   readonly arrivals: Tally;
-  /** Seconds until somebody of this name may begin another attempt in this class; 0 counts one. */
-  readonly attempt: (code: string, name: string, address: string) => Promise<number>;
 }
 
 /** Only what was done counts. Nobody uses up what others have by being refused. */
@@ -45,8 +42,6 @@ export interface Tally {
 /** `together`: guesses are counted with other servers. */
 export function newRateLimits(limits: Limits, clock: Clock, together: CountTogether | null = null): RateLimits {
   const countedAs = (name: string) => together && ((key: string) => together(`${name} ${key}`));
-  const begun = new RateLimiterMemory({ points: limits.arrivalsPerClass, duration: MINUTE });
-  const attempted = new RateLimiterMemory({ points: limits.attemptsPerName, duration: MINUTE });
   const sent = new RateLimiterMemory({ points: FORKS_AT_ONCE * limits.forkBytes, duration: FORKS_SECONDS });
   const codes = {
     perAddress: limits.missesPerAddress,
@@ -80,8 +75,6 @@ export function newRateLimits(limits: Limits, clock: Clock, together: CountToget
     linksOpened: tally(limits.linksOpenedPerAddress, TEN_MINUTES),
     joins: tally(limits.joinsPerRoom, MINUTE),
     arrivals: tally(limits.arrivalsPerClass, MINUTE),
-    attempt: async (code, name, address) =>
-      (await consume(attempted, `${code} ${address} ${nameKey(name)}`)) || consume(begun, `${code} ${address}`),
   };
 }
 

@@ -5,9 +5,8 @@ import type { Result } from '../lessons/result.ts';
 
 /** Each keeps a lesson of up to 12 KiB, and the class is held in memory. */
 export const MOST_ASSIGNMENTS = 20;
-/** Of one assignment: of everyone, and of one person. */
+/** Of one assignment. A name has no limit of its own: anybody could use it up. */
 export const MOST_ATTEMPTS = 1000;
-export const ATTEMPTS_EACH = 50;
 
 /** A pseudonym, `p1`, `p2` …: whoever plays assignments need not be a student of the class. */
 export type Person = string;
@@ -86,13 +85,26 @@ export interface Attempting {
 /** Why there is no such attempt, or null. */
 export function againstAttempt(
   state: Assigning,
-  { assignment: number, person, role, at }: Attempting,
+  { assignment: number, role, at }: Attempting,
 ): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | 'no-such-seat' | null {
   const assignment = assignmentIn(state, number);
   if (assignment === null) return 'unknown-assignment';
   if (!isTaking(assignment, at)) return 'assignment-closed';
   if (!assignment.lesson.seats.includes(role)) return 'no-such-seat';
-  const attempts = attemptsAt(state, number);
-  const own = attempts.filter((one) => one.person === person).length;
-  return attempts.length >= MOST_ATTEMPTS || own >= ATTEMPTS_EACH ? 'attempts-used' : null;
+  return attemptsAt(state, number).length >= MOST_ATTEMPTS ? 'attempts-used' : null;
+}
+
+/**
+ * The attempt that gives way in a full assignment: it is not over, or nothing was done in it. Of those it was left first.
+ * `leftFor`: for how long nobody has been in this room.
+ */
+export function spareAttempt(state: Assigning, assignment: number, leftFor: (room: string) => number): Attempt | null {
+  let spare: Attempt | null = null;
+  let longest = 0;
+  for (const attempt of attemptsAt(state, assignment)) {
+    const { session, result, room } = attempt;
+    const left = session !== null && (result === null || result.acted === false) ? leftFor(room) : 0;
+    if (left > longest) [spare, longest] = [attempt, left];
+  }
+  return spare;
 }

@@ -192,7 +192,9 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       const attempts = due
         ? state.attempts
         : new Map([...state.attempts].filter(([, attempt]) => attempt.session !== session));
-      return { ...state, played, attempts };
+      const stays = (room: string) => attempts.has(room) || !state.attempts.has(room);
+      const members = due ? state.members : new Map([...state.members].filter(([room]) => stays(room)));
+      return { ...state, played, attempts, members };
     }
     case 'lesson-kept':
       return { ...state, lessons: new Map(state.lessons).set(event.lesson.id, event.lesson) };

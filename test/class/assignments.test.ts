@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import {
-  ATTEMPTS_EACH,
   attemptsAt,
   MOST_ASSIGNMENTS,
   MOST_ATTEMPTS,
   peopleIn,
+  spareAttempt,
   type Attempting,
 } from '../../shared/class/assignments.ts';
 import type { ClassCommand } from '../../shared/class/commands.ts';
@@ -107,14 +107,23 @@ describe('an attempt', () => {
     expect(decide(given(assigned(1)), { ...attempt('R1'), role: 'red' })).toEqual({ ok: false, code: 'no-such-seat' });
   });
 
-  test('attempts-used: so many of one person, and of all', () => {
+  test('attempts-used: so many in all, under whatever names', () => {
     const many = (count: number, person: (i: number) => string): readonly ClassEvent[] =>
       Array.from({ length: count }, (_, i) => attempted(`R${i}`, person(i)));
-    const busy = given(assigned(1), ...many(ATTEMPTS_EACH, () => 'p1'));
-    expect(decide(busy, attempt('X', 'p1'))).toEqual({ ok: false, code: 'attempts-used' });
-    expect(decide(busy, attempt('X', 'p2'))).toMatchObject({ ok: true });
+    const busy = given(assigned(1), ...many(60, () => 'p1'));
+    expect(decide(busy, attempt('X', 'p1'))).toMatchObject({ ok: true });
     const full = given(assigned(1), ...many(MOST_ATTEMPTS, (i) => `p${i + 1}`));
     expect(decide(full, attempt('X', 'p5000'))).toEqual({ ok: false, code: 'attempts-used' });
+  });
+
+  test('the one that was left first gives way, but never a result or one that somebody has open', () => {
+    const begun = ['R1', 'R2', 'R3'].flatMap((room): ClassEvent[] => [
+      attempted(room),
+      { type: 'played', room, session: room },
+    ]);
+    const state = given(assigned(1), ...begun, { type: 'scored', room: 'R1', result: RESULT });
+    expect(spareAttempt(state, 1, (room) => (room === 'R2' ? 1 : 9))?.room).toBe('R3');
+    expect(spareAttempt(state, 1, () => 0)).toBeNull();
   });
 
   test('its game is one of the class that belongs to the assignment, and it is scored once', () => {

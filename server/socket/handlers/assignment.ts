@@ -4,6 +4,7 @@ import { assignmentCard, attemptViews } from '../../../shared/host/class/assignm
 import { hashOf } from '../../system/random-ids.ts';
 import { tidyName } from '../../../shared/room/names.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
+import type { Answer } from '../../../shared/wire/wire.ts';
 import type { Handlers } from '../handler.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 
@@ -14,16 +15,16 @@ export const ASSIGNMENT = {
     return { ok: true, assignment: assignmentCard(number, assignment, classroom.now()) };
   }),
 
-  attempt: withClassCode(async (classroom, { code, assignment, name: raw, role, token }, { deps, guest }) => {
+  attempt: withClassCode(async (classroom, { assignment, name: raw, role, token }, { guest }) => {
     const name = tidyName(raw);
     if (name === null) return refused('bad-name');
     const tokenHash = hashOf(token);
+    const begin = async (): Promise<Answer<'attempt'>> => {
+      const begun = await classroom.attempts.begin({ assignment, name, role, tokenHash });
+      return 'ok' in begun ? begun : { ok: true, code: begun.room, token, number: begun.number };
+    };
     // Asked for again, the answer lost, it is no further one.
-    const isNew = attemptWith(classroom.state, tokenHash) === null;
-    const wait = isNew ? await deps.rateLimits.attempt(code, name, guest.address) : 0;
-    if (wait > 0) return refused('too-many', { seconds: wait });
-    const begun = await classroom.attempts.begin({ assignment, name, role, tokenHash });
-    return 'ok' in begun ? begun : { ok: true, code: begun.room, token, number: begun.number };
+    return attemptWith(classroom.state, tokenHash) === null ? guest.open('attempt', begin) : begin();
   }),
 
   results: asInstructor((classroom, { assignment }) => {

@@ -2,7 +2,14 @@
  * Attempts at the assignments of a class. Each has a room of its own, which follows the class like the others: whoever
  * begins it has one place, bots have the rest, and once its game is over the class scores it, by the record and the judge.
  */
-import { againstAttempt, assignmentIn, attemptWith, type Attempt, type Person } from '../../class/assignments.ts';
+import {
+  againstAttempt,
+  assignmentIn,
+  attemptWith,
+  spareAttempt,
+  type Attempt,
+  type Person,
+} from '../../class/assignments.ts';
 import { gradeAnswers } from '../../class/grade-answers.ts';
 import { readRecord } from '../../game/record.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
@@ -10,7 +17,7 @@ import type { Role } from '../../lessons/goals.ts';
 import { resultOf } from '../../lessons/result.ts';
 import { settingsOf } from '../../lessons/settings-of.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
-import { roomStream } from '../base/stream-names.ts';
+import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassRooms } from './class-rooms.ts';
 import type { Classroom } from './classroom.ts';
@@ -43,13 +50,16 @@ export class Attempts {
     const { rooms, wallTime } = this.#deps;
     if (attemptWith(classroom.state, token) === null) {
       const wish = { assignment: number, person: classroom.personCalled(name), role, at: wallTime() };
+      if (againstAttempt(classroom.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // What is refused anyway opens no room.
-      const reason = againstAttempt(classroom.state, wish);
+      const reason = againstAttempt(classroom.decided, wish);
       const assignment = assignmentIn(classroom.state, number);
       if (reason !== null || assignment === null) return refused(reason ?? 'unknown-assignment');
       const { link, code } = classroom.state;
       const settings = settingsOf(examOf(assignment.lesson, role), assignment.own);
       const room = await rooms.open(settings, { code, link, attempt: number });
+      // Somebody else may have taken the last place meanwhile.
+      if (againstAttempt(classroom.decided, wish) === 'attempts-used') this.#makeRoom(number);
       const refusal = await classroom.attempt(name, { ...wish, token, room: room.code });
       if (refusal !== null) return refusal;
     }
@@ -57,6 +67,32 @@ export class Attempts {
     const room = attempt === null ? null : await rooms.find(attempt.room);
     if (attempt === null || room === null) return refused('moved');
     return (await this.settle(room, attempt)) ?? attempt;
+  }
+
+  /** An abandoned attempt is deleted, where there is one. */
+  #makeRoom(assignment: number): void {
+    const { rooms, log } = this.#deps;
+    const spare = spareAttempt(
+      this.#classroom.decided,
+      assignment,
+      (code) => rooms.running(code)?.idleFor() ?? Infinity,
+    );
+    if (spare === null || spare.session === null) return;
+    const { room, session } = spare;
+    this.#classroom.deed({ type: 'erase', session, due: false }, (refusal) => {
+      if (refusal !== null) return;
+      this.#delete(room, session).catch((error: unknown) => {
+        log.error({ error, room }, 'an abandoned attempt could not be deleted');
+      });
+    });
+  }
+
+  async #delete(code: string, session: string): Promise<void> {
+    const { rooms, store } = this.#deps;
+    const room = rooms.running(code);
+    if (room !== null) await rooms.handOver(room);
+    await store.remove(roomStream(code));
+    await store.remove(sessionStream(session));
   }
 
   /** Makes the room what it is to be, and begins its game once everyone is there. */

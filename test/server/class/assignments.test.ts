@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { classStream } from '../../../shared/host/base/stream-names.ts';
+import { MOST_ATTEMPTS } from '../../../shared/class/assignments.ts';
+import { classStream, roomStream } from '../../../shared/host/base/stream-names.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
 import { oneOfficer } from '../../../shared/lessons/ladder/one-officer.ts';
@@ -169,14 +170,39 @@ describe('whoever has the link', () => {
     expect(await begin(stranger())).toMatchObject({ ok: true, number: 2 });
   });
 
-  test('too-many: so many attempts under one name within a minute, and others are not kept from theirs', async () => {
+  /** The server starts anew, and so many more attempts were begun and left. */
+  async function abandon(count: number, person: (i: number) => string): Promise<void> {
     await server.close();
-    server = await startServer({ store, wallTime: () => today, limits: { attemptsPerName: 2 } });
-    const player = stranger();
-    expect(await begin(player)).toMatchObject({ ok: true });
-    expect(await begin(player, { name: 'LI' })).toMatchObject({ ok: true, number: 2 });
-    expect(await begin(player)).toMatchObject({ ok: false, code: 'too-many' });
-    expect(await begin(player, { name: 'Wang' })).toMatchObject({ ok: true, number: 1 });
+    const stream = classStream(code);
+    const lines = Array.from({ length: count }, (_, i) =>
+      JSON.stringify({
+        type: 'attempted',
+        assignment: 1,
+        person: person(i),
+        token: `t${i}`,
+        room: `R${i}`,
+        role: 'P1',
+        at: 0,
+      }),
+    );
+    await store.commit([{ stream, after: (await store.lengths([stream])).get(stream) ?? 0, lines, commands: [] }]);
+    server = await startServer({ store, wallTime: () => today });
+  }
+
+  test('attempts in a classmate’s name do not use theirs up, nor do those that are refused', async () => {
+    await begin(stranger());
+    await abandon(60, () => 'p1');
+    const pest = stranger();
+    for (let i = 0; i < 10; i += 1) expect(await begin(pest, { assignment: 9 })).toMatchObject({ ok: false });
+    expect(await begin(stranger())).toMatchObject({ ok: true, number: 62 });
+  });
+
+  test('attempts under invented names do not close an assignment: an abandoned one is deleted with its name', async () => {
+    const room = roomStream((await playing('Nobody')).code);
+    await abandon(MOST_ATTEMPTS - 1, (i) => `p${i + 2}`);
+    expect(await begin(stranger())).toMatchObject({ ok: true, number: 1 });
+    await eventually(async () => (await store.read(room)).length === 0, 'the end of its room');
+    expect([...(await store.names(classStream(code))).values()]).toEqual(['Li']);
   });
 });
 
