@@ -13,6 +13,7 @@ import { replayFor } from '../../shared/host/room/catch-up.ts';
 import type { Rooms } from '../../shared/host/room/rooms.ts';
 import { hashOf } from '../system/random-ids.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
+import { inSteps } from '../../shared/host/base/in-steps.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import type { LinkKey } from './link-key.ts';
 import { grantIn, linkFor } from './signed-link.ts';
@@ -64,10 +65,14 @@ export async function openLink(link: string, { store, wallTime, clock, linkKey }
   if (head === undefined) return refused('session-gone');
   // Nobody looks through a second pair of eyes while the game is on.
   if (!isEnd(lines.at(-1))) return refused('game-on');
-  if (seat === null) return { until, text: [head, ...lines.map(seatsOnly)].map((line) => `${line}\n`).join('') };
-  const events = (await replayFor(stretches, { role: 'player', seat }, clock)).map(
-    (text) => JSON.parse(text) as PlayerEvent,
-  );
+  if (seat === null) {
+    let text = `${head}\n`;
+    await inSteps(lines, clock, (line) => (text += `${seatsOnly(line)}\n`));
+    return { until, text };
+  }
+  const events: PlayerEvent[] = [];
+  const seen = await replayFor(stretches, { role: 'player', seat }, clock);
+  await inSteps(seen, clock, (line) => events.push(JSON.parse(line) as PlayerEvent));
   return { until, log: { header: playerHeader(JSON.parse(head) as GameHeader, seat), seat, events } };
 }
 
@@ -76,7 +81,7 @@ async function rightsOf({ code, token, session }: Asking, sharing: Sharing): Pro
   const tokenHash = hashOf(token);
   const place = await placeOf(code, tokenHash, session, sharing);
   if (place === null) return refused('bad-token');
-  const room = place.room === null ? null : await roomDuring(store, place.room, session);
+  const room = place.room === null ? null : await roomDuring(sharing, place.room, session);
   const [head] = (await store.read(sessionStream(session))).flatMap(({ lines }) => lines);
   if (room === null || head === undefined) return refused('session-gone');
   return mayShare({ tokenHash, host: place.host }, room, (JSON.parse(head) as GameHeader).armies);

@@ -29,8 +29,8 @@ export interface RetentionOptions {
   readonly expire: (code: string, sessions: readonly string[]) => Promise<boolean>;
 }
 
-interface Kept {
-  readonly state: ClassState;
+/** All classes are held at once, so this has no lessons, answers or results. */
+interface Kept extends Pick<ClassState, 'code' | 'keepDays' | 'rooms' | 'played'> {
   /** Lines of its log. */
   readonly length: number;
 }
@@ -98,7 +98,8 @@ async function classesIn(
     if (!stream.startsWith('class/')) continue;
     try {
       const lines = (await store.read(stream)).flatMap((stretch) => stretch.lines);
-      classes.push({ state: await classIn(lines, clock), length: lines.length });
+      const { code, keepDays, rooms, attempts, played } = await classIn(lines, clock);
+      classes.push({ code, keepDays, rooms: [...rooms, ...attempts.keys()], played, length: lines.length });
     } catch {
       complete = false;
     }
@@ -129,14 +130,14 @@ async function outsideClasses(
 }
 
 /** By stream: the class that it belongs to. */
-function ownersOf(classes: readonly Kept[]): ReadonlyMap<string, ClassState> {
-  const owners = new Map<string, ClassState>();
-  for (const { state } of classes) {
-    owners.set(classStream(state.code), state);
-    for (const room of [...state.rooms, ...state.attempts.keys()]) owners.set(roomStream(room), state);
-    for (const { room, session } of state.played) {
-      owners.set(roomStream(room), state);
-      owners.set(sessionStream(session), state);
+function ownersOf(classes: readonly Kept[]): ReadonlyMap<string, Kept> {
+  const owners = new Map<string, Kept>();
+  for (const kept of classes) {
+    owners.set(classStream(kept.code), kept);
+    for (const room of kept.rooms) owners.set(roomStream(room), kept);
+    for (const { room, session } of kept.played) {
+      owners.set(roomStream(room), kept);
+      owners.set(sessionStream(session), kept);
     }
   }
   return owners;
@@ -144,18 +145,18 @@ function ownersOf(classes: readonly Kept[]): ReadonlyMap<string, ClassState> {
 
 /** The class's log says which of its games are gone; the class is no younger for it. */
 async function tell(
-  { state, length }: Kept,
+  { code, played, length }: Kept,
   gone: ReadonlySet<string>,
   { store, expire }: RetentionOptions,
 ): Promise<void> {
   const sessions: string[] = [];
-  for (const { session, gone: told } of state.played) {
+  for (const { session, gone: told } of played) {
     // One that went without a word is told of later.
     const stream = sessionStream(session);
     if (!told && (gone.has(stream) || (await store.lastAt(stream)) === null)) sessions.push(session);
   }
-  if (sessions.length === 0 || (await expire(state.code, sessions))) return;
+  if (sessions.length === 0 || (await expire(code, sessions))) return;
   const lines = sessions.map((session) => JSON.stringify({ type: 'erased', session, due: true } satisfies ClassEvent));
-  const append: Append = { stream: classStream(state.code), after: length, lines, commands: [], quiet: true };
+  const append: Append = { stream: classStream(code), after: length, lines, commands: [], quiet: true };
   await store.commit([append]);
 }

@@ -1,8 +1,15 @@
 /** However long logs are, and however many are read at once, others have their turn after each short step. */
 import { afterEach, expect, test, vi } from 'vitest';
+import { linkKeyIn } from '../../server/http/link-key.ts';
+import { openLink } from '../../server/http/share-links.ts';
+import { linkFor } from '../../server/http/signed-link.ts';
+import { randomIds } from '../../server/system/random-ids.ts';
 import { systemClock } from '../../server/system/system-clock.ts';
 import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
+import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { classIn } from '../../shared/host/class/classes.ts';
+import { roomDuring } from '../../shared/host/room/room-during.ts';
+import { gameHeader } from '../../shared/room/settings.ts';
 
 /** Characters that are parsed between two turns of the event loop. Milliseconds would say how busy the machine is. */
 const MOST = 100_000;
@@ -47,4 +54,36 @@ test.each([
   const longest = await longestStep(() => Promise.all(logs.map((log) => classIn(log, systemClock))));
   expect(longest).toBeGreaterThan(0);
   expect(longest).toBeLessThan(MOST);
+});
+
+test.each([null, 'A1'] as const)('a long game behind a link for the seat %s', async (seat) => {
+  const store = memoryStore(() => 0);
+  const session = randomIds.session();
+  const header = JSON.stringify(gameHeader(CLASS_DEFAULTS.room, session, 'seed'));
+  const order = { type: 'ordered', army: 1, by: 'A1', value: '06:00' };
+  const events = [...Array.from({ length: 3000 }, () => order), { type: 'ended' }];
+  const lines = [header, ...events.map((event, i) => JSON.stringify({ seq: i + 1, at: 0, ...event }))];
+  await store.commit([{ stream: `session/${session}`, after: 0, lines, commands: [] }]);
+  const none = { find: () => Promise.resolve(null) };
+  const sharing = {
+    store,
+    rooms: none,
+    classes: none,
+    limits: { linkDays: 1 },
+    wallTime: () => 0,
+    clock: systemClock,
+    linkKey: linkKeyIn(store),
+  };
+  const link = linkFor({ session, seat, until: 60_000 }, await sharing.linkKey());
+  const longest = await longestStep(async () => {
+    expect(await openLink(link, sharing)).toHaveProperty('until');
+  });
+  expect(longest).toBeLessThan(MOST);
+});
+
+test('a long log of a room, where somebody asks who has played', async () => {
+  const store = memoryStore(() => 0);
+  const lines = Array.from({ length: 1000 }, () => JSON.stringify({ type: 'settled', settings: CLASS_DEFAULTS.room }));
+  await store.commit([{ stream: 'room/R', after: 0, lines, commands: [] }]);
+  expect(await longestStep(() => roomDuring({ store, clock: systemClock }, 'R', 'game'))).toBeLessThan(MOST);
 });

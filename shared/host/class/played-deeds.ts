@@ -5,7 +5,7 @@ import { sightsIn } from '../../room/state.ts';
 import { roomDuring } from '../room/room-during.ts';
 import type { ClassDeps } from './deps.ts';
 
-type Deps = Pick<ClassDeps, 'store' | 'verdicts'>;
+type Deps = Pick<ClassDeps, 'store' | 'clock' | 'verdicts'>;
 
 /** By session; null for a game that cannot be read. One that is not over, or is deleted, is left out. */
 export async function playedDeeds(
@@ -23,12 +23,12 @@ export async function playedDeeds(
 }
 
 async function deedsIn(
-  { store, verdicts }: Deps,
+  { store, clock, verdicts }: Deps,
   { members }: ClassState,
   { session, room }: Played,
 ): Promise<readonly StudentDeed[] | null | 'on'> {
   const summary = await verdicts.summary(session);
   if (summary === null) return (await verdicts.isOver(session)) ? null : 'on';
-  const during = await roomDuring(store, room, session);
+  const during = await roomDuring({ store, clock }, room, session);
   return studentDeeds(summary.deeds, members.get(room) ?? new Map(), during === null ? new Map() : sightsIn(during));
 }

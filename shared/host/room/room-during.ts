@@ -1,15 +1,24 @@
 import type { RoomEvent } from '../../room/events.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../room/state.ts';
+import type { Clock } from '../base/clock.ts';
+import { inSteps } from '../base/in-steps.ts';
 import type { Store } from '../base/store.ts';
 import { roomStream } from '../base/stream-names.ts';
 
 /** The room as it was last while this was its game: the next one makes it forget who played. Null where it never was. */
-export async function roomDuring(store: Pick<Store, 'read'>, code: string, session: string): Promise<RoomState | null> {
+export async function roomDuring(
+  { store, clock }: { readonly store: Pick<Store, 'read'>; readonly clock: Pick<Clock, 'soon'> },
+  code: string,
+  session: string,
+): Promise<RoomState | null> {
   let room = NO_ROOM;
-  for (const line of (await store.read(roomStream(code))).flatMap(({ lines }) => lines)) {
+  let isPast = false;
+  const lines = (await store.read(roomStream(code))).flatMap((stretch) => stretch.lines);
+  await inSteps(lines, clock, (line) => {
+    if (isPast) return;
     const event = JSON.parse(line) as RoomEvent;
-    if (room.session === session && (event.type === 'begun' || event.type === 'cleared')) return room;
-    room = evolveRoom(room, event);
-  }
+    isPast = room.session === session && (event.type === 'begun' || event.type === 'cleared');
+    if (!isPast) room = evolveRoom(room, event);
+  });
   return room.session === session ? room : null;
 }
