@@ -1,26 +1,13 @@
 /**
  * A file whose tree is broken hides games that are whole, and what is written there may be lost. So all that is sound goes
- * into a new file. The broken one is kept beside it.
+ * into a new file. The broken one is kept beside it. The same is done where a head or a name has changed.
  */
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import { rowsInPages } from './rows-in-pages.ts';
-import { openSqliteFile } from './sqlite-file.ts';
-import type { Row } from './row-check.ts';
+import { openSqliteFile, VERSION } from './sqlite-file.ts';
+import { isSoundHead, isSoundName, sumOfHead, type Head, type Name, type Row } from './row-check.ts';
 import { wallDate, wallTime } from '../system/system-clock.ts';
-
-interface Head {
-  readonly stream: string;
-  readonly length: number;
-  /** Files of version 1 do not say. */
-  readonly at?: number;
-}
-
-interface Name {
-  readonly stream: string;
-  readonly member: string;
-  readonly name: string;
-}
 
 interface Place {
   readonly id: number;
@@ -38,8 +25,8 @@ export function mendFile(file: string): string | null {
   let names: ReturnType<typeof allOf<Name>>;
   try {
     if (isInOrder(broken)) return null;
-    heads = allOf<Head>(broken, 'heads', ['stream']);
-    names = allOf<Name>(broken, 'names', ['stream', 'member']);
+    heads = allOf<Head>(broken, 'heads', ['stream'], isSoundHead);
+    names = allOf<Name>(broken, 'names', ['stream', 'member'], isSoundName);
     broken.pragma('wal_checkpoint(TRUNCATE)');
   } finally {
     broken.close();
@@ -57,13 +44,21 @@ export function mendFile(file: string): string | null {
 /** What is no database, or none of ours, is for others to refuse. */
 function isInOrder(db: Database.Database): boolean {
   try {
+    const version = Number(db.pragma('user_version', { simple: true }));
+    if (version === 0 || version > VERSION) return true;
     return (
-      Number(db.pragma('user_version', { simple: true })) === 0 ||
-      db.pragma('quick_check(1)', { simple: true }) === 'ok'
+      db.pragma('quick_check(1)', { simple: true }) === 'ok' &&
+      areSound(db, 'heads', isSoundHead) &&
+      areSound(db, 'names', isSoundName)
     );
   } catch (error) {
     return !(error as { readonly code?: string }).code?.startsWith('SQLITE_CORRUPT');
   }
+}
+
+function areSound(db: Database.Database, table: string, isSound: (row: never) => boolean): boolean {
+  for (const row of db.prepare<[], never>(`SELECT * FROM ${table}`).iterate()) if (!isSound(row)) return false;
+  return true;
 }
 
 /** Read from both ends: between them, damage may hide some. */
@@ -71,13 +66,17 @@ function allOf<T>(
   db: Database.Database,
   table: string,
   key: readonly string[],
+  isSound: (row: T) => boolean,
 ): { rows: readonly T[]; whole: boolean } {
   const found = new Map<string, T>();
   let whole = true;
   for (const order of ['ASC', 'DESC']) {
     try {
       const sorted = db.prepare<[], T>(`SELECT * FROM ${table} ORDER BY ${key.map((one) => `${one} ${order}`).join()}`);
-      for (const row of sorted.iterate()) found.set(JSON.stringify(row), row);
+      for (const row of sorted.iterate()) {
+        if (isSound(row)) found.set(JSON.stringify(row), row);
+        else whole = false;
+      }
     } catch {
       whole = false;
     }
@@ -97,22 +96,22 @@ function write(
     const ends = starts.get(row.stream) ?? new Map<number, number>();
     starts.set(row.stream, ends.set(row.after + linesIn(row), row.after));
   }
-  const heads = new Map(rows.map((head) => [head.stream, head]));
+  const heads = new Map<string, Omit<Head, 'last'>>(rows.map((head) => [head.stream, head]));
   // A stream without a head was deleted, unless heads are missing.
   for (const [stream, ends] of whole ? [] : starts) {
     if (!heads.has(stream)) heads.set(stream, { stream, length: Math.max(...ends.keys()) });
   }
 
   const db = openSqliteFile(mended);
-  const addHead = db.prepare('INSERT INTO heads (stream, length, last, at) VALUES (?, ?, ?, ?)');
-  const addName = db.prepare('INSERT OR REPLACE INTO names VALUES (?, ?, ?)');
+  const addHead = db.prepare('INSERT INTO heads (stream, length, last, at, sum) VALUES (?, ?, ?, ?, ?)');
+  const addName = db.prepare('INSERT OR REPLACE INTO names VALUES (?, ?, ?, ?)');
   const addRow = db.prepare(
     'INSERT INTO log (id, stream, after, prev, commands, lines, sum) VALUES (?, ?, ?, ?, ?, ?, ?)',
   );
   db.transaction(() => {
     const places = new Map<string, Place>();
     let id = 0;
-    for (const { stream, length, at } of heads.values()) {
+    for (const { stream, length, at = wallTime() } of heads.values()) {
       // Back from the end, as it is read. Where a part is missing, reading will end there, too.
       const parts: (readonly [number, number])[] = [];
       for (let end = length; end > 0;) {
@@ -125,7 +124,8 @@ function write(
         id += 1;
         places.set(keyOf(stream, after, end), { id, prev: i === 0 ? null : id - 1 });
       });
-      addHead.run(stream, length, parts.length === 0 ? 0 : id, at ?? wallTime());
+      const last = parts.length === 0 ? 0 : id;
+      addHead.run(stream, length, last, at, sumOfHead({ stream, length, last, at }));
     }
     for (const row of rowsInPages(broken)) {
       const key = keyOf(row.stream, row.after, row.after + linesIn(row));
@@ -134,7 +134,7 @@ function write(
       places.delete(key);
       addRow.run(place.id, row.stream, row.after, place.prev, row.commands, row.lines, row.sum);
     }
-    for (const { stream, member, name } of names) addName.run(stream, member, name);
+    for (const { stream, member, name, sum = null } of names) addName.run(stream, member, name, sum);
   })();
   db.close();
 }

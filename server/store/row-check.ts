@@ -27,3 +27,32 @@ function isJson(line: string): boolean {
     return false;
   }
 }
+
+export interface Head {
+  readonly stream: string;
+  readonly length: number;
+  readonly last: number;
+  /** Files of version 1 do not say. */
+  readonly at?: number;
+  /** Older heads and names have none, and are believed. */
+  readonly sum?: number | null;
+}
+
+export interface Name {
+  readonly stream: string;
+  readonly member: string;
+  readonly name: string;
+  readonly sum?: number | null;
+}
+
+export const sumOfHead = ({ stream, length, last, at }: Head): number => crc32(`${stream}\n${length}\n${last}\n${at}`);
+export const sumOfName = ({ stream, member, name }: Name): number => crc32(`${stream}\n${member}\n${name}`);
+
+export const isSoundHead = (head: Head): boolean => fits(head.sum, sumOfHead(head), [head.stream]);
+export const isSoundName = (name: Name): boolean =>
+  fits(name.sum, sumOfName(name), [name.stream, name.member, name.name]);
+
+/** Damage can make bytes of a text. They have the same sum. */
+function fits(kept: number | null | undefined, sum: number, texts: readonly unknown[]): boolean {
+  return (kept ?? sum) === sum && texts.every((text) => typeof text === 'string');
+}

@@ -14,9 +14,9 @@ import Database from 'better-sqlite3';
  * Of the tables below; the file carries it. Whoever changes them raises it, and says how an older file is brought up. It is
  * raised with LOG_VERSION as well: an older server then leaves the file alone.
  */
-export const VERSION = 4;
+export const VERSION = 5;
 
-/** `commands` are joined by spaces, `lines` by line breaks. `sum` is the check of all that (`row-check.ts`). */
+/** `commands` are joined by spaces, `lines` by line breaks. `sum` is the check of its row (`row-check.ts`). */
 const TABLES = `
   CREATE TABLE IF NOT EXISTS log (
     id INTEGER PRIMARY KEY,
@@ -33,12 +33,14 @@ const TABLES = `
     length INTEGER NOT NULL,
     last INTEGER NOT NULL,
     -- When something was appended last, in milliseconds since 1970.
-    at INTEGER NOT NULL
+    at INTEGER NOT NULL,
+    sum INTEGER
   ) WITHOUT ROWID;
   CREATE TABLE IF NOT EXISTS names (
     stream TEXT NOT NULL,
     member TEXT NOT NULL,
     name TEXT NOT NULL,
+    sum INTEGER,
     PRIMARY KEY (stream, member)
   ) WITHOUT ROWID;
   -- Streams that are deleted, by the last of their rows that is still there.
@@ -58,6 +60,10 @@ const STEPS: Readonly<Record<number, string>> = {
   `,
   // Its rows have no check, and are read without one.
   2: 'ALTER TABLE log ADD COLUMN sum INTEGER',
+  // It only lacks a table.
+  3: '',
+  // Its heads and names have no check, and are read without one.
+  4: 'ALTER TABLE heads ADD COLUMN sum INTEGER; ALTER TABLE names ADD COLUMN sum INTEGER',
 };
 
 /** A server that is just stopping may still hold the file. */

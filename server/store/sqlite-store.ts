@@ -2,16 +2,20 @@
 import { wallTime } from '../system/system-clock.ts';
 import { checkAppends } from '../../shared/host/base/check-appends.ts';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
-import { isSound, sumOf, type Row } from './row-check.ts';
+import {
+  isSound,
+  isSoundHead,
+  isSoundName,
+  sumOf,
+  sumOfHead,
+  sumOfName,
+  type Head,
+  type Name,
+  type Row,
+} from './row-check.ts';
 import { openSqliteFile } from './sqlite-file.ts';
 import { sweeperOf } from './sweeper.ts';
 import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
-
-interface Head {
-  readonly length: number;
-  readonly last: number;
-  readonly at: number;
-}
 
 interface LinkedRow extends Row {
   readonly prev: number | null;
@@ -25,32 +29,36 @@ const damaged = (stream: string, what: string) => new DamagedStream(stream, `str
 export function sqliteStore(file: string, now: () => number = wallTime): Store {
   const db = openSqliteFile(file);
   const sweeper = sweeperOf(db);
-  const head = db.prepare<[string], Head>('SELECT length, last, at FROM heads WHERE stream = ?');
-  const setHead = db.prepare<[string, number, number | bigint, number]>(
-    `INSERT INTO heads (stream, length, last, at) VALUES (?, ?, ?, ?)
-     ON CONFLICT DO UPDATE SET length = excluded.length, last = excluded.last, at = excluded.at`,
+  const head = db.prepare<[string], Required<Head>>('SELECT * FROM heads WHERE stream = ?');
+  const setHead = db.prepare<[string, number, number, number, number]>(
+    `INSERT INTO heads (stream, length, last, at, sum) VALUES (?, ?, ?, ?, ?)
+     ON CONFLICT DO UPDATE SET length = excluded.length, last = excluded.last, at = excluded.at, sum = excluded.sum`,
   );
   const idle = db.prepare<[number], { stream: string }>('SELECT stream FROM heads WHERE at < ?');
   const row = db.prepare<[number], LinkedRow>('SELECT stream, after, prev, commands, lines, sum FROM log WHERE id = ?');
   const addRow = db.prepare<[string, number, number | null, string, string, number]>(
     'INSERT INTO log (stream, after, prev, commands, lines, sum) VALUES (?, ?, ?, ?, ?, ?)',
   );
-  const names = db.prepare<[string], { member: string; name: string }>(
-    'SELECT member, name FROM names WHERE stream = ?',
-  );
-  const setName = db.prepare<[string, string, string]>('INSERT OR REPLACE INTO names VALUES (?, ?, ?)');
+  const names = db.prepare<[string], Name>('SELECT * FROM names WHERE stream = ?');
+  const addName = db.prepare<[string, string, string, number]>('INSERT OR REPLACE INTO names VALUES (?, ?, ?, ?)');
+  const setName = (stream: string, member: string, name: string) =>
+    addName.run(stream, member, name, sumOfName({ stream, member, name }));
   const forgetName = db.prepare<[string, string]>('DELETE FROM names WHERE stream = ? AND member = ?');
 
   const drop = db.prepare<[number, string]>('INSERT OR REPLACE INTO dropped VALUES (?, ?)');
   const dropHead = db.prepare<[string]>('DELETE FROM heads WHERE stream = ?');
   const dropNames = db.prepare<[string]>('DELETE FROM names WHERE stream = ?');
 
+  /** Nothing is deleted because of a changed date. */
+  const usedAt = (found: Required<Head>): number => (isSoundHead(found) ? found.at : now());
+
   function append({ stream, after, lines, commands, quiet = false }: Append): Kept {
     const found = head.get(stream);
     if ((found?.length ?? 0) !== after) return 'stale';
     const said = { stream, after, commands: commands.join(' '), lines: lines.join('\n') };
     const { lastInsertRowid } = addRow.run(stream, after, found?.last ?? null, said.commands, said.lines, sumOf(said));
-    setHead.run(stream, after + lines.length, lastInsertRowid, quiet && found ? found.at : now());
+    const [length, last, at] = [after + lines.length, Number(lastInsertRowid), quiet && found ? usedAt(found) : now()];
+    setHead.run(stream, length, last, at, sumOfHead({ stream, length, last, at }));
     return 'kept';
   }
 
@@ -60,7 +68,9 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
   /** Walks back from the end. Rows that do not join up are damage; each step is shorter, so no damage leads in circles. */
   function read(stream: string, after: number): readonly Stretch[] {
     const stretches: Stretch[] = [];
-    const { length: end, last } = head.get(stream) ?? { length: 0, last: null };
+    const top = head.get(stream);
+    if (top !== undefined && !isSoundHead(top)) throw damaged(stream, 'its head is damaged');
+    const { length: end, last } = top ?? { length: 0, last: null };
     let before = end;
     const from = after < 0 ? Math.max(0, end + after) : after;
     for (let id = last; before > from;) {
@@ -86,7 +96,7 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
 
   const setNames = db.transaction((stream: string, all: ReadonlyMap<string, string>) => {
     dropNames.run(stream);
-    for (const [member, name] of all) setName.run(stream, member, name);
+    for (const [member, name] of all) setName(stream, member, name);
   });
 
   // better-sqlite3 is synchronous; what it throws becomes a rejection.
@@ -128,11 +138,24 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
             }),
           ),
       ),
-    lastAt: (stream) => later(() => head.get(stream)?.at ?? null),
+    lastAt: (stream) =>
+      later(() => {
+        const found = head.get(stream);
+        return found === undefined ? null : usedAt(found);
+      }),
     remove: (stream) => forgetting(() => remove.immediate(stream)),
-    setName: (stream, member, name) => forgetting(() => setName.run(stream, member, name)),
+    setName: (stream, member, name) => forgetting(() => setName(stream, member, name)),
     setNames: (stream, all) => forgetting(() => setNames.immediate(stream, all)),
-    names: (stream) => later(() => new Map(names.all(stream).map(({ member, name }) => [member, name]))),
+    names: (stream) =>
+      later(
+        () =>
+          new Map(
+            names
+              .all(stream)
+              .filter(isSoundName)
+              .map(({ member, name }) => [member, name]),
+          ),
+      ),
     forgetName: (stream, member) => forgetting(() => forgetName.run(stream, member)),
     close: () =>
       later(() => {

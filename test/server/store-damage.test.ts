@@ -22,9 +22,9 @@ function tamper(sql: string): void {
 describe('a file that cannot be a store', () => {
   test('of a newer version is refused, with both versions, and stays as it is', async () => {
     await sqliteStore(file).close();
-    tamper('PRAGMA user_version = 5');
+    tamper('PRAGMA user_version = 6');
     const bytes = readFileSync(file);
-    expect(() => sqliteStore(file)).toThrow(/games\.db cannot be opened: .*newer.*version 5.* knows 4/);
+    expect(() => sqliteStore(file)).toThrow(/games\.db cannot be opened: .*newer.*version 6.* knows 5/);
     expect(readFileSync(file)).toEqual(bytes);
   });
 
@@ -67,6 +67,7 @@ describe('a damaged stream', () => {
     ['a part leads nowhere', `UPDATE log SET prev = 1000 WHERE ${PART}`],
     ['the parts before are cut off', `UPDATE log SET prev = NULL WHERE ${PART}`],
     ['it is longer than its parts', `UPDATE heads SET length = 7 WHERE stream = 'a'`],
+    ['it seems empty', `UPDATE heads SET length = 0 WHERE stream = 'a'`],
     ['it ends in another stream', `UPDATE heads SET last = (SELECT max(id) FROM log) WHERE stream = 'a'`],
   ])('%s: reading it is rejected and names it; the other stream is read', async (_what, sql) => {
     tamper(sql);
@@ -104,4 +105,15 @@ describe('a damaged stream', () => {
     await expect(store.read('a')).rejects.toThrow(/^stream a cannot be read: database disk image is malformed/);
     await store.close();
   });
+});
+
+test('a changed name is left out, and a changed date makes nothing old', async () => {
+  const store = sqliteStore(file, () => 5000);
+  await store.commit([append('a', 0)]);
+  await store.setName('a', 'm1', 'Ann');
+  await store.setName('a', 'm2', 'Bea');
+  tamper(`UPDATE names SET name = 'Ian' WHERE member = 'm1'; UPDATE heads SET at = 1`);
+  expect([...(await store.names('a'))]).toEqual([['m2', 'Bea']]);
+  expect(await store.lastAt('a')).toBe(5000);
+  await store.close();
 });

@@ -7,11 +7,12 @@ import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { prngOf } from '../support/prng.ts';
+import { isLong } from '../support/seeds.ts';
 import { openWithConnection } from '../support/sqlite-connection.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const SEED = 20261221;
-const FLIPS = 100;
+const FLIPS = isLong ? 1000 : 100;
 const STREAMS = Array.from({ length: 12 }, (_, i) => `session/s${i}`);
 const LENGTH = 40;
 
@@ -36,20 +37,29 @@ async function textOf(store: Store, stream: string): Promise<string | null> {
 }
 
 test(`seed ${SEED}: a byte is changed, in ${FLIPS} places: no changed word is believed, and all else goes on`, async () => {
+  const begun = Date.now();
   const file = path.join(temporaryFolder(), 'games.db');
   const { store: first, db } = openWithConnection(file);
   for (let after = 0; after < LENGTH; after += 1) await grow(first, STREAMS, after);
-  const pages = db.prepare<[], number>(`SELECT pageno FROM dbstat WHERE name = 'log' AND pagetype = 'leaf'`).pluck();
-  const events = pages.all();
+  for (const stream of STREAMS) await first.setName(stream, 'm1', `Ann of ${stream}`);
+  const pagesOf = db.prepare<[string], number>('SELECT pageno FROM dbstat WHERE name = ?').pluck();
+  const tables = ['log', 'heads', 'names'].map((table) => pagesOf.all(table));
   const size = Number(db.pragma('page_size', { simple: true }));
   const whole = new Map<string, string | null>();
   for (const stream of STREAMS) whole.set(stream, await textOf(first, stream));
   await first.close();
   const bytes = readFileSync(file);
 
+  // Most of a small table's page is empty.
+  const places = tables.map((pages) =>
+    pages
+      .flatMap((page) => Array.from({ length: size }, (_, i) => (page - 1) * size + i))
+      .filter((at) => bytes[at] !== 0),
+  );
+
   const chance = prngOf(SEED);
   for (let flip = 0; flip < FLIPS; flip += 1) {
-    const place = ((chance.pickFrom(events) ?? 1) - 1) * size + chance.between(0, size - 1);
+    const place = chance.pickFrom(places[flip % places.length] ?? []) ?? 0;
     const changed = Buffer.from(bytes);
     changed[place] = (changed[place] ?? 0) ^ chance.between(1, 255);
     writeFileSync(file, changed);
@@ -59,6 +69,8 @@ test(`seed ${SEED}: a byte is changed, in ${FLIPS} places: no changed word is be
     const store = sqliteStore(file);
     const sound: string[] = [];
     for (const stream of STREAMS) {
+      for (const name of await store.names(stream)) expect(name, `byte ${place}`).toEqual(['m1', `Ann of ${stream}`]);
+      expect(await store.lastAt(stream), `byte ${place}`).toBeGreaterThanOrEqual(begun);
       const text = await textOf(store, stream);
       if (text === null) continue;
       expect(text, `byte ${place}`).toBe(whole.get(stream));

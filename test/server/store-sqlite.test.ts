@@ -34,18 +34,23 @@ describe('the file', () => {
   test.each([
     [1, 'ALTER TABLE log DROP COLUMN sum; ALTER TABLE heads DROP COLUMN at'],
     [2, 'ALTER TABLE log DROP COLUMN sum'],
+    [3, 'DROP TABLE dropped'],
+    [4, ''],
   ])('F17: one of version %i is brought up, and nothing in it is old from one moment to the next', async (...args) => {
     const [version, sql] = args;
     const before = sqliteStore(file);
     await before.commit([append('a', 0, 2, ['m1:one'])]);
+    await before.setName('a', 'm1', 'Ann');
     const kept = await before.read('a');
     await before.close();
     const db = new Database(file);
+    db.exec('ALTER TABLE heads DROP COLUMN sum; ALTER TABLE names DROP COLUMN sum');
     db.exec(`${sql}; PRAGMA user_version = ${version}`);
     db.close();
     const moment = Date.now();
     const after = sqliteStore(file);
     expect(await after.read('a')).toEqual(kept);
+    expect([...(await after.names('a'))]).toEqual([['m1', 'Ann']]);
     expect(await after.idleSince(moment - 60_000)).toEqual([]);
     expect(await after.commit([append('a', 2)])).toEqual(['kept']);
     expect(await after.idleSince(Date.now() + 60_000)).toEqual(['a']);
