@@ -34,11 +34,14 @@ interface Route<Payload, Data> {
   readonly waitFor: (address: string, bytes: number) => Promise<number>;
   /** It was served, where that is what counts. */
   readonly count?: (address: string) => Promise<unknown>;
-  readonly serve: (payload: Payload) => Promise<Data | Refused>;
+  readonly serve: (payload: Payload, address: string) => Promise<Data | Refused>;
 }
 
 /** By name, so that whatever has passed one is known to be that request's payload. */
 const SHARE_SCHEMAS: { readonly [Name in keyof ShareRequests]: v.GenericSchema<unknown, ShareRequests[Name]> } = SHARES;
+
+/** Characters of some 250 letters. Such a game is soon read, and never waits because others send large ones. */
+const USUAL_GAME = 128 * 1024;
 
 /** By refusal code; what is not listed is 400. */
 const STATUS: Readonly<Record<string, number>> = {
@@ -70,18 +73,18 @@ export function createRoutes({ forks, share, rateLimits, limits, log, clientOf, 
         else answer(response, refused('foreign-page'));
       },
       async (request, response, next) => {
-        const wait = await waitFor(
-          clientOf(askerOf(request)),
-          Math.min(bytes, Number(request.headers['content-length'] ?? bytes)),
-        );
+        const wait = await waitFor(clientOf(askerOf(request)), Number(request.headers['content-length'] ?? bytes));
         if (wait > 0) answer(response, refused('too-many', { seconds: wait }));
         else next();
       },
       express.json({ limit: bytes }),
       async (request, response) => {
+        const address = clientOf(askerOf(request));
         const parsed = v.safeParse(schema, request.body, FIRST_FAULT);
-        const result = parsed.success ? await serve(parsed.output) : badRequest(path, v.getDotPath(parsed.issues[0]));
-        if (!('ok' in result)) await count?.(clientOf(askerOf(request)));
+        const result = parsed.success
+          ? await serve(parsed.output, address)
+          : badRequest(path, v.getDotPath(parsed.issues[0]));
+        if (!('ok' in result)) await count?.(address);
         answer(response, 'ok' in result ? result : { ok: true, ...result });
       },
     );
@@ -91,10 +94,16 @@ export function createRoutes({ forks, share, rateLimits, limits, log, clientOf, 
     schema: FORK,
     bytes: limits.forkBytes,
     count: rateLimits.forks.count,
-    waitFor: async (address, size) => (await rateLimits.forks.waitFor(address)) || rateLimits.sendFork(address, size),
-    serve: async (payload) => {
+    // What a request says of its size costs nothing. As JSON a game is up to twice as long.
+    waitFor: async (address, size) =>
+      (await rateLimits.forks.waitFor(address)) || (size > 2 * USUAL_GAME ? rateLimits.sendFork(address, 0) : 0),
+    serve: async (payload, address) => {
       const name = tidyName(payload.name);
-      return name === null ? refused('bad-name') : forks.open({ ...payload, name });
+      if (name === null) return refused('bad-name');
+      const { length } = payload.text;
+      const wait = length > USUAL_GAME ? await rateLimits.sendFork(address, length) : 0;
+      if (wait > 0) return refused('too-many', { seconds: wait });
+      return forks.open({ ...payload, name });
     },
   });
   const bytes = limits.messageBytes;

@@ -137,7 +137,7 @@ describe('10 MB at once', () => {
   });
 });
 
-test('large games that nobody can play on: few are read, and small ones still are', async () => {
+test('large games that nobody can play on: few are read, and small ones from the same school still are', async () => {
   server = await startServer();
   const send = async (text: string): Promise<string> => {
     const body = JSON.stringify({ name: 'Ann', seat: null, token: 'x'.repeat(32), text });
@@ -149,5 +149,5 @@ test('large games that nobody can play on: few are read, and small ones still ar
   const codes = await Promise.all(Array.from({ length: 8 }, () => send(large)));
   expect(codes.filter((code) => code === 'not-a-record')).toHaveLength(4);
   expect(codes.filter((code) => code === 'too-many')).toHaveLength(4);
-  expect(await send('203.0.113.2')).toBe('not-a-record');
+  expect(await send('203.0.113.1')).toBe('not-a-record');
 });
