@@ -2,6 +2,7 @@
 import { roomStream } from '../shared/host/base/stream-names.ts';
 import { createServer, type Server as HttpServer } from 'node:http';
 import type { Socket as NetSocket } from 'node:net';
+import { getHeapStatistics } from 'node:v8';
 import type { Logger } from 'pino';
 import type { Clock } from '../shared/host/base/clock.ts';
 import type { Ids } from '../shared/host/base/deps.ts';
@@ -51,6 +52,7 @@ export interface Application {
 }
 
 const SWEEP_MS = 60_000;
+const SHED_MS = 1000;
 /** Whoever comes back after a restart comes first. */
 const FIRST_DELETE_MS = 3000;
 const DELETE_OLD_MS = 60 * 60_000;
@@ -137,6 +139,8 @@ export function createApplication(options: ApplicationOptions): Application {
   deleting.unref();
   const sweeping = setInterval(host.sweep, SWEEP_MS);
   sweeping.unref();
+  const shedding = setInterval(host.shed, SHED_MS, limits.heapShare * getHeapStatistics().heap_size_limit);
+  shedding.unref();
 
   return {
     http,
@@ -144,6 +148,7 @@ export function createApplication(options: ApplicationOptions): Application {
       await many?.leave();
       many?.stop();
       clearInterval(sweeping);
+      clearInterval(shedding);
       clearTimeout(first);
       clearInterval(deleting);
       // What was asked before this moment is durable, and answered, before anything is cut.

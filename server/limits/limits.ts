@@ -70,6 +70,8 @@ export const LIMITS = {
   tailEvents: 128,
   /** A room in which nobody is leaves the memory after this time, with its game standing still. */
   idleMinutes: 15,
+  /** The part of Node's heap that rooms and classes may take. Beyond, they leave the memory sooner. */
+  heapShare: 0.25,
 };
 
 export type Limits = Readonly<typeof LIMITS>;

@@ -6,6 +6,7 @@ import { Classes } from './class/classes.ts';
 import type { HostDeps } from './base/deps.ts';
 import { handOver } from './hand-over.ts';
 import { deleteOld } from './retention.ts';
+import { shed } from './shed.ts';
 import { Forks } from './room/fork.ts';
 import { Rooms } from './room/rooms.ts';
 import { GroupCommit } from './base/group-commit.ts';
@@ -20,6 +21,8 @@ export interface Host {
   readonly stalled: () => boolean;
   /** Takes out of memory what nobody has had open for a while. */
   readonly sweep: () => void;
+  /** Takes rooms and classes out of memory until they need about so many bytes at most. */
+  readonly shed: (bytes: number) => void;
   /** Drops what another host has written to meanwhile: whoever has it open connects again. */
   readonly dropBehind: () => Promise<void>;
   /** Deletes what is older than the limits say. Resolves to the names of the streams. */
@@ -71,6 +74,9 @@ export function createHost(deps: HostDeps): Host {
     sweep: () => {
       rooms.sweep(limits.idleMinutes);
       classes.sweep(limits.idleMinutes);
+    },
+    shed: (bytes) => {
+      shed(rooms, classes, bytes);
     },
     dropBehind: async () => {
       const streams = [...rooms, ...classes].flatMap((one) => one.held().map(({ stream }) => stream));

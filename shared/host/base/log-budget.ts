@@ -45,6 +45,10 @@ export class LogBudget {
     this.#kept = new Map(Object.entries(shares.kept ?? {}).map(([who, part]) => [who, part * free]));
   }
 
+  get size(): number {
+    return this.#size;
+  }
+
   /** `gathered`: what was added since the logs have grown last. */
   isFull(gathered: number): boolean {
     return this.#size + gathered >= this.#shares.most;

@@ -46,6 +46,10 @@ export abstract class Presence<Each extends Subscriber, Sent> {
     return true;
   }
 
+  get tabs(): number {
+    return this.sent.size;
+  }
+
   /** For how long nobody has been here, in milliseconds. */
   emptyFor(): number {
     return this.sent.size > 0 ? 0 : this.clock.now() - this.#emptySince;

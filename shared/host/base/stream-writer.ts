@@ -64,6 +64,11 @@ export class StreamWriter implements CommitWriter {
     return this.#closed;
   }
 
+  /** Characters of all streams. */
+  get size(): number {
+    return this.#budget.size;
+  }
+
   /** The streams have all that they may have. */
   get full(): boolean {
     return this.#budget.isFull(this.#owner.gathered);

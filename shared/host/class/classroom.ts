@@ -52,6 +52,7 @@ export class Classroom implements Running, StreamOwner {
   readonly #names: Map<Student, string>;
   #roster: readonly RosterEntry[];
   readonly held = (): readonly HeldStream[] => [this.#stream.held];
+  readonly size = (): number => this.#writer.size;
   readonly settled = (): Promise<void> => this.#writer.settled();
   /** Finds out which rooms cannot be read. */
   readonly readRooms = (): Promise<unknown> => this.#rooms.all();

@@ -50,6 +50,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
   /** The game whose verdict was sent to everyone. */
   #told: string | null = null;
   readonly held = (): readonly HeldStream[] => this.#pending.held;
+  readonly size = (): number => this.#writer.size;
   readonly settled = (): Promise<void> => this.#writer.settled();
 
   constructor(code: string, deps: RoomDeps, past: RoomPast) {

@@ -1,0 +1,43 @@
+/** Each room has its limits. All rooms together have some, too. */
+import { getHeapStatistics } from 'node:v8';
+import { afterEach, expect, test, vi } from 'vitest';
+import { eventually, metricAt } from '../../support/eventually.ts';
+import { LivePlayer } from '../../support/live-player.ts';
+import { startServer, type LiveServer } from '../../support/live-server.ts';
+
+let server: LiveServer;
+const people: LivePlayer[] = [];
+afterEach(async () => {
+  for (const one of people.splice(0)) one.close();
+  await server.close();
+  vi.useRealTimers();
+});
+
+function person(name: string, address = '203.0.113.1'): LivePlayer {
+  const one = new LivePlayer(server.origin, name, { headers: { 'x-forwarded-for': address } });
+  people.push(one);
+  return one;
+}
+
+test('ever more rooms do not fill the memory: they leave it and lose nothing, and where people meet all stay', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  server = await startServer({ limits: { heapShare: 100_000 / getHeapStatistics().heap_size_limit } });
+  const host = await person('Ann').open();
+  await person('Bea').join(host.code);
+  const told = vi.fn<() => void>();
+  host.socket.on('out', told);
+  const pest = person('pest');
+  const places = [];
+  for (let i = 0; i < 20; i += 1) {
+    const opened = await pest.request('open', { name: 'pest' });
+    if (!opened.ok) expect.fail(opened.code);
+    places.push({ code: opened.code, token: opened.token, session: null, have: 0, beside: true });
+  }
+  for (const place of places.slice(10)) await pest.request('enter', place);
+  vi.advanceTimersByTime(1000);
+  await eventually(async () => (await metricAt(server.origin, 'rooms')) < 7, 'fewer rooms');
+  expect(await host.arrange({ type: 'fill' })).toEqual({ ok: true });
+  expect(told).not.toHaveBeenCalled();
+  const back = person('back');
+  for (const place of places) expect(await back.request('enter', place)).toMatchObject({ ok: true });
+});
