@@ -137,7 +137,10 @@ export function createApplication(options: ApplicationOptions): Application {
   first.unref();
   const deleting = setInterval(deleteOld, DELETE_OLD_MS);
   deleting.unref();
-  const sweeping = setInterval(host.sweep, SWEEP_MS);
+  const sweeping = setInterval(() => {
+    host.sweep();
+    rateLimits.writes.sweep();
+  }, SWEEP_MS);
   sweeping.unref();
   const shedding = setInterval(host.shed, SHED_MS, limits.heapShare * getHeapStatistics().heap_size_limit);
   shedding.unref();

@@ -20,6 +20,7 @@ const LIMITS = {
   sockets: 1e5,
   roomsPerAddress: 1e6,
   joinsPerRoom: 1e6,
+  addressLogPerSecond: 1e9,
   heapShare: 1e6,
 };
 

@@ -55,6 +55,10 @@ export const LIMITS = {
   /** Characters that one person may add to them at once, and then in each second. An instructor may add eight times as much. */
   logAtOnce: 2 * 1024 * 1024,
   logPerSecond: 4 * 1024,
+  /** The same for one address, in all rooms and classes together. Beyond, each connection still adds so many a second. */
+  addressLogAtOnce: 64 * 1024 * 1024,
+  addressLogPerSecond: 128 * 1024,
+  connectionLogPerSecond: 2 * 1024,
   /** People in one room, watchers included. */
   members: 80,
   /** Days after which a game is deleted that nobody has gone on with: one that is not over, and one that is. */

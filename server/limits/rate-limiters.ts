@@ -6,6 +6,7 @@ import type { CountTogether } from './count-together.ts';
 import { KnownCodes } from './known-codes.ts';
 import type { Limits } from './limits.ts';
 import { TurnLimit } from './turn-limit.ts';
+import { WriteAllowance } from './write-allowance.ts';
 
 const MINUTE = 60;
 /** So many of the largest games may be sent from one address within so many seconds. */
@@ -20,6 +21,7 @@ export interface RateLimits {
   readonly passphrases: TurnLimit;
   /** Of rooms, of classes, and of attempts at assignments. */
   readonly openings: TurnLimit;
+  readonly writes: WriteAllowance;
   /** Games that somebody goes on with in a new room. */
   readonly forks: Tally;
   /** Seconds until this address may send so many bytes of such games; 0 counts them. To read a large one stops everybody else. */
@@ -69,6 +71,7 @@ export function newRateLimits(limits: Limits, clock: Clock, together: CountToget
     known: new KnownCodes(clock),
     passphrases: new TurnLimit(passphrases, clock),
     openings: new TurnLimit(openings, clock),
+    writes: new WriteAllowance(limits, clock),
     forks: tally(limits.roomsPerAddress, TEN_MINUTES),
     sendFork: (address, bytes) => consume(sent, address, bytes),
     linksMade: tally(limits.linksPerAddress, TEN_MINUTES),

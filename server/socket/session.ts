@@ -30,6 +30,9 @@ const COSTS: Readonly<Record<string, number>> = {
   deleteSession: 10,
 };
 
+/** Requests that can write much. They count against what an address may write. */
+const WRITES: ReadonlySet<RequestName> = new Set(['act', 'arrange', 'teach', 'study', 'roster'] as const);
+
 /** An instructor enters all rooms of a class at once, and acts in all of them: so much more may they ask. */
 const INSTRUCTOR_FACTOR = 10;
 
@@ -49,6 +52,7 @@ export class Session implements RoomReader {
   readonly places: RoomPlaces;
   readonly #socket: Socket;
   readonly #bucket: TokenBucket;
+  readonly #writes: TokenBucket;
   #class: ClassPlace | null = null;
   #hasTaught = false;
 
@@ -58,6 +62,7 @@ export class Session implements RoomReader {
     this.places = new RoomPlaces(this, deps.limits.roomsPerSocket);
     this.#socket = socket;
     this.#bucket = { tokens: deps.limits.requestsAtOnce, at: deps.clock.now(), refusedInARow: 0 };
+    this.#writes = deps.rateLimits.writes.newBucket();
     // One listener for everything: what nobody has thought of is refused as well, and nothing reaches code unchecked.
     socket.onAny((name: unknown, ...args: unknown[]) => {
       this.#receive(name, args);
@@ -119,9 +124,25 @@ export class Session implements RoomReader {
     else this.#serve(name, args, acknowledge);
   }
 
+  get #factor(): number {
+    return this.#class?.subscriber.who === INSTRUCTOR ? INSTRUCTOR_FACTOR : 1;
+  }
+
+  /** False where nothing is left to pay with. A room says what it has gained; a class decides later, so there the request counts. */
+  #write(name: RequestName, payload: object, serve: () => void): boolean {
+    const bucket = this.deps.rateLimits.writes.bucketFor(this.guest.address, this.#writes, this.#factor);
+    if (bucket === null) return false;
+    const isForRoom = name === 'act' || name === 'arrange';
+    const room = isForRoom ? this.places.in((payload as Requests[typeof name]).room)?.room : undefined;
+    const before = room?.gathered ?? 0;
+    serve();
+    bucket.tokens -= room === undefined ? JSON.stringify(payload).length : room.gathered - before;
+    return true;
+  }
+
   #takeTokens(cost: number): boolean {
     const { limits, clock } = this.deps;
-    const factor = this.#class?.subscriber.who === INSTRUCTOR ? INSTRUCTOR_FACTOR : 1;
+    const factor = this.#factor;
     const { requestsPerSecond, requestsAtOnce } = limits;
     return takeTokens(this.#bucket, cost, clock.now(), requestsPerSecond * factor, requestsAtOnce * factor);
   }
@@ -150,11 +171,15 @@ export class Session implements RoomReader {
       this.deps.log.error({ error, request: name }, 'a request could not be served');
       respond(refused('store-down'));
     };
-    // A mistake that one request finds must not end the server for everyone.
-    try {
+    const serve = (): void => {
       const result = this.deps.handlers[name](this, parsed.output);
       const serving = result instanceof Promise ? result.then((late) => give(late, respond)) : give(result, respond);
       serving?.catch(failed);
+    };
+    // A mistake that one request finds must not end the server for everyone.
+    try {
+      if (!WRITES.has(name)) serve();
+      else if (!this.#write(name, parsed.output, serve)) respond(refused('too-fast', { seconds: 1 }));
     } catch (error) {
       failed(error);
     }

@@ -1,7 +1,9 @@
 /** Each room has its limits. All rooms together have some, too. */
 import { getHeapStatistics } from 'node:v8';
 import { afterEach, expect, test, vi } from 'vitest';
+import { ROOM_DEFAULTS } from '../../../shared/room/settings.ts';
 import { eventually, metricAt } from '../../support/eventually.ts';
+import { fakeClock } from '../../support/fake-clock.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 
@@ -40,4 +42,17 @@ test('ever more rooms do not fill the memory: they leave it and lose nothing, an
   expect(told).not.toHaveBeenCalled();
   const back = person('back');
   for (const place of places) expect(await back.request('enter', place)).toMatchObject({ ok: true });
+});
+
+test('a new room or connection lets an address write no more, and people there still have what they need', async () => {
+  const clock = fakeClock();
+  server = await startServer({ clock, limits: { addressLogAtOnce: 1000 } });
+  const ann = await person('Ann').open();
+  clock.advance(5000);
+  const settle = { type: 'settle', settings: ROOM_DEFAULTS } as const;
+  const pest = await person('pest').open();
+  for (let i = 0; i < 10; i += 1) await pest.arrange(settle);
+  expect(await (await person('pest').open()).arrange(settle)).toMatchObject({ code: 'too-fast' });
+  expect(await ann.arrange(settle)).toEqual({ ok: true });
+  expect(await (await person('Bea', '203.0.113.2').open()).arrange(settle)).toEqual({ ok: true });
 });
