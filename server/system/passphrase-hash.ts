@@ -1,10 +1,15 @@
 /** A passphrase is kept as scrypt's hash of it, with a salt of its own. */
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import { tidyPassphrase } from '../../shared/class/passphrase-rules.ts';
+import { oneAtATime } from '../../shared/host/base/one-at-a-time.ts';
 
 const BYTES = 32;
 
-function derive(words: string, salt: Buffer): Promise<Buffer> {
+/** Several at once would take all cores, and the threads that read the page's files. */
+const inTurn = oneAtATime();
+const derive = (words: string, salt: Buffer): Promise<Buffer> => inTurn(() => deriveNow(words, salt));
+
+function deriveNow(words: string, salt: Buffer): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     scrypt(tidyPassphrase(words), salt, BYTES, (error, key) => {
       if (error) reject(error);

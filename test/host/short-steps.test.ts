@@ -6,8 +6,11 @@ import { linkFor } from '../../server/http/signed-link.ts';
 import { randomIds } from '../../server/system/random-ids.ts';
 import { systemClock } from '../../server/system/system-clock.ts';
 import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
+import { GroupCommit } from '../../shared/host/base/group-commit.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { classIn } from '../../shared/host/class/classes.ts';
+import { Forks } from '../../shared/host/room/fork.ts';
 import { roomDuring } from '../../shared/host/room/room-during.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
 
@@ -86,4 +89,15 @@ test('a long log of a room, where somebody asks who has played', async () => {
   const lines = Array.from({ length: 1000 }, () => JSON.stringify({ type: 'settled', settings: CLASS_DEFAULTS.room }));
   await store.commit([{ stream: 'room/R', after: 0, lines, commands: [] }]);
   expect(await longestStep(() => roomDuring({ store, clock: systemClock }, 'R', 'game'))).toBeLessThan(MOST);
+});
+
+test('many forks, all at the same moment', async () => {
+  const [store, clock] = [memoryStore(() => 0), systemClock];
+  const commit = new GroupCommit({ store, clock, metrics: NO_METRICS, onTrouble: () => undefined });
+  const forks = new Forks({ store, clock, commit, ids: randomIds, freeCode: () => Promise.resolve(randomIds.code()) });
+  const text = JSON.stringify({ ...gameHeader(CLASS_DEFAULTS.room, 'game', 'seed'), note: 'x'.repeat(MOST / 5) });
+  const fork = async (_: unknown, i: number) => {
+    expect(await forks.open({ name: 'Ann', seat: null, token: `${i}`, text })).toHaveProperty('token');
+  };
+  expect(await longestStep(() => Promise.all(Array.from({ length: 20 }, fork)))).toBeLessThan(MOST);
 });

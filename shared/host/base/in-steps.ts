@@ -27,11 +27,11 @@ function begin(turn: Turn, clock: Turns): void {
   });
 }
 
-/** Hands over each line of a log in its turn. */
-export async function inSteps(
-  lines: readonly string[],
+/** Hands over each line of a log, or each event, in its turn. */
+export async function inSteps<Line extends string | object>(
+  lines: readonly Line[],
   clock: Turns,
-  take: (line: string, i: number) => void,
+  take: (line: Line, i: number) => void,
 ): Promise<void> {
   const turn = turns.get(clock) ?? { size: 0, isOn: false, waiting: [] };
   turns.set(clock, turn);
@@ -39,6 +39,6 @@ export async function inSteps(
     begin(turn, clock);
     if (turn.size >= STEP) await new Promise<void>((goOn) => turn.waiting.push(goOn));
     take(line, i);
-    turn.size += line.length + EVENT;
+    turn.size += (typeof line === 'string' ? line.length : 0) + EVENT;
   }
 }

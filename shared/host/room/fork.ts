@@ -13,8 +13,9 @@ import type { RoomEvent } from '../../room/events.ts';
 import { gameHeader } from '../../room/settings.ts';
 import { playableEvent, settingsOf } from '../../wire/fork-schema.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
-import type { Ids } from '../base/deps.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
+import { inSteps } from '../base/in-steps.ts';
+import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Append } from '../base/store.ts';
 import type { RoomDeps } from './deps.ts';
 
@@ -42,6 +43,7 @@ export class Forks {
   readonly #deps: ForkDeps;
   /** By the hash of the token that each is asked for with. */
   readonly #opened: IdempotentRequests<Opened>;
+  readonly #inTurn = oneAtATime();
 
   constructor(deps: ForkDeps) {
     this.#deps = deps;
@@ -54,11 +56,11 @@ export class Forks {
   }
 
   async #openNew(fork: Fork): Promise<Opened | Refused> {
-    const { store, commit, freeCode, ids } = this.#deps;
+    const { store, commit, freeCode } = this.#deps;
     const { token } = fork;
     if (commit.stalled) return refused('store-down');
     const code = await freeCode();
-    const appends = logsOf(fork, code, ids);
+    const appends = await this.#inTurn(() => logsOf(fork, code, this.#deps));
     if ('ok' in appends) return appends;
     const kept = await new Promise<boolean>((resolve) => {
       commit.add({
@@ -77,7 +79,13 @@ export class Forks {
   }
 }
 
-function logsOf({ seat, token, text }: Fork, code: string, ids: Ids): Refused | readonly [game: Append, room: Append] {
+async function logsOf(
+  { seat, token, text }: Fork,
+  code: string,
+  { ids, clock }: ForkDeps,
+): Promise<Refused | readonly [game: Append, room: Append]> {
+  // The whole text is one step.
+  await inSteps([text], clock, () => undefined);
   const read = readRecord(text);
   if (!read.ok) return refused('not-a-record', { line: read.flaw.line, reason: read.flaw.code });
   const { header: before, events } = read.record;
@@ -85,14 +93,15 @@ function logsOf({ seat, token, text }: Fork, code: string, ids: Ids): Refused | 
   if (seat !== null && !seatsOf(armies).includes(seat)) return refused('unknown-seat', { seat, armies });
   if (before.id.length > LONGEST_ID) return refused('not-playable', { line: 1 });
   const past: GameEvent[] = [];
-  for (const event of replayable(events, armies)) {
+  const unplayable: number[] = [];
+  await inSteps(replayable(events, armies), clock, (event) => {
     const plain = playableEvent(event);
-    // A messenger that nobody understands is left out, and another one sets out.
-    if (plain === null && event.type !== 'departed' && event.type !== 'diverted') {
-      return refused('not-playable', { line: event.seq + 1 });
-    }
     if (plain !== null) past.push(plain);
-  }
+    // A messenger that nobody understands is left out, and another one sets out.
+    else if (event.type !== 'departed' && event.type !== 'diverted') unplayable.push(event.seq + 1);
+  });
+  const [line] = unplayable;
+  if (line !== undefined) return refused('not-playable', { line });
   const settings = settingsOf(before);
   const session = ids.session();
   // Whoever has the record could foretell every fate by its seed: this game has one of its own.
@@ -116,11 +125,16 @@ function logsOf({ seat, token, text }: Fork, code: string, ids: Ids): Refused | 
     ),
     { type: 'begun', session },
   ];
-  return [append(sessionStream(session), [header, ...beginning]), append(roomStream(code), room)];
+  return [
+    await append(sessionStream(session), [header, ...beginning], clock),
+    await append(roomStream(code), room, clock),
+  ];
 }
 
 const LONGEST_ID = 100;
 
-function append(stream: string, lines: readonly object[]): Append {
-  return { stream, after: 0, lines: lines.map((line) => JSON.stringify(line)), commands: [] };
+async function append(stream: string, events: readonly object[], clock: ForkDeps['clock']): Promise<Append> {
+  const lines: string[] = [];
+  await inSteps(events, clock, (event) => lines.push(JSON.stringify(event)));
+  return { stream, after: 0, lines, commands: [] };
 }
