@@ -1,7 +1,11 @@
 /** Somebody with a program: all that anybody may ask, on many connections, as fast as it is answered. */
 import { setTimeout as wait } from 'node:timers/promises';
+import { LIMITS } from '../../server/limits/limits.ts';
 import { newToken } from '../../server/system/random-ids.ts';
+import { RECORD_FORMAT } from '../../shared/game/header.ts';
+import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import type { RequestName } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { SocketIoClient } from './socket-io-client.ts';
 
@@ -9,9 +13,23 @@ const HOUR = 3_600_000;
 /** As long as a script may be. */
 const SCRIPT = Array.from({ length: 60 }, (_, i) => ({ match: { n: i + 1 }, do: 'delay', by: HOUR }) as const);
 const SETTINGS = { ...ROOM_DEFAULTS, valley: { ...ROOM_DEFAULTS.valley, script: SCRIPT } };
-const LONG_RECORD = `{"format":1}\n${'{"seq":1,"type":"paused"}\n'.repeat(60_000)}`;
-/** Made once: whoever measures may be in the same process. */
-const LARGE_FORK = JSON.stringify({ name: 'h', seat: null, token: 'x'.repeat(32), text: LONG_RECORD });
+const ALL = ['A1', 'A2', 'A3'];
+const ROSTER = Array.from({ length: 400 }, (_, i) => ({ name: `Listed ${i}`, id: `${i}`, email: `${i}@example.org` }));
+/** Its socket sends ASCII only. */
+const LESSON: unknown = JSON.parse(JSON.stringify({ ...oneOfficer, id: 'own' }).replaceAll(/[^ -~]/g, 'x'));
+const PASSPHRASE = 'correct horse';
+
+/** A game with as many letters as fit into so many bytes, as JSON. */
+function recordOf(bytes: number): string {
+  const letters = Array.from({ length: Math.floor(bytes / 140) }, (_, i) => {
+    const letter = { id: `L${i}`, kind: 'prepare', from: 'P1', to: 'A2', n: 1 };
+    return { seq: i + 1, at: 0, type: 'sent', letter };
+  });
+  return JSON.stringify(
+    [{ format: RECORD_FORMAT, id: 'long' }, ...letters].map((line) => JSON.stringify(line)).join('\n'),
+  );
+}
+
 /** Whoever does not wait when told to is cut off, and does less. */
 const TOLD_TO_WAIT_MS = 50;
 
@@ -19,12 +37,74 @@ interface Answer {
   readonly ok: boolean;
   readonly code: string;
   readonly token: string;
+  readonly link?: string;
+  readonly log?: { readonly session: string } | null;
 }
 
 /** What it does over and over on one connection. */
 type Trade = (client: HostileClient, socket: SocketIoClient, i: number) => Promise<unknown>;
 
 const connect = (port: number) => SocketIoClient.open(port, { version: WIRE_VERSION }, () => undefined);
+
+/** It forks a game, and has the server read the new room. */
+function forking(kind: string, bytes: number): Trade {
+  // Made once: whoever measures may be in the same process.
+  const text = recordOf(bytes);
+  return async (client, socket) => {
+    const body = `{"name":"h","seat":null,"token":"${newToken()}","text":${text}}`;
+    const forked = await client.post('forks', body);
+    if (!forked.ok) return;
+    client.served.add(kind);
+    await client.enter(socket, forked);
+  };
+}
+
+/** A game of its own, longer each time. Then all that can be asked about it. */
+const playing: Trade = async (client, socket, i) => {
+  const { code, token } = await client.ask(socket, 'open', { name: 'player' });
+  await client.enter(socket, { code, token });
+  await client.ask(socket, 'look', { code });
+  await client.ask(socket, 'join', { code, name: 'twin' });
+  await client.ask(socket, 'claim', { code, name: 'twin', token: newToken(), again: false });
+  await client.ask(socket, 'answerClaim', { claim: 1, admit: true, room: code });
+  for (const command of [{ type: 'sit', seat: 'P1' }, { type: 'fill' }, { type: 'start' }])
+    await client.arrange(socket, command);
+  for (let n = 1; n <= 1 + 200 * i; n += 1) await client.act(socket, { type: 'prepare', to: ALL, n });
+  await client.act(socket, { type: 'end' });
+  const session = (await client.enter(socket, { code, token })).log?.session;
+  await client.ask(socket, 'record', {});
+  await client.ask(socket, 'lead', { cursor: { session, seq: 1, at: 0, eyes: 'A1' } });
+  await client.ask(socket, 'follow', { stance: 'follows' });
+  await client.ask(socket, 'debrief', {});
+  await client.post('shares/offer', JSON.stringify({ code, token, session }));
+  const { link } = await client.post('shares', JSON.stringify({ code, token, session, seat: null, days: 1 }));
+  await client.post('shared', JSON.stringify({ link }));
+};
+
+/** A class of its own, and all that an instructor can ask. */
+const teaching: Trade = async (client, socket) => {
+  const ask = (name: RequestName, payload: object) => client.ask(socket, name, payload);
+  const { code, token } = await ask('openClass', { token: newToken(), passphrase: PASSPHRASE });
+  await ask('enterClass', { code, token });
+  await ask('attend', { code, name: 'pupil', token: newToken() });
+  await ask('nudge', { student: 's1' });
+  await ask('nameStudent', { student: 's1', name: 'other' });
+  const commands = [
+    { type: 'keep-lesson', lesson: LESSON },
+    { type: 'assign', lesson: 'own', own: true, title: null, until: null },
+    { type: 'seat', all: true },
+  ];
+  for (const command of commands) await ask('teach', { id: newToken(), command });
+  await ask('lesson', { lesson: 'own' });
+  const session = (await client.enter(socket, { ...(await client.attempt(socket, code)), token })).log?.session;
+  await client.act(socket, { type: 'end' });
+  await ask('results', { assignment: 1 });
+  for (const name of ['breaches', 'deeds'] as const) await ask(name, { sessions: [session] });
+  for (const name of ['session', 'deleteSession'] as const) await ask(name, { session });
+  await ask('roster', { students: ROSTER, only: true });
+  await ask('relink', { token: newToken() });
+  await ask('recover', { code, passphrase: PASSPHRASE, token });
+};
 
 const TRADES: readonly Trade[] = [
   // Rooms with games, in all of which it stays.
@@ -47,6 +127,7 @@ const TRADES: readonly Trade[] = [
     const token = newToken();
     const { ok } = await client.ask(socket, 'attend', { code: client.code, name: `x${i} ${token}`, token });
     if (ok) await client.ask(socket, 'enterClass', { code: client.code, token });
+    await client.ask(socket, 'stuck', { on: null });
     await client.ask(socket, 'study', { id: newToken(), command: { type: 'leave' } });
     await client.ask(socket, 'claim', { code: client.code, name: `Student ${i % 40}`, token, again: true });
   },
@@ -55,7 +136,15 @@ const TRADES: readonly Trade[] = [
   async (client) => {
     (await connect(client.port)).close();
   },
-  (client) => client.post('forks', LARGE_FORK),
+  // The homework of the class, under invented names.
+  async (client, socket) => {
+    await client.ask(socket, 'assignment', { code: client.code, assignment: 1 });
+    await client.attempt(socket, client.code);
+  },
+  playing,
+  teaching,
+  forking('largest fork', LIMITS.forkBytes),
+  forking('usual fork', LIMITS.forkBytes / 8),
   (client) => client.post('shared', '{"link":"xxxxxxxxxxxx"}'),
 ];
 
@@ -63,8 +152,8 @@ export class HostileClient {
   readonly port: number;
   /** Of the class that it is after. */
   readonly code: string;
-  /** Requests that were answered. */
-  answered = 0;
+  /** The kinds of requests that the server has carried out. */
+  readonly served = new Set<string>();
   #isOn = true;
   readonly #sockets = new Set<SocketIoClient>();
   readonly #working: Promise<void>[];
@@ -83,23 +172,39 @@ export class HostileClient {
     await Promise.all(this.#working);
   }
 
-  async ask(socket: SocketIoClient, name: string, payload: object): Promise<Answer> {
+  async ask(socket: SocketIoClient, name: RequestName, payload: object): Promise<Answer> {
+    if (!this.#isOn) throw new Error('It is over.');
     const answer = JSON.parse(await socket.ask(name, payload)) as Answer;
-    this.answered += 1;
-    if (answer.code === 'too-fast') await wait(TOLD_TO_WAIT_MS);
-    return answer;
+    if (answer.ok) this.served.add(name);
+    if (answer.code !== 'too-fast') return answer;
+    await wait(TOLD_TO_WAIT_MS);
+    return this.ask(socket, name, payload);
+  }
+
+  enter(socket: SocketIoClient, { code, token }: Pick<Answer, 'code' | 'token'>): Promise<Answer> {
+    return this.ask(socket, 'enter', { code, token, session: null, have: 0 });
+  }
+
+  attempt(socket: SocketIoClient, code: string): Promise<Answer> {
+    const token = newToken();
+    return this.ask(socket, 'attempt', { code, assignment: 1, name: `x${token}`, role: 'P1', token });
+  }
+
+  act(socket: SocketIoClient, command: object): Promise<Answer> {
+    return this.ask(socket, 'act', { id: newToken(), command });
   }
 
   arrange(socket: SocketIoClient, command: object): Promise<Answer> {
     return this.ask(socket, 'arrange', { id: newToken(), command });
   }
 
-  async post(path: string, body: string): Promise<void> {
+  async post(path: string, body: string): Promise<Answer> {
     const headers = { 'Content-Type': 'application/json' };
     const response = await fetch(`http://127.0.0.1:${this.port}/${path}`, { method: 'POST', headers, body });
-    await response.text();
-    this.answered += 1;
+    const answer = (await response.json()) as Answer;
+    if (answer.ok) this.served.add(path);
     if (response.status === 429) await wait(TOLD_TO_WAIT_MS);
+    return answer;
   }
 
   async #work(trade: Trade): Promise<void> {
@@ -109,6 +214,7 @@ export class HostileClient {
         const socket = await connect(this.port);
         this.#sockets.add(socket);
         for (let i = 0; goesOn(); i += 1) await trade(this, socket, i);
+        socket.close();
       } catch {
         // Cut off: it comes again.
         await wait(TOLD_TO_WAIT_MS);

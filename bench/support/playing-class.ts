@@ -1,6 +1,7 @@
 /** A class at play: each student acts now and then, and it is measured how long they wait for the answer. */
 import { setTimeout as wait } from 'node:timers/promises';
 import { newToken } from '../../server/system/random-ids.ts';
+import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
 import { isAcceptor, type Seat } from '../../shared/paxos/seats.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { SocketIoClient } from './socket-io-client.ts';
@@ -40,6 +41,8 @@ export class PlayingClass {
     const token = newToken();
     const { code } = (await ask(instructor, 'openClass', { token })) as { readonly code: string };
     await ask(instructor, 'enterClass', { code, token });
+    const assign = { type: 'assign', lesson: oneOfficer.id, own: false, title: null, until: null };
+    await ask(instructor, 'teach', { id: 'hand-out-homework', command: assign });
     const arrivals = Array.from({ length: size }, async (_, i) => {
       const own = newToken();
       let place: { readonly room: string } | null = null;

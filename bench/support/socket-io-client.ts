@@ -13,6 +13,7 @@ export class SocketIoClient {
   /** Takes the first frames, until the handshake is over. */
   #onHandshake: ((text: string) => void) | null = null;
   #acks = 0;
+  #isClosed = false;
 
   private constructor(port: number, onPacket: (packet: string) => void) {
     this.#onPacket = onPacket;
@@ -20,6 +21,7 @@ export class SocketIoClient {
       (this.#onHandshake ?? this.#receive)(text);
     };
     this.#socket = new WebSocketClient(port, '/socket.io/?EIO=4&transport=websocket', onText, () => {
+      this.#isClosed = true;
       for (const { failed } of this.#requests.values()) failed(new Error('The server closed the connection.'));
     });
   }
@@ -48,6 +50,7 @@ export class SocketIoClient {
 
   /** Resolves to the text of the answer. */
   async ask(name: string, payload: object): Promise<string> {
+    if (this.#isClosed) throw new Error('The server closed the connection.');
     return new Promise((answered, failed) => {
       this.#requests.set(this.#acks + 1, { answered, failed });
       this.send(JSON.stringify([name, payload]));

@@ -1,38 +1,65 @@
 /** One person does everything that anybody may, as fast as it goes, while a class of forty plays on a small server. */
+import { spawn } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { HostileClient } from '../../../bench/support/hostile-client.ts';
 import { PlayingClass } from '../../../bench/support/playing-class.ts';
 import { LIMITS } from '../../../server/limits/limits.ts';
+import { REQUESTS } from '../../../shared/wire/schemas.ts';
+import { SHARES } from '../../../shared/wire/shares.ts';
+import { PATIENCE_MS } from '../../support/patience.ts';
+import { isLong } from '../../support/seeds.ts';
 import { startProcess } from '../../support/server-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const STUDENTS = 40;
-const ACTS = 6;
 const MEGABYTE = 1024 * 1024;
 const HEAP_MB = 256;
+const EVERYTHING = [...Object.keys(REQUESTS), ...Object.keys(SHARES), 'largest fork', 'usual fork'];
 
-test('every act of the class is answered and none refused; memory and disk stay small', async ({ annotate }) => {
+async function classOnSmallServer() {
   const data = temporaryFolder();
   // With less than it needs, the process would end.
   const server = await startProcess(data, LIMITS, [`--max-old-space-size=${HEAP_MB}`]);
+  onTestFinished(() => void server.end('SIGKILL'));
   const port = Number(new URL(server.origin).port);
-  const playing = await PlayingClass.begin(port, STUDENTS);
-  const hostile = new HostileClient(port, playing.code, 3);
-  await playing.play(ACTS, 300);
-  await hostile.stop();
-  expect(playing.refusals).toEqual([]);
-  expect(playing.waits).toHaveLength(STUDENTS * ACTS);
-  expect(hostile.answered).toBeGreaterThan(STUDENTS);
+  return { data, port, pid: server.pid, playing: await PlayingClass.begin(port, STUDENTS) };
+}
 
-  const disk = readdirSync(data).reduce((sum, file) => sum + statSync(path.join(data, file)).size, 0);
-  expect(disk).toBeLessThan(100 * MEGABYTE);
-  if (process.platform === 'linux') {
-    const resident = Number(/^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${server.pid}/status`, 'utf8'))?.[1]) / 1024;
-    expect(resident).toBeLessThan(2 * HEAP_MB);
-    await annotate(`${hostile.answered} hostile requests; ${Math.round(resident)} MB resident`);
-  }
+test('a hostile program has every kind of request carried out, and no act of the class is refused', async () => {
+  const { port, playing } = await classOnSmallServer();
+  const hostile = new HostileClient(port, playing.code, 1);
+  const missing = () => EVERYTHING.filter((kind) => !hostile.served.has(kind));
+  const end = performance.now() + PATIENCE_MS;
+  while (missing().length > 0 && performance.now() < end) await playing.play(1, 200);
+  await hostile.stop();
   playing.close();
-  await server.end('SIGKILL');
+  expect(missing()).toEqual([]);
+  expect(playing.refusals).toEqual([]);
 });
+
+test.runIf(isLong)(
+  'two hostile minutes: memory and disk stay bounded, and the class waits 200 ms at most (p99)',
+  async () => {
+    const { data, port, pid, playing } = await classOnSmallServer();
+    // In a process of its own: who is measured must not wait for who disturbs.
+    const args = ['tools/run.mjs', 'bench/hostile.ts', '--hostile', String(port), playing.code];
+    const hostile = spawn(process.execPath, args, { stdio: 'ignore' });
+    onTestFinished(() => void hostile.kill('SIGKILL'));
+    await playing.play(120, 1000);
+    playing.close();
+    expect(hostile.exitCode).toBeNull();
+    expect(playing.refusals).toEqual([]);
+
+    const disk = readdirSync(data).reduce((sum, file) => sum + statSync(path.join(data, file)).size, 0);
+    expect(disk).toBeLessThan(300 * MEGABYTE);
+    if (process.platform === 'linux') {
+      const most = Number(/^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024;
+      // The store and the judge have threads with heaps of their own.
+      expect(most).toBeLessThan(3 * HEAP_MB);
+    }
+    const waits = [...playing.waits].sort((a, b) => a - b);
+    expect(waits[Math.floor(0.99 * waits.length)]).toBeLessThanOrEqual(200);
+  },
+);
