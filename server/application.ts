@@ -20,6 +20,7 @@ import { newMetrics } from './system/metrics.ts';
 import { lanOf } from './system/network-addresses.ts';
 import { randomIds } from './system/random-ids.ts';
 import { namingDamage } from './store/name-damage.ts';
+import { pacingReads } from './store/paced-reads.ts';
 import { HANDLERS } from './socket/handlers/all.ts';
 import type { CountTogether } from './limits/count-together.ts';
 import { newRateLimits } from './limits/rate-limiters.ts';
@@ -53,6 +54,8 @@ export interface Application {
 
 const SWEEP_MS = 60_000;
 const SHED_MS = 1000;
+/** What a character of a log takes while it is read. */
+const READING_BYTES = 4;
 /** Whoever comes back after a restart comes first. */
 const FIRST_DELETE_MS = 3000;
 const DELETE_OLD_MS = 60 * 60_000;
@@ -63,7 +66,9 @@ export function createApplication(options: ApplicationOptions): Application {
   const { page, config, log, clock = systemClock, wallTime = systemWallTime, chance = Math.random } = options;
   const { shared = false } = options;
   const { host: address, base, limits, origins, classPassword } = config;
-  const store = namingDamage(options.store, log);
+  const memory = limits.heapShare * getHeapStatistics().heap_size_limit;
+  // A server that takes over from another has to read hundreds of rooms at once.
+  const store = namingDamage(shared ? options.store : pacingReads(options.store, clock, memory / READING_BYTES), log);
   const metrics = newMetrics();
   const judge = judgeInThread();
   const host = createHost({
@@ -142,7 +147,7 @@ export function createApplication(options: ApplicationOptions): Application {
     rateLimits.writes.sweep();
   }, SWEEP_MS);
   sweeping.unref();
-  const shedding = setInterval(host.shed, SHED_MS, limits.heapShare * getHeapStatistics().heap_size_limit);
+  const shedding = setInterval(host.shed, SHED_MS, memory);
   shedding.unref();
 
   return {

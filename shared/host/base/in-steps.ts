@@ -11,10 +11,14 @@ const EVENT = 400;
 interface Turn {
   size: number;
   isOn: boolean;
+  /** Characters of all logs that are being read. */
+  held: number;
   readonly waiting: (() => void)[];
 }
 
 const turns = new WeakMap<Turns, Turn>();
+
+const lengthOf = (line: string | object): number => (typeof line === 'string' ? line.length : 0);
 
 function begin(turn: Turn, clock: Turns): void {
   if (turn.isOn) return;
@@ -33,12 +37,21 @@ export async function inSteps<Line extends string | object>(
   clock: Turns,
   take: (line: Line, i: number) => void,
 ): Promise<void> {
-  const turn = turns.get(clock) ?? { size: 0, isOn: false, waiting: [] };
+  const turn = turns.get(clock) ?? { size: 0, isOn: false, held: 0, waiting: [] };
   turns.set(clock, turn);
-  for (const [i, line] of lines.entries()) {
-    begin(turn, clock);
-    if (turn.size >= STEP) await new Promise<void>((goOn) => turn.waiting.push(goOn));
-    take(line, i);
-    turn.size += (typeof line === 'string' ? line.length : 0) + EVENT;
+  const held = lines.reduce((sum, line) => sum + lengthOf(line), 0);
+  turn.held += held;
+  try {
+    for (const [i, line] of lines.entries()) {
+      begin(turn, clock);
+      if (turn.size >= STEP) await new Promise<void>((goOn) => turn.waiting.push(goOn));
+      take(line, i);
+      turn.size += lengthOf(line) + EVENT;
+    }
+  } finally {
+    turn.held -= held;
   }
 }
+
+/** Characters of all logs that are being read in steps. */
+export const heldInSteps = (clock: Turns): number => turns.get(clock)?.held ?? 0;

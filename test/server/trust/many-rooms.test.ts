@@ -1,6 +1,8 @@
 /** Each room has its limits. All rooms together have some, too. */
 import { getHeapStatistics } from 'node:v8';
 import { afterEach, expect, test, vi } from 'vitest';
+import { memoryStore } from '../../../shared/host/base/memory-store.ts';
+import type { Store } from '../../../shared/host/base/store.ts';
 import { ROOM_DEFAULTS } from '../../../shared/room/settings.ts';
 import { eventually, metricAt } from '../../support/eventually.ts';
 import { fakeClock } from '../../support/fake-clock.ts';
@@ -55,4 +57,32 @@ test('a new room or connection lets an address write no more, and people there s
   expect(await (await person('pest').open()).arrange(settle)).toMatchObject({ code: 'too-fast' });
   expect(await ann.arrange(settle)).toEqual({ ok: true });
   expect(await (await person('Bea', '203.0.113.2').open()).arrange(settle)).toEqual({ ok: true });
+});
+
+test('a look at many long logs at once does not bring them all into the memory', async () => {
+  const kept = memoryStore(Date.now);
+  const lines = Array.from({ length: 200 }, () => JSON.stringify({ type: 'settled', settings: ROOM_DEFAULTS }));
+  const codes = Array.from({ length: 30 }, (_, i) => `ROOM${10 + i}`);
+  await kept.commit(codes.map((code) => ({ stream: `room/${code}`, after: 0, lines, commands: [] })));
+  const reading = new Set<string>();
+  let most = 0;
+  const store: Store = {
+    ...kept,
+    read: (stream) => {
+      most = Math.max(most, reading.add(stream).size);
+      return kept.read(stream);
+    },
+    // They are read last.
+    names: (stream) => {
+      reading.delete(stream);
+      return kept.names(stream);
+    },
+  };
+  server = await startServer({ store, limits: { heapShare: 0 } });
+  const pest = person('pest');
+  await Promise.all(
+    codes.map((code) => pest.request('enter', { code, token: 'x'.repeat(32), session: null, have: 0 })),
+  );
+  expect(most).toBeGreaterThan(0);
+  expect(most).toBeLessThan(15);
 });

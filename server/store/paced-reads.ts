@@ -1,0 +1,30 @@
+/** However many logs are asked for at once, few are fetched at a time. No commit waits behind all of them. */
+import type { Clock } from '../../shared/host/base/clock.ts';
+import { heldInSteps } from '../../shared/host/base/in-steps.ts';
+import type { Store } from '../../shared/host/base/store.ts';
+
+const AT_ONCE = 4;
+
+/** `most`: while so many characters are still being worked through, no more are fetched. */
+export function pacingReads(store: Store, clock: Pick<Clock, 'soon'>, most: number): Store {
+  const waiting: (() => void)[] = [];
+  let free = AT_ONCE;
+  return {
+    ...store,
+    read: async (stream, after) => {
+      if (free > 0) free -= 1;
+      else await new Promise<void>((go) => waiting.push(go));
+      try {
+        while (heldInSteps(clock) > most)
+          await new Promise<void>((go) => {
+            clock.soon(go);
+          });
+        return await store.read(stream, after);
+      } finally {
+        const next = waiting.shift();
+        if (next === undefined) free += 1;
+        else next();
+      }
+    },
+  };
+}
