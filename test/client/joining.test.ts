@@ -107,7 +107,7 @@ describe.each([
     remember({ code: CODE, token: FIRST }, 'Ann');
   });
 
-  test('under the same name one has the same place again, and asks for no other', async () => {
+  test('who types the code again under the same name has the same place, and asks for no other', async () => {
     const { reply, joining } = await comeInAs(' ann ', ['Ann']);
     expect(joining === null).toBe(true);
     expect(await reply).toEqual({ ok: true, code: CODE, token: FIRST });

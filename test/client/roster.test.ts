@@ -201,7 +201,7 @@ describe('files', () => {
         ['Bo Lee', 'u13', null],
       ],
     ],
-  ] as const)('%s is read as %s', (name, encoding, found) => {
+  ] as const)('a roster saved by a spreadsheet keeps its names: %s is read as %s', (name, encoding, found) => {
     const bytes = read(name);
     expect(guessEncoding(bytes)).toBe(encoding);
     expect(entries(decodeText(bytes, encoding))).toEqual(found);

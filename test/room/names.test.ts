@@ -39,7 +39,7 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   pictures: ['👩\u200D🎓', '👩🏽\u200D🎓 Ann'],
 };
 
-test.each(Object.entries(NAMES))('%s: every name stays as it is written', (_, names) => {
+test.each(Object.entries(NAMES))('%s: every name stays as it is written, with its marks and joiners', (_, names) => {
   for (const name of names) expect(tidyName(name)).toBe(name.normalize('NFC'));
   for (const name of names) expect(tidyName(`  ${name}\u200B `)).toBe(name.normalize('NFC'));
 });

@@ -46,7 +46,7 @@ test.each([
   ['EACCES', /this user may not write there\.\nGive this user the right/],
   ['SQLITE_CANTOPEN', /this user may not write there/],
   ['SQLITE_NOTADB', /: file is not a database\.\nChoose another folder: /],
-])('%s at the start is said in words', (code, words) => {
+])('a start on a full disk or a bad folder says what to do: %s', (code, words) => {
   expect(troubleWith('/games', Object.assign(new Error('file is not a database'), { code }))).toMatch(words);
 });
 
