@@ -147,7 +147,9 @@ export function createApplication(options: ApplicationOptions): Application {
     rateLimits.writes.sweep();
   }, SWEEP_MS);
   sweeping.unref();
-  const shedding = setInterval(host.shed, SHED_MS, memory);
+  const shedding = setInterval(() => {
+    host.shed(memory, getHeapStatistics().used_heap_size > 2 * memory);
+  }, SHED_MS);
   shedding.unref();
 
   return {

@@ -74,7 +74,7 @@ export const LIMITS = {
   tailEvents: 128,
   /** A room in which nobody is leaves the memory after this time, with its game standing still. */
   idleMinutes: 15,
-  /** The part of Node's heap that rooms and classes may take. Beyond, they leave the memory sooner. */
+  /** Beyond this part of Node's heap, idle rooms and classes leave the memory. Open ones follow once twice as much is in use. */
   heapShare: 0.25,
 };
 

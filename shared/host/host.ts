@@ -21,8 +21,8 @@ export interface Host {
   readonly stalled: () => boolean;
   /** Takes out of memory what nobody has had open for a while. */
   readonly sweep: () => void;
-  /** Takes rooms and classes out of memory until they need about so many bytes at most. */
-  readonly shed: (bytes: number) => void;
+  /** Takes rooms and classes out of memory until they need about so many bytes. Open ones go only if it `isShort`. */
+  readonly shed: (bytes: number, isShort: boolean) => void;
   /** Drops what another host has written to meanwhile: whoever has it open connects again. */
   readonly dropBehind: () => Promise<void>;
   /** Deletes what is older than the limits say. Resolves to the names of the streams. */
@@ -75,8 +75,8 @@ export function createHost(deps: HostDeps): Host {
       rooms.sweep(limits.idleMinutes);
       classes.sweep(limits.idleMinutes);
     },
-    shed: (bytes) => {
-      shed(rooms, classes, bytes);
+    shed: (bytes, isShort) => {
+      shed(rooms, classes, bytes, isShort);
     },
     dropBehind: async () => {
       const streams = [...rooms, ...classes].flatMap((one) => one.held().map(({ stream }) => stream));
