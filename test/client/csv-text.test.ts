@@ -9,6 +9,6 @@ test.each([
   ['zh-CN', 'name,seconds\r\n"Lee, Bo; 王",12.5'],
   ['de-DE', 'name;seconds\r\n"Lee, Bo; 王";12,5'],
   ['fr-FR', 'name;seconds\r\n"Lee, Bo; 王";12,5'],
-])('%s', (language, text) => {
+])('a CSV has semicolons where Excel expects them: %s', (language, text) => {
   expect(csvText(['name', 'seconds'], ROWS, language)).toBe(`\uFEFF${text}`);
 });

@@ -118,7 +118,7 @@ describe.each([
     expect(await reply).toEqual({ ok: true, code: CODE, token: FIRST });
   });
 
-  test('under another name one sits beside: this tab has the new place, all others the old one, reloaded as well', async () => {
+  test('a second person in one browser takes nobody’s place: this tab has the new one, all others the old, reloaded as well', async () => {
     const { reply, joining } = await comeInAs('Bea', ['Ann']);
     const token = await letIn(joining);
     expect(await reply).toMatchObject({ ok: true, token });

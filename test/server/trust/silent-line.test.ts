@@ -30,7 +30,7 @@ async function silentWay(origin: string) {
   };
 }
 
-test('both sides are to notice within ten seconds', async () => {
+test('both sides are to notice a silently dead line within ten seconds', async () => {
   const server = await startServer();
   const greeting = await (await fetch(`${server.origin}/socket.io/?EIO=4&transport=polling`)).text();
   const { pingInterval, pingTimeout } = JSON.parse(greeting.slice(1)) as { pingInterval: number; pingTimeout: number };
