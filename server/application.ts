@@ -2,6 +2,7 @@
 import { roomStream } from '../shared/host/base/stream-names.ts';
 import { createServer, type Server as HttpServer } from 'node:http';
 import type { Socket as NetSocket } from 'node:net';
+import { getHeapStatistics } from 'node:v8';
 import type { Logger } from 'pino';
 import type { Clock } from '../shared/host/base/clock.ts';
 import type { Ids } from '../shared/host/base/deps.ts';
@@ -20,6 +21,7 @@ import { newMetrics } from './system/metrics.ts';
 import { lanOf } from './system/network-addresses.ts';
 import { randomIds } from './system/random-ids.ts';
 import { namingDamage } from './store/name-damage.ts';
+import { pacingReads } from './store/paced-reads.ts';
 import { HANDLERS } from './socket/handlers/all.ts';
 import type { CountTogether } from './limits/count-together.ts';
 import { newRateLimits } from './limits/rate-limiters.ts';
@@ -54,6 +56,9 @@ export interface Application {
 }
 
 const SWEEP_MS = 60_000;
+const SHED_MS = 1000;
+/** What a character of a log takes while it is read. */
+const READING_BYTES = 4;
 /** Whoever comes back after a restart comes first. */
 const FIRST_DELETE_MS = 3000;
 const DELETE_OLD_MS = 60 * 60_000;
@@ -64,7 +69,9 @@ export function createApplication(options: ApplicationOptions): Application {
   const { page, config, log, clock = systemClock, wallTime = systemWallTime, chance = Math.random } = options;
   const { shared = false, wireVersion = WIRE_VERSION } = options;
   const { host: address, base, limits, origins, classPassword } = config;
-  const store = namingDamage(options.store, log);
+  const memory = limits.heapShare * getHeapStatistics().heap_size_limit;
+  // A server that takes over from another has to read hundreds of rooms at once.
+  const store = namingDamage(shared ? options.store : pacingReads(options.store, clock, memory / READING_BYTES), log);
   const metrics = newMetrics();
   const judge = judgeInThread();
   const host = createHost({
@@ -139,8 +146,15 @@ export function createApplication(options: ApplicationOptions): Application {
   first.unref();
   const deleting = setInterval(deleteOld, DELETE_OLD_MS);
   deleting.unref();
-  const sweeping = setInterval(host.sweep, SWEEP_MS);
+  const sweeping = setInterval(() => {
+    host.sweep();
+    rateLimits.writes.sweep();
+  }, SWEEP_MS);
   sweeping.unref();
+  const shedding = setInterval(() => {
+    host.shed(memory, getHeapStatistics().used_heap_size > 2 * memory);
+  }, SHED_MS);
+  shedding.unref();
 
   return {
     http,
@@ -148,6 +162,7 @@ export function createApplication(options: ApplicationOptions): Application {
       await many?.leave();
       many?.stop();
       clearInterval(sweeping);
+      clearInterval(shedding);
       clearTimeout(first);
       clearInterval(deleting);
       // What was asked before this moment is durable, and answered, before anything is cut.

@@ -7,7 +7,7 @@ export const LIMITS = {
   hastyRequests: 400,
   /** Sockets of all players together. */
   sockets: 10_000,
-  /** Those of one address: some are left for others. Beyond, whoever is in no room and no class makes room. */
+  /** Those of one address: some are left for others. Beyond either, whoever is in no room and no class makes room. */
   socketsPerAddress: 8000,
   /** Bytes of one message; anything larger closes the socket that sent it. A roster of the longest names and ids fits in. */
   messageBytes: 192 * 1024,
@@ -28,8 +28,8 @@ export const LIMITS = {
   passphraseMs: 6000,
   /**
    * Rooms that are opened at once: by one connection, and from one address within ten minutes. A school shares one, and who plays a
-   * lesson alone opens a room. Beyond, rooms are opened in turns: after each, the next waits so many milliseconds. Classes have the
-   * same numbers, and are counted apart.
+   * lesson alone opens a room. Beyond, rooms are opened in turns: after each, the next waits so many milliseconds. Classes and
+   * attempts at assignments have the same numbers, and are counted apart.
    */
   roomsPerConnection: 30,
   roomsPerAddress: 1500,
@@ -46,8 +46,6 @@ export const LIMITS = {
   arrivalsPerClass: 500,
   /** People who join one room from one address within a minute. They count in the same way. */
   joinsPerRoom: 120,
-  /** Attempts that are begun under one name at one address within a minute; all together no more than `arrivalsPerClass`. */
-  attemptsPerName: 6,
   /**
    * Characters in the logs of one room, with all its games, and in the log of one class. A full room ends its game. Then it
    * takes no more changes, nor does a full class: whoever wants to go on opens another one.
@@ -57,6 +55,10 @@ export const LIMITS = {
   /** Characters that one person may add to them at once, and then in each second. An instructor may add eight times as much. */
   logAtOnce: 2 * 1024 * 1024,
   logPerSecond: 4 * 1024,
+  /** The same for one address, in all rooms and classes together. Beyond, each connection still adds so many a second. */
+  addressLogAtOnce: 64 * 1024 * 1024,
+  addressLogPerSecond: 128 * 1024,
+  connectionLogPerSecond: 2 * 1024,
   /** People in one room, watchers included. */
   members: 80,
   /** Days after which a game is deleted that nobody has gone on with: one that is not over, and one that is. */
@@ -72,6 +74,8 @@ export const LIMITS = {
   tailEvents: 128,
   /** A room in which nobody is leaves the memory after this time, with its game standing still. */
   idleMinutes: 15,
+  /** Beyond this part of Node's heap, idle rooms and classes leave the memory. Open ones follow once twice as much is in use. */
+  heapShare: 0.25,
 };
 
 export type Limits = Readonly<typeof LIMITS>;

@@ -1,11 +1,12 @@
 /** Against guessing and flooding: counts of what was guessed wrong, or was opened. */
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import { nameKey } from '../../shared/room/names.ts';
 import { blocked, consume, TEN_MINUTES } from './consume.ts';
 import type { CountTogether } from './count-together.ts';
+import { KnownCodes } from './known-codes.ts';
 import type { Limits } from './limits.ts';
 import { TurnLimit } from './turn-limit.ts';
+import { WriteAllowance } from './write-allowance.ts';
 
 const MINUTE = 60;
 /** So many of the largest games may be sent from one address within so many seconds. */
@@ -15,10 +16,12 @@ const UNLIMITED = Number.MAX_SAFE_INTEGER;
 
 export interface RateLimits {
   readonly codes: TurnLimit;
+  readonly known: KnownCodes;
   /** Of classes, and the password of the server. People choose them, so they are tried out more slowly. */
   readonly passphrases: TurnLimit;
-  /** Of rooms, and of classes. */
+  /** Of rooms, of classes, and of attempts at assignments. */
   readonly openings: TurnLimit;
+  readonly writes: WriteAllowance;
   /** Games that somebody goes on with in a new room. */
   readonly forks: Tally;
   /** Seconds until this address may send so many bytes of such games; 0 counts them. To read a large one stops everybody else. */
@@ -29,8 +32,6 @@ export interface RateLimits {
   /** Who has joined this room, or come into this class, from this address. */
   readonly joins: Tally;
   readonly arrivals: Tally;
-  /** Seconds until somebody of this name may begin another attempt in this class; 0 counts one. */
-  readonly attempt: (code: string, name: string, address: string) => Promise<number>;
 }
 
 /** Only what was done counts. Nobody uses up what others have by being refused. */
@@ -43,8 +44,6 @@ export interface Tally {
 /** `together`: guesses are counted with other servers. */
 export function newRateLimits(limits: Limits, clock: Clock, together: CountTogether | null = null): RateLimits {
   const countedAs = (name: string) => together && ((key: string) => together(`${name} ${key}`));
-  const begun = new RateLimiterMemory({ points: limits.arrivalsPerClass, duration: MINUTE });
-  const attempted = new RateLimiterMemory({ points: limits.attemptsPerName, duration: MINUTE });
   const sent = new RateLimiterMemory({ points: FORKS_AT_ONCE * limits.forkBytes, duration: FORKS_SECONDS });
   const codes = {
     perAddress: limits.missesPerAddress,
@@ -69,16 +68,16 @@ export function newRateLimits(limits: Limits, clock: Clock, together: CountToget
   };
   return {
     codes: new TurnLimit(codes, clock),
+    known: new KnownCodes(clock),
     passphrases: new TurnLimit(passphrases, clock),
     openings: new TurnLimit(openings, clock),
+    writes: new WriteAllowance(limits, clock),
     forks: tally(limits.roomsPerAddress, TEN_MINUTES),
     sendFork: (address, bytes) => consume(sent, address, bytes),
     linksMade: tally(limits.linksPerAddress, TEN_MINUTES),
     linksOpened: tally(limits.linksOpenedPerAddress, TEN_MINUTES),
     joins: tally(limits.joinsPerRoom, MINUTE),
     arrivals: tally(limits.arrivalsPerClass, MINUTE),
-    attempt: async (code, name, address) =>
-      (await consume(attempted, `${code} ${address} ${nameKey(name)}`)) || consume(begun, `${code} ${address}`),
   };
 }
 

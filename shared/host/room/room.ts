@@ -51,6 +51,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
   #told: string | null = null;
   #resting = true;
   readonly held = (): readonly HeldStream[] => this.#pending.held;
+  readonly size = (): number => this.#writer.size;
   readonly settled = (): Promise<void> => this.#writer.settled();
 
   constructor(code: string, deps: RoomDeps, past: RoomPast) {
@@ -180,7 +181,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
       });
     } else {
       const { member, token } = knock;
-      this.#writer.run(null, null, () => this.#pending.deed({ type: 'rekey', member, token }), answer);
+      this.#writer.run(null, { who: by }, () => this.#pending.deed({ type: 'rekey', member, token }), answer);
     }
   }
 
