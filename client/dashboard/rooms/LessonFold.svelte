@@ -6,7 +6,6 @@
   import Later from '../../parts/Later.svelte';
   import Fold from '../../parts/Fold.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
-  import ClassLessons from '../lessons/ClassLessons.svelte';
   import { titleIn } from '../lessons/lesson-titles.ts';
 
   interface Props {
@@ -38,6 +37,8 @@
         </Later>
       {/key}
     {/if}
-    <ClassLessons {model} {view} />
+    <Later part={() => import('../lessons/ClassLessons.svelte')}>
+      {#snippet children(ClassLessons)}<ClassLessons {model} {view} />{/snippet}
+    </Later>
   </div>
 </Fold>
