@@ -6,9 +6,9 @@ import type { Offline } from '../net/response.ts';
 
 export class DashboardRequests {
   refusal = $state.raw<Refused | Offline | null>(null);
-  readonly #model: ClassModel;
+  readonly #model: Pick<ClassModel, 'request'>;
 
-  constructor(model: ClassModel) {
+  constructor(model: Pick<ClassModel, 'request'>) {
     this.#model = model;
   }
 

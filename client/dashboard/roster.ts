@@ -1,6 +1,6 @@
 /** A roster as it is pasted or comes out of a spreadsheet: one student a line, perhaps with columns. */
 import Papa from 'papaparse';
-import { LONGEST_EMAIL, LONGEST_ID, type RosterEntry } from '../../shared/class/roster.ts';
+import { LONGEST_EMAIL, LONGEST_ID, matchRoster, type RosterEntry } from '../../shared/class/roster.ts';
 import { LONGEST_NAME, nameKey, tidyName, tidyText } from '../../shared/room/names.ts';
 import { guessColumns, type Role } from './roster-columns.ts';
 
@@ -105,10 +105,10 @@ function flawIn(cell: string): RosterRemark['what'] {
 }
 
 /** Who of the roster has not come yet. */
-export function missingOf(
-  roster: readonly Pick<RosterEntry, 'name'>[],
-  here: readonly (string | null)[],
-): readonly string[] {
-  const come = new Set(here.map((name) => (name === null ? null : nameKey(name))));
-  return roster.map(({ name }) => name).filter((name) => !come.has(nameKey(name)));
+export function missingOf(roster: readonly RosterEntry[], here: readonly (string | null)[]): readonly string[] {
+  const come = matchRoster(
+    roster,
+    here.map((name) => ({ name })),
+  );
+  return roster.filter((entry) => !come.has(entry)).map(({ name }) => name);
 }

@@ -1,5 +1,5 @@
 /** The roster of a class: who is to come, and how the school's own system knows them. It is kept with the names. */
-import { tidyName, tidyText } from '../room/names.ts';
+import { nameKey, plainKey, sameName, tidyName, tidyText } from '../room/names.ts';
 
 export interface RosterEntry {
   readonly name: string;
@@ -18,6 +18,39 @@ export function tidyEntry({ name: raw, id, email }: RosterEntry): RosterEntry | 
   return name === null
     ? null
     : { name, id: tidyText(id ?? '', LONGEST_ID), email: tidyText(email ?? '', LONGEST_EMAIL) };
+}
+
+/**
+ * Finds the line that a typed name means: the same name, or else the only line that fits without accents. `ids`: an id or an
+ * e-mail fits, too. That is for the instructor alone: a student must not be able to try ids out.
+ */
+export function entryFinder(
+  roster: readonly RosterEntry[],
+  by: 'names' | 'ids',
+): (name: string | null) => RosterEntry | null {
+  const exact = new Map(roster.map((entry) => [nameKey(entry.name), entry]));
+  const near = new Map<string, RosterEntry | null>();
+  for (const entry of roster) {
+    const texts = by === 'ids' ? [entry.name, entry.id, entry.email] : [entry.name];
+    for (const key of new Set(texts.filter((text) => text !== null).map(plainKey)))
+      near.set(key, near.has(key) ? null : entry);
+  }
+  return (name) =>
+    name === null || roster.length === 0 ? null : (exact.get(nameKey(name)) ?? near.get(plainKey(name)) ?? null);
+}
+
+/** Who has come for each line. Of two who fit, it is the one with its very name, or else the first. */
+export function matchRoster<One extends { readonly name: string | null }>(
+  roster: readonly RosterEntry[],
+  people: readonly One[],
+): ReadonlyMap<RosterEntry, One> {
+  const entryOf = entryFinder(roster, 'ids');
+  const come = new Map<RosterEntry, One>();
+  for (const one of people) {
+    const entry = entryOf(one.name);
+    if (entry !== null && (!come.has(entry) || sameName(entry.name, one.name ?? ''))) come.set(entry, one);
+  }
+  return come;
 }
 
 const ROW = /^r\d+$/;

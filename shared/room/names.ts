@@ -68,6 +68,15 @@ export function nameKey(name: string): string {
     .join('');
 }
 
+/** Unicode does not take the stroke from these letters. */
+const STROKED: Readonly<Record<string, string>> = { Ø: 'O', Ł: 'L', Đ: 'D' };
+
+/** The key of a name as it is typed on a keyboard without accents. */
+export function plainKey(name: string): string {
+  const plain = nameKey(name.normalize('NFD').replaceAll(/[\u0300-\u036F]/g, ''));
+  return plain.replaceAll(/[ØŁĐ]/g, (one) => STROKED[one] ?? one);
+}
+
 export function sameName(a: string, b: string): boolean {
   return nameKey(a) === nameKey(b);
 }

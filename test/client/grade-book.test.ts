@@ -4,6 +4,7 @@ import GradeBook from '../../client/dashboard/results/GradeBook.svelte';
 import type { DeskView, PlayedGame } from '../../shared/wire/class-view.ts';
 import { begin, end, saved } from './support/sessions-board.ts';
 import { deskView, fakeModel, ROOM, student } from './support/dashboard.ts';
+import { classRows } from '../../client/dashboard/results/grade-rows.ts';
 
 afterEach(end);
 
@@ -40,7 +41,7 @@ test('each student has a row that says how the grade came about; assignments hav
   const words = rows.map((row) => [...row.children].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim()));
   expect(words).toEqual([
     ['Ann 0012', '100', '67 rounds: 1 of 1', 'nothing was asked', '33 0 broken'],
-    ['Bob', '0', 'Did nothing'],
+    ['Bob not on the roster', '0', 'Did nothing'],
     ['Zoe 0014', '0', 'Never came'],
   ]);
 });
@@ -58,12 +59,14 @@ test('while not all is known that counts, no file is saved', async () => {
   request.mockResolvedValue({ ok: false, code: 'not-instructor', params: {} });
   render(GradeBook, { model, view: VIEW });
   await screen.findByRole('alert');
-  for (const button of screen.getAllByRole<HTMLButtonElement>('button')) expect(button.disabled).toBe(true);
+  for (const button of screen.getAllByRole<HTMLButtonElement>('button', { name: /^(For|As) / }))
+    expect(button.disabled).toBe(true);
 });
 
 test('the file for Moodle leaves out who has no id, and the page names them', async () => {
   await open();
-  expect(screen.getByText(/^Left out for Moodle.*1 \(Bob\)$/)).toBeTruthy();
+  expect(screen.getByText(/^Not on the roster, .*: Bob$/)).toBeTruthy();
+  expect(screen.queryByText(/the roster has no ID/)).toBeNull();
   await fireEvent.click(screen.getByRole('button', { name: /^For Moodle/ }));
   expect(saved[0]?.name).toBe('three-armies-K7Q4MX-moodle.csv');
   expect(await saved[0]?.blob.text()).toBe('ID number,Three Armies K7Q4MX\r\n0012,100\r\n0014,0');
@@ -74,4 +77,25 @@ test('without any id there is nothing for Moodle, and the page says what it take
   expect(screen.queryByRole('button', { name: /^For Moodle/ })).toBeNull();
   expect(screen.getByText(/Hand in a roster that has them/)).toBeTruthy();
   cleanup();
+});
+
+test('the instructor says who of the roster a student is', async () => {
+  const request = await open();
+  const form = within(screen.getByRole('form', { name: 'Bob' }));
+  expect(form.getAllByRole('option').map((one) => one.textContent)).toEqual(['This is …', 'Zoe']);
+  await fireEvent.change(form.getByRole('combobox'), { target: { value: 'Zoe' } });
+  await fireEvent.click(form.getByRole('button'));
+  expect(request).toHaveBeenLastCalledWith('nameStudent', { student: 's2', name: 'Zoe' });
+});
+
+test.each([
+  [['Jose Late', '00126', 'lukasz'], []],
+  [['Le'], ['Le']],
+  [['Jose Late', 'José Late', 'Lê'], ['Jose Late']],
+])('a name without accents, or an id, finds its line where only one fits: %j', (typed, unlisted) => {
+  const names = ['José Late', 'Dana', 'Łukasz', 'Lê', 'Lệ'];
+  const roster = names.map((name, i) => ({ name, id: `0012${5 + i}`, email: null }));
+  const rows = classRows({ roster, students: typed.map((name, i) => student(`s${i}`, name)), asks: [] }, []);
+  expect(rows.filter(({ id }) => id === null).map(({ name }) => name)).toEqual(unlisted);
+  expect(rows.filter(({ grade }) => grade.standing !== 'absent')).toHaveLength(typed.length);
 });

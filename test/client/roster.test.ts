@@ -222,6 +222,6 @@ describe('files', () => {
 });
 
 test('whoever is here under a name that looks the same has come; a name that is forgotten is nobody’s', () => {
-  const roster = ['Ann', 'Bob', 'Cem'].map((name) => ({ name }));
+  const roster = ['Ann', 'Bob', 'Cem'].map((name) => ({ name, id: null, email: null }));
   expect(missingOf(roster, ['ANN', null, 'Dua'])).toEqual(['Bob', 'Cem']);
 });

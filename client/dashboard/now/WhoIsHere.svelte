@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { DeskView } from '../../../shared/wire/class-view.ts';
-  import { nameKey } from '../../../shared/room/names.ts';
+  import { matchRoster } from '../../../shared/class/roster.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
 
@@ -8,8 +8,8 @@
   let { view }: { view: DeskView } = $props();
 
   const people = $derived.by(() => {
-    const come = new Map(view.students.map(({ name, is }) => [name === null ? '' : nameKey(name), is === 'here']));
-    const listed = view.roster.map(({ name }) => ({ name, here: come.get(nameKey(name)) ?? false }));
+    const come = matchRoster(view.roster, view.students);
+    const listed = view.roster.map((entry) => ({ name: entry.name, here: come.get(entry)?.is === 'here' }));
     const others = view.students
       .filter((one) => !one.listed)
       .map(({ name, is }) => ({ name: name ?? m.room_nameless(), here: is === 'here' }));

@@ -5,6 +5,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { formatCode } from '../../net/credentials.ts';
   import { refusalWords } from '../../words/refusals.ts';
+  import { DashboardRequests } from '../requests.svelte.ts';
   import { classRows } from './grade-rows.ts';
   import GradeTable from './GradeTable.svelte';
   import { KnownDeeds } from './known-deeds.svelte.ts';
@@ -13,6 +14,8 @@
   let { model, view }: { model: Pick<ClassModel, 'request' | 'rooms'>; view: DeskView } = $props();
 
   const known = untrack(() => new KnownDeeds(model.request));
+  const requests = untrack(() => new DashboardRequests(model));
+  let heading = $state<HTMLElement>();
 
   const ofRounds = $derived(view.played.filter(({ assignment }) => assignment === undefined));
   const ended = $derived(ofRounds.filter((game) => !game.gone && !isOn(game)));
@@ -36,6 +39,11 @@
     untrack(() => void known.want(sessions));
   });
 
+  async function rename(student: string, name: string): Promise<void> {
+    // The button that had the focus goes.
+    if (await requests.ask('nameStudent', { student, name })) heading?.focus();
+  }
+
   function gameWords({ round, room }: PlayedGame): string {
     return m.keep_game({ round, room: formatCode(room) });
   }
@@ -47,12 +55,14 @@
 </script>
 
 <section class="stack-3" aria-labelledby="grades-heading">
-  <h2 class="heading-5" id="grades-heading">{m.grades_heading()}</h2>
+  <h2 class="heading-5 no-outline" id="grades-heading" tabindex="-1" bind:this={heading}>{m.grades_heading()}</h2>
+  {#if requests.refusal !== null}<p class="fault-text" role="alert">{refusalWords(requests.refusal)}</p>{/if}
   {#if rows.length === 0}
     <p class="quiet">{m.grades_nobody()}</p>
   {:else}
     <GradeTable
       {rows}
+      onname={(student: string, name: string) => void rename(student, name)}
       parts={['part', 'answers', 'rules']}
       rule={m.grades_rule()}
       title={`Three Armies ${view.code}`}

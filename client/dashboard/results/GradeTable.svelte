@@ -7,6 +7,7 @@
   import { formatGameTime } from '../../words/events.ts';
   import { canvasCsv, gradesCsv, MOODLE, moodleBy, moodleCsv } from './grade-files.ts';
   import type { GradeRow } from './grade-rows.ts';
+  import NotOnRoster from './NotOnRoster.svelte';
 
   /** Grades, how each came about, and the files for those who keep them elsewhere. */
   interface Props {
@@ -23,11 +24,15 @@
     file: string;
     /** Not all is known yet that counts. */
     waiting?: { readonly done: number; readonly count: number } | null;
+    /** A student gets a name of the roster. */
+    onname?: (student: string, name: string) => void;
   }
-  let { rows, parts, rule, title, about, file, waiting = null }: Props = $props();
+  let { rows, parts, rule, title, about, file, waiting = null, onname }: Props = $props();
 
   const moodle = $derived(moodleBy(rows));
-  const nameless = $derived(moodle.without.flatMap(({ name }) => (name === null ? [] : [name])));
+  const nameless = $derived(
+    moodle.without.flatMap(({ name, unlisted }) => (name === null || unlisted !== undefined ? [] : [name])),
+  );
   /** In a class all games last equally long: only attempts take each student another time. */
   const timed = $derived(parts.includes('goals'));
   const ids = $derived(moodle.without.length < rows.length);
@@ -57,6 +62,7 @@
 </script>
 
 <p class="readable">{rule}</p>
+<NotOnRoster {rows} {onname} />
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
 <div class="scrolls table" tabindex="0" role="region" aria-label={label(m.grades_heading())}>
   <table>
@@ -69,10 +75,11 @@
       </tr>
     </thead>
     <tbody>
-      {#each rows as { name, id, email, grade }, i (i)}
+      {#each rows as { name, id, email, grade, unlisted }, i (i)}
         <tr>
           <th scope="row">
             <PersonName {name} />
+            {#if unlisted !== undefined}<span class="small fault-text">{m.desk_unlisted()}</span>{/if}
             {#each [id, email].filter((one) => one !== null) as one (one)}
               <span class="small quiet breaks">{one}</span>
             {/each}
@@ -177,7 +184,7 @@
     padding-inline-start: var(--s-4);
     border-inline-start: 1px solid var(--line);
   }
-  tbody th .small {
+  tbody .small {
     display: block;
     font-weight: 400;
   }

@@ -1,7 +1,6 @@
 /** One row for each student, in order of their names: those of the roster, and whoever came besides. */
 import { assignmentGrade, classGrade, type Grade, type PlayedDeeds } from '../../../shared/class/grade.ts';
-import type { RosterEntry } from '../../../shared/class/roster.ts';
-import { sameName } from '../../../shared/room/names.ts';
+import { entryFinder, matchRoster, type RosterEntry } from '../../../shared/class/roster.ts';
 import type { AssignmentView, AttemptView, DeskView } from '../../../shared/wire/class-view.ts';
 import { bestAttempts } from './best-attempts.ts';
 
@@ -11,19 +10,23 @@ export interface GradeRow {
   readonly id: string | null;
   readonly email: string | null;
   readonly grade: Grade;
+  /** There is a roster, and it has no line for them: their pseudonym. */
+  readonly unlisted?: string;
 }
 
 export function classRows(
   { roster, students, asks }: Pick<DeskView, 'roster' | 'students' | 'asks'>,
   games: readonly PlayedDeeds[],
 ): readonly GradeRow[] {
-  const listed = roster.map((entry) => {
-    const found = students.find(({ name }) => isCalled(entry, name));
-    return { ...entry, grade: classGrade(found?.student ?? null, games, asks) };
-  });
+  const come = matchRoster(roster, students);
+  const found = new Set(come.values());
+  const listed = roster.map((entry) => ({
+    ...entry,
+    grade: classGrade(come.get(entry)?.student ?? null, games, asks),
+  }));
   const others = students
-    .filter(({ name }) => !roster.some((entry) => isCalled(entry, name)))
-    .map(({ student, name }) => ({ name, id: null, email: null, grade: classGrade(student, games, asks) }));
+    .filter((one) => !found.has(one))
+    .map(({ student, name }) => ({ name, ...besides(roster, student), grade: classGrade(student, games, asks) }));
   return [...listed, ...others].toSorted(byName);
 }
 
@@ -33,25 +36,28 @@ export function assignmentRows(
   { lesson }: Pick<AssignmentView, 'lesson'>,
   attempts: readonly AttemptView[],
 ): readonly GradeRow[] {
-  const isOf = (entry: RosterEntry, { name }: AttemptView): boolean =>
-    isCalled(entry, name) || [entry.id, entry.email].some((one) => one !== null && isCalled({ name: one }, name));
+  const entryOf = entryFinder(roster, 'ids');
+  const entries = new Map(attempts.map((one) => [one, entryOf(one.name)]));
   const gradeOf = (own: readonly AttemptView[]): Grade => {
     // Under two names somebody may have two best ones.
     const [best] = bestAttempts(own.map((attempt) => ({ ...attempt, person: '' })));
     const lasted = own.reduce((sum, { result }) => sum + (result?.lasted ?? 0), 0);
     return assignmentGrade(own.length, best?.result ?? null, lesson.questions, lasted);
   };
-  const listed = roster.map((entry) => ({ ...entry, grade: gradeOf(attempts.filter((one) => isOf(entry, one))) }));
-  const strangers = attempts.filter((one) => !roster.some((entry) => isOf(entry, one)));
+  const listed = roster.map((entry) => ({
+    ...entry,
+    grade: gradeOf(attempts.filter((one) => entries.get(one) === entry)),
+  }));
+  const strangers = attempts.filter((one) => entries.get(one) === null);
   const others = [...new Set(strangers.map(({ person }) => person))].map((person) => {
     const own = strangers.filter((one) => one.person === person);
-    return { name: own[0]?.name ?? null, id: null, email: null, grade: gradeOf(own) };
+    return { name: own[0]?.name ?? null, ...besides(roster, person), grade: gradeOf(own) };
   });
   return [...listed, ...others].toSorted(byName);
 }
 
-function isCalled(entry: Pick<RosterEntry, 'name'>, name: string | null): boolean {
-  return name !== null && sameName(entry.name, name);
+function besides(roster: readonly RosterEntry[], who: string): Omit<GradeRow, 'name' | 'grade'> {
+  return { id: null, email: null, ...(roster.length > 0 ? { unlisted: who } : {}) };
 }
 
 /** Chinese names by their sound, as in any list of a class; nameless ones come last. */

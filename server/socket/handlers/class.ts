@@ -5,7 +5,8 @@ import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
-import { sameName, tidyName } from '../../../shared/room/names.ts';
+import { entryFinder } from '../../../shared/class/roster.ts';
+import { tidyName } from '../../../shared/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../handler.ts';
@@ -102,8 +103,8 @@ function whyNotAdmitted(classroom: Classroom, name: string): Refused | null {
   // Whoever has lost their place can ask for it, though nobody new comes in.
   if (classroom.studentCalled(name) !== null) return refused('name-taken', { name });
   if (classroom.state.locked) return refused('class-locked');
-  const listed = classroom.roster.some((other) => sameName(other.name, name));
-  return classroom.state.listedOnly && !listed ? refused('not-on-roster', { name }) : null;
+  const isBarred = classroom.state.listedOnly && entryFinder(classroom.roster, 'names')(name) === null;
+  return isBarred ? refused('not-on-roster', { name }) : null;
 }
 
 /** Takes as long for every wrong one. */

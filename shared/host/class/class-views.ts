@@ -3,23 +3,30 @@ import type { Student } from '../../class/events.ts';
 import { sceneOf } from '../../class/plan.ts';
 import { type Ask, type ClassState } from '../../class/state.ts';
 import type { AskView, DeskView, PlanView, StudentAsk, StudentView, Tally } from '../../wire/class-view.ts';
-import { sameName } from '../../room/names.ts';
+import { matchRoster } from '../../class/roster.ts';
 import { assignmentViews } from './assignment-views.ts';
 import type { Classroom } from './classroom.ts';
 
 export function deskView(classroom: Classroom, atServer: boolean): DeskView {
   const { code, state, unreadable, names, roster, presence, claims, keeping, stalled } = classroom;
+  const students = [...state.students].map(([student, { place }]) => ({
+    student,
+    name: names.get(student) ?? null,
+    place,
+  }));
+  const listed = new Set(matchRoster(roster, students).values());
   return {
     role: 'instructor',
     code,
     round: state.round,
     locked: state.locked,
     settings: state.settings,
-    students: [...state.students].map(([student, { place }]) => {
-      const name = names.get(student) ?? null;
-      const listed = name !== null && roster.some((other) => sameName(other.name, name));
-      return { student, name, place, listed, ...presence.whereabouts(student), ...presence.stuckOn(student) };
-    }),
+    students: students.map((one) => ({
+      ...one,
+      listed: listed.has(one),
+      ...presence.whereabouts(one.student),
+      ...presence.stuckOn(one.student),
+    })),
     claims: claims.waiting.map(({ whose, ...claim }) => ({ ...claim, student: whose })),
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),

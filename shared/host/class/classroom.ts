@@ -5,7 +5,7 @@
 import { classStream, rosterStream, sessionStream } from '../base/stream-names.ts';
 import type { ClassCommand, ClassDeed, StudentCommand } from '../../class/commands.ts';
 import { peopleIn, type Attempting, type Person } from '../../class/assignments.ts';
-import { rosterRows, type RosterEntry } from '../../class/roster.ts';
+import { entryFinder, rosterRows, type RosterEntry } from '../../class/roster.ts';
 import { decideClass, decideClassDeed, decideStudent, newRoomsFor } from '../../class/decide.ts';
 import type { ClassEvent, Student } from '../../class/events.ts';
 import { endsGames } from '../../class/plan.ts';
@@ -137,12 +137,13 @@ export class Classroom implements Running, StreamOwner {
     this.#run(null, does(deed), () => decideClassDeed(this.decided, deed, this.#deps.limits.students), answer);
   }
 
-  /** The student of this name, who is here or is about to be. */
+  /** The student of this name, who is here or is about to be. A strict roster has one for each line, however it is spelled. */
   studentCalled(name: string): Student | null {
-    for (const [student, other] of this.#names) {
-      if (this.decided.students.has(student) && sameName(other, name)) return student;
-    }
-    return null;
+    const here = [...this.#names].filter(([student]) => this.decided.students.has(student));
+    const entryOf = entryFinder(this.state.listedOnly ? this.#roster : [], 'names');
+    const entry = entryOf(name);
+    const same = here.find(([, other]) => sameName(other, name));
+    return (same ?? here.find(([, other]) => entry !== null && entryOf(other) === entry))?.[0] ?? null;
   }
 
   /** Whoever waits with this claim is let in to the place that they say is theirs, or is turned down. */
@@ -264,8 +265,11 @@ export class Classroom implements Running, StreamOwner {
   }
 
   async #strikeOff(name: string | undefined): Promise<void> {
-    const others = this.#roster.filter((entry) => name === undefined || !sameName(entry.name, name));
-    if (others.length < this.#roster.length) await this.setRoster(others);
+    if (name === undefined) return;
+    const entry = entryFinder(this.#roster, 'ids')(name);
+    // A line that only resembles the name may be another student's.
+    if (entry === null || (!sameName(entry.name, name) && this.studentCalled(entry.name) !== null)) return;
+    await this.setRoster(this.#roster.filter((other) => !sameName(other.name, entry.name)));
   }
 
   async setRoster(roster: readonly RosterEntry[]): Promise<void> {

@@ -1,0 +1,50 @@
+<script lang="ts">
+  import { m } from '../../i18n/generated/messages.js';
+  import type { GradeRow } from './grade-rows.ts';
+
+  /** Who came under a name that the roster does not have. Each may be one of those who seem to be absent. */
+  interface Props {
+    rows: readonly GradeRow[];
+    /** Left out where nobody can be renamed. */
+    onname?: ((student: string, name: string) => void) | undefined;
+  }
+  let { rows, onname }: Props = $props();
+
+  const strangers = $derived(
+    rows.flatMap(({ name, unlisted }) =>
+      name === null || unlisted === undefined ? [] : [{ name, student: unlisted }],
+    ),
+  );
+  const absent = $derived(rows.filter(({ grade }) => grade.standing === 'absent'));
+
+  function submit(event: SubmitEvent & { currentTarget: HTMLFormElement }, student: string): void {
+    event.preventDefault();
+    const name = new FormData(event.currentTarget).get('listed');
+    if (typeof name === 'string') onname?.(student, name);
+  }
+</script>
+
+{#if strangers.length > 0}
+  <p class="readable fault-text breaks">
+    {m.grades_unlisted({ names: strangers.map(({ name }) => name).join(m.list_comma()) })}
+  </p>
+  {#if onname !== undefined && absent.length > 0}
+    {#each strangers as { student, name } (student)}
+      <form class="line-2" aria-label={name} onsubmit={(event) => submit(event, student)}>
+        <b class="breaks"><bdi>{name}</bdi></b>
+        <select class="select" name="listed" required aria-label={m.grades_this_is()}>
+          <option value="">{m.grades_this_is()}</option>
+          {#each absent as one (one.name)}<option value={one.name}>{one.name}</option>{/each}
+        </select>
+        <button class="button">{m.grades_take_name()}</button>
+      </form>
+    {/each}
+  {/if}
+{/if}
+
+<style>
+  select {
+    width: 12rem;
+    max-width: 100%;
+  }
+</style>
