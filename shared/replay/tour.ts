@@ -5,10 +5,19 @@
 import type { GameEvent } from '../game/events.ts';
 import type { Verdict } from '../judge/verdict.ts';
 import type { Violation } from '../paxos/finding.ts';
+import { isRequest } from '../paxos/letters.ts';
+import { isOwnNumber } from '../paxos/own-numbers.ts';
 import { allowedBy } from '../paxos/safe-values.ts';
-import { acceptorOf, armyOf, quorumOf, type Acceptor, type Proposer, type Seat } from '../paxos/seats.ts';
+import { acceptorOf, armyOf, proposersOf, quorumOf, type Acceptor, type Proposer, type Seat } from '../paxos/seats.ts';
 import type { SessionIndex } from './session-index.ts';
 import { firstOfEachValue } from './causes.ts';
+
+/** O6 falls on the second officer to use a number, who may be the one that it is meant for. */
+interface Reuse {
+  readonly n: number;
+  readonly first: Proposer;
+  readonly meantFor: Proposer;
+}
 
 export type Stop = { readonly seq: number } & (
   | { readonly type: 'start'; readonly armies: number; readonly quorum: number }
@@ -21,7 +30,7 @@ export type Stop = { readonly seq: number } & (
   | { readonly type: 'bound'; readonly seat: Proposer; readonly n: number; readonly values: readonly string[] }
   /** A general refuses: it has promised a higher number, to whomever. */
   | { readonly type: 'overtaken'; readonly seat: Acceptor; readonly n: number; readonly promised: number }
-  | { readonly type: 'violation'; readonly violation: Violation }
+  | { readonly type: 'violation'; readonly violation: Violation; readonly reuse?: Reuse }
   /** `knowing`: how many seats know it at that moment. */
   | { readonly type: 'chosen'; readonly value: string; readonly n: number; readonly by: readonly Acceptor[] }
   | { readonly type: 'again'; readonly value: string; readonly n: number }
@@ -56,7 +65,7 @@ export function stopsOf(index: SessionIndex, verdict: Verdict): readonly Stop[] 
     ...captures(index),
     ...quorums(index),
     ...refusals(index),
-    ...violationsIn(verdict).map((violation): Stop => ({ seq: violation.seq, type: 'violation', violation })),
+    ...violationsIn(verdict).map((violation) => violationStop(index, violation)),
     ...chosenIn(index, verdict),
     ...firstToKnow(verdict),
     ...(verdict.outcome === 'undecided' ? [{ seq: last, type: 'undecided' } as const] : unknowing(index, verdict)),
@@ -129,6 +138,19 @@ function violationsIn({ violations, blame }: Verdict): readonly Violation[] {
   const rest = roots.filter(({ severity }) => severity !== 'unsafe');
   const acts = new Set<number>();
   return [...blame, ...unsafe, ...rest].filter(({ seq }) => !acts.has(seq) && acts.add(seq)).slice(0, 5);
+}
+
+function violationStop({ events, header: { armies } }: SessionIndex, violation: Violation): Stop {
+  const stop = { seq: violation.seq, type: 'violation', violation } as const;
+  if (violation.rule !== 'O6') return stop;
+  const requests = events.flatMap((event) =>
+    event.type === 'sent' && isRequest(event.letter) ? [{ ...event.letter, seq: event.seq }] : [],
+  );
+  const second = requests.find(({ seq }) => seq === violation.seq);
+  const first = requests.find(({ n }) => n === second?.n);
+  if (first === undefined) return stop;
+  const meantFor = proposersOf(armies).find((seat) => isOwnNumber(seat, armies, first.n)) ?? first.from;
+  return { ...stop, reuse: { n: first.n, first: first.from, meantFor } };
 }
 
 function chosenIn({ drawing }: SessionIndex, { chosen }: Verdict): readonly Stop[] {

@@ -105,7 +105,7 @@ describe('the table of a lesson', () => {
     await sit(lessonView(), prepared);
     await press('Rules, new: 2');
     const card = screen.getByRole('dialog', { name: 'The rules of officer 1' });
-    expect(card.textContent).toContain('Use only your own numbers');
+    expect(card.textContent).toContain('One officer for each number');
     expect(card.textContent).toContain('Your numbers: 1, 4, 7, …');
     expect(card.textContent).not.toContain('The highest report');
     expect(within(card).getAllByText('new')).toHaveLength(2);

@@ -7,6 +7,9 @@ import { judgeRecord } from '../../shared/judge/judge.ts';
 import type { Verdict } from '../../shared/judge/verdict.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
 import { exampleText } from '../support/example-text.ts';
+import { stopWords } from '../../client/replay/tour/stop-words.ts';
+import { stopsOf } from '../../shared/replay/tour.ts';
+import { exampleSession } from './support/replays.ts';
 
 function recordOf(name: string): SessionRecord {
   const read = readRecord(exampleText(name));
@@ -140,5 +143,20 @@ describe('the goal of a room', () => {
   test('is missed if one of several is, and there is none without a lesson', () => {
     expect(goalIn([{ kind: 'consensus' }, { kind: 'broken' }], { ...one, ...over })).toBe('missed');
     expect(goalIn([], one)).toBeNull();
+  });
+});
+
+describe('O6: two officers use one number', () => {
+  test('the debrief begins before it', () => {
+    const [first] = worthShowing([game('number-reused')]);
+    const seq = judgeRecord(recordOf('number-reused')).violations[0]?.seq ?? 0;
+    expect(first).toMatchObject({ reason: { kind: 'reused' }, from: { seq: seq - 1 } });
+  });
+
+  test('both are named, and whose number it is', () => {
+    const { index, record } = exampleSession('number-reused');
+    expect(stopsOf(index, judgeRecord(record)).map(stopWords)).toContain(
+      'Two officers use number 1: first officer 1, now officer 2. This number is meant for officer 1 alone.',
+    );
   });
 });

@@ -86,6 +86,8 @@
         return m.worth_clean({ value: reason.value });
       case 'planned':
         return m.worth_planned();
+      case 'reused':
+        return m.worth_reused();
       case 'silent':
         return m.worth_silent();
     }

@@ -15,7 +15,7 @@ export interface Mistake extends Pick<Violation, 'rule' | 'by'> {
 }
 
 /** What a game can turn on. `second`: another time is chosen. `number`: the last of several. `end`: nobody writes any more. */
-export type Turn = 'mistake' | 'chosen' | 'second' | 'number' | 'end';
+export type Turn = 'mistake' | 'reuse' | 'chosen' | 'second' | 'number' | 'end';
 
 export interface GameFacts {
   /** Nobody did anything. */
@@ -59,6 +59,7 @@ export function factsOf(record: SessionRecord, { blame, violations, chosen }: Ve
         : { rule: unsafe.rule, by: unsafe.by, player: row === undefined || row.bot ? null : row.player },
     before: {
       mistake: before(unsafe?.seq),
+      reuse: before(violations.find(({ rule }) => rule === 'O6')?.seq),
       chosen: before(first?.seq),
       second: before(second?.seq),
       number: numbers.length < 2 ? null : before(asks.find(({ n }) => n === numbers.at(-1))?.seq),

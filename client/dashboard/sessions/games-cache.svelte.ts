@@ -36,7 +36,7 @@ export type CachedGame =
 const AT_ONCE = 2;
 const NO_FACTS: GameFacts = {
   ...{ silent: true, numbers: 0, firsts: [], chosenAt: null, mistake: null },
-  before: { mistake: null, chosen: null, second: null, number: null, end: null },
+  before: { mistake: null, reuse: null, chosen: null, second: null, number: null, end: null },
 };
 
 export class GamesCache {

@@ -26,6 +26,8 @@ export type Reason =
   | { readonly kind: 'duel' | 'deadlock'; readonly numbers: number }
   /** Somebody broke a rule, and agreement was kept. */
   | { readonly kind: 'harmless'; readonly mistake: Mistake; readonly value: string | null }
+  /** Two officers used one number, and agreement was kept. */
+  | { readonly kind: 'reused' }
   /** Several officers tried, and one time was chosen. */
   | { readonly kind: 'contested'; readonly numbers: number; readonly value: string }
   /** One number was enough. */
@@ -44,6 +46,7 @@ const ORDER: readonly Reason['kind'][] = [
     'stranger',
     'duel',
     'harmless',
+    'reused',
     'contested',
     'clean',
     'planned',
@@ -55,6 +58,7 @@ const ORDER: readonly Reason['kind'][] = [
 const TURNS: Readonly<Record<Reason['kind'], readonly Turn[]>> = {
   broken: ['mistake', 'second'],
   harmless: ['mistake'],
+  reused: ['reuse'],
   missed: ['chosen'],
   stranger: ['chosen'],
   contested: ['chosen'],
@@ -91,6 +95,7 @@ function reasonFor({ verdict: { outcome, chosen }, facts, goal, armies }: Showab
   if (outcome === 'broken') return { kind: 'broken', mistake };
   const value = chosen[0]?.value;
   if (mistake !== null) return { kind: 'harmless', mistake, value: value ?? null };
+  if (facts.before.reuse !== null) return { kind: 'reused' };
   // More than each officer needs to try once.
   const isDuel = numbers > armies;
   if (value === undefined) {

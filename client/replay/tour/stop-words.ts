@@ -25,6 +25,10 @@ export function stopWords(stop: Stop): string {
       return m.tour_overtaken({ who: seatLabel(stop.seat), n: stop.n, promised: stop.promised });
     case 'violation': {
       const { by, rule } = stop.violation;
+      if (stop.reuse !== undefined) {
+        const { n, first, meantFor } = stop.reuse;
+        return m.tour_reused({ n, first: seatLabel(first), who: seatLabel(by), owner: seatLabel(meantFor) });
+      }
       return m.tour_violation({ who: seatLabel(by), name: m[`rule_${rule}_name` as const]() });
     }
     case 'chosen':
