@@ -139,7 +139,7 @@ export function decideClassDeed(state: ClassState, command: ClassDeed, mostStude
     case 'arrive':
       if (state.locked) return refuse('class-locked');
       if (state.students.size >= mostStudents) return refuse('class-full');
-      return done({ type: 'arrived', student: `s${state.arrived + 1}`, token: command.token });
+      return arrive(state, command.token);
     case 'rekey':
       return rekey(state, command.student, command.token);
     case 'list':
@@ -177,6 +177,16 @@ export function decideClassDeed(state: ClassState, command: ClassDeed, mostStude
       return done(...(attempt?.result === null ? [{ type: 'scored', room, result } as const] : []));
     }
   }
+}
+
+/** Who comes while the class plays takes the seat of a bot. A further room is for the instructor to open. */
+function arrive(state: ClassState, token: string): ClassDecision {
+  const student = `s${state.arrived + 1}`;
+  const arrived: ClassEvent = { type: 'arrived', student, token };
+  if (state.plan.steps[state.plan.at]?.kind !== 'play' || askThatIsOn(state) !== null) return done(arrived);
+  const boards = boardsOf(state, false).filter(({ free }) => free.length > 0);
+  const place = boards.length === 0 ? undefined : spread([student], boards, seatingRules(state)).get(student);
+  return place === undefined ? done(arrived) : done(arrived, { type: 'placed', student, place });
 }
 
 function takeStep(state: ClassState, to: number, around: Around): ClassDecision {

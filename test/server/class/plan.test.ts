@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { PLANS } from '../../../shared/class/plan.ts';
-import { instructorAt, studentsAt, type LiveInstructor, type LiveStudent } from '../../support/live-class.ts';
+import { instructorAt, studentsAt, type LiveInstructor, LiveStudent } from '../../support/live-class.ts';
 import { moodyStore } from '../../support/moody-store.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 
@@ -127,4 +127,19 @@ test('stopped right after a step was kept, the rooms begin with the lesson of th
   dying.slowCommits = false;
   dying.letGo();
   await before.close();
+});
+
+test('who comes while the class plays takes the seat of a bot, as long as there is one', async () => {
+  await next();
+  await Promise.all(students.map((student) => student.enterRoom()));
+  await next();
+  await everyRoom('playing');
+  const late = new LiveStudent(server.origin, 'late');
+  await late.attend(instructor.desk.code, 'Late');
+  expect(late.desk.place).toMatchObject({ seat: 'A1', role: 'player' });
+  await late.enterRoom();
+  await late.until(() => late.room?.you.seat === 'A1' && late.room.phase === 'playing', 'the seat of a bot');
+  for (const name of 'ABCDE') await new LiveStudent(server.origin, name).attend(instructor.desk.code, name);
+  await instructor.until(() => instructor.desk.students.length === 13, 'everybody');
+  expect(instructor.desk.students.filter(({ place }) => place === null)).toMatchObject([{ name: 'E' }]);
 });
