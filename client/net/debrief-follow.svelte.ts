@@ -9,6 +9,7 @@ import {
   type FollowersFrame,
   type DebriefCursor,
   type DebriefFrame,
+  type DebriefPlace,
   type Stance,
 } from '../../shared/wire/debrief.ts';
 import type { Connection } from './connection.svelte.ts';
@@ -27,6 +28,8 @@ export class DebriefFollow {
   followers = $state.raw<Followers>(NOBODY);
   /** Why this page does not lead, though it was asked to. */
   refusal = $state.raw<Refused | null>(null);
+  /** Where there is something to ask or to say, ascending; known once this page has judged that game. */
+  halts = $state.raw<{ readonly session: string; readonly places: readonly DebriefPlace[] } | null>(null);
   readonly #request: Connection['request'];
   /** Null for the class. */
   readonly #room: string | null;
@@ -86,8 +89,29 @@ export class DebriefFollow {
     void this.#pump();
   }
 
+  /** A game is led, and it is not known to be at its last halt. */
+  get goesOn(): boolean {
+    const { cursor, halts } = this;
+    return cursor !== null && (halts?.session !== cursor.session || halts.places.some(({ seq }) => seq > cursor.seq));
+  }
+
+  /** To the next halt, or the one before. From then on this page leads. */
+  step(by: 1 | -1): void {
+    const from = this.#wanted ?? this.cursor;
+    if (from === null || this.halts?.session !== from.session) return;
+    const { places } = this.halts;
+    const place = by === 1 ? places.find(({ seq }) => seq > from.seq) : places.findLast(({ seq }) => seq < from.seq);
+    if (place === undefined) return;
+    if (this.leading) this.move({ ...from, ...place });
+    else this.begin({ ...from, ...place });
+  }
+
   stop(): void {
-    if (!this.leading) return;
+    if (this.leading) this.finish();
+  }
+
+  /** Ends it, whichever page leads. */
+  finish(): void {
     this.#end();
     void this.#request('lead', { cursor: null, ...this.#named });
   }

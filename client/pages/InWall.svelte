@@ -68,12 +68,29 @@
     return view === null || game === undefined ? '' : roomWords(view, game.room);
   }
 
-  /** The button of a presenter's clicker. */
+  /** A debrief that the clicker leads ends with its step. */
+  const at = $derived(view?.plan.at);
+  $effect(() => {
+    void at;
+    untrack(() => model.led.stop());
+  });
+
+  /** The desk takes a moment to find the game worth showing. */
+  const FINDING_MS = 10_000;
+  const isComing = $derived(
+    led === null && (orders !== null || (view?.plan.elapsed ?? 0) + clock.now - seenAt < FINDING_MS),
+  );
+
+  /** The buttons of a presenter's clicker: through the debrief first, then on in the plan. */
   function press(event: KeyboardEvent): void {
-    const next = event.key === 'PageDown' && !event.repeat && view !== null ? nextPress(view) : null;
-    if (next === null) return;
+    if (event.repeat || view === null) return;
+    if (event.key === 'PageUp' && scene === 'replay') model.led.step(-1);
+    if (event.key !== 'PageDown') return;
     event.preventDefault();
-    if (next.command !== null) void model.teach(next.command);
+    const command = nextPress(view)?.command ?? null;
+    if (scene === 'replay' && (model.led.goesOn || isComing)) model.led.step(1);
+    else if (command !== null) void model.teach(command);
+    else if (led !== null) model.led.finish();
   }
 </script>
 

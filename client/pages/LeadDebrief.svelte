@@ -18,10 +18,9 @@
   }
   let { line, session, name, onleave }: Props = $props();
 
-  const leads = $derived(line.leading && line.cursor?.session === session);
-
-  /** A page that was loaded again goes on; one that another page has relieved does not. */
-  let resumed = false;
+  /** A page that was loaded again goes on; one that another page has relieved goes along with that one. */
+  let resumed = $state(false);
+  const leads = $derived(resumed && line.cursor?.session === session);
   $effect(() => {
     if (resumed || line.cursor?.session !== session) return;
     resumed = true;
@@ -30,7 +29,7 @@
   onDestroy(() => line.stop());
 
   function end(): void {
-    line.stop();
+    line.finish();
     onleave();
   }
 </script>
@@ -39,8 +38,12 @@
 <p class="hidden" role="status">{leads ? m.debrief_you_lead({ name }) : ''}</p>
 {#if leads}
   {@const { follow, wander } = line.followers}
-  <DebriefBar icon="host" words={m.debrief_counts({ follow, wander })} more={{ before: m.debrief_leading() }}>
-    {#snippet acts()}<button class="button primary" onclick={end}>{m.debrief_end()}</button>{/snippet}
+  <DebriefBar
+    icon="host"
+    words={line.leading ? m.debrief_counts({ follow, wander }) : m.debrief_elsewhere()}
+    more={{ before: m.debrief_leading() }}
+  >
+    {#snippet acts()}<button class="button" onclick={end}>{m.debrief_end()}</button>{/snippet}
   </DebriefBar>
   <div class="room">
     <h1 class="hidden">{m.replay_page({ name })}</h1>

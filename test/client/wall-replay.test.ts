@@ -7,6 +7,7 @@ import LeadReplay from '../../client/replay/debrief/LeadReplay.svelte';
 import { settled } from './support/fake-socket.ts';
 import { exampleSession } from './support/replays.ts';
 import { fakeJudge } from './support/stand-ins.ts';
+import LeadDebrief from '../../client/pages/LeadDebrief.svelte';
 
 fakeJudge('at once');
 
@@ -53,4 +54,35 @@ test('in the middle of a game the desk and the wall say so; whoever leads can sh
   await fireEvent.click(screen.getByRole('button', { name: 'Show the beginning' }));
   expect(screen.getByText(/^event 0 of/)).toBeTruthy();
   expect(said()).toBeNull();
+});
+
+test('a clicker goes through the debrief on the wall, and only then on in the plan', async () => {
+  const session = exampleSession('break-o3');
+  const sent: unknown[] = [];
+  const line = new DebriefFollow((_name, request) => new Promise(() => sent.push(request)));
+  line.take({ room: null, cursor: startOf(session.record.header.id, { seq: 22, at: 0 }) });
+  // The game is still being opened.
+  expect(line.goesOn).toBe(true);
+  render(WallReplay, { line, session, name: 'Room 1' });
+  await settled();
+  flushSync();
+  line.step(1);
+  expect(sent).toMatchObject([{ cursor: { seq: 23 } }]);
+  expect(line.goesOn).toBe(true);
+  line.take({ room: null, cursor: startOf(session.record.header.id, session.record.events.at(-1)) });
+  expect(line.goesOn).toBe(false);
+});
+
+test('the desk goes along with the clicker, says where the game ends, and takes over by a press', async () => {
+  const { record, text } = exampleSession('break-o3');
+  const session = record.header.id;
+  const line = new DebriefFollow(() => Promise.resolve({ ok: true, text, asks: [], follow: 0, wander: 0 } as never));
+  line.entered(startOf(session));
+  render(LeadDebrief, { line, session, name: 'Room 1', onleave: () => undefined });
+  await screen.findByText('Show what happens');
+  line.take({ room: null, cursor: startOf(session, record.events.at(-1)) });
+  await screen.findByText('The game ends here');
+  expect(line.leading).toBe(false);
+  await fireEvent.click(screen.getByText('Back'));
+  expect(line.leading).toBe(true);
 });

@@ -32,6 +32,8 @@
   const seconds = $derived(press?.does === 'orders' && clock.now > 0 ? lastOrdersLeft(model.rooms) : null);
   const playing = $derived([...model.rooms.values()].some((room) => room.view?.phase === 'playing'));
   const ends = $derived(press !== null && playing && endsGame(press));
+  /** The debrief's own button leads on, and is the bright one. */
+  const skips = $derived(model.led.goesOn);
   let pressing = $state(false);
   /** When the game is to end, by performance.now(). */
   let held = $state<number | null>(null);
@@ -96,6 +98,7 @@
   {:else}
     <button
       class="go"
+      class:skips
       type="button"
       aria-disabled={pressing || held !== null || press?.command === null}
       onclick={begin}
@@ -107,7 +110,7 @@
           <small>{m.plan_next_held()}</small>
         {:else}
           {#if ends}<small class="ends">{m.plan_next_ends()}</small>{/if}
-          {#if words.hint !== ''}<small>{words.hint}</small>{/if}
+          {#if skips}<small>{m.plan_next_skips()}</small>{:else if words.hint !== ''}<small>{words.hint}</small>{/if}
         {/if}
       </span>
       {#if left === null}<Icon name={words.icon} />{:else}<b role="timer">{m.order_left({ seconds: left })}</b>{/if}
@@ -158,6 +161,15 @@
   .ends {
     font-weight: 700;
     color: #241d14;
+  }
+  .go.skips {
+    background: var(--valley);
+    box-shadow: inset 0 0 0 1px var(--on-valley-2);
+    color: var(--on-valley);
+  }
+  .skips i,
+  .skips small {
+    color: inherit;
   }
   .go > b {
     white-space: nowrap;

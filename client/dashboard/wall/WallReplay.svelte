@@ -14,6 +14,7 @@
   import { VerdictOn } from '../../replay/verdict.svelte.ts';
   import { formatGameTime } from '../../words/events.ts';
   import { seatLabel } from '../../words/judge.ts';
+  import { tellHalts } from '../../replay/debrief/tell-halts.svelte.ts';
 
   /** The game that is led, up to the moment that is talked about: what comes next is for the class to say. */
   let { line, session, name }: { line: DebriefFollow; session: FullSession; name: string } = $props();
@@ -24,6 +25,8 @@
   const eyes = replayPerspective(session);
   // svelte-ignore state_referenced_locally
   const judged = new VerdictOn(session);
+  // svelte-ignore state_referenced_locally
+  tellHalts(line, session, judged);
   let as = $state<Viewpoint>('all');
   $effect(() => {
     const { cursor } = line;

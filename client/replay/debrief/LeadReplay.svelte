@@ -13,6 +13,7 @@
   import LeadStops from './LeadStops.svelte';
   import { movePlayhead } from './move-playhead.ts';
   import Talk from './Talk.svelte';
+  import { tellHalts } from './tell-halts.svelte.ts';
 
   /** The presenter's replay: everyone who follows sees the same. */
   interface Props {
@@ -27,14 +28,30 @@
   const head = new Playhead(stampsOf(session));
   // svelte-ignore state_referenced_locally
   const judged = new VerdictOn(session);
+  // svelte-ignore state_referenced_locally
+  tellHalts(line, session, judged);
   // Whoever loads the page again goes on where everyone is.
   // svelte-ignore state_referenced_locally
   let as = $state<Viewpoint>(movePlayhead(head, session, line.cursor));
   const began = head.seq;
+  const place = (): string => [head.seq, head.moment, as].join(' ');
+  /** Where another page has moved it, such as the wall with a clicker. A move from there takes the lead back. */
+  let put = place();
 
   $effect(() => {
+    if (line.leading || line.cursor === null) return;
+    untrack(() => {
+      as = movePlayhead(head, session, line.cursor);
+      put = place();
+      void showCursor();
+    });
+  });
+  $effect(() => {
     const cursor = { session: session.record.header.id, seq: head.seq, at: Math.round(head.moment), eyes: as };
-    untrack(() => line.move(cursor));
+    untrack(() => {
+      if (line.leading) line.move(cursor);
+      else if (place() !== put) line.begin(cursor);
+    });
   });
   // The picture is drawn and the words stand above it: now the moment has its place.
   $effect(() => {

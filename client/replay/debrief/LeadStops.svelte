@@ -40,8 +40,8 @@
 
 <div class="screen-only">
   <button class="button" aria-disabled={before === undefined} onclick={() => go(before)}>{m.tour_back()}</button>
-  <button class="button primary" aria-disabled={next === undefined} onclick={() => go(next)}
-    >{asks ? m.talk_ask() : m.talk_show()}</button
+  <button class="button" class:primary={next !== undefined} aria-disabled={next === undefined} onclick={() => go(next)}
+    >{next === undefined ? m.talk_end() : asks ? m.talk_ask() : m.talk_show()}</button
   >
   <ol aria-label={m.talk_stops()}>
     {#each moments as { seq, stops: here }, i (seq)}
