@@ -22,6 +22,7 @@
   import { Drawing } from './drawing.ts';
   import { gestures } from './gestures.ts';
   import { itemNear, itemsOf } from './items.ts';
+  import LaneHeads from './LaneHeads.svelte';
   import PictureShapes from './PictureShapes.svelte';
   import { pictureWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
@@ -267,22 +268,32 @@
     </span>
   </figcaption>
 
-  <div class="sheet scrolls" class:turned>
-    <svg
-      bind:this={svg}
-      viewBox="0 0 {picture.width} {picture.height}"
-      class:pickable={onpick !== undefined}
-      role="group"
-      aria-label={m.diagram_title()}
-      aria-describedby="{id}-words {id}-keys"
-      {@attach hands}
-      {@attach picks}
-    >
-      <desc id="{id}-words">{drawn.words}</desc>
-      <PictureShapes {picture} cursor={cursorAt} />
-      {#if cursorLine !== null}<path class="cursor" d={cursorLine} />{/if}
-      <Spots {items} from={looked?.seq ?? 0} {onpick} {turnpage} />
-    </svg>
+  <div class="drawn">
+    {#if turned}
+      <svg
+        class="heads space-time"
+        viewBox="0 0 {picture.width} {picture.edge}"
+        style:margin-bottom="{(-100 * picture.edge) / picture.width}%"
+        aria-hidden="true"><LaneHeads {picture} /></svg
+      >
+    {/if}
+    <div class="sheet scrolls" class:turned>
+      <svg
+        bind:this={svg}
+        viewBox="0 0 {picture.width} {picture.height}"
+        class:pickable={onpick !== undefined}
+        role="group"
+        aria-label={m.diagram_title()}
+        aria-describedby="{id}-words {id}-keys"
+        {@attach hands}
+        {@attach picks}
+      >
+        <desc id="{id}-words">{drawn.words}</desc>
+        <PictureShapes {picture} cursor={cursorAt} heads={!turned} />
+        {#if cursorLine !== null}<path class="cursor" d={cursorLine} />{/if}
+        <Spots {items} from={looked?.seq ?? 0} {onpick} {turnpage} />
+      </svg>
+    </div>
   </div>
   {#if shown.length < whole.length}
     <input
@@ -321,6 +332,18 @@
   .button:disabled {
     opacity: 0.45;
     cursor: default;
+  }
+  .drawn {
+    min-width: 0;
+  }
+  /* Where something covers the top of the page, the names of the lanes stay in sight below it. */
+  .heads {
+    position: sticky;
+    top: var(--covered, auto);
+    display: block;
+    width: 100%;
+    background: var(--raised);
+    pointer-events: none;
   }
   .sheet > svg {
     display: block;

@@ -21,8 +21,10 @@
     picture: Picture;
     /** What comes after it is pale. Moving it changes classes and one veil, and draws nothing anew. */
     cursor?: Cursor | null;
+    /** False where the names of the lanes are drawn apart. */
+    heads?: boolean;
   }
-  let { picture, cursor = null }: Props = $props();
+  let { picture, cursor = null, heads = true }: Props = $props();
 
   const turned = $derived(picture.turned);
   const clip = $derived({
@@ -77,7 +79,7 @@
 {/snippet}
 
 <g class="space-time {picture.detail}" class:afar={picture.afar}>
-  <LaneHeads {picture} />
+  {#if heads}<LaneHeads {picture} />{/if}
   <!-- What has gone by is cut off at the edge where time starts. -->
   <svg {...clip} viewBox="{clip.x} {clip.y} {clip.width} {clip.height}">
     <Lanes {picture} until={cursor?.place} />

@@ -53,6 +53,12 @@
       else if (place() !== put) line.begin(cursor);
     });
   });
+  let talkHeight = $state(0);
+  $effect(() => {
+    const { style } = document.documentElement;
+    style.setProperty('--talk', `${talkHeight}px`);
+    return () => void style.removeProperty('--talk');
+  });
   // The picture is drawn and the words stand above it: now the moment has its place.
   $effect(() => {
     if (judged.verdict !== null) void showCursor();
@@ -63,7 +69,7 @@
 <ReplayDesk {session} {name} {head} {as} onas={(chosen: Viewpoint) => (as = chosen)}>
   {#snippet caption()}
     {#if as === 'all' && judged.verdict !== null}
-      <div class="lead-talk">
+      <div class="lead-talk" bind:offsetHeight={talkHeight}>
         <InTheMiddle {head} {began} />
         <Talk {session} verdict={judged.verdict} seq={head.seq} />
         <LeadStops index={session.index} verdict={judged.verdict} {head} />
@@ -94,7 +100,8 @@
     }
     /* The event that it tells of is not behind it. */
     :global(:root:has(.lead-talk)) {
-      scroll-padding-top: 15rem;
+      --covered: calc(var(--stuck, 0px) + var(--talk, 0px));
+      scroll-padding-top: max(15rem, var(--covered) + 4rem);
     }
   }
 </style>
