@@ -3,7 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import { gradeWords, guessWords, questionWords, saidWords, truthWords, whyStudent } from '../words/class-answers.ts';
-  import { linesOf } from './answer-sheet.ts';
+  import { linesOf, wasAsked } from './answer-sheet.ts';
 
   interface Props {
     ask: StudentAsk;
@@ -22,13 +22,15 @@
     <li>
       <b>{questionWords(about)}</b>
       <p>{m.class_line_truth()} <b>{truthWords(truth, about)}</b></p>
-      <p class:right={grade === 'right'}>
-        {m.class_line_yours()}
-        {guessWords(guess, about) ?? m.class_line_unanswered()}
-        {#if grade !== null}
-          <span class="chip"><Icon name={grade === 'right' ? 'check' : 'close'} />{gradeWords(grade)}</span>
-        {/if}
-      </p>
+      {#if wasAsked(guess, about)}
+        <p class:right={grade === 'right'}>
+          {m.class_line_yours()}
+          {guessWords(guess, about) ?? m.class_line_unanswered()}
+          {#if grade !== null}
+            <span class="chip"><Icon name={grade === 'right' ? 'check' : 'close'} />{gradeWords(grade)}</span>
+          {/if}
+        </p>
+      {/if}
       {#if said !== null}<p class="small quiet">{m.class_tally({ said })}</p>{/if}
     </li>
   {/each}

@@ -32,6 +32,11 @@ export function guessIn({ chosen, value, open, known }: AnswerSheet, unopened = 
   };
 }
 
+/** Whether the sheet showed this question. */
+export function wasAsked(guess: Guess | null, about: Question): boolean {
+  return about === 'chosen' || about === 'open' || guess?.chosen === true;
+}
+
 export interface Line {
   readonly about: Question;
   /** Null where nothing was answered. */
@@ -41,8 +46,7 @@ export interface Line {
 /** Where nothing is chosen, and nobody said so, there is nothing to name or to know. `seat`: whose letters grade the answers. */
 export function linesOf(guess: Guess | null, truth: GroundTruth, seat: Seat | null): readonly Line[] {
   const grades = guess === null ? null : gradeGuess(guess, truth, seat);
-  const all = truth.chosen.length > 0 || guess?.chosen === true;
-  return QUESTIONS.filter((about) => all || about === 'chosen' || about === 'open').map((about) => ({
+  return QUESTIONS.filter((about) => truth.chosen.length > 0 || wasAsked(guess, about)).map((about) => ({
     about,
     grade: grades?.[about] ?? null,
   }));

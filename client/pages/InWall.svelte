@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte';
-  import type { WallScene } from '../../shared/class/plan.ts';
+  import { sceneShown, type WallScene } from '../../shared/class/plan.ts';
   import { ClassModel } from '../class/class-model.svelte.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
@@ -36,11 +36,7 @@
   const ask = $derived(view?.asks.at(-1) ?? null);
   const led = $derived(model.led.cursor);
   const orders = $derived(clock.now > 0 ? lastOrdersLeft(model.rooms) : null);
-  /** A game that is led goes before all but a question. */
-  const scene = $derived.by((): WallScene => {
-    const planned = view?.plan.scene ?? 'code';
-    return led !== null && planned !== 'question' ? 'replay' : planned;
-  });
+  const scene = $derived(sceneShown(view?.plan.scene ?? 'code', led !== null));
 
   const FEET: Readonly<Record<WallScene, () => string>> = {
     code: () => '',

@@ -83,7 +83,7 @@ export function isCounted({ on, guesses }: Pick<Asked, 'on' | 'guesses'>): boole
 /** Only what was asked counts. Everybody is asked the same two questions at least: who gives no answer has both wrong. */
 const AT_LEAST = 2;
 
-function answersOf(student: Student | null, asks: readonly Asked[]): Pick<Part, 'count' | 'all'> {
+export function answersOf(student: Student | null, asks: readonly Asked[]): Pick<Part, 'count' | 'all'> {
   const parts = asks.filter(isCounted).flatMap(({ asked, guesses, truths }) => {
     const there = asked.find((one) => one.student === student);
     const truth = truths[there?.room ?? ''];

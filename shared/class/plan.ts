@@ -103,6 +103,11 @@ export function sceneOf({ steps, at, held }: Plan, ask: AskStage | null): WallSc
   return scene === 'result' && ask?.shown !== true ? 'game' : scene;
 }
 
+/** A game that is led goes before all but a question. */
+export function sceneShown(planned: WallScene, isLed: boolean): WallScene {
+  return isLed && planned !== 'question' ? 'replay' : planned;
+}
+
 /** From looking back to the next game: nobody waits for last orders any more. */
 export function endsGames({ steps, at }: Plan, from: number, to: number): boolean {
   const kind = steps[at]?.kind;

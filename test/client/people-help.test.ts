@@ -139,3 +139,11 @@ test('everybody is on one page, in the order that is chosen', async () => {
   expect(screen.getByText(/letter unanswered, 1:0/)).toBeTruthy();
   expect(button('Remind Zoe, general 2, room 1')).toBeTruthy();
 });
+
+test('a student who is not here is not said to need nothing', async () => {
+  await board(
+    [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })],
+    [student('Ada', 'ROOM01', 'A2'), student('Bo', 'ROOM01', 'P1', { is: 'away' })],
+  );
+  expect(screen.getByText('1 needs nothing')).toBeTruthy();
+});

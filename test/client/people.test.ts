@@ -214,7 +214,7 @@ test('rules count for the seat that broke them', () => {
   expect(people([accept]).map(({ broken }) => broken)).toEqual([['O1'], [], [], [], [], []]);
 });
 
-test('an answer is right when all of it is; one that is on, or was taken back unanswered, does not count', () => {
+test('each answer counts; a question that is on, or was taken back unanswered, does not count', () => {
   const truth = { chosen: ['06:00'], open: false, known: ['P1'] } as const;
   const guess = { chosen: true, value: '06:00', open: false, known: ['P1'] } as const;
   const ask = (rest: Partial<AskView>): AskView => ({
@@ -232,9 +232,9 @@ test('an answer is right when all of it is; one that is on, or was taken back un
   );
   expect(all.slice(0, 4).map(({ answers }) => [answers.right, answers.asked])).toEqual([
     ...[
-      [1, 1],
-      [0, 1],
-      [0, 1],
+      [4, 4],
+      [0, 4],
+      [0, 2],
     ],
     [0, 0],
   ]);

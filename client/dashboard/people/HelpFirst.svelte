@@ -38,7 +38,14 @@
     return listed;
   });
   const first = $derived(stuck.slice(0, MOST));
-  const calm = $derived(people.filter(({ trouble, doing }) => trouble === null && doing !== 'unseated'));
+  const calm = $derived(
+    people.filter(
+      ({ student, trouble, doing }) =>
+        trouble === null &&
+        !['unseated', 'away', 'gone'].includes(doing) &&
+        !view.claims.some((claim) => claim.student === student),
+    ),
+  );
 
   function say(news: Said): void {
     said = news;

@@ -1,9 +1,8 @@
 /** The students of a class as its instructor wants to see them: who needs help, who is busy, and who rightly waits. */
-import { isCounted } from '../../../shared/class/grade.ts';
-import { gradeGuess, isAllRight } from '../../../shared/class/grade-guess.ts';
+import { answersOf } from '../../../shared/class/grade.ts';
 import type { RuleId } from '../../../shared/paxos/rules.ts';
 import { armyOf, isAcceptor, type Seat } from '../../../shared/paxos/seats.ts';
-import type { AskView, DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
+import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { STILL_MS, type RoomSummary } from '../rooms/room-summary.ts';
 import { offered, type SortableRoom } from '../rooms/sort-rooms.ts';
@@ -52,7 +51,6 @@ export function peopleOf(
   { students, asks, claims }: Pick<DeskView, 'students' | 'asks' | 'claims'>,
   rooms: readonly SeenRoom[],
 ): readonly Person[] {
-  const answers = answersIn(asks);
   return students.map((one) => {
     const { student, name, place } = one;
     const room = rooms.find(({ code }) => code === place?.room) ?? null;
@@ -61,12 +59,13 @@ export function peopleOf(
     // Whoever asks to come back is let in, and needs no bot.
     const isBack = claims.some((claim) => claim.student === student);
     const trouble = plays && !isBack && room.summary !== null ? troubleAt(seat, room, room.summary, one.stuck) : null;
+    const { count, all } = answersOf(student, asks);
     return {
       ...{ student, name, seat, trouble },
       room: place === null ? null : { code: place.room, number: room?.number ?? 0 },
       doing: doingOf(one, room),
       broken: plays ? brokenBy(seat, room.summary) : [],
-      answers: answers.get(student) ?? { right: 0, asked: 0 },
+      answers: { right: count, asked: all },
     };
   });
 }
@@ -119,22 +118,6 @@ function doingOf({ place, is }: StudentOfClass, room: SeenRoom | null): Doing {
 
 function brokenBy(seat: Seat, summary: RoomSummary | null): readonly RuleId[] {
   return (summary?.slips ?? []).flatMap(({ rule, seats }) => (seats.includes(seat) ? [rule] : []));
-}
-
-/** An answer is right when all of its parts are. */
-function answersIn(asks: readonly AskView[]): ReadonlyMap<string, Person['answers']> {
-  const all = new Map<string, Person['answers']>();
-  for (const { asked, guesses, truths } of asks.filter(isCounted)) {
-    for (const { student, room, seat } of asked) {
-      const truth = truths[room];
-      if (truth === undefined) continue;
-      const guess = guesses.find((one) => one.student === student)?.guess;
-      const isRight = guess !== undefined && isAllRight(gradeGuess(guess, truth, seat));
-      const before = all.get(student) ?? { right: 0, asked: 0 };
-      all.set(student, { right: before.right + (isRight ? 1 : 0), asked: before.asked + 1 });
-    }
-  }
-  return all;
 }
 
 /** Somebody who needs help; only who has a seat does. */

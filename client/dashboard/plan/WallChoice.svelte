@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { WallScene } from '../../../shared/class/plan.ts';
+  import { sceneShown, type WallScene } from '../../../shared/class/plan.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -11,9 +11,11 @@
   const uid = $props.id();
   const HELD = ['code', 'seats', 'game', 'result', 'end', 'rooms'] as const satisfies readonly WallScene[];
 
-  const { scene, held } = $derived(view.plan);
-  /** A question that is open stays on the wall. */
-  const fixed = $derived(view.asks.some(({ on }) => on));
+  const { held } = $derived(view.plan);
+  const isLed = $derived(model.led.cursor !== null);
+  const scene = $derived(sceneShown(view.plan.scene, isLed));
+  /** A question that is open stays on the wall, and so does a game that is led. */
+  const fixed = $derived(isLed || view.asks.some(({ on }) => on));
 
   function hold(value: string): void {
     const chosen = HELD.find((one) => one === value) ?? null;

@@ -4,23 +4,24 @@
   import { m } from '../../i18n/generated/messages.js';
   import Said from '../../lessons/Said.svelte';
 
-  /** Its lines are true of every game. */
-  const WITHOUT_LESSON = 'one-officer';
+  /** True of every game. */
+  const WITHOUT_LESSON = [m.wall_remember_promise, m.wall_remember_report, m.wall_remember_chosen];
 
   /** What to remember of the last lesson that was played. */
   let { view }: { view: DeskView } = $props();
 
-  const cards = $derived.by(() => {
-    const last = view.played.findLast(({ assignment }) => assignment === undefined);
-    return last === undefined ? [] : (lessonWith(last.lesson ?? WITHOUT_LESSON)?.cards.slice(0, 3) ?? []);
-  });
+  const last = $derived(view.played.findLast(({ assignment }) => assignment === undefined));
+  const cards = $derived(lessonWith(last?.lesson ?? '')?.cards.slice(0, 3) ?? []);
 </script>
 
 <div class="paper">
-  {#if cards.length > 0}
+  {#if cards.length > 0 || last?.lesson === null}
     <h1>{m.wall_remember()}</h1>
     <ol>
-      {#each cards as { text }, i (i)}<li><Said {text} /></li>{/each}
+      {#each cards as { text }, i (i)}<li><Said {text} /></li>
+      {:else}
+        {#each WITHOUT_LESSON as words, i (i)}<li>{words()}</li>{/each}
+      {/each}
     </ol>
     <p>{m.wall_thanks()}</p>
   {:else}

@@ -1,0 +1,49 @@
+/** The desk, the wall and the phones of a class say the same, and nothing that is not so. */
+import { cleanup, render, screen } from '@testing-library/svelte';
+import { afterEach, expect, test } from 'vitest';
+import Outcome from '../../client/class/Outcome.svelte';
+import { peopleOf } from '../../client/dashboard/people/people.ts';
+import NextButton from '../../client/dashboard/plan/NextButton.svelte';
+import WallChoice from '../../client/dashboard/plan/WallChoice.svelte';
+import WallEnd from '../../client/dashboard/wall/WallEnd.svelte';
+import { startOf } from '../../client/net/debrief-follow.svelte.ts';
+import type { AskView, StudentAsk } from '../../shared/wire/class-view.ts';
+import { deskView, fakeModel, ROOM } from './support/dashboard.ts';
+import { FIRST_STEP } from './support/plan.ts';
+
+afterEach(cleanup);
+
+const guess = { chosen: null, value: null, open: true, known: [] };
+const truth = { chosen: ['06:00'], open: false, known: [] };
+
+test('while a game is shown, the desk says that it is on the wall, and that Next skips it', () => {
+  const view = deskView({ plan: { ...FIRST_STEP, at: 4, scene: 'end' } });
+  const { model } = fakeModel(view);
+  Object.assign(model, { led: { cursor: startOf('a'), goesOn: true } });
+  render(WallChoice, { model, view });
+  render(NextButton, { model, view, onnext: () => undefined, onresults: () => undefined });
+  expect(screen.getByText('the game that you show')).toBeTruthy();
+  expect(screen.getByText('Skips the rest of the debrief.')).toBeTruthy();
+});
+
+test('People counts answers as the grade does', () => {
+  const ask: AskView = {
+    ...{ ask: 1, rooms: [ROOM], on: false, closed: true, shown: true, truths: { [ROOM]: truth } },
+    ...{ asked: [{ student: 's1', room: ROOM, seat: 'P1' }], guesses: [{ student: 's1', guess }] },
+  };
+  expect(peopleOf(deskView({ asks: [ask] }), [])[0]?.answers).toEqual({ right: 1, asked: 2 });
+});
+
+test('a question that a student never saw has its truth, and no "You said"', () => {
+  const tally = { asked: 1, answered: 1, chosen: 0, open: 1, unsure: { chosen: 1, open: 0 }, values: {} };
+  const ask = { guess, seat: 'P1' } as unknown as StudentAsk;
+  render(Outcome, { ask, outcome: { truth, tally } });
+  expect(screen.getByText('06:00')).toBeTruthy();
+  expect(screen.getAllByText(/You said/)).toHaveLength(2);
+});
+
+test('after a game without a lesson, the wall has the rule of the highest number', () => {
+  const played = [{ round: 1, room: ROOM, session: 'a', at: null, lesson: null, gone: false }];
+  render(WallEnd, { view: deskView({ played }) });
+  expect(screen.getByText(/highest number/)).toBeTruthy();
+});
