@@ -300,7 +300,7 @@ describe('while time stands still for a question', () => {
     expect(screen.getByText(/Answer both questions/)).toBeTruthy();
     await yes(/chosen by now/, 'yes');
     await fireEvent.input(screen.getByLabelText('the chosen time'), { target: { value: '600' } });
-    await yes(/still change/, 'no');
+    await yes(/still open/, 'no');
     await press(within(screen.getByRole('dialog')).getByRole('checkbox', { name: 'general 2' }));
     await press(button('Send my answers'));
     const guess = { chosen: true, value: '06:00', open: false, known: ['A2'] } as const;
@@ -325,7 +325,7 @@ describe('while time stands still for a question', () => {
     await sit(inRoom({ seat: 'P1' }), { at: 1, type: 'delivered', letter });
     expect(screen.getByText(/^Unopened letters: 1/)).toBeTruthy();
     await yes(/chosen by now/, 'no');
-    await yes(/still change/, 'yes');
+    await yes(/still open/, 'yes');
     await press(button('Send my answers'));
     expect(line().take('study').request.command).toMatchObject({ guess: { chosen: false, unopened: true } });
   });
@@ -334,7 +334,7 @@ describe('while time stands still for a question', () => {
     await come(asked());
     await sit(inRoom());
     await yes(/chosen by now/, 'no');
-    await yes(/still change/, 'yes');
+    await yes(/still open/, 'yes');
     await press(button('Send my answers'));
     line().take('study').answer(refused('not-asked'));
     await flush();

@@ -90,7 +90,10 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
       .getByRole('group', { name: 'Is an attack time chosen by now?' })
       .getByText('no', { exact: true })
       .click();
-    await sheet.getByRole('group', { name: 'Can that still change?' }).getByText('yes', { exact: true }).click();
+    await sheet
+      .getByRole('group', { name: 'Is the choice of the time still open?' })
+      .getByText('yes', { exact: true })
+      .click();
     await sheet.getByRole('button', { name: 'Send my answers' }).click();
     await expect(sheet.getByText('Your answers are sent.')).toBeVisible();
     await expect(page.getByText('1 of 12 have answered')).toBeVisible();

@@ -37,7 +37,10 @@ test('an instructor leads three students; one wanders off and comes back, one re
       .getByRole('group', { name: 'Is an attack time chosen by now?' })
       .getByText('no', { exact: true })
       .click();
-    await sheet.getByRole('group', { name: 'Can that still change?' }).getByText('yes', { exact: true }).click();
+    await sheet
+      .getByRole('group', { name: 'Is the choice of the time still open?' })
+      .getByText('yes', { exact: true })
+      .click();
     await sheet.getByRole('button', { name: 'Send my answers' }).click();
     await instructor.next('Show the answers').click();
     await instructor.button(/^End$/).click();
