@@ -18,15 +18,16 @@
   } from '../../shared/diagram/viewport.ts';
   import type { JudgedEvent } from '../../shared/diagram/judged-event.ts';
   import { m } from '../i18n/generated/messages.js';
+  import Soon from '../parts/Soon.svelte';
   import { formatGameTime, eventWords } from '../words/events.ts';
   import { Drawing } from './drawing.ts';
   import { gestures } from './gestures.ts';
   import { itemNear, itemsOf } from './items.ts';
+  import LaneHeads from './LaneHeads.svelte';
   import PictureShapes from './PictureShapes.svelte';
   import { pictureWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
   import { summaryWords } from './summary.ts';
-  import Soon from '../parts/Soon.svelte';
 
   interface Props {
     armies: number;
@@ -268,22 +269,32 @@
     </span>
   </figcaption>
 
-  <div class="sheet scrolls" class:turned>
-    <svg
-      bind:this={svg}
-      viewBox="0 0 {picture.width} {picture.height}"
-      class:pickable={onpick !== undefined}
-      role="group"
-      aria-label={m.diagram_title()}
-      aria-describedby="{id}-words {id}-keys"
-      {@attach hands}
-      {@attach picks}
-    >
-      <desc id="{id}-words">{drawn.words}</desc>
-      <Soon><PictureShapes {picture} cursor={cursorAt} /></Soon>
-      {#if cursorLine !== null}<path class="cursor" d={cursorLine} />{/if}
-      <Soon><Spots {items} from={looked?.seq ?? 0} {onpick} {turnpage} /></Soon>
-    </svg>
+  <div class="drawn">
+    {#if turned}
+      <svg
+        class="heads space-time"
+        viewBox="0 0 {picture.width} {picture.edge}"
+        style:margin-bottom="{(-100 * picture.edge) / picture.width}%"
+        aria-hidden="true"><LaneHeads {picture} /></svg
+      >
+    {/if}
+    <div class="sheet scrolls" class:turned>
+      <svg
+        bind:this={svg}
+        viewBox="0 0 {picture.width} {picture.height}"
+        class:pickable={onpick !== undefined}
+        role="group"
+        aria-label={m.diagram_title()}
+        aria-describedby="{id}-words {id}-keys"
+        {@attach hands}
+        {@attach picks}
+      >
+        <desc id="{id}-words">{drawn.words}</desc>
+        <Soon><PictureShapes {picture} cursor={cursorAt} heads={!turned} /></Soon>
+        {#if cursorLine !== null}<path class="cursor" d={cursorLine} />{/if}
+        <Soon><Spots {items} from={looked?.seq ?? 0} {onpick} {turnpage} /></Soon>
+      </svg>
+    </div>
   </div>
   {#if shown.length < whole.length}
     <input
@@ -303,13 +314,13 @@
   {/if}
   <p class="hidden" id="{id}-keys">{m.diagram_keys()}</p>
 
-  <Soon
-    ><section class="hidden" aria-label={m.diagram_events()}>
+  <Soon>
+    <section class="hidden" aria-label={m.diagram_events()}>
       <ol>
         {#each listed as { seq: event, words } (event)}<li>{words}</li>{/each}
       </ol>
-    </section></Soon
-  >
+    </section>
+  </Soon>
 </figure>
 
 <style>
@@ -324,6 +335,18 @@
   .button:disabled {
     opacity: 0.45;
     cursor: default;
+  }
+  .drawn {
+    min-width: 0;
+  }
+  /* Where something covers the top of the page, the names of the lanes stay in sight below it. */
+  .heads {
+    position: sticky;
+    top: var(--covered, auto);
+    display: block;
+    width: 100%;
+    background: var(--raised);
+    pointer-events: none;
   }
   .sheet > svg {
     display: block;
