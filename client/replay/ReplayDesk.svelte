@@ -184,15 +184,16 @@
         <p class="quiet">{m.replay_only_own({ who: seatLabel(seen.log.seat) })}</p>
       {/if}
       <div class="line" bind:clientWidth={width}>
-        {#if whole !== null && facts !== null && !follows}<Soon><GaugeBars {facts} {track} {scale} {place} /></Soon
-          >{/if}
+        {#if whole !== null && facts !== null && !follows}<Soon
+            ><GaugeBars {facts} {track} {scale} {place} />
+          </Soon>{/if}
       </div>
       <p class="event" aria-live={head.playing || hushed || follows ? 'off' : 'polite'}>{read.words}</p>
       {#if !follows}<Soon><Jumps {jumps} seq={read.seq} onjump={go} /></Soon>{/if}
       {#if whole !== null && !follows}
         {@const { armies, id } = whole.header}
-        <Soon
-          ><div class="tools screen-only wrap-2-4">
+        <Soon>
+          <div class="tools screen-only wrap-2-4">
             <Later part={() => import('../diagram/DiagramFilter.svelte')}>
               {#snippet children(DiagramFilter)}
                 <DiagramFilter {armies} {numbers} bind:filter />
@@ -211,8 +212,8 @@
                 />
               {/snippet}
             </Later>
-          </div></Soon
-        >
+          </div>
+        </Soon>
       {/if}
     </section>
     {#if whole !== null && facts !== null}
@@ -243,13 +244,13 @@
     />
   </div>
 </div>
-<Soon
-  ><Later part={() => import('./KeyList.svelte')}>
+<Soon>
+  <Later part={() => import('./KeyList.svelte')}>
     {#snippet children(KeyList)}
       <KeyList bind:open={listing} led={led !== undefined} />
     {/snippet}
-  </Later></Soon
->
+  </Later>
+</Soon>
 
 <style>
   .desk,

@@ -49,6 +49,14 @@ describe('the server', () => {
     expect(response.headers.get('content-encoding')).toMatch(/^(gzip|br)$/);
   });
 
+  test.each(['br', 'gzip', 'identity'])('sends the same file to whoever reads only %s', async (encoding) => {
+    const address = `${origin}/assets/index-abc.js`;
+    const response = await fetch(address, { headers: { 'accept-encoding': encoding } });
+    expect(response.headers.get('content-encoding') ?? 'identity').toBe(encoding);
+    expect(response.headers.get('vary')).toBe('Accept-Encoding');
+    expect(await response.text()).toBe(await (await fetch(address)).text());
+  });
+
   test('allows only its own scripts, styles, workers and requests', async () => {
     const policy = (await fetch(`${origin}/`)).headers.get('content-security-policy') ?? '';
     expect(policy).toContain("default-src 'none'");
@@ -106,14 +114,17 @@ describe('the server', () => {
     expect(await response.text()).toContain('elsewhere');
   });
 
-  test.each(['/nowhere', '/assets/nothing.js', '/assets/..%2findex.html', '/../package.json', '/%2e%2e/package.json'])(
-    'finds nobody at %s',
-    async (where) => {
-      const response = await fetch(`${origin}${where}`);
-      expect(response.status).toBe(404);
-      expect(await response.text()).toContain('nobody here');
-    },
-  );
+  test.each([
+    '/nowhere',
+    '/assets/nothing.js',
+    '/assets/..%2f..%2f..%2f..%2fetc%2fpasswd',
+    '/../package.json',
+    '/%2e%2e/package.json',
+  ])('finds nobody at %s', async (where) => {
+    const response = await fetch(`${origin}${where}`);
+    expect(response.status).toBe(404);
+    expect(await response.text()).toContain('nobody here');
+  });
 
   test('does not say what it is made with', async () => {
     expect((await fetch(`${origin}/`)).headers.get('x-powered-by')).toBeNull();
