@@ -272,7 +272,7 @@
   <div class="drawn">
     {#if turned}
       <svg
-        class="heads space-time"
+        class="heads space-time screen-only"
         viewBox="0 0 {picture.width} {picture.edge}"
         style:margin-bottom="{(-100 * picture.edge) / picture.width}%"
         aria-hidden="true"><LaneHeads {picture} /></svg
