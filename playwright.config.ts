@@ -43,8 +43,8 @@ export default defineConfig({
     launchOptions: {
       executablePath: chromiumPath() ?? '/usr/bin/chromium',
       args: [
-        // Pages live for seconds: what is compiled for long runs comes too late for them, and garbage can wait.
-        '--js-flags=--no-maglev --no-opt --single-threaded-gc --min-semi-space-size=16 --initial-old-space-size=128 --no-memory-reducer',
+        // Pages live for seconds: what is compiled for long runs comes too late for them.
+        '--js-flags=--no-maglev --no-opt --single-threaded-gc',
         ...['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking'],
         ...['--disable-component-update', '--disable-sync'],
         `--disable-features=${LEFT_OUT.join(',')}`,
