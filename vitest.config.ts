@@ -19,8 +19,6 @@ export default defineConfig({
     hookTimeout: LONGEST_MS,
     // By default one core is left idle: of two that is half.
     maxWorkers: '100%',
-    // With room for what lives shortly, half as much time goes into collecting it.
-    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
     projects: [
       {
         extends: true,
