@@ -87,8 +87,8 @@
       {/if}
     </div>
   </section>
-  <Soon now={wide.current}
-    ><ul class="doors">
+  <ul class="doors">
+    <Soon now={wide.current}>
       <Door title={m.home_play()} words={m.home_play_words()}>
         {#snippet picture()}<DoorPicture door="play" />{/snippet}
         <button class="button" aria-disabled={opening !== null} onclick={() => void play('P1')}>
@@ -122,8 +122,8 @@
         <a class="button" href="/replay">{m.library_door_link()}</a>
         <a class="button" href="/judge">{m.home_judge_link()}</a>
       </Door>
-    </ul></Soon
-  >
+    </Soon>
+  </ul>
 </Page>
 
 {#snippet said(way: Way)}
@@ -166,6 +166,10 @@
     max-width: 84rem;
     margin: 0 auto;
     padding: 1.35rem var(--s-5) var(--s-2);
+  }
+  /* The foot of the page does not come into sight before they are made. */
+  .doors:not(:has(:global(li))) {
+    min-height: 100vh;
   }
   .said {
     flex-basis: 100%;
