@@ -83,6 +83,8 @@
   /** What belongs to the new step is to be seen, and a game of the last one no more. */
   $effect.pre(() => {
     if (view === null || !first.follow(view.plan)) return;
+    // The server ends it, too. But its beginning may still be on the way there.
+    untrack(() => model.led.stop());
     if (untrack(() => first.due || (debrief !== null && debrief.room === null))) showTab('now');
   });
   $effect(() => {

@@ -229,6 +229,7 @@ export class Classroom implements Running, StreamOwner {
     // It may be asked, as was found above, and rooms are open for it: now it is only paid for.
     this.#run(own, null, decide, answer);
     this.#writer.pay(payer, this.gathered - gathered);
+    if (this.decided.plan.at !== before.plan.at) this.presence.presenter.stop();
     // Both at once: they go to the store together with what the class has decided, so that no crash comes in between.
     const { settings } = this.decided;
     if (settings !== before.settings) {

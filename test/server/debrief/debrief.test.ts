@@ -158,6 +158,16 @@ describe('a class is led', () => {
     await isLedTo(back, at(session, 4));
   });
 
+  test('the next step of the plan ends it, whichever page leads', async () => {
+    const { instructor, session, one } = await finished();
+    await instructor.request('lead', { cursor: at(session, 1) });
+    await isLedTo(one, at(session, 1));
+    const from = instructor.desk.plan.at;
+    await instructor.rule({ type: 'step', from, to: from + 1 });
+    expect(await one.request('debrief', {})).toMatchObject({ code: 'not-led' });
+    await isLedTo(one, null);
+  });
+
   test('a game that is deleted is led no more', async () => {
     const { instructor, session, one } = await finished();
     await instructor.request('lead', { cursor: at(session, 4) });
