@@ -1,3 +1,3 @@
 import { runPackage } from './command.ts';
 
-process.exitCode = await runPackage('prettier/bin/prettier.cjs', ['--write', '--log-level=warn', '.']);
+process.exitCode = await runPackage('oxfmt/bin/oxfmt', []);

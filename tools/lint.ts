@@ -15,12 +15,11 @@ export const lint = (...files: readonly string[]): readonly Step[] => [
 ];
 const orAll = (files: readonly string[]): readonly string[] => (files.length > 0 ? files : ['.']);
 
-export const PRETTIER_AND_KNIP: readonly Step[] = [
-  packageStep('prettier', 'prettier/bin/prettier.cjs', ['--check', '--log-level=warn', '.']),
-  packageStep('knip', 'knip/bin/knip.js', ['--no-progress']),
-];
+/** A second thread would only warm up a second compiler. */
+export const FORMAT = packageStep('format', 'oxfmt/bin/oxfmt', ['--check', '--threads=1']);
+export const KNIP = packageStep('knip', 'knip/bin/knip.js', ['--no-progress']);
 
 if (import.meta.filename === process.argv[1]) {
   compileMessages();
-  process.exitCode = (await runAll([...lint(), ...PRETTIER_AND_KNIP], 2)).length > 0 ? 1 : 0;
+  process.exitCode = (await runAll([...lint(), FORMAT, KNIP], 2)).length > 0 ? 1 : 0;
 }

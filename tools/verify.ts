@@ -3,7 +3,7 @@
  * games by chance are played with all seeds, not with a tenth.
  */
 import { run, runAll, type Step } from './command.ts';
-import { lint, PRETTIER_AND_KNIP } from './lint.ts';
+import { FORMAT, KNIP, lint } from './lint.ts';
 import { compileMessages } from './messages.ts';
 import { BROWSER_TESTS, forgetResults, totals, UNIT_TESTS } from './test.ts';
 import { SVELTE_CHECK, TSC } from './types.ts';
@@ -18,9 +18,9 @@ forgetResults();
 compileMessages();
 const failedSteps = [
   // Both kinds of tests start the built server.
-  ...(await runAll([BUILD, ...PRETTIER_AND_KNIP], 2)),
-  // Two lanes for two cores. The longest step comes first.
-  ...(await runAll([BROWSER_TESTS, ...lint(), SVELTE_CHECK, ...TSC, UNIT_TESTS], 2)),
+  ...(await runAll([BUILD, FORMAT], 2)),
+  // Two lanes for two cores. The longest step comes first, and short ones fill the end.
+  ...(await runAll([BROWSER_TESTS, ...lint(), UNIT_TESTS, SVELTE_CHECK, KNIP, ...TSC], 2)),
 ];
 console.log(failedSteps.length === 0 ? '\nAll is well.' : `\nFailed: ${failedSteps.join(', ')}`);
 console.log(totals());
