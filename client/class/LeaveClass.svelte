@@ -17,9 +17,9 @@
 </script>
 
 <div class="stack-1">
-  <SureButton sure={m.class_leave_sure()} describedby="{uid}-words" onsure={() => void leave()}
-    >{m.class_leave()}</SureButton
-  >
+  <SureButton sure={m.class_leave_sure()} describedby="{uid}-words" onsure={() => void leave()}>
+    {m.class_leave()}
+  </SureButton>
   <p class="quiet small" id="{uid}-words">{m.class_leave_words()}</p>
 </div>
 

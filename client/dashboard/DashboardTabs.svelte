@@ -35,8 +35,10 @@
       aria-controls={panel}
       tabindex={tab === one ? 0 : -1}
       onclick={() => (tab = one)}
-      onkeydown={move}>{WORDS[one]()}</button
+      onkeydown={move}
     >
+      {WORDS[one]()}
+    </button>
   {/each}
 </div>
 

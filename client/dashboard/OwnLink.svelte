@@ -40,9 +40,9 @@
     <p>{m.desk_link_words()}</p>
     <p>{view.recoverable ? m.desk_link_recoverable() : m.desk_link_lost()}</p>
     <div class="wrap-2">
-      <button class="button" onclick={() => void copying.copy(link, () => field)}
-        ><Icon name="copy" />{m.desk_link_copy()}</button
-      >
+      <button class="button" onclick={() => void copying.copy(link, () => field)}>
+        <Icon name="copy" />{m.desk_link_copy()}
+      </button>
       <button class="button" aria-expanded={pictured} onclick={() => (pictured = !pictured)}>
         {pictured ? m.desk_link_hide() : m.desk_link_phone()}
       </button>

@@ -88,8 +88,10 @@
     <div>
       <SureButton
         sure={m.desk_roster_clear_sure()}
-        onsure={() => void requests.ask('roster', { students: [], only: false })}>{m.desk_roster_clear()}</SureButton
+        onsure={() => void requests.ask('roster', { students: [], only: false })}
       >
+        {m.desk_roster_clear()}
+      </SureButton>
     </div>
   {/if}
   <form class="stack-2" onsubmit={(event) => void handIn(event)}>
@@ -128,9 +130,9 @@
         </ul>
       {/if}
     </div>
-    <label class="option"
-      ><input class="small-tick-box" type="checkbox" bind:checked={only} />{m.desk_roster_only()}</label
-    >
+    <label class="option">
+      <input class="small-tick-box" type="checkbox" bind:checked={only} />{m.desk_roster_only()}
+    </label>
     <div><button class="button" aria-disabled={!ready}>{m.desk_roster_hand_in()}</button></div>
   </form>
 </Fold>

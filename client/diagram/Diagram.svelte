@@ -275,8 +275,10 @@
         class="heads space-time screen-only"
         viewBox="0 0 {picture.width} {picture.edge}"
         style:margin-bottom="{(-100 * picture.edge) / picture.width}%"
-        aria-hidden="true"><LaneHeads {picture} /></svg
+        aria-hidden="true"
       >
+        <LaneHeads {picture} />
+      </svg>
     {/if}
     <div class="sheet scrolls" class:turned>
       <svg

@@ -40,8 +40,10 @@
       {x}
       y={y + 13}
       textLength={mark.value.length > 6 ? 42 : undefined}
-      lengthAdjust="spacingAndGlyphs">{mark.value}</text
+      lengthAdjust="spacingAndGlyphs"
     >
+      {mark.value}
+    </text>
   {/if}
 {:else if mark.type === 'refusal'}
   <circle class="ring" cx={x} cy={y} r={less ? 6 : 8} />

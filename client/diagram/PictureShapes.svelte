@@ -152,8 +152,10 @@
           {#each lines as line, i (i)}<tspan
               class={army === null ? '' : `army a${army}`}
               x={at.x}
-              y={at.y + i * lineHeight}>{line}</tspan
-            >{/each}
+              y={at.y + i * lineHeight}
+            >
+              {line}
+            </tspan>{/each}
         </text>
       {/if}
     {/each}

@@ -39,8 +39,10 @@
       class="button square"
       type="button"
       aria-label={head.playing ? m.film_pause() : m.film_play()}
-      onclick={() => head.toggle()}><Icon name={head.playing ? 'pause' : 'play'} /></button
+      onclick={() => head.toggle()}
     >
+      <Icon name={head.playing ? 'pause' : 'play'} />
+    </button>
     <div class="said">
       <p>{scene === null ? m.film_dawn() : sceneWords(scene)}</p>
       <div class="line" aria-hidden="true"><div style:width="{(head.moment / film.ends) * 100}%"></div></div>

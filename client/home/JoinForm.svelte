@@ -119,9 +119,9 @@
   {#if coming.again !== null}
     <ManyComing again={coming.again} />
   {:else if !asked && !(atDoor && door?.why === 'ask-host')}
-    <button class="button main-button full-row" class:primary={code.trim() !== ''} aria-disabled={coming.busy}
-      >{coming.busy ? m.join_joining() : m.tidy_join()}</button
-    >
+    <button class="button main-button full-row" class:primary={code.trim() !== ''} aria-disabled={coming.busy}>
+      {coming.busy ? m.join_joining() : m.tidy_join()}
+    </button>
   {/if}
   {#if otherError !== null}<p class="fault-text full-row" role="alert">{otherError}</p>{/if}
 </form>

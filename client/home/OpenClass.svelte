@@ -70,8 +70,9 @@
   <button class="button" aria-disabled={opening}>{m.desk_open_button()}</button>
   <p class="no-gap" role="status">
     {#if opening}{m.desk_opening()}{/if}
-    {#if refusal !== null && wrong === null && short === null}<span class="fault-text">{refusalWords(refusal)}</span
-      >{/if}
+    {#if refusal !== null && wrong === null && short === null}<span class="fault-text">
+        {refusalWords(refusal)}
+      </span>{/if}
   </p>
 </form>
 

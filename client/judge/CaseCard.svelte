@@ -37,8 +37,10 @@
       <button
         class="button primary"
         aria-label={m.keep_named({ what: m.library_replay(), game: one.name })}
-        onclick={onreplay}><Icon name="play" />{m.library_replay()}</button
+        onclick={onreplay}
       >
+        <Icon name="play" />{m.library_replay()}
+      </button>
     </p>
   {:else if finding.state === 'flawed'}
     <FlawNote flaw={finding.flaw} />

@@ -27,9 +27,9 @@
 </div>
 <ChargeList violations={verdict.violations} {under} {own} />
 <p>
-  <button class="button" onclick={() => saveText(`${verdict.record}.verdict.json`, JSON.stringify(verdict))}
-    ><Icon name="save" />{m.save_verdict()}</button
-  >
+  <button class="button" onclick={() => saveText(`${verdict.record}.verdict.json`, JSON.stringify(verdict))}>
+    <Icon name="save" />{m.save_verdict()}
+  </button>
 </p>
 
 <style>

@@ -22,9 +22,9 @@
       <p>
         {m.class_line_yours()}
         {answerWords(answer)}
-        <span class="chip"
-          ><Icon name={right ? 'check' : 'close'} />{right ? m.class_line_right() : m.class_line_wrong()}</span
-        >
+        <span class="chip">
+          <Icon name={right ? 'check' : 'close'} />{right ? m.class_line_right() : m.class_line_wrong()}
+        </span>
       </p>
     </li>
   {/each}

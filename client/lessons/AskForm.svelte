@@ -36,9 +36,9 @@
         </label>
       {/each}
     </div>
-    <button class="button" type="button" onclick={() => onanswer(known)}
-      >{known.length === 0 ? m.class_nobody() : m.lesson_ask_send()}</button
-    >
+    <button class="button" type="button" onclick={() => onanswer(known)}>
+      {known.length === 0 ? m.class_nobody() : m.lesson_ask_send()}
+    </button>
   {/if}
   {#each answers as [words, answer] (words)}
     <button class="button capital" type="button" onclick={() => onanswer(answer)}>{words}</button>

@@ -18,9 +18,9 @@
     </ol>
   {/if}
   {#if shown < steps.length}
-    <button class="button" type="button" onclick={() => (shown += 1)}
-      ><Icon name="eye" />{shown === 0 ? m.help_button() : m.help_more()}</button
-    >
+    <button class="button" type="button" onclick={() => (shown += 1)}>
+      <Icon name="eye" />{shown === 0 ? m.help_button() : m.help_more()}
+    </button>
   {:else if act !== null}
     <button class="button" type="button" onclick={() => onwrite(act)}>{m.help_write()}</button>
   {/if}

@@ -125,16 +125,16 @@
         {#each goals as one, i (i)}
           <li class="item-line" class:reached={one.reached === true}>
             <Icon name={one.reached === true ? 'check' : one.reached === false ? 'close' : 'wait'} />
-            <span
-              >{goalWords(one.goal)}
-              <span class="hidden"
-                >{one.reached === true
+            <span>
+              {goalWords(one.goal)}
+              <span class="hidden">
+                {one.reached === true
                   ? m.lesson_goal_reached()
                   : one.reached === false
                     ? m.lesson_goal_missed()
-                    : m.lesson_goal_unknown()}</span
-              ></span
-            >
+                    : m.lesson_goal_unknown()}
+              </span>
+            </span>
           </li>
         {/each}
       </ul>
@@ -175,8 +175,9 @@
               class="quiet screen-only"
               href="/glossary#{cites}"
               aria-label={isDefinition(cites) ? definitionName(cites) : m[`rule_${cites}_name` as const]()}
-              ><Icon name="ask" /></a
             >
+              <Icon name="ask" />
+            </a>
           </li>
         {/each}
       </ol>
@@ -188,9 +189,9 @@
     {/if}
     <p class="wrap-2">
       {#if view.you.host && view.class === null}
-        <button class="button" onclick={() => void model.arrange({ type: 'start' })}
-          ><Icon name="play" />{m.lesson_again()}</button
-        >
+        <button class="button" onclick={() => void model.arrange({ type: 'start' })}>
+          <Icon name="play" />{m.lesson_again()}
+        </button>
       {/if}
       {#if model.ownSession !== null}
         {@const replay = encodeURIComponent(model.ownSession)}

@@ -36,8 +36,9 @@
   class:fresh={fresh.length > 0}
   aria-label={fresh.length > 0 ? m.lesson_rules_new({ count: fresh.length }) : undefined}
   onclick={show}
-  ><Icon name="rules" />{m.lesson_rules()}{#if fresh.length > 0}<b></b>{/if}</button
 >
+  <Icon name="rules" />{m.lesson_rules()}{#if fresh.length > 0}<b></b>{/if}
+</button>
 <p class="hidden" role="status">
   {#if fresh.length > 0}{m.lesson_rules_news({
       rules: fresh.map((rule) => m[`rule_${rule}_name` as const]()).join(m.list_comma()),

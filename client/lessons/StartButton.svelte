@@ -44,9 +44,9 @@
   }
 </script>
 
-<button class="button main-button" class:primary aria-disabled={opening} onclick={() => void start()}
-  >{@render children()}</button
->
+<button class="button main-button" class:primary aria-disabled={opening} onclick={() => void start()}>
+  {@render children()}
+</button>
 <p class="no-gap" role="status">
   {#if opening}{m.home_opening()}
   {:else if lost}<span class="fault-text">{m.home_start_lost()}</span>

@@ -20,9 +20,9 @@
 </script>
 
 <div class="start line-2">
-  <StartButton lesson={first} {name} primary={!hasCode}
-    ><Icon name="play" />{hasCode ? m.home_start_alone() : m.home_start_button()}</StartButton
-  >
+  <StartButton lesson={first} {name} primary={!hasCode}>
+    <Icon name="play" />{hasCode ? m.home_start_alone() : m.home_start_button()}
+  </StartButton>
   <a class="button plain" href="/lessons">{m.home_lessons()}</a>
 </div>
 

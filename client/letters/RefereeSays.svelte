@@ -53,8 +53,10 @@
         onclick={() => {
           submission.dismiss();
           onchange();
-        }}>{m.letter_change()}</button
+        }}
       >
+        {m.letter_change()}
+      </button>
     {/if}
     {#if !blocks}
       <SealButton

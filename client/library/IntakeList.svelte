@@ -20,8 +20,10 @@
           <a
             class="tap-line bold"
             href="/replay/{encodeURIComponent(finding.kept ?? '')}"
-            aria-label={m.keep_named({ what: m.library_replay(), game: name })}>{m.library_replay()}</a
+            aria-label={m.keep_named({ what: m.library_replay(), game: name })}
           >
+            {m.library_replay()}
+          </a>
         {:else if finding.state === 'flawed'}
           <span><Icon name="warn" />{m.library_flawed({ line: m.flaw_line({ line: finding.flaw.line }) })}</span>
           <span>{recordErrorWords(finding.flaw)}</span>

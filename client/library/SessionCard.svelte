@@ -44,21 +44,21 @@
     </p>
   {/if}
   <div class="acts line-1-2">
-    <a class="button primary" href="/replay/{encodeURIComponent(card.id)}" aria-label={named(m.library_replay())}
-      ><Icon name="play" />{m.library_replay()}</a
-    >
+    <a class="button primary" href="/replay/{encodeURIComponent(card.id)}" aria-label={named(m.library_replay())}>
+      <Icon name="play" />{m.library_replay()}
+    </a>
     {#if card.seat !== null && rules.length > 0}
-      <a class="button" href="/replay/{encodeURIComponent(card.id)}/retry" aria-label={named(m.retry_title())}
-        >{m.retry_title()}</a
-      >
+      <a class="button" href="/replay/{encodeURIComponent(card.id)}/retry" aria-label={named(m.retry_title())}>
+        {m.retry_title()}
+      </a>
     {/if}
-    <button class="button" aria-label={named(m.library_save())} onclick={onsave}
-      ><Icon name="save" />{m.library_save()}</button
-    >
+    <button class="button" aria-label={named(m.library_save())} onclick={onsave}>
+      <Icon name="save" />{m.library_save()}
+    </button>
     <ShareButton {card} named />
-    <SureButton sure={m.keep_delete_sure()} label={named(m.keep_delete())} onsure={ondelete}
-      >{m.keep_delete()}</SureButton
-    >
+    <SureButton sure={m.keep_delete_sure()} label={named(m.keep_delete())} onsure={ondelete}>
+      {m.keep_delete()}
+    </SureButton>
   </div>
 </li>
 

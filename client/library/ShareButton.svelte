@@ -19,8 +19,10 @@
   <button
     class="button"
     aria-label={named ? m.keep_named({ what: m.share_open(), game: titleOf(card) }) : undefined}
-    onclick={() => (asked = true)}><Icon name="share" />{m.share_open()}</button
+    onclick={() => (asked = true)}
   >
+    <Icon name="share" />{m.share_open()}
+  </button>
   {#if asked}
     <ShareDialog asking={{ ...place, session: sessionOf(card) }} onclose={() => (asked = false)} />
   {/if}

@@ -7,7 +7,9 @@ import { post } from './http.ts';
 import type { Offline } from './response.ts';
 
 export type ShareReply<Name extends keyof ShareAnswers> =
-  ({ readonly ok: true } & ShareAnswers[Name]) | Refused | Offline;
+  | ({ readonly ok: true } & ShareAnswers[Name])
+  | Refused
+  | Offline;
 
 export function askOffer(asking: ShareRequests['shares/offer']): Promise<ShareReply<'shares/offer'>> {
   return post(`/shares/offer?home=${homeOf(asking.code)}`, asking);

@@ -80,9 +80,9 @@
       <Story />
       {#if HAS_SERVER}
         <p class="teach wrap-0-3">
-          <span>{m.home_teach()}</span><button class="bare-button" type="button" onclick={() => void teach()}
-            >{m.home_teach_open()}</button
-          >
+          <span>{m.home_teach()}</span><button class="bare-button" type="button" onclick={() => void teach()}>
+            {m.home_teach_open()}
+          </button>
         </p>
       {/if}
     </div>
@@ -102,9 +102,9 @@
       {#if HAS_SERVER}
         <Door title={m.home_open()} words={m.home_open_words()}>
           {#snippet picture()}<DoorPicture door="open" />{/snippet}
-          <button class="button" aria-disabled={opening !== null} onclick={() => void open()}
-            >{m.home_open_button()}</button
-          >
+          <button class="button" aria-disabled={opening !== null} onclick={() => void open()}>
+            {m.home_open_button()}
+          </button>
           {@render said('open')}
         </Door>
         <Door title={m.desk_open()} words={m.desk_open_words()}>

@@ -44,9 +44,9 @@
         {@const climbed = progress.climbed(lesson.id)}
         {@const isDone = progress.isDone(lesson.id)}
         <li class="stack-3" class:next={lesson === next} class:done={isDone}>
-          <span class="step" aria-hidden="true"
-            >{#if isDone}<Icon name="check" />{:else}{step}{/if}</span
-          >
+          <span class="step" aria-hidden="true">
+            {#if isDone}<Icon name="check" />{:else}{step}{/if}
+          </span>
           <div class="about">
             <h2 class="heading-4">
               <span class="eyebrow">{stepWords(lesson.id)}</span>

@@ -138,9 +138,9 @@
           <button class="button" onclick={() => (shown += PAGE)}>{m.keep_more({ count: found.length - shown })}</button>
         {/if}
         <div class="all">
-          <SureButton sure={m.library_delete_all_sure({ count: cards.length })} onsure={() => void removeAll()}
-            >{m.library_delete_all()}</SureButton
-          >
+          <SureButton sure={m.library_delete_all_sure({ count: cards.length })} onsure={() => void removeAll()}>
+            {m.library_delete_all()}
+          </SureButton>
         </div>
       {/if}
     </section>

@@ -126,13 +126,17 @@
               <button
                 class="button"
                 aria-label={about(m.own_lesson_export(), lesson)}
-                onclick={() => exportLesson(lesson.text)}><Icon name="save" />{m.own_lesson_export()}</button
+                onclick={() => exportLesson(lesson.text)}
               >
+                <Icon name="save" />{m.own_lesson_export()}
+              </button>
               <SureButton
                 sure={m.keep_delete_sure()}
                 label={about(m.keep_delete(), lesson)}
-                onsure={() => void remove(lesson)}>{m.keep_delete()}</SureButton
+                onsure={() => void remove(lesson)}
               >
+                {m.keep_delete()}
+              </SureButton>
             </p>
           </li>
         {/each}

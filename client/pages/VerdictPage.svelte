@@ -75,9 +75,9 @@
           <LessonDebrief {model} {view} {lesson} {verdict} session={view.game.session} index={index ?? null} />
         {:else if model.ownSession !== null}
           <p>
-            <a class="button" href="/replay/{encodeURIComponent(model.ownSession)}"
-              ><Icon name="back" />{m.library_replay_mine()}</a
-            >
+            <a class="button" href="/replay/{encodeURIComponent(model.ownSession)}">
+              <Icon name="back" />{m.library_replay_mine()}
+            </a>
           </p>
         {/if}
         {#if lesson === null || !view.you.host}<div class="screen-only">{@render next()}</div>{/if}

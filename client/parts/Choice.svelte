@@ -18,9 +18,11 @@
   <div class="options">
     {#each options as { label, chosen, choose } (label)}
       <label>
-        <input class="hidden" type="radio" name={uid} checked={chosen} onchange={choose} /><span class="tap-line framed"
-          >{label}</span
+        <input class="hidden" type="radio" name={uid} checked={chosen} onchange={choose} /><span
+          class="tap-line framed"
         >
+          {label}
+        </span>
       </label>
     {/each}
   </div>

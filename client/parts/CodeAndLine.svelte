@@ -14,9 +14,9 @@
 </script>
 
 <b class="code" class:crowded translate="no">{formatCode(code)}</b>
-<span class="state small" class:online
-  ><Icon name={online ? 'online' : 'offline'} /><span class="words">{words}</span></span
->
+<span class="state small" class:online>
+  <Icon name={online ? 'online' : 'offline'} /><span class="words">{words}</span>
+</span>
 
 <style>
   .code {

@@ -23,8 +23,9 @@
 <dialog class="floating" class:low bind:this={dialog} aria-labelledby="{uid}-title" {onclose}>
   <header class="row-2">
     <h2 id="{uid}-title">{title}</h2>
-    <button class="button plain square" aria-label={close} onclick={() => dialog?.close()}><Icon name="close" /></button
-    >
+    <button class="button plain square" aria-label={close} onclick={() => dialog?.close()}>
+      <Icon name="close" />
+    </button>
   </header>
   {@render children()}
 </dialog>

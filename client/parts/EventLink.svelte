@@ -7,9 +7,9 @@
   const goTo = goToOffered();
 </script>
 
-{#if goTo === null}<span>{words}</span>{:else}<button class="bare-button" type="button" onclick={() => goTo(seq)}
-    >{words}</button
-  >{/if}
+{#if goTo === null}<span>{words}</span>{:else}<button class="bare-button" type="button" onclick={() => goTo(seq)}>
+    {words}
+  </button>{/if}
 
 <style>
   button {

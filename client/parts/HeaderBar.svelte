@@ -15,14 +15,14 @@
 
 {#snippet settings()}
   <a class="wordmark option" href="/">
-    <span class="trio"><Emblem army={1} /><Emblem army={2} /><Emblem army={3} /></span><span class="name"
-      >{m.title()}</span
-    >
+    <span class="trio"><Emblem army={1} /><Emblem army={2} /><Emblem army={3} /></span><span class="name">
+      {m.title()}
+    </span>
   </a>
   {#if bar}<div class="bar">{@render bar()}</div>{/if}
-  <button class="button plain language" lang={other === 'zh' ? 'zh-CN' : 'en'} onclick={() => language.choose(other)}
-    >{m.language_other()}</button
-  >
+  <button class="button plain language" lang={other === 'zh' ? 'zh-CN' : 'en'} onclick={() => language.choose(other)}>
+    {m.language_other()}
+  </button>
   {#if language.lost}<p class="lost floating small fault-text" role="alert">{m.language_lost()}</p>{/if}
   <button
     class="button plain square"

@@ -37,8 +37,9 @@
     asked = !asked;
   }}
   onblur={() => (asked = false)}
-  >{#if asked}{sure}{:else}{@render children()}{/if}</button
 >
+  {#if asked}{sure}{:else}{@render children()}{/if}
+</button>
 
 <style>
   .asked {

@@ -26,7 +26,8 @@ import type { HostView } from './host-view.svelte.ts';
 export type Trouble = 'removed' | Refused;
 
 type RoomOrder =
-  { readonly kind: 'act'; readonly command: WireCommand } | { readonly kind: 'arrange'; readonly command: RoomCommand };
+  | { readonly kind: 'act'; readonly command: WireCommand }
+  | { readonly kind: 'arrange'; readonly command: RoomCommand };
 type RoomParcel = RoomOrder & QueuedCommand;
 
 export class RoomModel {

@@ -50,9 +50,9 @@
   <h3 id="{uid}-heading" class="eyebrow">{m.replay_can_be_chosen()}</h3>
   <svg viewBox="0 0 {scale.width} {height}" width={scale.width} {height} aria-hidden="true">
     {#each rows as { value, y, ends, turns, until, chosen } (value)}
-      <text class:end={beside} x={beside ? scale.start - 8 : scale.start} y={beside ? y + 4.5 : y - 8}
-        >{nameOf({ value, until, chosen })}</text
-      >
+      <text class:end={beside} x={beside ? scale.start - 8 : scale.start} y={beside ? y + 4.5 : y - 8}>
+        {nameOf({ value, until, chosen })}
+      </text>
       <path class="way" d="M{scale.start} {y}H{end}" />
       <path class="bar" d="M{scale.start} {y}H{turns ?? ends}" />
       {#if turns !== null}

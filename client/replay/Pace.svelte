@@ -38,9 +38,9 @@
     <span>{m.replay_at({ at, of })}</span>
     <span class="quiet">{formatGameTime(moment)}</span>
   </p>
-  <button class="button plain square keys" aria-label={m.replay_keys()} onclick={() => onorder({ type: 'keys' })}
-    >?</button
-  >
+  <button class="button plain square keys" aria-label={m.replay_keys()} onclick={() => onorder({ type: 'keys' })}>
+    ?
+  </button>
 </div>
 
 <style>

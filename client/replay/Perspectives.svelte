@@ -23,8 +23,9 @@
       <label>
         <input class="hidden" type="radio" name={uid} checked={as === each} onchange={() => onchoose(each)} />
         {#if each === 'all'}<span class="tap-line">{m.replay_as_all()}</span>
-        {:else}<span class="tap-line"><Emblem army={armyOf(each)} /><span class="hidden">{seatLabel(each)}</span></span
-          >{/if}
+        {:else}<span class="tap-line">
+            <Emblem army={armyOf(each)} /><span class="hidden">{seatLabel(each)}</span>
+          </span>{/if}
       </label>
     {/each}
   </div>

@@ -184,8 +184,8 @@
         <p class="quiet">{m.replay_only_own({ who: seatLabel(seen.log.seat) })}</p>
       {/if}
       <div class="line" bind:clientWidth={width}>
-        {#if whole !== null && facts !== null && !follows}<Soon
-            ><GaugeBars {facts} {track} {scale} {place} />
+        {#if whole !== null && facts !== null && !follows}<Soon>
+            <GaugeBars {facts} {track} {scale} {place} />
           </Soon>{/if}
       </div>
       <p class="event" aria-live={head.playing || hushed || follows ? 'off' : 'polite'}>{read.words}</p>

@@ -100,9 +100,9 @@
   <svg viewBox="0 0 {scale.width} {HEIGHT}" width={scale.width} height={HEIGHT} aria-hidden="true">
     <path class="way" d="M{scale.start} {LINE}H{end}" />
     {#each ticks as tick (tick.x)}
-      <text class="tick" class:first={tick.x < EDGE} class:last={tick.x > scale.width - EDGE} x={tick.x} y={HEIGHT - 3}
-        >{tick.clock}</text
-      >
+      <text class="tick" class:first={tick.x < EDGE} class:last={tick.x > scale.width - EDGE} x={tick.x} y={HEIGHT - 3}>
+        {tick.clock}
+      </text>
     {/each}
     {#each marks as mark (`${mark.type} ${mark.seq}`)}
       {@const point = { x: placeX(mark.seq), y: mark.row === 0 ? 11 : 30 }}

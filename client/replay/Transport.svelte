@@ -24,31 +24,41 @@
     class="button plain square end"
     disabled={back}
     aria-label={m.replay_first()}
-    onclick={() => onorder({ type: 'first' })}><Icon name="first" /></button
+    onclick={() => onorder({ type: 'first' })}
   >
+    <Icon name="first" />
+  </button>
   <button
     class="button plain square"
     disabled={back}
     aria-label={finely ? m.replay_back_letter() : m.replay_back_act()}
-    onclick={() => onorder({ type: 'step', by: -1 })}><Icon name="back" /></button
+    onclick={() => onorder({ type: 'step', by: -1 })}
   >
+    <Icon name="back" />
+  </button>
   <button
     class="button primary square"
     aria-label={head.playing ? m.replay_pause() : m.replay_play()}
-    onclick={() => onorder({ type: 'toggle' })}><Icon name={head.playing ? 'pause' : 'play'} /></button
+    onclick={() => onorder({ type: 'toggle' })}
   >
+    <Icon name={head.playing ? 'pause' : 'play'} />
+  </button>
   <button
     class="button plain square"
     disabled={done}
     aria-label={finely ? m.replay_on_letter() : m.replay_on_act()}
-    onclick={() => onorder({ type: 'step', by: 1 })}><Icon name="forward" /></button
+    onclick={() => onorder({ type: 'step', by: 1 })}
   >
+    <Icon name="forward" />
+  </button>
   <button
     class="button plain square end"
     disabled={done}
     aria-label={m.replay_last()}
-    onclick={() => onorder({ type: 'last' })}><Icon name="last" /></button
+    onclick={() => onorder({ type: 'last' })}
   >
+    <Icon name="last" />
+  </button>
 </div>
 
 <style>

@@ -24,7 +24,8 @@ export interface OwnSession {
 export type Session = FullSession | OwnSession;
 
 export type Opened =
-  { readonly ok: true; readonly session: Session } | { readonly ok: false; readonly flaw: RecordError };
+  | { readonly ok: true; readonly session: Session }
+  | { readonly ok: false; readonly flaw: RecordError };
 
 export function openBody(body: StoredBody): Opened {
   if (body.kind === 'own') {

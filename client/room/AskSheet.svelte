@@ -42,9 +42,9 @@
     <button aria-expanded={!folded} aria-controls="{uid}-body" onclick={() => (folded = !folded)}>
       <Icon name="pause" />
       <span class="heading-4" id="{uid}-heading">{heading}</span>
-      <span class="fold"
-        >{folded ? m.class_ask_unfold() : m.class_ask_fold()}<Icon name={folded ? 'up' : 'down'} /></span
-      >
+      <span class="fold">
+        {folded ? m.class_ask_unfold() : m.class_ask_fold()}<Icon name={folded ? 'up' : 'down'} />
+      </span>
     </button>
   </h2>
   <!-- Folded away, it keeps what was answered. -->

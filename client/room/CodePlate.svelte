@@ -29,9 +29,9 @@
   {#if share}
     <div class="link wrap-2">
       <input bind:this={link} readonly value={address} aria-label={m.room_link()} />
-      <button class="button" onclick={() => void copying.copy(address, () => link)}
-        ><Icon name="copy" />{m.room_copy()}</button
-      >
+      <button class="button" onclick={() => void copying.copy(address, () => link)}>
+        <Icon name="copy" />{m.room_copy()}
+      </button>
     </div>
     <div class="line-1-2"><AddressChoice {hosts} bind:host /></div>
     <p class="said small" role="status">

@@ -118,9 +118,9 @@
         {#if coming.again !== null}
           <ManyComing again={coming.again} />
         {:else if !asked && !mustAsk}
-          <button class="button primary" aria-disabled={coming.busy}
-            >{coming.busy ? m.join_joining() : words.button()}</button
-          >
+          <button class="button primary" aria-disabled={coming.busy}>
+            {coming.busy ? m.join_joining() : words.button()}
+          </button>
           <p class="quiet small">{words.then()}</p>
         {/if}
       </form>

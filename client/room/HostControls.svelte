@@ -38,9 +38,9 @@
         <Icon name="dawn" />{m.host_dawn()}
       </button>
     {/if}
-    <SureButton sure={m.host_end_sure()} describedby="{uid}-end" onsure={() => void model.rule({ type: 'end' })}
-      >{m.host_end()}</SureButton
-    >
+    <SureButton sure={m.host_end_sure()} describedby="{uid}-end" onsure={() => void model.rule({ type: 'end' })}>
+      {m.host_end()}
+    </SureButton>
   </div>
   {#if view.frozen}<p class="small quiet">{m.class_frozen_here()}</p>{/if}
   {#if model.ends === null}<p class="small quiet">{m.host_dawn_hint({ seconds: within / 1000 })}</p>{/if}

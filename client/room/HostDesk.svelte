@@ -29,8 +29,10 @@
       class="button primary main-button"
       aria-disabled={empty > 0}
       aria-describedby={empty > 0 ? `${uid}-why` : null}
-      onclick={start}><Icon name="play" />{again ? m.host_start_again() : m.host_start()}</button
+      onclick={start}
     >
+      <Icon name="play" />{again ? m.host_start_again() : m.host_start()}
+    </button>
   </div>
   {#if empty > 0}
     <p id="{uid}-why" class="quiet">{m.host_not_yet({ count: empty })}</p>

@@ -17,12 +17,16 @@
     <button
       class="button primary"
       aria-describedby={uid}
-      onclick={() => void model.answerKnock({ claim: knock.claim, admit: true })}>{m.desk_claim_admit()}</button
+      onclick={() => void model.answerKnock({ claim: knock.claim, admit: true })}
     >
+      {m.desk_claim_admit()}
+    </button>
     <button
       class="button"
       aria-describedby={uid}
-      onclick={() => void model.answerKnock({ claim: knock.claim, admit: false })}>{m.desk_claim_down()}</button
+      onclick={() => void model.answerKnock({ claim: knock.claim, admit: false })}
     >
+      {m.desk_claim_down()}
+    </button>
   {/snippet}
 </Notice>

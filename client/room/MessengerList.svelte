@@ -36,16 +36,16 @@
         <Seal army={armyOf(letter.from)} />
         <p>
           <b class="item-title">{letterLabel(letter)}</b>
-          <span class="small"
-            >{wayWords(letter)}{#if messenger.copy > 1}
-              · {m.watch_copy({ copy: messenger.copy })}{/if}</span
-          >
+          <span class="small">
+            {wayWords(letter)}{#if messenger.copy > 1}
+              · {m.watch_copy({ copy: messenger.copy })}{/if}
+          </span>
         </p>
         <span class="state small" class:doomed={!over && messenger.fate === 'capture'}>{stateWords(walker)}</span>
         {#if !over}<div class="stack-1">
-            <button class="button" onclick={() => void model.rule({ type: 'capture', ...one })}
-              >{m.watch_capture()}</button
-            >
+            <button class="button" onclick={() => void model.rule({ type: 'capture', ...one })}>
+              {m.watch_capture()}
+            </button>
             {#if messenger.due === null}
               <button class="button" onclick={() => void model.rule({ type: 'release', ...one })}>
                 {m.watch_release()}
@@ -56,8 +56,9 @@
             <button class="button" onclick={() => void model.rule({ type: 'delay', ...one, by: DELAY_MS })}>
               {m.watch_delay({ seconds: DELAY_MS / 1000 })}
             </button>
-            <button class="button" onclick={() => void model.rule({ type: 'copy', ...one })}>{m.watch_copy_it()}</button
-            >
+            <button class="button" onclick={() => void model.rule({ type: 'copy', ...one })}>
+              {m.watch_copy_it()}
+            </button>
           </div>{/if}
       </li>
     {:else}

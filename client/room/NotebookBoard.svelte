@@ -14,13 +14,13 @@
 {#snippet written({ struck, standing }: Column)}
   <td class="hand large">
     {#each struck as entry, i (i)}
-      <s class="struck"
-        ><span class="hidden">{m.general_struck({ entry })}</span><span aria-hidden="true">{entry}</span></s
-      >
+      <s class="struck">
+        <span class="hidden">{m.general_struck({ entry })}</span><span aria-hidden="true">{entry}</span>
+      </s>
     {/each}
-    {#if standing === ''}<span class="empty quiet">{m.general_empty()}</span>{:else}<span class="standing"
-        >{standing}</span
-      >{/if}
+    {#if standing === ''}<span class="empty quiet">{m.general_empty()}</span>{:else}<span class="standing">
+        {standing}
+      </span>{/if}
   </td>
 {/snippet}
 

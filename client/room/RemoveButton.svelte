@@ -14,5 +14,7 @@
   label={m.lobby_remove({ name: who })}
   sure={m.lobby_remove_sure()}
   sureLabel={m.lobby_remove_sure_name({ name: who })}
-  onsure={() => void model.arrange({ type: 'remove', member })}><Icon name="close" /></SureButton
+  onsure={() => void model.arrange({ type: 'remove', member })}
 >
+  <Icon name="close" />
+</SureButton>

@@ -51,23 +51,28 @@
       <button
         class="button"
         aria-label={m.lobby_sit_on({ who })}
-        onclick={() => void model.arrange({ type: 'sit', seat })}>{m.lobby_sit()}</button
+        onclick={() => void model.arrange({ type: 'sit', seat })}
       >
+        {m.lobby_sit()}
+      </button>
     {/if}
     {#if free && yours}
       <button
         class="button"
         aria-label={m.lobby_stand_from({ who })}
-        onclick={() => void model.arrange({ type: 'stand' })}>{m.lobby_stand()}</button
+        onclick={() => void model.arrange({ type: 'stand' })}
       >
+        {m.lobby_stand()}
+      </button>
     {/if}
     {#if view.you.host && one.member === null && !playing}
       <button
         class="button"
         aria-label={one.bot ? m.lobby_bot_off_at({ who }) : m.lobby_bot_on_at({ who })}
         onclick={() => void model.arrange({ type: 'bot', seat, on: !one.bot })}
-        ><Icon name={one.bot ? 'close' : 'bot'} />{m.lobby_bot_on()}</button
       >
+        <Icon name={one.bot ? 'close' : 'bot'} />{m.lobby_bot_on()}
+      </button>
     {/if}
     {#if free && view.you.host && one.member !== null && !yours}
       <RemoveButton {model} member={one.member} name={one.name} />

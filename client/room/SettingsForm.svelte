@@ -13,10 +13,10 @@
   const draft = new SettingsEditor(settledRoom(untrack(() => model)));
 </script>
 
-<Fold heading={m.host_settings()} beside={levelWords(draft.settings.level)} kept
-  ><Later part={() => import('./SettingsFields.svelte')}>
+<Fold heading={m.host_settings()} beside={levelWords(draft.settings.level)} kept>
+  <Later part={() => import('./SettingsFields.svelte')}>
     {#snippet children(SettingsFields)}
       <SettingsFields {draft} />
     {/snippet}
-  </Later></Fold
->
+  </Later>
+</Fold>

@@ -78,9 +78,9 @@
     {/if}
   </div>
   {#if !waiting}
-    <button class="button" class:primary={why === 'ask-host'} type="button" onclick={() => void claim()}
-      >{why === 'ask-host' ? m.room_knock() : m.class_claim()}</button
-    >
+    <button class="button" class:primary={why === 'ask-host'} type="button" onclick={() => void claim()}>
+      {why === 'ask-host' ? m.room_knock() : m.class_claim()}
+    </button>
   {/if}
 </div>
 

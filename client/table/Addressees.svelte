@@ -29,8 +29,10 @@
       <Pick
         checked={chosen.includes(general)}
         label={seatLabel(general)}
-        onchange={() => onchange(toggled(to, general))}><Emblem army={armyOf(general)} /></Pick
+        onchange={() => onchange(toggled(to, general))}
       >
+        <Emblem army={armyOf(general)} />
+      </Pick>
     {/each}
   </div>
   {#if missing}<p class="fault-text" id="{uid}-missing">{m.compose_to_missing()}</p>{/if}

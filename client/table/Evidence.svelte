@@ -30,11 +30,11 @@
   <ul>
     {#each letters as letter (letter.id)}
       <li>
-        <Pick checked={attached.includes(letter.id)} onchange={() => onchange(toggled(evidence, letter.id))}
-          ><Emblem army={armyOf(letter.from)} /><span class="hidden">{seatLabel(letter.from)}: </span><span
-            >{letterLabel(letter)}</span
-          ></Pick
-        >
+        <Pick checked={attached.includes(letter.id)} onchange={() => onchange(toggled(evidence, letter.id))}>
+          <Emblem army={armyOf(letter.from)} /><span class="hidden">{seatLabel(letter.from)}: </span><span>
+            {letterLabel(letter)}
+          </span>
+        </Pick>
       </li>
     {/each}
   </ul>

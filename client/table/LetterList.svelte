@@ -30,9 +30,9 @@
       <button class="bare-button row-2" type="button" onclick={() => onopen(letter.id)}>
         <Emblem army={armyOf(letter.from)} />
         <b>{opened ? m.general_read_again({ letter: letterLabel(letter), who }) : m.general_open({ who })}</b>
-        <span class="muted"
-          >{stateWords(entry)}{#if arrivals > 1}, {m.general_copies({ count: arrivals })}{/if}</span
-        >
+        <span class="muted">
+          {stateWords(entry)}{#if arrivals > 1}, {m.general_copies({ count: arrivals })}{/if}
+        </span>
       </button>
     </li>
   {/each}

@@ -27,18 +27,18 @@
         <tr class="number"><th scope="rowgroup" colspan={armies + 1}>{m.table_number({ n })}</th></tr>
         {#each rounds.filter(({ letter }) => letter.n === n).reverse() as { letter, places } (letter.id)}
           <tr>
-            <th scope="row"
-              ><span class="hidden">{letterLabel(letter)}</span><span aria-hidden="true"
-                >{kindWords(letter.kind)}{#if letter.kind === 'accept'}<br />{letter.value}{/if}</span
-              ></th
-            >
+            <th scope="row">
+              <span class="hidden">{letterLabel(letter)}</span><span aria-hidden="true">
+                {kindWords(letter.kind)}{#if letter.kind === 'accept'}<br />{letter.value}{/if}
+              </span>
+            </th>
             {#each places as { general, asked, reply } (armyOf(general))}
               <td>
                 {#if reply !== null}
                   {kindWords(reply.kind)}
-                  {#if reply.kind === 'promise' && reply.accepted !== null}<small
-                      >{reply.accepted.n}, {reply.accepted.value}</small
-                    >{/if}
+                  {#if reply.kind === 'promise' && reply.accepted !== null}<small>
+                      {reply.accepted.n}, {reply.accepted.value}
+                    </small>{/if}
                   {#if reply.kind === 'reject'}<small>{m.table_had_promised({ n: reply.promised })}</small>{/if}
                 {:else if asked}
                   <span class="hidden">{m.table_no_answer()}</span><span aria-hidden="true">…</span>

@@ -30,9 +30,9 @@
   <span class="label muted">{label}</span>
   <span class="written hand">
     {#each column.struck as entry, i (i)}
-      <s class="struck"
-        ><span class="hidden">{m.general_struck({ entry })}</span><span aria-hidden="true">{entry}</span></s
-      >
+      <s class="struck">
+        <span class="hidden">{m.general_struck({ entry })}</span><span aria-hidden="true">{entry}</span>
+      </s>
     {/each}
     {#if column.standing !== ''}<span class:struck>{column.standing}</span>
     {:else if !writing}<span class="none">{m.general_empty()}</span>{/if}
@@ -54,9 +54,9 @@
       {@render children()}
     </span>
   {:else if writes}
-    <button class="bare-button" type="button" aria-label={change} onclick={() => (asked = true)}
-      ><Icon name="write" /></button
-    >
+    <button class="bare-button" type="button" aria-label={change} onclick={() => (asked = true)}>
+      <Icon name="write" />
+    </button>
   {/if}
 </div>
 

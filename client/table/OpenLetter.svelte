@@ -101,17 +101,19 @@
       onclick={() => {
         again = true;
         heading?.focus();
-      }}>{m.general_again()}</button
+      }}
     >
+      {m.general_again()}
+    </button>
   {/if}
 {/if}
 {#if !over && !isRequest(letter)}
   <button class="button primary" type="button" onclick={onclose}>{m.table_go_on()}</button>
 {:else if !over && submission.objection === null}
   <div class="aside">
-    <button class="button plain" type="button" onclick={onclose}
-      >{answered ? m.table_go_on() : m.general_close()}</button
-    >
+    <button class="button plain" type="button" onclick={onclose}>
+      {answered ? m.table_go_on() : m.general_close()}
+    </button>
     {#if answering && play.header.level === 'guided' && !mail.drafts.has(name) && !practice.decides(right, play.view)}
       <button class="button plain" type="button" onclick={show}>{m.lesson_write()}</button>
     {/if}

@@ -259,8 +259,10 @@
           class="button"
           class:primary={step.kind === 'wait' && play.view.order !== undefined}
           type="button"
-          onclick={ondawn}><Icon name="dawn" />{m.lesson_dawn()}</button
+          onclick={ondawn}
         >
+          <Icon name="dawn" />{m.lesson_dawn()}
+        </button>
       {/if}
       {#key parted}{#if parted > 0}<Parting {army} />{/if}{/key}
     </section>

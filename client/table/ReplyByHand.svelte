@@ -38,9 +38,9 @@
 <div class="hand-written">
   {#if !writing}
     <span>{m.general_says({ words: words ?? '' })}</span>
-    <button class="bare-button" type="button" aria-label={m.general_says_else()} onclick={() => (asked = true)}
-      ><Icon name="write" /></button
-    >
+    <button class="bare-button" type="button" aria-label={m.general_says_else()} onclick={() => (asked = true)}>
+      <Icon name="write" />
+    </button>
   {:else if texts.reply === 'reject'}
     <span>{m.general_named()}</span>
     <NumberField

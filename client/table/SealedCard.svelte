@@ -18,8 +18,10 @@
   class="button primary main-button"
   type="button"
   aria-label={m.general_open({ who: seatLabel(letter.from) })}
-  onclick={onopen}>{m.lesson_open()}</button
+  onclick={onopen}
 >
+  {m.lesson_open()}
+</button>
 
 <style>
   .envelope {

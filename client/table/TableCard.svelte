@@ -101,8 +101,8 @@
 {:else}
   <WaitCard view={play.view} round={mail.rounds[0] ?? null} />
   {#each waiting as { letter } (letter.id)}
-    <button class="button" type="button" onclick={() => onopen(letter.id)}
-      >{m.table_answer({ letter: letterWords(letter), who: seatLabel(letter.from) })}</button
-    >
+    <button class="button" type="button" onclick={() => onopen(letter.id)}>
+      {m.table_answer({ letter: letterWords(letter), who: seatLabel(letter.from) })}
+    </button>
   {/each}
 {/if}

@@ -89,7 +89,7 @@
 {/snippet}
 
 {#if began || lesson === null}
-  <Drawers {drawers} bind:open
-    >{#if !past}<RuleCard {play} />{/if}</Drawers
-  >
+  <Drawers {drawers} bind:open>
+    {#if !past}<RuleCard {play} />{/if}
+  </Drawers>
 {/if}

@@ -16,9 +16,9 @@
 {#if times.length > 0}
   <div class="chips" role="group" aria-label={m.compose_times()}>
     {#each times as one (one)}
-      <button class="button" type="button" aria-pressed={one === time} {disabled} onclick={() => onchoose(one)}
-        >{one}</button
-      >
+      <button class="button" type="button" aria-pressed={one === time} {disabled} onclick={() => onchoose(one)}>
+        {one}
+      </button>
     {/each}
     <button class="button other" type="button" {disabled} onclick={onother}>{m.compose_other_time()}</button>
   </div>

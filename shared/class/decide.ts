@@ -9,7 +9,8 @@ import { commandsFor } from './step-commands.ts';
 import { askThatIsOn, evolveClass, findGame, studentWith, type ClassState } from './state.ts';
 
 export type ClassDecision =
-  { readonly ok: true; readonly events: readonly ClassEvent[] } | { readonly ok: false; readonly code: ClassRefusal };
+  | { readonly ok: true; readonly events: readonly ClassEvent[] }
+  | { readonly ok: false; readonly code: ClassRefusal };
 
 const done = (...events: ClassEvent[]): ClassDecision => ({ ok: true, events });
 const refuse = (code: ClassRefusal): ClassDecision => ({ ok: false, code });

@@ -17,7 +17,8 @@ import { stamp } from './stamp.ts';
 import { hasEnded, type GameState } from './state.ts';
 
 export type Decision =
-  { readonly ok: true; readonly events: readonly GameEvent[] } | { readonly ok: false; readonly refusal: Refusal };
+  | { readonly ok: true; readonly events: readonly GameEvent[] }
+  | { readonly ok: false; readonly refusal: Refusal };
 
 /** `now` is game time in milliseconds; no event is stamped earlier than the one before it. */
 export function decide(state: GameState, command: Command, actor: Actor, now: number): Decision {

@@ -9,7 +9,8 @@ import { senseFaults } from './sense.ts';
 import { shapeFault, unknownFields } from './shape-faults.ts';
 
 export type CheckedLesson =
-  { readonly ok: true; readonly lesson: Lesson } | { readonly ok: false; readonly faults: readonly LessonFault[] };
+  | { readonly ok: true; readonly lesson: Lesson }
+  | { readonly ok: false; readonly faults: readonly LessonFault[] };
 
 /** A lesson as JSON without spaces, in bytes. It travels with the room that plays it. */
 export const LARGEST_LESSON = 12 * 1024;

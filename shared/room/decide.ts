@@ -5,7 +5,8 @@ import type { Member, RoomEvent } from './events.ts';
 import { heldBy, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
 
 export type RoomDecision =
-  { readonly ok: true; readonly events: readonly RoomEvent[] } | { readonly ok: false; readonly code: RoomRefusal };
+  | { readonly ok: true; readonly events: readonly RoomEvent[] }
+  | { readonly ok: false; readonly code: RoomRefusal };
 
 const done = (...events: RoomEvent[]): RoomDecision => ({ ok: true, events });
 const refuse = (code: RoomRefusal): RoomDecision => ({ ok: false, code });

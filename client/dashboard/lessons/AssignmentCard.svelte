@@ -84,12 +84,12 @@
       <h3 class="heading-4 breaks" id="{uid}-title">{title}</h3>
       <p class="line-2">
         {#if assignment.title !== null}<span class="line-2"><Icon name="slip" />{lesson}</span>{/if}
-        <span class="chip" class:soft-good={taking}
-          ><Icon name={taking ? 'play' : 'close'} />{taking ? m.assign_open() : m.assign_closed()}</span
-        >
-        {#if assignment.until !== null}<span class="quiet"
-            >{m.assign_until_time({ time: dateWords(assignment.until) })}</span
-          >{/if}
+        <span class="chip" class:soft-good={taking}>
+          <Icon name={taking ? 'play' : 'close'} />{taking ? m.assign_open() : m.assign_closed()}
+        </span>
+        {#if assignment.until !== null}<span class="quiet">
+            {m.assign_until_time({ time: dateWords(assignment.until) })}
+          </span>{/if}
       </p>
     </div>
     <p class="line-2">
@@ -99,8 +99,9 @@
           aria-label={about(m.assign_close())}
           onclick={() =>
             void model.teach({ type: 'set-assignment', assignment: number, open: false, until: assignment.until })}
-          >{m.assign_close()}</button
         >
+          {m.assign_close()}
+        </button>
       {:else}
         <button
           class="button"
@@ -111,12 +112,14 @@
               assignment: number,
               open: true,
               until: over ? null : assignment.until,
-            })}>{m.assign_reopen()}</button
+            })}
         >
+          {m.assign_reopen()}
+        </button>
       {/if}
-      <SureButton sure={m.assign_drop_sure()} label={about(m.assign_drop())} onsure={() => ondrop(title)}
-        >{m.assign_drop()}</SureButton
-      >
+      <SureButton sure={m.assign_drop_sure()} label={about(m.assign_drop())} onsure={() => ondrop(title)}>
+        {m.assign_drop()}
+      </SureButton>
     </p>
   </header>
   <AssignmentLink code={view.code} {number} lan={view.lan} open={taking && assignment.attempts === 0} />
@@ -138,8 +141,9 @@
         <b>{m.assign_practise()}</b>
         <span class="chip">{practise.rule}</span>
         {m[`rule_${practise.rule}_right` as const]()}
-        {#if practise.lesson !== null}<a href="/lessons/{practise.lesson.id}"><Said text={practise.lesson.title} /></a
-          >{/if}
+        {#if practise.lesson !== null}<a href="/lessons/{practise.lesson.id}">
+            <Said text={practise.lesson.title} />
+          </a>{/if}
       </p>
     {/if}
     <Fold heading={m.grades_heading()}>
@@ -160,11 +164,12 @@
         aria-label={about(m.assign_csv())}
         onclick={() =>
           saveFile(`assignment-${number}.csv`, attemptsCsv(assignment, attempts ?? [], !nameless), FILE_TYPES.csv)}
-        ><Icon name="save" />{m.assign_csv()}</button
       >
-      <label class="option"
-        ><input class="tick-box" type="checkbox" bind:checked={nameless} />{m.assign_nameless()}</label
-      >
+        <Icon name="save" />{m.assign_csv()}
+      </button>
+      <label class="option">
+        <input class="tick-box" type="checkbox" bind:checked={nameless} />{m.assign_nameless()}
+      </label>
     </div>
   {/if}
 </article>

@@ -33,9 +33,9 @@
       <p>{m.assign_link_words()}</p>
       <div class="wrap-2">
         <input class="link-text" bind:this={field} readonly value={link} aria-label={m.assign_link()} />
-        <button class="button" onclick={() => void copying.copy(link, () => field)}
-          ><Icon name="copy" />{m.room_copy()}</button
-        >
+        <button class="button" onclick={() => void copying.copy(link, () => field)}>
+          <Icon name="copy" />{m.room_copy()}
+        </button>
       </div>
       {#if hosts.length > 1}<div class="host"><AddressChoice {hosts} bind:host /></div>{/if}
       <p class="no-gap" role="status">

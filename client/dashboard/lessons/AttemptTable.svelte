@@ -82,8 +82,10 @@
                 <SureButton
                   sure={m.keep_forget_sure()}
                   label={m.keep_named({ what: m.keep_forget(), game: name })}
-                  onsure={() => onforget(person)}>{m.keep_forget()}</SureButton
+                  onsure={() => onforget(person)}
                 >
+                  {m.keep_forget()}
+                </SureButton>
               {/if}
             </th>
           {/if}
@@ -101,9 +103,9 @@
                 {#each assignment.lesson.goals as goal, at (at)}
                   {@const reached = result.goals[at] === true}
                   <li class:reached>
-                    <Icon name={reached ? 'check' : 'close'} /><span class="hidden"
-                      >{reached ? m.lesson_goal_reached() : m.lesson_goal_missed()}</span
-                    >{goalWords(goal)}
+                    <Icon name={reached ? 'check' : 'close'} /><span class="hidden">
+                      {reached ? m.lesson_goal_reached() : m.lesson_goal_missed()}
+                    </span>{goalWords(goal)}
                   </li>
                 {/each}
               </ul>
@@ -116,27 +118,29 @@
               </span>
             </td>
             {#if assignment.lesson.questions > 0}
-              <td
-                >{m.assign_of({
+              <td>
+                {m.assign_of({
                   count: result.answers.filter((mark) => mark === 'right').length,
                   all: assignment.lesson.questions,
-                })}</td
-              >
+                })}
+              </td>
             {/if}
           {/if}
           <td>
             {dateWords(attempt.begun)}
-            {#if result !== null}<span class="small quiet"
-                >{m.keep_lasted({ time: formatGameTime(result.lasted) })}</span
-              >{/if}
+            {#if result !== null}<span class="small quiet">
+                {m.keep_lasted({ time: formatGameTime(result.lasted) })}
+              </span>{/if}
           </td>
           <td>
             {#if result !== null && session !== null && kept}
               <button
                 class="button"
                 aria-label={m.assign_about({ what: m.library_replay(), title: who })}
-                onclick={() => void replay(session, attempt.room)}><Icon name="play" />{m.library_replay()}</button
+                onclick={() => void replay(session, attempt.room)}
               >
+                <Icon name="play" />{m.library_replay()}
+              </button>
             {/if}
           </td>
         </tr>

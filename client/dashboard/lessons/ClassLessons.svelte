@@ -59,17 +59,19 @@
       {@const about = (what: string): string => m.own_lesson_about({ what, name: title })}
       <li class="line-2 ruled">
         <b>{title}</b>
-        <button class="button" aria-label={about(m.desk_lesson_edit())} onclick={() => void withWhole(lesson.id, edit)}
-          >{m.desk_lesson_edit()}</button
-        >
+        <button class="button" aria-label={about(m.desk_lesson_edit())} onclick={() => void withWhole(lesson.id, edit)}>
+          {m.desk_lesson_edit()}
+        </button>
         <button
           class="button"
           aria-label={about(m.own_lesson_export())}
-          onclick={() => void withWhole(lesson.id, exportLesson)}><Icon name="save" />{m.own_lesson_export()}</button
+          onclick={() => void withWhole(lesson.id, exportLesson)}
         >
-        <SureButton sure={m.keep_delete_sure()} label={about(m.keep_delete())} onsure={() => void drop(lesson)}
-          >{m.keep_delete()}</SureButton
-        >
+          <Icon name="save" />{m.own_lesson_export()}
+        </button>
+        <SureButton sure={m.keep_delete_sure()} label={about(m.keep_delete())} onsure={() => void drop(lesson)}>
+          {m.keep_delete()}
+        </SureButton>
       </li>
     {/each}
   </ul>

@@ -21,13 +21,13 @@
 <button class="card bare-button {hidden ? '' : (outcome ?? '')}" type="button" onclick={onopen}>
   <span class="name">{m.board_room({ number: card.number })}</span>
   {#if !hidden}
-    <b
-      >{#if outcome !== null}<OutcomeMark kind={outcome} />{/if}{outcomeWords(summary)}</b
-    >
+    <b>
+      {#if outcome !== null}<OutcomeMark kind={outcome} />{/if}{outcomeWords(summary)}
+    </b>
     {#if drawn !== null && card.model.view !== null}
-      <span class="picture"
-        ><Thumbnail armies={card.model.view.armies} session={drawn.session} seen={drawn.seen} now={drawn.now} /></span
-      >
+      <span class="picture">
+        <Thumbnail armies={card.model.view.armies} session={drawn.session} seen={drawn.seen} now={drawn.now} />
+      </span>
     {/if}
   {/if}
 </button>

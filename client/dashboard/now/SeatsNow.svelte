@@ -33,9 +33,9 @@
           {#each seats as seat (seat)}
             {@const names = sittersAt(view, room, seat).map(nameWords)}
             <li class="row-2">
-              <SeatName who={seat} /><span class="who" class:quiet={names.length === 0}
-                >{names.length === 0 ? m.lobby_bot() : names.join(m.list_comma())}</span
-              >
+              <SeatName who={seat} /><span class="who" class:quiet={names.length === 0}>
+                {names.length === 0 ? m.lobby_bot() : names.join(m.list_comma())}
+              </span>
             </li>
           {/each}
         </ul>

@@ -26,8 +26,9 @@
     <ul>
       {#each people as { name, here: is }, i (i)}
         <li class:is>
-          <Icon name={is ? 'check' : 'wait'} /><bdi>{name}</bdi>{#if !is}<span class="hidden">{m.now_not_yet()}</span
-            >{/if}
+          <Icon name={is ? 'check' : 'wait'} /><bdi>{name}</bdi>{#if !is}<span class="hidden">
+              {m.now_not_yet()}
+            </span>{/if}
         </li>
       {/each}
     </ul>

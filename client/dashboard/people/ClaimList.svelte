@@ -25,12 +25,12 @@
               <span class="muted">{student?.is === 'here' ? m.desk_claim_here() : m.desk_claim_away()}</span>
             </p>
             <div class="row-2">
-              <button class="button primary" aria-describedby="{uid}-{one.claim}" onclick={() => answer(one, true)}
-                >{m.desk_claim_admit()}</button
-              >
-              <button class="button" aria-describedby="{uid}-{one.claim}" onclick={() => answer(one, false)}
-                >{m.desk_claim_down()}</button
-              >
+              <button class="button primary" aria-describedby="{uid}-{one.claim}" onclick={() => answer(one, true)}>
+                {m.desk_claim_admit()}
+              </button>
+              <button class="button" aria-describedby="{uid}-{one.claim}" onclick={() => answer(one, false)}>
+                {m.desk_claim_down()}
+              </button>
             </div>
           </li>
         {/each}

@@ -51,9 +51,9 @@
 </script>
 
 {#if trouble.kind === 'away'}
-  <button class="button" class:square={small} aria-label={m.board_bot_on_at(where)} onclick={() => void seatBot()}
-    ><Icon name="bot" />{#if !small}{m.board_bot_on()}{/if}</button
-  >
+  <button class="button" class:square={small} aria-label={m.board_bot_on_at(where)} onclick={() => void seatBot()}>
+    <Icon name="bot" />{#if !small}{m.board_bot_on()}{/if}
+  </button>
 {:else if trouble.kind === 'task'}
   <button
     class="button"
@@ -61,11 +61,12 @@
     aria-disabled={done}
     aria-label={done ? m.board_nudged({ name }) : m.board_nudge_at({ name, ...where })}
     onclick={() => void remind()}
-    ><Icon name={done ? 'check' : 'bell'} />{#if !small}{done ? m.people_reminded() : m.board_nudge()}{/if}</button
   >
+    <Icon name={done ? 'check' : 'bell'} />{#if !small}{done ? m.people_reminded() : m.board_nudge()}{/if}
+  </button>
 {:else if onroom !== undefined}
   <!-- A reminder asks to go on, and that is what they do too much. -->
-  <button class="button" class:square={small} aria-label={m.people_open_room(where)} onclick={() => onroom(room.code)}
-    ><Icon name="eye" />{#if !small}{m.people_open_room(where)}{/if}</button
-  >
+  <button class="button" class:square={small} aria-label={m.people_open_room(where)} onclick={() => onroom(room.code)}>
+    <Icon name="eye" />{#if !small}{m.people_open_room(where)}{/if}
+  </button>
 {/if}

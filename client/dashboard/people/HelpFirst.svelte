@@ -83,9 +83,9 @@
       </p>
       <PeopleCounts people={calm} />
       {#if oneverybody !== undefined}
-        <button class="button plain everybody" onclick={oneverybody}
-          >{stuck.length > MOST ? m.people_more({ count: stuck.length - MOST }) : m.people_everybody()}</button
-        >
+        <button class="button plain everybody" onclick={oneverybody}>
+          {stuck.length > MOST ? m.people_more({ count: stuck.length - MOST }) : m.people_everybody()}
+        </button>
       {/if}
     </div>
     <p class:hidden={said?.shown !== false} role="status">{said?.words() ?? ''}</p>

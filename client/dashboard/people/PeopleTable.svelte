@@ -60,9 +60,9 @@
       {people.length === 1 ? m.people_count_one() : m.people_count({ count: people.length })}
     </h2>
     {#if stuck > 0}
-      <b class="help"
-        ><Icon name="bell" />{stuck === 1 ? m.people_need_help_one() : m.people_need_help({ count: stuck })}</b
-      >
+      <b class="help">
+        <Icon name="bell" />{stuck === 1 ? m.people_need_help_one() : m.people_need_help({ count: stuck })}
+      </b>
     {/if}
     <PeopleCounts people={calm} />
     <div class="sorts" role="group" aria-label={m.people_sort()}>

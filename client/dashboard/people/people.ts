@@ -17,7 +17,17 @@ export interface SeenRoom extends SortableRoom {
 
 /** gone: away for longer than five minutes. reads: a letter lies there. writes: has something to write. waits: for a letter, as the rules want. */
 export type Doing =
-  'reads' | 'writes' | 'waits' | 'watches' | 'bot' | 'still' | 'lobby' | 'over' | 'away' | 'gone' | 'unseated';
+  | 'reads'
+  | 'writes'
+  | 'waits'
+  | 'watches'
+  | 'bot'
+  | 'still'
+  | 'lobby'
+  | 'over'
+  | 'away'
+  | 'gone'
+  | 'unseated';
 
 /** What somebody is stuck on, and what would help. */
 export type Trouble = {

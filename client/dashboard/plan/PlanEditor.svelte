@@ -94,14 +94,18 @@
               type="button"
               disabled={i === first}
               aria-label={m.plan_edit_up({ number })}
-              onclick={() => earlier(i)}><span aria-hidden="true">↑</span></button
+              onclick={() => earlier(i)}
             >
+              <span aria-hidden="true">↑</span>
+            </button>
             <button
               class="button plain square"
               type="button"
               aria-label={m.plan_edit_remove({ number })}
-              onclick={() => (steps = steps.filter((other) => other !== step))}><Icon name="close" /></button
+              onclick={() => (steps = steps.filter((other) => other !== step))}
             >
+              <Icon name="close" />
+            </button>
             {#if step.kind === 'play'}
               <select
                 class="select lesson"
@@ -120,9 +124,9 @@
     </ol>
     <p class="wrap-2 foot">
       <b>{m.plan_edit_total({ minutes: total })}</b>
-      <button class="button" type="button" disabled={steps.length >= MOST_STEPS} onclick={add}
-        >{m.plan_edit_add()}</button
-      >
+      <button class="button" type="button" disabled={steps.length >= MOST_STEPS} onclick={add}>
+        {m.plan_edit_add()}
+      </button>
       <button class="button primary" type="submit">{m.plan_edit_keep()}</button>
     </p>
   </form>

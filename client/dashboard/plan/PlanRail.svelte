@@ -73,12 +73,9 @@
               type="button"
               aria-pressed={length === chosen}
               onclick={() => void model.teach({ type: 'plan', steps: PLANS[length] })}
-              >{length === 'free'
-                ? m.plan_free()
-                : length === 90
-                  ? m.lesson_minutes({ minutes: length })
-                  : length}</button
             >
+              {length === 'free' ? m.plan_free() : length === 90 ? m.lesson_minutes({ minutes: length }) : length}
+            </button>
           {/each}
         </div>
       {/if}
@@ -89,13 +86,13 @@
       {#each plan.steps as step, i (i)}
         {@const words = stepWords(step, view.lessons)}
         <li class:past={i < plan.at} class:here={i === plan.at} aria-current={i === plan.at ? 'step' : undefined}>
-          <span class="dot"
-            >{#if i < plan.at}<Icon name="check" /><span class="hidden">{m.plan_done()}</span>{/if}</span
-          >
+          <span class="dot">
+            {#if i < plan.at}<Icon name="check" /><span class="hidden">{m.plan_done()}</span>{/if}
+          </span>
           <time>{starts[i]}</time>
-          <span class="words"
-            ><b>{STEP_NAMES[step.kind]()}</b>{#if words !== '' && i >= plan.at}<small>{words}</small>{/if}</span
-          >
+          <span class="words">
+            <b>{STEP_NAMES[step.kind]()}</b>{#if words !== '' && i >= plan.at}<small>{words}</small>{/if}
+          </span>
           {#if i === plan.at && leftWords !== ''}
             <span class="left" class:over={left !== null && left < 0} role="timer">{leftWords}</span>
           {/if}

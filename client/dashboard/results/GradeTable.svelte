@@ -111,21 +111,27 @@
       class="button"
       disabled={waiting !== null}
       aria-label={label(m.grades_moodle())}
-      onclick={() => save('moodle', moodleCsv(rows, title))}><Icon name="save" />{m.grades_moodle()}</button
+      onclick={() => save('moodle', moodleCsv(rows, title))}
     >
+      <Icon name="save" />{m.grades_moodle()}
+    </button>
   {/if}
   <button
     class="button"
     disabled={waiting !== null}
     aria-label={label(m.grades_canvas())}
-    onclick={() => save('canvas', canvasCsv(rows, title))}><Icon name="save" />{m.grades_canvas()}</button
+    onclick={() => save('canvas', canvasCsv(rows, title))}
   >
+    <Icon name="save" />{m.grades_canvas()}
+  </button>
   <button
     class="button"
     disabled={waiting !== null}
     aria-label={label(m.grades_table())}
-    onclick={() => save('grades', gradesCsv(rows, parts))}><Icon name="save" />{m.grades_table()}</button
+    onclick={() => save('grades', gradesCsv(rows, parts))}
   >
+    <Icon name="save" />{m.grades_table()}
+  </button>
 </div>
 <ul class="readable small muted">
   {#if !ids}

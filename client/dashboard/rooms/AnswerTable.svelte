@@ -34,8 +34,9 @@
       <tr>
         <th class="muted small" scope="col">{m.board_ask_col_room()}</th>
         <th class="muted small" scope="col">{m.board_ask_col_answered()}</th>
-        {#each QUESTIONS as question (question)}<th class="muted small" scope="col">{questionWords(question)}</th
-          >{/each}
+        {#each QUESTIONS as question (question)}<th class="muted small" scope="col">
+            {questionWords(question)}
+          </th>{/each}
       </tr>
     </thead>
     <tbody>
@@ -44,12 +45,12 @@
           <th scope="row">{m.board_room({ number: rooms.indexOf(one.room) + 1 })}</th>
           <td>{one.answered}/{one.asked}</td>
           {#each QUESTIONS as question (question)}
-            <td
-              ><span
-                ><span class="small">{m.class_line_truth()}</span>
-                <b class="heading-3">{truthWords(one.truth, question)}</b></span
-              >{@render cell(one, question)}</td
-            >
+            <td>
+              <span>
+                <span class="small">{m.class_line_truth()}</span>
+                <b class="heading-3">{truthWords(one.truth, question)}</b>
+              </span>{@render cell(one, question)}
+            </td>
           {/each}
         </tr>
       {/each}

@@ -8,11 +8,9 @@
 </script>
 
 {#if goal === 'reached' || goal === 'missed'}
-  <span class={goal}
-    ><Icon name={goal === 'reached' ? 'check' : 'close'} />{goal === 'reached'
-      ? m.goal_reached()
-      : m.goal_missed()}</span
-  >
+  <span class={goal}>
+    <Icon name={goal === 'reached' ? 'check' : 'close'} />{goal === 'reached' ? m.goal_reached() : m.goal_missed()}
+  </span>
 {/if}
 
 <style>

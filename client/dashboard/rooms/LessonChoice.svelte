@@ -145,12 +145,14 @@
       class="button primary"
       aria-disabled={busy || unfit || gone}
       aria-describedby={unfit ? `${uid}-unfit` : null}
-      onclick={() => void once(set)}>{value === '' ? m.desk_lesson_set_free() : m.desk_lesson_set()}</button
+      onclick={() => void once(set)}
     >
+      {value === '' ? m.desk_lesson_set_free() : m.desk_lesson_set()}
+    </button>
     {#if picked?.from === 'browser'}
-      <button class="button" aria-disabled={busy} onclick={() => void once(save)}
-        ><Icon name="save" />{m.desk_lesson_save()}</button
-      >
+      <button class="button" aria-disabled={busy} onclick={() => void once(save)}>
+        <Icon name="save" />{m.desk_lesson_save()}
+      </button>
     {/if}
   </p>
   <p class="no-gap" role="status">{said()}</p>

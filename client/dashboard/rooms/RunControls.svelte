@@ -96,17 +96,19 @@
         <Icon name="pause" />{m.board_pause()}
       </button>
     {/if}
-    <button class="button primary" aria-disabled={endable.length === 0 || asked.length > 0} onclick={freeze}
-      ><Icon name="freeze" />{m.board_freeze()}</button
-    >
+    <button class="button primary" aria-disabled={endable.length === 0 || asked.length > 0} onclick={freeze}>
+      <Icon name="freeze" />{m.board_freeze()}
+    </button>
     <button class="button" aria-disabled={dawnable.length === 0} onclick={() => run('dawn')}>
       <Icon name="dawn" />{m.board_dawn()}
     </button>
     <SureButton
       sure={endable.length === 1 ? m.board_end_sure_one() : m.board_end_sure({ count: endable.length })}
       disabled={endable.length === 0}
-      onsure={() => run('end')}>{m.board_end()}</SureButton
+      onsure={() => run('end')}
     >
+      {m.board_end()}
+    </SureButton>
   </div>
   <div class="acts lesser line-2">
     <div class="speeds line-2" role="group" aria-label={m.board_speed()}>
@@ -116,8 +118,9 @@
           aria-pressed={speeds.length === 1 && speeds[0] === speed}
           aria-disabled={rooms.length === 0}
           onclick={() => void each(targets, ({ model: room }) => room.arrange({ type: 'speed', speed }))}
-          >{speedWords(speed)}</button
         >
+          {speedWords(speed)}
+        </button>
       {/each}
     </div>
     <div class="round line-2" role="group" aria-label={m.board_next_round()}>

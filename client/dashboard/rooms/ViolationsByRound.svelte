@@ -45,9 +45,9 @@
         {#each byRound.rows as { rule, people } (rule)}
           <tr>
             <th scope="row">
-              <span class="row-2"
-                ><RuleMark {rule} severity={severityOf(rule)} />{m[`rule_${rule}_name` as const]()}</span
-              >
+              <span class="row-2">
+                <RuleMark {rule} severity={severityOf(rule)} />{m[`rule_${rule}_name` as const]()}
+              </span>
             </th>
             {#each people as n, i (byRound.rounds[i])}<td class="heat-{step(n)}">{n}</td>{/each}
           </tr>

@@ -39,8 +39,10 @@
       <SureButton
         label={m.desk_close_room({ room: roomWords(view, room) })}
         sure={m.desk_close_sure()}
-        onsure={() => void model.teach({ type: 'close', room })}><Icon name="close" />{m.desk_close()}</SureButton
+        onsure={() => void model.teach({ type: 'close', room })}
       >
+        <Icon name="close" />{m.desk_close()}
+      </SureButton>
     {/if}
   </header>
   <ul class="stack-1">

@@ -59,19 +59,20 @@
     <button class="button primary" aria-disabled={waiting === 0 || asking} onclick={seatWaiting}>
       {m.desk_seat_waiting({ count: waiting })}
     </button>
-    <SureButton sure={m.desk_seat_all_sure()} onsure={() => void model.teach({ type: 'seat', all: true })}
-      >{m.desk_seat_all()}</SureButton
-    >
+    <SureButton sure={m.desk_seat_all_sure()} onsure={() => void model.teach({ type: 'seat', all: true })}>
+      {m.desk_seat_all()}
+    </SureButton>
   </div>
   {#if asking && waiting > 0}<p>{m.now_seat_later()}</p>{/if}
   <Choice legend={m.desk_armies_legend()} options={armies} />
   <Choice legend={m.desk_left_legend()} options={leftovers} />
   <div class="acts line-2">
-    <button class="button" onclick={() => void model.teach({ type: 'next-round', rotate })}
-      >{m.desk_next_round()}</button
-    >
-    <label class="option"><input class="small-tick-box" type="checkbox" bind:checked={rotate} />{m.desk_rotate()}</label
-    >
+    <button class="button" onclick={() => void model.teach({ type: 'next-round', rotate })}>
+      {m.desk_next_round()}
+    </button>
+    <label class="option">
+      <input class="small-tick-box" type="checkbox" bind:checked={rotate} />{m.desk_rotate()}
+    </label>
   </div>
   <p class="small quiet">{m.desk_rotate_hint()}</p>
   <div class="acts line-2">

@@ -56,9 +56,9 @@
 <dialog class="floating" bind:this={dialog} aria-labelledby="{uid}-name" {onclose}>
   <header class="row-2">
     <h2 id="{uid}-name"><PersonName name={one.name} /></h2>
-    <button class="button plain square" aria-label={m.desk_menu_close()} onclick={() => dialog?.close()}
-      ><Icon name="close" /></button
-    >
+    <button class="button plain square" aria-label={m.desk_menu_close()} onclick={() => dialog?.close()}>
+      <Icon name="close" />
+    </button>
   </header>
   <p class="quiet">
     {placeWords(view, one.place)}{#if presence !== ''}{m.list_comma()}{presence}{/if}
@@ -115,9 +115,9 @@
     {#if one.place !== null}
       <button class="button" onclick={() => go(targetKey({ to: 'wait' }))}>{m.desk_back_to_waiting()}</button>
     {/if}
-    <button class="button" onclick={() => then(requests.ask('nudge', { student: one.student }))}
-      >{m.desk_nudge()}</button
-    >
+    <button class="button" onclick={() => then(requests.ask('nudge', { student: one.student }))}>
+      {m.desk_nudge()}
+    </button>
   </div>
   <form onsubmit={rename}>
     <TextField id="{uid}-rename" label={m.desk_rename()} bind:value={name} maxlength={100} dir="auto" />
@@ -128,13 +128,16 @@
       <SureButton
         sure={m.desk_forget_sure()}
         onsure={() => then(requests.ask('nameStudent', { student: one.student, name: null }))}
-        >{m.desk_forget()}</SureButton
       >
+        {m.desk_forget()}
+      </SureButton>
     {/if}
     <SureButton
       sure={m.desk_remove_sure({ name: nameWords(one) })}
-      onsure={() => then(model.teach({ type: 'remove', student: one.student }))}>{m.desk_remove()}</SureButton
+      onsure={() => then(model.teach({ type: 'remove', student: one.student }))}
     >
+      {m.desk_remove()}
+    </SureButton>
   </div>
 </dialog>
 

@@ -76,19 +76,23 @@
       class="button primary"
       disabled={progress !== null}
       onclick={() => void save('three-armies.zip', FILE_TYPES.zip, (kept) => zipOf(kept, nameOf))}
-      ><Icon name="save" />{m.keep_all_zip()}</button
     >
+      <Icon name="save" />{m.keep_all_zip()}
+    </button>
     <button
       class="button"
       disabled={progress !== null}
       onclick={() => void save('acts.csv', FILE_TYPES.csv, (kept) => actsCsv(kept, nameOf))}
-      ><Icon name="save" />{m.keep_all_csv()}</button
     >
+      <Icon name="save" />{m.keep_all_csv()}
+    </button>
     <SureButton
       sure={m.keep_all_delete_sure({ count: games.length })}
       disabled={progress !== null}
-      onsure={() => void removeAll()}>{m.keep_all_delete()}</SureButton
+      onsure={() => void removeAll()}
     >
+      {m.keep_all_delete()}
+    </SureButton>
   </div>
 {/if}
 {#if gone > 0}<p class="small quiet">{goneWords(gone)}</p>{/if}

@@ -96,36 +96,42 @@
         <button
           class="button primary"
           aria-label={named(m.library_replay())}
-          onclick={() => void replay(kept.text, fetched.judged)}><Icon name="play" />{m.library_replay()}</button
+          onclick={() => void replay(kept.text, fetched.judged)}
         >
+          <Icon name="play" />{m.library_replay()}
+        </button>
         {#if onlead !== undefined}
-          <button class="button" aria-label={named(m.debrief_lead())} onclick={onlead}
-            ><Icon name="host" />{m.debrief_lead()}</button
-          >
+          <button class="button" aria-label={named(m.debrief_lead())} onclick={onlead}>
+            <Icon name="host" />{m.debrief_lead()}
+          </button>
         {/if}
         <button
           class="button"
           aria-expanded={open}
           aria-controls="{uid}-verdict"
           aria-label={named(open ? m.keep_hide() : m.keep_show())}
-          onclick={() => (open = !open)}><Icon name="eye" />{open ? m.keep_hide() : m.keep_show()}</button
+          onclick={() => (open = !open)}
         >
+          <Icon name="eye" />{open ? m.keep_hide() : m.keep_show()}
+        </button>
         <button
           class="button"
           aria-label={named(m.keep_record())}
           onclick={() => saveFile(`${nameFor(game)}.jsonl`, kept.text, FILE_TYPES.record)}
-          ><Icon name="save" />{m.keep_record()}</button
         >
+          <Icon name="save" />{m.keep_record()}
+        </button>
         <button
           class="button"
           aria-label={named(m.keep_csv())}
           onclick={() => saveFile(`${nameFor(game)}.csv`, actsCsv([kept], nameOf), FILE_TYPES.csv)}
-          ><Icon name="save" />{m.keep_csv()}</button
         >
+          <Icon name="save" />{m.keep_csv()}
+        </button>
       {/if}
-      <SureButton sure={m.keep_delete_sure()} label={named(m.keep_delete())} onsure={ondelete}
-        >{m.keep_delete()}</SureButton
-      >
+      <SureButton sure={m.keep_delete_sure()} label={named(m.keep_delete())} onsure={ondelete}>
+        {m.keep_delete()}
+      </SureButton>
     </div>
   {/if}
   <div class="verdict" id="{uid}-verdict" hidden={!open || fetched === null}>

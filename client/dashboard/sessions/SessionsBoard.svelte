@@ -96,14 +96,9 @@
     />
     {#if newest.length > 0}
       <div class="readable">
-        <label class="option"
-          ><input
-            class="tick-box"
-            type="checkbox"
-            bind:checked={named}
-            aria-describedby="names-words"
-          />{m.keep_names()}</label
-        >
+        <label class="option">
+          <input class="tick-box" type="checkbox" bind:checked={named} aria-describedby="names-words" />{m.keep_names()}
+        </label>
         <p class="small quiet" id="names-words">{m.keep_names_words()}</p>
       </div>
       <ol class="stack-3" aria-labelledby="sessions-heading">

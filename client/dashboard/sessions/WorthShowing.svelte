@@ -114,9 +114,9 @@
               </p>
             {/if}
           </div>
-          <button class="button" aria-label={m.worth_show_at({ room })} onclick={() => onlead(game.session, from)}
-            ><Icon name="host" />{m.worth_show()}</button
-          >
+          <button class="button" aria-label={m.worth_show_at({ room })} onclick={() => onlead(game.session, from)}>
+            <Icon name="host" />{m.worth_show()}
+          </button>
         </li>
       {/each}
     </ol>

@@ -16,10 +16,11 @@
   const size = $derived(nameSize(words, width, height, most));
 </script>
 
-<bdi translate="no" style:font-size="{size}px"
-  >{#each piecesOf(words) as piece, i (i)}<span>{piece.replace(PARTED, '')}</span
-    >{#if piece.endsWith(PARTED)}{PARTED}{:else}<wbr />{/if}{/each}</bdi
->
+<bdi translate="no" style:font-size="{size}px">
+  {#each piecesOf(words) as piece, i (i)}<span>
+      {piece.replace(PARTED, '')}
+    </span>{#if piece.endsWith(PARTED)}{PARTED}{:else}<wbr />{/if}{/each}
+</bdi>
 
 <style>
   bdi {

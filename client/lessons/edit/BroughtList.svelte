@@ -24,24 +24,24 @@
         <b>{name}</b>
         {#if fate.state === 'kept'}
           <span><Icon name="check" />{m.own_lesson_kept()}</span>
-          <a class="tap-line bold" href="/lessons/edit/{fate.key}" aria-label={about(m.own_lesson_open(), name)}
-            >{m.own_lesson_open()}</a
-          >
+          <a class="tap-line bold" href="/lessons/edit/{fate.key}" aria-label={about(m.own_lesson_open(), name)}>
+            {m.own_lesson_open()}
+          </a>
         {:else if fate.state === 'faulty'}
           <span><Icon name="warn" />{m.own_lesson_not_brought({ count: fate.faults.length })}</span>
           <FaultList faults={fate.faults} label={about(m.own_lesson_faults_heading(), name)} />
-          <button class="button" aria-label={about(m.own_lesson_mend(), name)} onclick={() => onmend(one)}
-            >{m.own_lesson_mend()}</button
-          >
+          <button class="button" aria-label={about(m.own_lesson_mend(), name)} onclick={() => onmend(one)}>
+            {m.own_lesson_mend()}
+          </button>
         {:else if fate.state === 'known'}
           <span><Icon name="warn" />{m.own_lesson_known({ id: fate.id })}</span>
           <span class="acts">
-            <button class="button" aria-label={about(m.own_lesson_replace(), name)} onclick={() => onreplace(one)}
-              >{m.own_lesson_replace()}</button
-            >
-            <button class="button" aria-label={about(m.own_lesson_both(), name)} onclick={() => onboth(one)}
-              >{m.own_lesson_both()}</button
-            >
+            <button class="button" aria-label={about(m.own_lesson_replace(), name)} onclick={() => onreplace(one)}>
+              {m.own_lesson_replace()}
+            </button>
+            <button class="button" aria-label={about(m.own_lesson_both(), name)} onclick={() => onboth(one)}>
+              {m.own_lesson_both()}
+            </button>
           </span>
         {:else}
           <span><Icon name="warn" />{m.own_lesson_unread()}</span>

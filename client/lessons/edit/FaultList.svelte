@@ -24,8 +24,10 @@
           class="bare-button"
           type="button"
           aria-label={m.own_lesson_go_to({ place: placeWords(fault.path) })}
-          onclick={() => onshow(fault)}><code>{placeWords(fault.path)}</code></button
+          onclick={() => onshow(fault)}
         >
+          <code>{placeWords(fault.path)}</code>
+        </button>
       {:else}
         <code>{placeWords(fault.path)}</code>
       {/if}

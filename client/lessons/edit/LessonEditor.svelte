@@ -57,9 +57,9 @@
       <button class="button" aria-disabled="true" aria-describedby="try-why">{m.own_lesson_try()}</button>
       <span class="small quiet" id="try-why">{m.own_lesson_try_why()}</span>
     {/if}
-    <button class="button" onclick={() => exportLesson(editing.text)}
-      ><Icon name="save" />{m.own_lesson_export()}</button
-    >
+    <button class="button" onclick={() => exportLesson(editing.text)}>
+      <Icon name="save" />{m.own_lesson_export()}
+    </button>
   </div>
 </header>
 <div class="desk">

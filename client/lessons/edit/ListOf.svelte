@@ -34,8 +34,10 @@
           type="button"
           class="button plain square"
           aria-label={m.own_lesson_take_away({ what: entry(i + 1) })}
-          onclick={() => editing.set(`${path}.${i}`, undefined)}><Icon name="close" /></button
+          onclick={() => editing.set(`${path}.${i}`, undefined)}
         >
+          <Icon name="close" />
+        </button>
       </li>
     {/each}
   </ul>
@@ -43,8 +45,10 @@
     type="button"
     class="button"
     aria-label={m.own_lesson_add_to({ what: heading })}
-    onclick={() => editing.add(path, fresh)}>{m.own_lesson_add()}</button
+    onclick={() => editing.add(path, fresh)}
   >
+    {m.own_lesson_add()}
+  </button>
 </section>
 
 <style>

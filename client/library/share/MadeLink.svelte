@@ -31,9 +31,9 @@
       value={address}
       aria-describedby="{uid}-until"
     />
-    <button class="button primary" onclick={() => void copying.copy(address, () => field)}
-      ><Icon name="copy" />{m.room_copy()}</button
-    >
+    <button class="button primary" onclick={() => void copying.copy(address, () => field)}>
+      <Icon name="copy" />{m.room_copy()}
+    </button>
   </div>
   <p class="said small" role="status">
     {#if copying.done === 'yes'}{m.share_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}

@@ -26,8 +26,10 @@
           <button
             class="button plain small"
             aria-current={there === seq ? 'step' : undefined}
-            onclick={() => onjump(there)}>{m.debrief_asked_at({ seq: there })}</button
+            onclick={() => onjump(there)}
           >
+            {m.debrief_asked_at({ seq: there })}
+          </button>
         </h3>
         <p class="quiet">{m.board_ask_count({ answered: tally.answered, asked: tally.asked })}</p>
         <dl aria-labelledby="{uid}-{ask}">

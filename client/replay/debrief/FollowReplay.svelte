@@ -91,9 +91,9 @@
 >
   {#snippet acts()}
     {#if wanders}
-      <button class="button primary" aria-keyshortcuts="B" onclick={rejoin}
-        >{m.debrief_rejoin()} <kbd aria-hidden="true">B</kbd></button
-      >
+      <button class="button primary" aria-keyshortcuts="B" onclick={rejoin}>
+        {m.debrief_rejoin()} <kbd aria-hidden="true">B</kbd>
+      </button>
     {/if}
     <button class="button" onclick={onleave}>{m.debrief_leave()}</button>
   {/snippet}

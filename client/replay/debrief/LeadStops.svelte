@@ -40,9 +40,9 @@
 
 <div class="screen-only">
   <button class="button" aria-disabled={before === undefined} onclick={() => go(before)}>{m.tour_back()}</button>
-  <button class="button" class:primary={next !== undefined} aria-disabled={next === undefined} onclick={() => go(next)}
-    >{next === undefined ? m.talk_end() : asks ? m.talk_ask() : m.talk_show()}</button
-  >
+  <button class="button" class:primary={next !== undefined} aria-disabled={next === undefined} onclick={() => go(next)}>
+    {next === undefined ? m.talk_end() : asks ? m.talk_ask() : m.talk_show()}
+  </button>
   <ol aria-label={m.talk_stops()}>
     {#each moments as { seq, stops: here }, i (seq)}
       {@const words = here.map(stopWords).join(' ')}
@@ -56,9 +56,9 @@
           aria-current={seq === head.seq ? 'step' : undefined}
           onclick={() => go(seq)}
         >
-          {#if here.some(({ type }) => type === 'chosen')}<svg class="icon" aria-hidden="true"
-              ><use href="#lozenge" /></svg
-            >{:else if icon !== undefined}<Icon name={icon} />{:else}{i + 1}{/if}
+          {#if here.some(({ type }) => type === 'chosen')}<svg class="icon" aria-hidden="true">
+              <use href="#lozenge" />
+            </svg>{:else if icon !== undefined}<Icon name={icon} />{:else}{i + 1}{/if}
         </button>
       </li>
     {/each}

@@ -73,23 +73,25 @@
       {#if rehearsal.isSolved(task)}<span class="chip"><Icon name="check" />{m.retry_solved()}</span>{/if}
     </p>
     <div class="line-2">
-      <button class="button" aria-expanded={rehearsal.hinted} onclick={() => (rehearsal.hinted = !rehearsal.hinted)}
-        ><Icon name="eye" />{m.retry_hint()}</button
-      >
-      <button class="button" aria-expanded={rehearsal.shown} onclick={() => (rehearsal.shown = true)}
-        ><Icon name="slip" />{m.retry_show()}</button
-      >
+      <button class="button" aria-expanded={rehearsal.hinted} onclick={() => (rehearsal.hinted = !rehearsal.hinted)}>
+        <Icon name="eye" />{m.retry_hint()}
+      </button>
+      <button class="button" aria-expanded={rehearsal.shown} onclick={() => (rehearsal.shown = true)}>
+        <Icon name="slip" />{m.retry_show()}
+      </button>
       <button class="button" onclick={() => void attempt('nothing')}><Icon name="wait" />{m.retry_nothing()}</button>
       {#if count > 1}
-        <button class="button plain" disabled={rehearsal.index === 0} onclick={() => void go(rehearsal.index - 1)}
-          >{m.retry_back()}</button
-        >
+        <button class="button plain" disabled={rehearsal.index === 0} onclick={() => void go(rehearsal.index - 1)}>
+          {m.retry_back()}
+        </button>
         <button
           class="button"
           class:primary={trial?.right === true}
           disabled={rehearsal.index === count - 1}
-          onclick={() => void go(rehearsal.index + 1)}>{trial?.right === true ? m.retry_next() : m.retry_skip()}</button
+          onclick={() => void go(rehearsal.index + 1)}
         >
+          {trial?.right === true ? m.retry_next() : m.retry_skip()}
+        </button>
       {/if}
     </div>
     {#if rehearsal.hinted}

@@ -62,9 +62,9 @@
 {#snippet mistakes(log: PlayerLog, search: string)}
   {@const count = mistakesIn(log).length}
   {#if id !== null && count > 0}
-    <a class="button" href="/replay/{encodeURIComponent(id)}/retry{search}"
-      ><Icon name="duel" />{count === 1 ? m.retry_entry_one() : m.retry_entry({ count })}</a
-    >
+    <a class="button" href="/replay/{encodeURIComponent(id)}/retry{search}">
+      <Icon name="duel" />{count === 1 ? m.retry_entry_one() : m.retry_entry({ count })}
+    </a>
   {/if}
 {/snippet}
 
@@ -83,9 +83,9 @@
       <Choice legend={m.fork_seat()} options={optionsFor(session)} />
       <p class="small quiet">{m.fork_words_bots()}</p>
       <p class="wrap-2">
-        <button class="button primary" aria-disabled={opening} onclick={() => void go(session, from)}
-          >{m.fork_go()}</button
-        >
+        <button class="button primary" aria-disabled={opening} onclick={() => void go(session, from)}>
+          {m.fork_go()}
+        </button>
         {#if seat !== null}{@render mistakes(perspectiveOf(session.index, seat), `?as=${seat}`)}{/if}
       </p>
       <p class="no-gap" role="status">{opening ? m.fork_opening() : ''}</p>

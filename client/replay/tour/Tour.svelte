@@ -45,8 +45,10 @@
             <button
               class="line bare-button"
               aria-current={i === guide.at ? 'step' : undefined}
-              onclick={() => guide.go(stops, i)}>{stopWords(each)}</button
+              onclick={() => guide.go(stops, i)}
             >
+              {stopWords(each)}
+            </button>
           </li>
         {/each}
       </ol>

@@ -29,9 +29,9 @@
   </div>
   <p class="wrap-2 screen-only">
     <button class="button" aria-disabled={at === 0} onclick={() => guide.step(-1)}>{m.tour_back()}</button>
-    <button class="button primary" bind:this={next} aria-disabled={at === last} onclick={() => guide.step(1)}
-      >{m.tour_next()}</button
-    >
+    <button class="button primary" bind:this={next} aria-disabled={at === last} onclick={() => guide.step(1)}>
+      {m.tour_next()}
+    </button>
     <button class="button plain" onclick={() => guide.leave()}>{m.tour_leave()}</button>
   </p>
 </section>

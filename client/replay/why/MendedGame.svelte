@@ -53,9 +53,9 @@
       <EventLink {seq} words={m.at_event({ seq })} />
       <s class="quiet">{actWordsAt(session.index, seq)}</s>
       <span>{now === null ? m.why_change_gone() : actWordsAt(repaired.chronicle, seq)}</span>
-      {#if blamed.has(seq)}<b
-          >{m.why_change_mended({ who: seatLabel(verdict.blame.find((each) => each.seq === seq)?.by ?? 'A1') })}</b
-        >{/if}
+      {#if blamed.has(seq)}<b>
+          {m.why_change_mended({ who: seatLabel(verdict.blame.find((each) => each.seq === seq)?.by ?? 'A1') })}
+        </b>{/if}
     </li>
   {/each}
 </ul>

@@ -28,9 +28,9 @@
     <p class="quiet">{m.why_chain_words()}</p>
     <Soon><BlameChains index={session.index} {verdict} /></Soon>
     <p>
-      <button class="button" aria-expanded={repaired} aria-controls="mended" onclick={() => (repaired = !repaired)}
-        >{repaired ? m.why_mended_hide() : m.why_mended_show()}</button
-      >
+      <button class="button" aria-expanded={repaired} aria-controls="mended" onclick={() => (repaired = !repaired)}>
+        {repaired ? m.why_mended_hide() : m.why_mended_show()}
+      </button>
     </p>
     <div id="mended">
       {#if repaired}<MendedGame {session} {verdict} {head} />{/if}
