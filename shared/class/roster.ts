@@ -20,8 +20,14 @@ export function tidyEntry({ name: raw, id, email }: RosterEntry): RosterEntry | 
     : { name, id: tidyText(id ?? '', LONGEST_ID), email: tidyText(email ?? '', LONGEST_EMAIL) };
 }
 
+/** Without accents and spaces: as it is written, and with its words in the order of the alphabet. */
+function looseKeys(text: string): readonly string[] {
+  const words = plainKey(text).split(/[\s,]+/);
+  return [words.join(''), words.toSorted().join(' ')];
+}
+
 /**
- * Finds the line that a typed name means: the same name, or else the only line that fits without accents. `ids`: an id or an
+ * Finds the line that a typed name means: the same name, or else the only line that fits loosely. `ids`: an id or an
  * e-mail fits, too. That is for the instructor alone: a student must not be able to try ids out.
  */
 export function entryFinder(
@@ -32,11 +38,14 @@ export function entryFinder(
   const near = new Map<string, RosterEntry | null>();
   for (const entry of roster) {
     const texts = by === 'ids' ? [entry.name, entry.id, entry.email] : [entry.name];
-    for (const key of new Set(texts.filter((text) => text !== null).map(plainKey)))
+    for (const key of new Set(texts.filter((text) => text !== null).flatMap(looseKeys)))
       near.set(key, near.has(key) ? null : entry);
   }
-  return (name) =>
-    name === null || roster.length === 0 ? null : (exact.get(nameKey(name)) ?? near.get(plainKey(name)) ?? null);
+  const nearTo = (name: string) =>
+    looseKeys(name)
+      .map((key) => near.get(key))
+      .find((entry) => entry !== undefined);
+  return (name) => (name === null || roster.length === 0 ? null : (exact.get(nameKey(name)) ?? nearTo(name) ?? null));
 }
 
 /** Who has come for each line. Of two who fit, it is the one with its very name, or else the first. */

@@ -65,7 +65,7 @@ test('while not all is known that counts, no file is saved', async () => {
 
 test('the file for Moodle leaves out who has no id, and the page names them', async () => {
   await open();
-  expect(screen.getByText(/^Not on the roster, .*: Bob$/)).toBeTruthy();
+  expect(screen.getByText(/^Not on the roster: Bob\. .* gets 0/)).toBeTruthy();
   expect(screen.queryByText(/the roster has no ID/)).toBeNull();
   await fireEvent.click(screen.getByRole('button', { name: /^For Moodle/ }));
   expect(saved[0]?.name).toBe('three-armies-K7Q4MX-moodle.csv');
@@ -90,12 +90,16 @@ test('the instructor says who of the roster a student is', async () => {
 
 test.each([
   [['Jose Late', '00126', 'lukasz'], []],
+  [['Late, Jose', '王 伟'], []],
   [['Le'], ['Le']],
   [['Jose Late', 'José Late', 'Lê'], ['Jose Late']],
-])('a name without accents, or an id, finds its line where only one fits: %j', (typed, unlisted) => {
-  const names = ['José Late', 'Dana', 'Łukasz', 'Lê', 'Lệ'];
-  const roster = names.map((name, i) => ({ name, id: `0012${5 + i}`, email: null }));
-  const rows = classRows({ roster, students: typed.map((name, i) => student(`s${i}`, name)), asks: [] }, []);
-  expect(rows.filter(({ id }) => id === null).map(({ name }) => name)).toEqual(unlisted);
-  expect(rows.filter(({ grade }) => grade.standing !== 'absent')).toHaveLength(typed.length);
-});
+])(
+  'a name without accents or in another order, or an id, finds its line where only one fits: %j',
+  (typed, unlisted) => {
+    const names = ['José Late', 'Dana', 'Łukasz', 'Lê', 'Lệ', '王伟'];
+    const roster = names.map((name, i) => ({ name, id: `0012${5 + i}`, email: null }));
+    const rows = classRows({ roster, students: typed.map((name, i) => student(`s${i}`, name)), asks: [] }, []);
+    expect(rows.filter(({ id }) => id === null).map(({ name }) => name)).toEqual(unlisted);
+    expect(rows.filter(({ grade }) => grade.standing !== 'absent')).toHaveLength(typed.length);
+  },
+);

@@ -272,7 +272,7 @@ describe('what held at the cursor', () => {
     expect(card('Notebooks').getByRole('row', { name: /general 2/ }).textContent).toMatch(
       /struck out: 1.*struck out: 2.*3.*2, 07:00/s,
     );
-    expect(card('Officers').getByText('1 of 2 promises needed.', { exact: false }).textContent).toMatch(
+    expect(card('Officers').getByText('Promises: 1. Needed: 2.', { exact: false }).textContent).toMatch(
       /A1 \(1, 06:00\)/,
     );
     expect(screen.getByText('Captured so far').parentElement?.textContent).toMatch(/3$/);

@@ -9,10 +9,14 @@
 
   const people = $derived.by(() => {
     const come = matchRoster(view.roster, view.students);
-    const listed = view.roster.map((entry) => ({ name: entry.name, here: come.get(entry)?.is === 'here' }));
+    const listed = view.roster.map((entry) => ({
+      name: entry.name,
+      here: come.get(entry)?.is === 'here',
+      stranger: false,
+    }));
     const others = view.students
       .filter((one) => !one.listed)
-      .map(({ name, is }) => ({ name: name ?? m.room_nameless(), here: is === 'here' }));
+      .map(({ name, is }) => ({ name: name ?? m.room_nameless(), here: is === 'here', stranger: listed.length > 0 }));
     return [...listed, ...others].sort((a, b) => a.name.localeCompare(b.name));
   });
   const here = $derived(people.filter((one) => one.here).length);
@@ -24,9 +28,11 @@
     <p class="quiet large">{m.now_nobody()}</p>
   {:else}
     <ul>
-      {#each people as { name, here: is }, i (i)}
+      {#each people as { name, here: is, stranger }, i (i)}
         <li class:is>
-          <Icon name={is ? 'check' : 'wait'} /><bdi>{name}</bdi>{#if !is}<span class="hidden">
+          <Icon name={is ? 'check' : 'wait'} /><span>
+            <bdi>{name}</bdi>{#if stranger}<small class="fault-text">{m.desk_unlisted()}</small>{/if}
+          </span>{#if !is}<span class="hidden">
               {m.now_not_yet()}
             </span>{/if}
         </li>
@@ -56,6 +62,9 @@
     flex: none;
     width: 1.1rem;
     height: 1.1rem;
+  }
+  small {
+    display: block;
   }
   .is {
     background: var(--raised);

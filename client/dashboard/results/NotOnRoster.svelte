@@ -39,6 +39,7 @@
         <button class="button">{m.grades_take_name()}</button>
       </form>
     {/each}
+    <p class="quiet small">{m.grades_rename_back()}</p>
   {/if}
 {/if}
 
