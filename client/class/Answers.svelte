@@ -116,6 +116,11 @@
 </form>
 
 <style>
+  /* Further questions unfold above it, and do not push it out of sight. */
+  .main-button {
+    position: sticky;
+    bottom: 0;
+  }
   .sent {
     padding: var(--s-2) var(--s-3);
     border-left: 4px solid var(--army-3);

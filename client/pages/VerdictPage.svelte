@@ -95,7 +95,7 @@
             <p><PrintButton /></p>
           </div>
         </Fold>
-        <Fold heading={m.verdict_next()} open={lesson === null}>
+        <Fold heading={more ? m.verdict_next() : m.lobby_seats()} open={lesson === null}>
           <div class="stack-3">
             {#if lesson !== null && view.you.host}{@render next()}{/if}
             {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
