@@ -10,7 +10,7 @@
   import { Ticking } from '../parts/ticking.svelte.ts';
   import { refusalWords } from '../words/refusals.ts';
   import RoomNote from '../parts/RoomNote.svelte';
-  import { nextPress } from '../dashboard/plan/next-press.ts';
+  import { nextPress, stepBack } from '../dashboard/plan/next-press.ts';
   import { timeLeft } from '../dashboard/plan/step-times.ts';
   import { lastOrdersLeft } from '../dashboard/plan/last-orders.ts';
   import { roomWords } from '../dashboard/seats/seat-options.ts';
@@ -77,10 +77,15 @@
     led === null && (orders !== null || (view?.plan.elapsed ?? 0) + clock.now - seenAt < FINDING_MS),
   );
 
+  function goBack(command: ReturnType<typeof stepBack>): void {
+    if (scene === 'replay') model.led.step(-1);
+    else if (command !== null && (scene !== 'question' || ask?.guesses.length === 0)) void model.teach(command);
+  }
+
   /** The buttons of a presenter's clicker: through the debrief first, then on in the plan. */
   function press(event: KeyboardEvent): void {
     if (event.repeat || view === null) return;
-    if (event.key === 'PageUp' && scene === 'replay') model.led.step(-1);
+    if (event.key === 'PageUp') goBack(stepBack(view));
     if (event.key !== 'PageDown') return;
     event.preventDefault();
     const command = nextPress(view)?.command ?? null;
@@ -137,7 +142,7 @@
     {:else if scene === 'replay'}
       <div class="soon">
         <h1>{m.wall_look()}</h1>
-        <p>{m.wall_look_words()}</p>
+        <p>{isComing ? m.wall_look_coming() : m.wall_look_words()}</p>
       </div>
     {:else}
       <WallEnd {view} />

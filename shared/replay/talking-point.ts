@@ -16,6 +16,8 @@ export interface Ask {
   /** `value`: which one this proposer may propose. `act`: what this seat should do. */
   readonly about: 'value' | 'act';
   readonly seat: Seat;
+  /** The id of the letter that an acceptor is about to answer. */
+  readonly re?: string;
 }
 
 export interface TalkingPoint {
@@ -81,7 +83,7 @@ function askBefore(event: GameEvent | undefined, stops: readonly Stop[]): Ask | 
   const seat = event === undefined ? null : actorOf(event);
   if (event === undefined || seat === null) return null;
   const asks = stops.some((stop) => stop.seq === event.seq && !(stop.type === 'proposal' && isFirst(stop, stops)));
-  return asks ? { about: 'act', seat } : null;
+  return asks ? { about: 'act', seat, ...(event.type === 'answered' && { re: event.re }) } : null;
 }
 
 /** There is no other way to begin. A later number is an answer to what went wrong. */

@@ -4,6 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import WallReplay from '../../client/dashboard/wall/WallReplay.svelte';
 import { DebriefFollow, startOf } from '../../client/net/debrief-follow.svelte.ts';
 import LeadReplay from '../../client/replay/debrief/LeadReplay.svelte';
+import type { DebriefPlace } from '../../shared/wire/debrief.ts';
 import { settled } from './support/fake-socket.ts';
 import { exampleSession } from './support/replays.ts';
 import { fakeJudge } from './support/stand-ins.ts';
@@ -85,4 +86,21 @@ test('the desk goes along with the clicker, says where the game ends, and takes 
   expect(line.leading).toBe(false);
   await fireEvent.click(screen.getByText('Back'));
   expect(line.leading).toBe(true);
+});
+
+test('a question about a general names the letter that it has opened, and the last picture says that it is the last', async () => {
+  const session = exampleSession('story-sequential');
+  const line = new DebriefFollow(() => new Promise(() => undefined));
+  const stand = async (place?: DebriefPlace) => {
+    line.take({ room: null, cursor: startOf(session.record.header.id, place) });
+    await settled();
+    flushSync();
+    return document.body.textContent;
+  };
+  render(WallReplay, { line, session, name: 'Room 1' });
+  await stand();
+  const pictures: string[] = [];
+  for (const place of line.halts?.places ?? []) pictures.push(await stand(place));
+  expect(pictures.join()).toMatch(/general 2 reads “accept 1, 06:00”\. What should the answer be\?/);
+  expect(pictures.filter((one) => one.includes('The game ends here'))).toEqual(pictures.slice(-1));
 });

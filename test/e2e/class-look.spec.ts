@@ -222,7 +222,7 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
 
   await press(page, /Look back|回看对局/);
   // Who is to act next, or what is known so far.
-  await onWall('replay', /do now\?|generals|majority/);
+  await onWall('replay', /do now\?|answer be\?|generals|majority/);
   await lookAround(page, 'class-now-lead', LOOKS);
   await press(page, /^(End the debrief|结束复盘)$/);
   await expect(page.getByRole('button', { name: /^(Show it: |给全班看：)/ })).toBeVisible();

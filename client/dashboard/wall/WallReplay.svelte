@@ -42,6 +42,7 @@
   <p>
     <span>{as === 'all' ? name : m.wall_eyes({ name, who: seatLabel(as) })}</span>
     {#if head.seq > 0}<span>{m.wall_moment({ time: formatGameTime(head.moment) })}</span>{/if}
+    {#if line.cursor !== null && !line.goesOn}<span>{m.talk_end()}</span>{/if}
   </p>
   <h1>
     {#if as === 'all' && judged.verdict !== null}

@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { Verdict } from '../../../shared/judge/verdict.ts';
-  import { talkingPoint, type Remark } from '../../../shared/replay/talking-point.ts';
+  import { talkingPoint, type Ask, type Remark } from '../../../shared/replay/talking-point.ts';
   import { stopsOf } from '../../../shared/replay/tour.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { seatLabel } from '../../words/judge.ts';
+  import { letterLabel } from '../../words/letters.ts';
   import type { FullSession } from '../open-session.ts';
   import { stopWords } from '../tour/stop-words.ts';
 
@@ -21,13 +22,19 @@
 
   const said = ({ stop, open }: Remark): string =>
     open && 'n' in stop && 'seat' in stop ? m.talk_promised({ who: seatLabel(stop.seat), n: stop.n }) : stopWords(stop);
+
+  function asked({ about, seat, re }: Ask): string {
+    const who = seatLabel(seat);
+    const letter = re === undefined ? undefined : session.index.drawing.posted.get(re)?.letter;
+    if (letter !== undefined) return m.talk_answer({ who, letter: letterLabel(letter) });
+    return about === 'value' ? m.talk_value({ who }) : m.talk_next({ who });
+  }
 </script>
 
 <div class="talk">
   {#each point.remarks as remark (remark.stop)}<p>{said(remark)}</p>{/each}
   {#if point.ask !== null}
-    {@const who = seatLabel(point.ask.seat)}
-    <p class="ask">{point.ask.about === 'value' ? m.talk_value({ who }) : m.talk_next({ who })}</p>
+    <p class="ask">{asked(point.ask)}</p>
   {/if}
 </div>
 
