@@ -1,8 +1,8 @@
 /** One board under load: officers prepare ever higher numbers, and generals promise them. All of it is lawful. */
 import { ARMIES, prepare, promise, type Board, type BoardListener, type Contender } from './contender.ts';
 
-/** Times are kept for so many numbers, far more than are ever unanswered. */
-const REMEMBERED = 4096;
+/** Times are kept for so many numbers, far more than are ever unanswered. No two officers share a place. */
+const REMEMBERED = 1024 * ARMIES;
 
 /** What all boards of a load add up to. */
 export interface Sum {
@@ -19,7 +19,8 @@ export class BoardPlay implements BoardListener {
   /** When the request with this number was sent, and the answer to it. */
   readonly #asked = new Float64Array(REMEMBERED);
   readonly #answered = new Float64Array(REMEMBERED);
-  #highest = 0;
+  /** By officer. */
+  readonly #highest: number[] = [];
   #board: Board | null = null;
   /** How many more requests are sent, each upon an answer. */
   followUps = 0;
@@ -35,13 +36,12 @@ export class BoardPlay implements BoardListener {
   }
 
   /**
-   * An officer asks the general of the next army, with its own next number above the highest so far. Each general gets
+   * An officer asks the general of the next army, with its own next number. Each general gets
    * letters of one officer alone. So no letter overtakes another, and every request may be promised.
    */
   ask(officer: number): void {
-    let n = this.#highest + 1;
-    while (n % ARMIES !== officer) n += 1;
-    this.#highest = n;
+    const n = (this.#highest[officer] ?? officer) + ARMIES;
+    this.#highest[officer] = n;
     const general = ARMIES + ((officer + 1) % ARMIES);
     this.#asked[n % REMEMBERED] = performance.now();
     this.#send(officer, general, prepare(officer, general, n));
