@@ -101,6 +101,8 @@
     min-height: 0;
     padding: 0 var(--s-4) var(--s-4);
     overflow: auto;
+    /* The button that sends does not cover what has the focus. */
+    scroll-padding-bottom: 5rem;
   }
   .body[hidden] {
     display: none;
