@@ -341,10 +341,10 @@
   .drawn {
     min-width: 0;
   }
-  /* Where something covers the top of the page, the names of the lanes stay in sight below it. */
+  /* The names of the lanes stay in sight, below whatever covers the top of the page. */
   .heads {
     position: sticky;
-    top: var(--covered, auto);
+    top: var(--covered, 0);
     display: block;
     width: 100%;
     background: var(--raised);
