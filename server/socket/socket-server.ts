@@ -31,11 +31,8 @@ interface Handshake extends Connection {
   readonly request: IncomingMessage;
 }
 
-/**
- * In milliseconds. A line may die without a word. Both sides notice that within the sum, because a browser is told these
- * numbers as it connects. What is long comes slowly on a bad line, and a sign of life waits behind it: hence so much patience.
- */
-const HEARTBEAT = { pingInterval: 2500, pingTimeout: 7000 };
+/** A line may die without a word. Both sides notice that within this time and `pongMs`: a browser is told both. */
+const PING_MS = 2500;
 /**
  * A balancer has to find out sooner that a server is dead. So each socket has a sign of life this often, however slow its line is.
  * The page ignores it.
@@ -51,7 +48,8 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
     serveClient: false,
     parser,
     wsEngine: BatchingServer,
-    ...HEARTBEAT,
+    pingInterval: PING_MS,
+    pingTimeout: limits.pongMs,
     maxHttpBufferSize: limits.messageBytes,
     // With `cors` set a foreign origin would still connect by WebSocket: only this refuses it on both transports.
     allowRequest: (request, decide) => {

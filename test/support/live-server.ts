@@ -8,6 +8,7 @@ import { trustedProxies } from '../../server/system/client-address.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
+import { TEST_LIMITS } from './patience.ts';
 
 export interface LiveServer {
   readonly origin: string;
@@ -60,7 +61,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
     config: {
       host,
       base,
-      limits: { ...LIMITS, requestsPerSecond: 10_000, requestsAtOnce: 10_000, ...limits },
+      limits: { ...LIMITS, ...TEST_LIMITS, ...limits },
       origins,
       metrics: 'local',
       classPassword,

@@ -3,6 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { BUILT_SERVER, isBuilt } from '../../tools/build.ts';
+import { TEST_LIMITS } from './patience.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 
@@ -30,7 +31,7 @@ export async function startProcess(
       HOST: '127.0.0.1',
       PORT: '0',
       DATA: data,
-      LIMITS: JSON.stringify({ requestsPerSecond: 10_000, requestsAtOnce: 10_000, ...limits }),
+      LIMITS: JSON.stringify({ ...TEST_LIMITS, ...limits }),
     },
   });
   const origin = await readyAt(child);

@@ -1,6 +1,7 @@
 /** A line that dies without a word, as where a phone changes from one network to another: nobody closes it. */
 import { createServer, connect, type AddressInfo, type Socket } from 'node:net';
 import { expect, test } from 'vitest';
+import { LIMITS } from '../../../server/limits/limits.ts';
 import type { PlayerCommand } from '../../../shared/game/commands.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { endAndRead, sentBy } from '../../support/live-record.ts';
@@ -31,7 +32,7 @@ async function silentWay(origin: string) {
 }
 
 test('both sides are to notice a silently dead line within ten seconds', async () => {
-  const server = await startServer();
+  const server = await startServer({ limits: LIMITS });
   const greeting = await (await fetch(`${server.origin}/socket.io/?EIO=4&transport=polling`)).text();
   const { pingInterval, pingTimeout } = JSON.parse(greeting.slice(1)) as { pingInterval: number; pingTimeout: number };
   expect(pingInterval + pingTimeout).toBeLessThan(10_000);
@@ -39,7 +40,7 @@ test('both sides are to notice a silently dead line within ten seconds', async (
 });
 
 test('presence says that the player is away, the player notices, and the letter is sent exactly once', async () => {
-  const server = await startServer();
+  const server = await startServer({ limits: LIMITS });
   const way = await silentWay(server.origin);
   const host = await new LivePlayer(server.origin, 'host').open(settingsWith());
   const officer = await new LivePlayer(way.origin, 'officer').join(host.code);
