@@ -83,9 +83,11 @@
   /** What belongs to the new step is to be seen, and a game of the last one no more. */
   $effect.pre(() => {
     if (view === null || !first.follow(view.plan)) return;
+    // The address may not know yet of a debrief that has just begun.
+    const hasLed = untrack(() => model.led.leading);
     // The server ends it, too. But its beginning may still be on the way there.
     untrack(() => model.led.stop());
-    if (untrack(() => first.due || (debrief !== null && debrief.room === null))) showTab('now');
+    if (hasLed || untrack(() => first.due || (debrief !== null && debrief.room === null))) showTab('now');
   });
   $effect(() => {
     if (model.led.cursor !== null) first.due = false;
