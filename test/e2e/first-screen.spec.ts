@@ -49,7 +49,7 @@ test('a letter, the notebook, the reply and the seal fit one screen', async ({ p
   const lesson = LADDER.find(({ seats }) => seats.some(isAcceptor));
   await page.goto(`/lessons/${lesson?.id}`);
   const roles = page.getByRole('combobox');
-  if (await roles.isVisible()) await roles.selectOption(lesson?.seats.find((seat) => seat.startsWith('A')) ?? null);
+  if (lesson?.seats.length !== 1) await roles.selectOption(lesson?.seats.find(isAcceptor) ?? null);
   await page.getByRole('button', { name: /^(Start|开始)$/ }).click();
   await page
     .getByRole('button', { name: /^(Open the letter|拆开)/ })

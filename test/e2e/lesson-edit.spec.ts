@@ -129,6 +129,7 @@ test.describe('looked at', () => {
     await page.getByRole('tab', { name: /^(Rooms|房间)$/ }).click();
     await page.getByRole('heading', { name: /^(Lesson|课程)$/ }).click();
     const choice = page.getByRole('combobox', { name: /^(What the rooms are to play|房间要玩的课程)$/ });
+    await expect(choice.getByRole('option').last()).toHaveText(/Our own|我们自己/);
     await choice.selectOption({ index: (await choice.getByRole('option').count()) - 1 });
     await page.getByRole('button', { name: /^(Save in the class|保存到课堂)$/ }).click();
     await expect(page.getByRole('listitem').filter({ hasText: /Our own|我们自己/ })).toBeVisible();

@@ -68,7 +68,9 @@ test('the diagram is saved as a drawing, an image and a text', async ({ page }) 
     files.push(download.suggestedFilename());
     return readFileSync(await download.path());
   };
-  const names = await page.locator('[popover]:popover-open button').allTextContents();
+  const formats = page.locator('[popover]:popover-open button');
+  await expect(formats.first()).toBeVisible();
+  const names = await formats.allTextContents();
   const [svg, png, mermaid] = [await saved(names[0] ?? ''), await saved(names[1] ?? ''), await saved(names[2] ?? '')];
   expect(files).toEqual(['story-crossing.svg', 'story-crossing.png', 'story-crossing.mmd']);
   expect(svg.toString('utf8')).toContain('<svg');
