@@ -13,9 +13,8 @@ export interface Chance {
 }
 
 const ID_LENGTH = 12;
-const ALPHABET = [...'0123456789abcdefghjkmnpqrstvwxyz'];
-/** Two letters of an id for ten bits: half as many texts are put together. */
-const PAIRS = ALPHABET.flatMap((first) => ALPHABET.map((second) => first + second));
+const ALPHABET = '0123456789abcdefghjkmnpqrstvwxyz';
+const PLACES = Array.from({ length: ID_LENGTH }, (_, i) => i);
 
 /** SHA-256 of a text's UTF-8 bytes, as a text in which each character is a byte. Whoever has a faster one may bring it. */
 export type Sha256 = (text: string) => string;
@@ -59,11 +58,7 @@ let last: { readonly seed: string; readonly name: string; readonly block: Block 
 function blockOf(seed: string, name: string, digest: Sha256): Block {
   if (last?.seed === seed && last.name === name) return last.block;
   const bytes = digest(`${seed}\n${name}`);
-  let id = '';
-  for (let i = 0; i < ID_LENGTH; i += 2) {
-    id += PAIRS[(bytes.charCodeAt(i) & 31) * ALPHABET.length + (bytes.charCodeAt(i + 1) & 31)] ?? '';
-  }
-  const block = { id, bytes };
+  const block = { id: String.fromCharCode(...PLACES.map((i) => ALPHABET.charCodeAt(bytes.charCodeAt(i) & 31))), bytes };
   last = { seed, name, block };
   return block;
 }

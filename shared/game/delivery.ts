@@ -60,12 +60,9 @@ function movedBy({ referee }: GameState, happened: readonly UnstampedEvent[]): r
 
 /** Everyone whose walk is over by now, in the order in which they are. */
 export function arrivals({ messengers }: GameState, at: number): readonly UnstampedEvent[] {
-  const there: (Messenger & { readonly due: number })[] = [];
-  for (const messenger of messengers.values()) {
-    const { due } = messenger;
-    if (due !== null && due <= at) there.push({ ...messenger, due });
-  }
-  there.sort((a, b) => a.due - b.due || (messengerKey(a) < messengerKey(b) ? -1 : 1));
+  const there: Messenger[] = [];
+  for (const messenger of messengers.values()) if (messenger.due !== null && messenger.due <= at) there.push(messenger);
+  there.sort((a, b) => (a.due ?? 0) - (b.due ?? 0) || (messengerKey(a) < messengerKey(b) ? -1 : 1));
   return there.map(({ letter, copy, fate }) => ({ type: fate === 'arrive' ? 'delivered' : 'captured', letter, copy }));
 }
 

@@ -12,73 +12,65 @@ import type { GameState } from './state.ts';
 
 export const NUMBER_STEP = 100;
 
-export function numbersIn(letter: Letter): readonly number[] {
+/** 0 where the letter has no number. */
+export function highestIn(letter: Letter): number {
   switch (letter.kind) {
     case 'announce':
-      return [];
+      return 0;
     case 'promise':
-      return [letter.n, letter.accepted?.n ?? 0];
+      return Math.max(letter.n, letter.accepted?.n ?? 0);
     case 'reject':
-      return [letter.n, letter.promised];
+      return Math.max(letter.n, letter.promised);
     case 'prepare':
     case 'accept':
     case 'accepted':
-      return [letter.n];
+      return letter.n;
   }
 }
 
-/** Everything that is written in an act, and who writes. */
-function writtenIn(act: Act): { readonly by: Seat; readonly numbers: readonly number[] } | null {
+function highestWritten(act: Act): number {
   switch (act.type) {
     case 'sent':
-      return { by: act.letter.from, numbers: numbersIn(act.letter) };
+      return highestIn(act.letter);
     case 'answered':
-      return {
-        by: act.by,
-        numbers: [...inNotebook(act.notebook), ...(act.reply === null ? [] : numbersIn(act.reply))],
-      };
+      return Math.max(highestNoted(act.notebook), act.reply === null ? 0 : highestIn(act.reply));
     case 'wrote':
-      return { by: act.by, numbers: inNotebook(act.notebook) };
+      return highestNoted(act.notebook);
     case 'claimed':
-      return { by: act.by, numbers: [act.n] };
+      return act.n;
     case 'ordered':
-      return null;
+      return 0;
   }
 }
 
-function inNotebook({ promised, accepted }: Notebook): readonly number[] {
-  return [promised, accepted?.n ?? 0];
-}
+const highestNoted = ({ promised, accepted }: Notebook): number => Math.max(promised, accepted?.n ?? 0);
+const writerOf = (act: Act): Seat => (act.type === 'sent' ? act.letter.from : act.by);
 
 /** The highest number that this player may write; null where the act keeps to it. */
 export function tooHighFor({ known, header }: Pick<GameState, 'known' | 'header'>, act: Act): number | null {
-  const written = writtenIn(act);
-  if (written === null) return null;
-  const used = header.stage?.[written.by]?.used ?? 0;
-  const most = Math.max(known.get(written.by) ?? 0, used) + NUMBER_STEP;
-  return Math.max(0, ...written.numbers) > most ? most : null;
+  const by = writerOf(act);
+  const most = Math.max(known.get(by) ?? 0, header.stage?.[by]?.used ?? 0) + NUMBER_STEP;
+  return highestWritten(act) > most ? most : null;
 }
 
-/** Whoever writes a number knows it, as does whoever reads it in a letter. */
+/** A player knows the numbers that it writes, and those in the letters that reach it. */
 export function noteNumbers({ known, referee }: GameState, event: GameEvent): void {
-  const note = (who: Seat, numbers: readonly number[]): void => {
-    const highest = Math.max(0, ...numbers);
-    if (highest > (known.get(who) ?? 0)) known.set(who, highest);
-  };
   switch (event.type) {
     case 'sent':
     case 'answered':
     case 'wrote':
-    case 'claimed': {
-      const written = writtenIn(event);
-      if (written !== null) note(written.by, written.numbers);
+    case 'claimed':
+      note(known, writerOf(event), highestWritten(event));
       return;
-    }
     case 'delivered': {
       const letter = letterOf(referee.messages, event.letter);
-      if (letter !== null) note(letter.to, numbersIn(letter));
+      if (letter !== null) note(known, letter.to, highestIn(letter));
       return;
     }
     default:
   }
+}
+
+function note(known: Map<Seat, number>, who: Seat, n: number): void {
+  if (n > (known.get(who) ?? 0)) known.set(who, n);
 }

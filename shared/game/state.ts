@@ -25,11 +25,11 @@ export interface GameState {
   ends: number | null;
   readonly referee: Referee;
   /** Messengers under way, by messengerKey. */
-  readonly messengers: Map<string, Messenger>;
+  messengers: Map<string, Messenger>;
   /** How many messengers ever left with each letter of which there are copies. */
   readonly copies: Map<string, number>;
-  /** How many letters went each way, by wayOf: what names the chance of the next one. */
-  readonly written: Map<string, number>;
+  /** How many letters went each way, by sender and addressee: what names the chance of the next one. */
+  readonly written: Map<Seat, Map<Seat, number>>;
   /** The highest number that each player has written or read. */
   readonly known: Map<Seat, number>;
   /** How far each line of the valley's script has come. */
@@ -57,17 +57,20 @@ export function messengerKey({ letter, copy }: Pick<Messenger, 'letter' | 'copy'
   return `${letter} ${copy}`;
 }
 
-export function wayOf({ from, to }: Pick<Letter, 'from' | 'to'>): string {
-  return `${from} ${to}`;
+function countLetter({ written }: GameState, { from, to }: Letter): void {
+  const counts = written.get(from) ?? new Map<Seat, number>();
+  written.set(from, counts.set(to, (counts.get(to) ?? 0) + 1));
 }
 
 /**
  * The chance for the next letter from one seat to another. It is named by the two seats and their letter count. So
  * letters to other seats do not change what this addressee sees.
  */
-export function chanceOfNext({ header, digest, written }: GameState, way: Pick<Letter, 'from' | 'to'>): Chance {
-  const name = wayOf(way);
-  return chanceOf(header.seed, `${name} ${(written.get(name) ?? 0) + 1}`, digest);
+export function chanceOfNext(
+  { header, digest, written }: GameState,
+  { from, to }: Pick<Letter, 'from' | 'to'>,
+): Chance {
+  return chanceOf(header.seed, `${from} ${to} ${(written.get(from)?.get(to) ?? 0) + 1}`, digest);
 }
 
 export function hasEnded({ referee }: GameState): boolean {
@@ -80,7 +83,7 @@ export function evolve(state: GameState, event: GameEvent): GameState {
   state.at = event.at;
   noteNumbers(state, event);
   const sent = letterSentBy(event);
-  if (sent !== null) state.written.set(wayOf(sent), (state.written.get(wayOf(sent)) ?? 0) + 1);
+  if (sent !== null) countLetter(state, sent);
   if (state.script.length > 0) {
     const moved = lettersMoved(event, (id) => letterOf(state.referee.messages, id));
     for (const happened of moved) followScript(state, happened);
@@ -106,7 +109,7 @@ export function evolve(state: GameState, event: GameEvent): GameState {
       return state;
     case 'delivered':
     case 'captured':
-      state.messengers.delete(messengerKey(event));
+      removeMessenger(state, messengerKey(event));
       break;
     case 'sent':
     case 'answered':
@@ -118,6 +121,12 @@ export function evolve(state: GameState, event: GameEvent): GameState {
   }
   advance(state.referee, event);
   return state;
+}
+
+/** V8 copies a small map at each deletion. The copies of an old map are slow to collect, so an empty one is replaced. */
+function removeMessenger(state: GameState, key: string): void {
+  if (state.messengers.size === 1 && state.messengers.has(key)) state.messengers = new Map();
+  else state.messengers.delete(key);
 }
 
 export function fold(header: GameHeader, events: Iterable<GameEvent>): GameState {

@@ -11,7 +11,7 @@ import { EMPTY_NOTEBOOK, type Notebook } from '../paxos/notebook.ts';
 import { armyOf, quorumOf, type Seat } from '../paxos/seats.ts';
 import type { PlayerEvent } from './redact.ts';
 import type { PlayerHeader } from './header.ts';
-import { numbersIn } from './known-numbers.ts';
+import { highestIn } from './known-numbers.ts';
 
 /** A letter that reached this player; a second messenger with the same letter is a copy. */
 export interface Received {
@@ -122,7 +122,7 @@ function receive(view: PlayerView, letter: Letter): PlayerView {
     view.received.set(letter.id, { letter, firstAt: view.at, arrivals: 1, answered: false });
     if ('re' in letter) view.slowestReply = Math.max(view.slowestReply, view.at - view.lastSentAt);
   }
-  view.highestSeen = Math.max(view.highestSeen, ...numbersIn(letter));
+  view.highestSeen = Math.max(view.highestSeen, highestIn(letter));
   if (letter.kind === 'announce') hearOf(view.knowledge, letter.value, view.count);
   if (letter.kind === 'accepted') learn(view, letter, armyOf(letter.from));
   if (letter.kind === 'promise') {
