@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { ViewerStream } from '../../shared/host/room/viewer-stream.ts';
+import { eventsIn, ViewerStream } from '../../shared/host/room/viewer-stream.ts';
 import { startServer, type LiveServer } from '../support/live-server.ts';
 import { seatTable } from '../support/live-table.ts';
 
@@ -10,16 +10,26 @@ afterEach(async () => {
 });
 
 function publish(feed: ViewerStream, count: number): void {
-  for (let i = 0; i < count; i += 1) feed.add({ at: 0, type: 'paused' }, String(feed.count + i));
+  for (let i = 0; i < count; i += 1) feed.add({ at: feed.count + i, type: 'paused' });
   feed.take();
   feed.publish();
 }
+
+const timesAfter = (feed: ViewerStream, from: number) => eventsIn(feed.after(from) ?? []).map(({ at }) => at);
+
+test('F3: a viewer may go on from any event, also within a commit or from before a restart', () => {
+  const feed = new ViewerStream({ role: 'spectator' }, 9);
+  feed.restore([0, 1].map((at) => JSON.stringify({ at, type: 'paused' })));
+  for (const count of [3, 1, 3]) publish(feed, count);
+  const all = [0, 1, 2, 3, 4, 5, 6, 7, 8];
+  for (const from of [...all, 9]) expect(timesAfter(feed, from)).toEqual(all.slice(from));
+});
 
 test.each([1, 2, 3, 5, 40])('F3: whoever had all before is given all %i events that come at once', (count) => {
   const feed = new ViewerStream({ role: 'spectator' }, 2);
   for (let before = 0; before < 12; before = feed.count) {
     publish(feed, count);
-    expect(feed.after(before)).toEqual(Array.from({ length: count }, (_, i) => String(before + i)));
+    expect(timesAfter(feed, before)).toEqual(Array.from({ length: count }, (_, i) => before + i));
   }
 });
 

@@ -158,10 +158,11 @@ export class StreamWriter implements CommitWriter {
     if (this.#outdated) return;
     const tellOthers = this.#owner.publish();
     const { clock, metrics } = this.#deps;
+    const now = clock.now();
     // One by one: if somebody cannot be answered, the others still wait for an answer.
     for (let one = this.#committing.shift(); one !== undefined; one = this.#committing.shift()) {
       one.answer(null);
-      metrics.publish.observe((clock.now() - one.since) / 1000);
+      metrics.publish.observe((now - one.since) / 1000);
     }
     tellOthers();
   };

@@ -45,7 +45,7 @@ export class RoomPlaces {
     if (place?.room === room && place.subscriber.member === member && !room.gone) return place.subscriber;
     this.#leave(code);
     const subscriber = this.#reader.subscribe(code, member);
-    this.#places = [...this.#places, { room, subscriber }];
+    this.#places = this.#places.concat({ room, subscriber });
     room.presence.enter(subscriber);
     return subscriber;
   }

@@ -10,7 +10,7 @@ import type { HostDeps } from '../base/deps.ts';
 import { Bot } from './bot.ts';
 import { withLog } from './catch-up.ts';
 import type { Game } from './game.ts';
-import type { ViewerEvent } from './viewer-stream.ts';
+import { eventsIn, type Seen } from './viewer-stream.ts';
 
 export interface BotsOwner {
   readonly code: string;
@@ -47,8 +47,8 @@ export class Bots {
   }
 
   /** What a seat's log has gained; nothing where no bot sits. */
-  tell(seat: Seat, news: readonly ViewerEvent[]): void {
-    this.#ready.get(seat)?.take(news.map(({ event }) => event as PlayerEvent));
+  tell(seat: Seat, news: readonly Seen[]): void {
+    this.#ready.get(seat)?.take(news as readonly PlayerEvent[]);
   }
 
   /** Something may have changed: each thinks about it. */
@@ -84,7 +84,7 @@ export class Bots {
       // Meanwhile somebody may have taken the seat.
       if (this.#all.get(seat) !== bot) return;
       this.#ready.set(seat, bot);
-      bot.take(texts.map((text) => JSON.parse(text) as PlayerEvent));
+      bot.take(eventsIn(texts) as readonly PlayerEvent[]);
       bot.wake();
     }).catch((error: unknown) => {
       log.error({ error, room: owner.code, seat }, 'a bot could not read its log');

@@ -1,4 +1,4 @@
-/** A viewer's log, event by event as JSON: its last part from memory, the rest read from the store again. */
+/** A viewer's log as JSON: its last part from memory, the rest read from the store again. */
 import { sessionStream } from '../base/stream-names.ts';
 import type { GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';

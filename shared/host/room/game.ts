@@ -259,7 +259,7 @@ export class Game {
     for (const viewer of this.viewers.values()) {
       const seen = redact(event, viewer.viewer, this.#context);
       // Who sees everything is sent the line of the record itself.
-      if (seen !== null) viewer.add(seen, seen === event ? line : JSON.stringify(seen));
+      if (seen !== null) viewer.add(seen === event ? line : seen);
     }
     this.#stream.add(event, line);
   }

@@ -1,29 +1,38 @@
 /** What one viewer gets: its own redacted log, numbered anew, of which the last part stays in memory. */
 import type { ViewEvent, Viewer } from '../../game/redact.ts';
-import { TextRing } from './text-ring.ts';
 
-/** An event, and the text of it that everyone who reads this stream is sent. */
-export interface ViewerEvent {
-  readonly event: ViewEvent;
+/** An instructor sees everything, and is given the lines of the record. Others are given events. */
+export type Seen = ViewEvent | string;
+
+/** The events of one commit. One text for all of them is quicker to write and to collect than one for each. */
+interface Batch {
+  /** How many events came before. */
+  readonly from: number;
+  /** JSON, with commas between the events. */
   readonly text: string;
 }
 
-const NOTHING: readonly ViewerEvent[] = [];
+const NOTHING: readonly Seen[] = [];
+
+const listed = (events: readonly unknown[]): string => JSON.stringify(events).slice(1, -1);
+
+/** The events in texts that `after` has returned. */
+export const eventsIn = (texts: readonly string[]): readonly ViewEvent[] =>
+  JSON.parse(`[${texts.join(',')}]`) as ViewEvent[];
 
 export class ViewerStream {
   readonly viewer: Viewer;
-  /** All that is durable and in memory, but for the news. */
-  readonly #ring: TextRing;
-  /** What was published last: whoever follows live has not been sent it yet. */
-  #news: readonly string[] = [];
+  readonly #keep: number;
+  readonly #batches: Batch[] = [];
   #count = 0;
-  #added: ViewerEvent[] = [];
+  readonly #added: Seen[] = [];
   /** How many of the added events are on their way to the store. */
   #committing = 0;
 
+  /** It holds the last commit, and all commits that have one of the last `keep` events. */
   constructor(viewer: Viewer, keep: number) {
     this.viewer = viewer;
-    this.#ring = new TextRing(keep);
+    this.#keep = keep;
   }
 
   /** Events that are durable. */
@@ -32,8 +41,8 @@ export class ViewerStream {
   }
 
   /** Seen by this viewer as soon as it is durable. */
-  add(event: ViewEvent, text: string): void {
-    this.#added.push({ event, text });
+  add(seen: Seen): void {
+    this.#added.push(seen);
   }
 
   /** What was added by now goes to the store. What is added from now on waits for the next commit. */
@@ -42,27 +51,33 @@ export class ViewerStream {
   }
 
   /** What was taken is durable now. Returns it. */
-  publish(): readonly ViewerEvent[] {
+  publish(): readonly Seen[] {
     if (this.#committing === 0) return NOTHING;
     const news = this.#added.splice(0, this.#committing);
     this.#committing = 0;
-    this.#count += news.length;
-    this.#ring.push(this.#news);
-    this.#news = news.map(({ text }) => text);
+    this.#push(news.length, news.every((seen) => typeof seen === 'string') ? news.join(',') : listed(news));
     return news;
   }
 
-  /** The events after the first `from`, or null where they are no longer in memory. */
+  /** The events after the first `from`, one or more in each text. Null where they are no longer in memory. */
   after(from: number): readonly string[] | null {
-    const fresh = from - (this.#count - this.#news.length);
-    if (fresh >= 0) return fresh === 0 ? this.#news : this.#news.slice(fresh);
-    const index = this.#ring.length + fresh;
-    return index < 0 ? null : [...this.#ring.from(index), ...this.#news];
+    if (from >= this.#count) return [];
+    const index = this.#batches.findLastIndex((batch) => batch.from <= from);
+    if (index < 0) return null;
+    return this.#batches
+      .slice(index)
+      .map((batch) => (batch.from < from ? listed(eventsIn([batch.text]).slice(from - batch.from)) : batch.text));
   }
 
-  /** For a game that is read from the store: this is what came before. */
+  /** For a game that is read from the store: this is what came before, a text for each event. */
   restore(texts: readonly string[]): void {
-    this.#count = texts.length;
-    this.#ring.push(texts);
+    this.#count = Math.max(0, texts.length - this.#keep);
+    for (const text of texts.slice(this.#count)) this.#push(1, text);
+  }
+
+  #push(count: number, text: string): void {
+    this.#batches.push({ from: this.#count, text });
+    this.#count += count;
+    while ((this.#batches[1]?.from ?? Infinity) <= this.#count - this.#keep) this.#batches.shift();
   }
 }
