@@ -30,20 +30,20 @@ export class WriteAllowance {
     const now = this.#clock.now();
     const shared = this.#byAddress.get(address) ?? { tokens: addressLogAtOnce, at: now, refusedInARow: 0 };
     this.#byAddress.set(address, shared);
-    if (this.#refill(shared)) return shared;
+    if (this.#refill(shared, now)) return shared;
     return takeTokens(own, 0, now, pace, pace * SAVED_SECONDS * times) ? own : null;
   }
 
   /** Forgets the addresses that have everything again. */
   sweep(): void {
     for (const [address, bucket] of this.#byAddress) {
-      this.#refill(bucket);
+      this.#refill(bucket, this.#clock.now());
       if (bucket.tokens >= this.#limits.addressLogAtOnce) this.#byAddress.delete(address);
     }
   }
 
   /** Whether it has something left. */
-  #refill(bucket: TokenBucket): boolean {
-    return takeTokens(bucket, 0, this.#clock.now(), this.#limits.addressLogPerSecond, this.#limits.addressLogAtOnce);
+  #refill(bucket: TokenBucket, now: number): boolean {
+    return takeTokens(bucket, 0, now, this.#limits.addressLogPerSecond, this.#limits.addressLogAtOnce);
   }
 }

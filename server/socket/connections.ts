@@ -3,7 +3,7 @@
 /** As Engine.IO has it, below Socket.IO. */
 export interface Connection {
   readonly close: () => unknown;
-  readonly once: (event: 'close', closed: () => void) => unknown;
+  readonly on: (event: 'close', closed: () => void) => unknown;
 }
 
 interface Place {
@@ -29,7 +29,7 @@ export class Connections {
   add(address: string, connection: Connection): void {
     const here = this.#byAddress.get(address) ?? new Map<Connection, Place | null>();
     this.#byAddress.set(address, here.set(connection, null));
-    connection.once('close', () => {
+    connection.on('close', () => {
       here.delete(connection);
       if (here.size === 0 && this.#byAddress.get(address) === here) this.#byAddress.delete(address);
     });

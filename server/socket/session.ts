@@ -65,7 +65,9 @@ export class Session implements RoomReader {
     socket.onAny((name: unknown, ...args: unknown[]) => {
       this.#receive(name, args);
     });
+    deps.metrics.sockets.inc();
     socket.on('disconnect', () => {
+      deps.metrics.sockets.dec();
       this.guest.uses(null);
       this.places.leaveAll();
       this.#leaveClass();
@@ -126,16 +128,18 @@ export class Session implements RoomReader {
     return this.#class?.subscriber.who === INSTRUCTOR ? INSTRUCTOR_FACTOR : 1;
   }
 
-  /** False where nothing is left to pay with. A room says what it has gained; a class decides later, so there the request counts. */
-  #write(name: RequestName, payload: object, serve: () => void): boolean {
+  /** It is paid for. A room says what it has gained; a class decides later, so there the request counts. */
+  #write<Name extends RequestName>(name: Name, payload: Requests[Name], respond: Acknowledge): void {
     const bucket = this.deps.rateLimits.writes.bucketFor(this.guest.address, this.#writes, this.#factor);
-    if (bucket === null) return false;
+    if (bucket === null) {
+      respond(refused('too-fast', { seconds: 1 }));
+      return;
+    }
     const isForRoom = name === 'act' || name === 'arrange';
-    const room = isForRoom ? this.places.in((payload as Requests[typeof name]).room)?.room : undefined;
+    const room = isForRoom ? this.places.in((payload as Requests['act' | 'arrange']).room)?.room : undefined;
     const before = room?.gathered ?? 0;
-    serve();
+    this.#handle(name, payload, respond);
     bucket.tokens -= room === undefined ? JSON.stringify(payload).length : room.gathered - before;
-    return true;
   }
 
   #takeTokens(cost: number): boolean {
@@ -153,36 +157,35 @@ export class Session implements RoomReader {
       this.#answer(name, acknowledge, refused('bad-request', { request: name, at: at.slice(0, 60) }));
       return;
     }
-    const respond = (answer: Reply<Name>): void => {
-      this.#answer(name, acknowledge, answer);
-    };
-    const failed = (error: unknown): void => {
-      if (error instanceof DamagedStream) {
-        respond(refused('damaged'));
-        return;
-      }
-      if (error instanceof NewerStream) {
-        const home = String(this.#socket.handshake.query['home']);
-        void leaveToNewer(home, parsed.output, this.deps).then(() => {
-          respond(refused('moved'));
-          this.#socket.conn.close();
-        });
-        return;
-      }
-      this.deps.log.error({ error, request: name }, 'a request could not be served');
-      respond(refused('store-down'));
-    };
-    const serve = (): void => {
-      const result = this.deps.handlers[name](this, parsed.output);
-      const serving = result instanceof Promise ? result.then((late) => give(late, respond)) : give(result, respond);
-      serving?.catch(failed);
-    };
+    const payload = parsed.output;
+    const respond = this.#answer.bind(this, name, acknowledge);
     // A mistake that one request finds must not end the server for everyone.
     try {
-      if (!WRITES.has(name)) serve();
-      else if (!this.#write(name, parsed.output, serve)) respond(refused('too-fast', { seconds: 1 }));
+      if (WRITES.has(name)) this.#write(name, payload, respond);
+      else this.#handle(name, payload, respond);
     } catch (error) {
-      failed(error);
+      this.#fail(name, payload, respond, error);
+    }
+  }
+
+  #handle<Name extends RequestName>(name: Name, payload: Requests[Name], respond: Acknowledge): void {
+    const result = this.deps.handlers[name](this, payload);
+    const serving = result instanceof Promise ? result.then((late) => give(late, respond)) : give(result, respond);
+    serving?.catch((error: unknown) => {
+      this.#fail(name, payload, respond, error);
+    });
+  }
+
+  #fail(name: RequestName, payload: object, respond: Acknowledge, error: unknown): void {
+    if (error instanceof DamagedStream) respond(refused('damaged'));
+    else if (error instanceof NewerStream) {
+      void leaveToNewer(String(this.#socket.handshake.query['home']), payload, this.deps).then(() => {
+        respond(refused('moved'));
+        this.#socket.conn.close();
+      });
+    } else {
+      this.deps.log.error({ error, request: name }, 'a request could not be served');
+      respond(refused('store-down'));
     }
   }
 

@@ -26,7 +26,6 @@ interface Handshake extends Connection {
     readonly writable: boolean;
     readonly send: (packets: readonly { readonly type: 'noop' }[]) => void;
   };
-  readonly once: (event: 'close', listener: () => void) => void;
   readonly remoteAddress: string | undefined;
   readonly request: IncomingMessage;
 }
@@ -42,7 +41,7 @@ const SIGN_OF_LIFE_MS = 700;
 export type Sockets = Server<ClientToServer, ServerToClient>;
 
 export function createSockets(httpServer: HttpServer, options: SocketsOptions): Sockets {
-  const { limits, origins, metrics, clientOf } = options;
+  const { limits, origins, clientOf } = options;
   const connections = new Connections(limits.socketsPerAddress);
   const sockets: Sockets = new Server(httpServer, {
     serveClient: false,
@@ -67,13 +66,13 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
   sockets.engine.on('connection', (connection: Handshake) => {
     const { remoteAddress, request } = connection;
     connections.add(clientOf({ address: remoteAddress, headers: request.headers }), connection);
+    // The request stays in memory as long as the connection. Its headers are parsed by now.
+    request.rawHeaders.length = 0;
     if (options.shared) showLife(connection);
   });
   sockets.on('connection', (socket) => {
-    metrics.sockets.inc();
-    socket.on('disconnect', () => {
-      metrics.sockets.dec();
-    });
+    // Socket.IO keeps a room of its own for each socket. Nothing is sent to it.
+    void socket.leave(socket.id);
     const session = new Session(socket, options);
     connections.place(session.guest.address, socket.conn, session);
   });
@@ -86,7 +85,7 @@ function showLife(connection: Handshake): void {
     // One that is being closed is dead: the balancer ends it, should its other end not hear of that.
     if (readyState === 'open' && transport.writable) transport.send([{ type: 'noop' }]);
   }, SIGN_OF_LIFE_MS);
-  connection.once('close', () => {
+  connection.on('close', () => {
     clearInterval(timer);
   });
 }

@@ -54,7 +54,7 @@ export const rawName = v.pipe(v.string(), v.maxLength(200));
 
 const messenger = { letter: letterId, copy: number };
 
-const gameCommand: v.GenericSchema<unknown, WireCommand> = v.variant('type', [
+export const GAME_COMMANDS = v.variant('type', [
   v.strictObject({ type: v.literal('prepare'), to: some(acceptor), n: number }),
   v.strictObject({ type: v.literal('accept'), to: some(acceptor), n: number, value: time }),
   v.strictObject({ type: v.literal('answer'), re: letterId, entry, reply: v.nullable(reply) }),
@@ -72,6 +72,14 @@ const gameCommand: v.GenericSchema<unknown, WireCommand> = v.variant('type', [
   v.strictObject({ type: v.picklist(['pause', 'resume', 'end']) }),
   v.strictObject({ type: v.literal('dawn'), within: milliseconds }),
 ]);
+
+/** A variant tries its options in turn, and words a fault for each that fails. Every letter comes this way, so it is looked up. */
+const BY_TYPE = new Map<unknown, v.GenericSchema<unknown, WireCommand>>(
+  GAME_COMMANDS.options.flatMap((one) => ('literal' in one.entries.type ? [[one.entries.type.literal, one]] : [])),
+);
+const gameCommand: v.GenericSchema<unknown, WireCommand> = v.lazy(
+  (input) => BY_TYPE.get((input as { readonly type?: unknown } | null)?.type) ?? GAME_COMMANDS,
+);
 
 /** What players, hosts and the red army may ask of a game. The clock and the room do not use the wire. */
 export type WireCommand = Exclude<Command, { type: 'arrive' | 'seat' }>;

@@ -8,7 +8,7 @@ import { sizeOf, type Store } from '../../../shared/host/base/store.ts';
 import { oneOfficer } from '../../../shared/lessons/ladder/one-officer.ts';
 import type { RoomCommand } from '../../../shared/room/commands.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
-import { REQUESTS, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
+import { GAME_COMMANDS, REQUESTS, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
 import { instructorAt, QUICK, studentsAt, type LiveInstructor, type LiveStudent } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
@@ -134,7 +134,7 @@ describe('in a game', () => {
       dawn: () => host.act({ type: 'dawn', within: HOUR }),
       end: () => host.act({ type: 'end' }),
     };
-    await expectBounded(commands, REQUESTS.act.entries.command, AT_ONCE);
+    await expectBounded(commands, GAME_COMMANDS, AT_ONCE);
   });
 });
 
