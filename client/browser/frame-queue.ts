@@ -2,6 +2,9 @@
 const waiting = new Set<() => void>();
 let running = false;
 
+/** Lets the browser answer a press, or paint, before the work goes on. */
+export const nextTask = (): Promise<unknown> => new Promise((resolve) => setTimeout(resolve));
+
 const afterFrame = (): Promise<unknown> => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
 async function run(): Promise<void> {

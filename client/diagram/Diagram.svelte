@@ -3,7 +3,7 @@
   import { timeAfter, timeOf } from '../../shared/diagram/time-scale.ts';
   import { EVERYTHING, type Filter } from '../../shared/diagram/filter.ts';
   import { along } from '../../shared/diagram/geometry.ts';
-  import { pictureOf, TURNED_BELOW, unitsFor } from '../../shared/diagram/picture.ts';
+  import { pictureOf, sheetOf, TURNED_BELOW, unitsFor } from '../../shared/diagram/picture.ts';
   import type { Steps } from '../../shared/diagram/picture-labels.ts';
   import { binarySearch } from '../../shared/diagram/binary-search.ts';
   import {
@@ -17,6 +17,7 @@
     type Viewport,
   } from '../../shared/diagram/viewport.ts';
   import type { JudgedEvent } from '../../shared/diagram/judged-event.ts';
+  import { inOwnFrame } from '../browser/frame-queue.ts';
   import { m } from '../i18n/generated/messages.js';
   import Soon from '../parts/Soon.svelte';
   import { formatGameTime, eventWords } from '../words/events.ts';
@@ -84,14 +85,12 @@
   const live = $derived(cursor === null && seq === null);
   const whole = $derived(live ? wholeSoFar(total) : wholeOf(total));
   const shown = $derived(within(stretch ?? { start: live ? total - followed : 0, length: followed }, whole));
-  const picture = $derived.by(() => {
-    const size = turned ? { breadth: width } : { units: unitsFor(width) };
-    return pictureOf(
-      drawn.state,
-      { moment: now, viewport: shown, turned, filter, steps, rough, ...size },
-      pictureWords(),
-    );
-  });
+  const size = $derived(turned ? { breadth: width } : { units: unitsFor(width) });
+  const look = $derived({ moment: now, viewport: shown, turned, filter, steps, rough, ...size });
+  const sheet = $derived(sheetOf(drawn.state, look));
+  const picture = $derived(pictureOf(drawn.state, look, pictureWords()));
+  // It is laid out one frame before it is drawn.
+  $effect.pre(() => inOwnFrame(() => void picture));
   const items = $derived(itemsOf(picture));
 
   const looked = $derived.by(() => {
@@ -102,11 +101,11 @@
     const time = timeOf(drawn.state, cursor ?? 0);
     return { seq: moments[binarySearch(moments, (each) => each.time > time) - 1]?.seq ?? 0, time };
   });
-  const cursorAt = $derived(looked === null ? null : { seq: looked.seq, place: along(picture.frame, looked.time) });
+  const cursorAt = $derived(looked === null ? null : { seq: looked.seq, place: along(sheet.frame, looked.time) });
   /** A line across all lanes. */
   const cursorLine = $derived.by(() => {
-    if (cursorAt === null || cursorAt.place < picture.edge) return null;
-    return turned ? `M0 ${cursorAt.place}H${picture.width}` : `M${cursorAt.place} 0V${picture.height}`;
+    if (cursorAt === null || cursorAt.place < sheet.edge) return null;
+    return turned ? `M0 ${cursorAt.place}H${sheet.width}` : `M${cursorAt.place} 0V${sheet.height}`;
   });
 
   // The cursor takes the picture along where it leaves it.
@@ -170,13 +169,13 @@
   /** Units of the picture for a pixel of the page. */
   const perPixel = () => {
     const { width: pixels = 0 } = svg?.getBoundingClientRect() ?? {};
-    return pixels > 0 ? picture.width / pixels : 1;
+    return pixels > 0 ? sheet.width / pixels : 1;
   };
 
   const hands = gestures({
-    pan: (pixels) => pan((-pixels * perPixel()) / picture.frame.scale),
+    pan: (pixels) => pan((-pixels * perPixel()) / sheet.frame.scale),
     zoom: (factor, around) => {
-      const { start, scale, from } = picture.frame;
+      const { start, scale, from } = sheet.frame;
       zoom(factor, from + (around * perPixel() - start) / scale);
     },
     turned: () => turned,
@@ -273,17 +272,17 @@
     {#if turned}
       <svg
         class="heads space-time screen-only"
-        viewBox="0 0 {picture.width} {picture.edge}"
-        style:margin-bottom="{(-100 * picture.edge) / picture.width}%"
+        viewBox="0 0 {sheet.width} {sheet.edge}"
+        style:margin-bottom="{(-100 * sheet.edge) / sheet.width}%"
         aria-hidden="true"
       >
-        <LaneHeads {picture} />
+        <Soon><LaneHeads {picture} /></Soon>
       </svg>
     {/if}
     <div class="sheet scrolls" class:turned>
       <svg
         bind:this={svg}
-        viewBox="0 0 {picture.width} {picture.height}"
+        viewBox="0 0 {sheet.width} {sheet.height}"
         class:pickable={onpick !== undefined}
         role="group"
         aria-label={m.diagram_title()}
@@ -292,7 +291,7 @@
         {@attach picks}
       >
         <desc id="{id}-words">{drawn.words}</desc>
-        <Soon><PictureShapes {picture} cursor={cursorAt} heads={!turned} /></Soon>
+        <Soon><PictureShapes {picture} cursor={cursorAt} heads={!turned} gradual /></Soon>
         {#if cursorLine !== null}<path class="cursor" d={cursorLine} />{/if}
         <Soon><Spots {items} from={looked?.seq ?? 0} {onpick} {turnpage} /></Soon>
       </svg>

@@ -4,6 +4,7 @@
   import { LINE_HEIGHT, widthOf } from '../../shared/diagram/labels.ts';
   import type { Picture, PictureLetter } from '../../shared/diagram/picture.ts';
   import { m } from '../i18n/generated/messages.js';
+  import Soon from '../parts/Soon.svelte';
   import { formatGameTime } from '../words/events.ts';
   import './diagram.css';
   import LaneHeads from './LaneHeads.svelte';
@@ -23,8 +24,10 @@
     cursor?: Cursor | null;
     /** False where the names of the lanes are drawn apart. */
     heads?: boolean;
+    /** Marks and labels follow the letters, in a frame of their own. */
+    gradual?: boolean;
   }
-  let { picture, cursor = null, heads = true }: Props = $props();
+  let { picture, cursor = null, heads = true, gradual = false }: Props = $props();
 
   const turned = $derived(picture.turned);
   const clip = $derived({
@@ -124,7 +127,9 @@
       {/each}
       {@render veiled()}
       {#each walking as { letter, point } (letter.key)}<g class="a{letter.army}">{@render slip(point)}</g>{/each}
-      {#each picture.marks as placed (placed.key)}
+    {/if}
+    <Soon now={!gradual}>
+      {#each picture.detail === 'least' ? [] : picture.marks as placed (placed.key)}
         {@const { seq } = placed.mark}
         <g
           class="mark"
@@ -142,22 +147,22 @@
           />
         </g>
       {/each}
-    {/if}
-    {#each picture.labels as { key, lines, at, anchor, kind, army, seq, box } (key)}
-      {#if kind === 'step'}
-        <rect class="pill" class:later={later(seq)} x={box.x} y={box.y - 1} width={box.width} height="17" rx="8.5" />
-        <text class="label step" class:later={later(seq)} x={box.x + box.width / 2} y={at.y + 1}>{lines[0]}</text>
-      {:else}
-        <text class="label {kind}" class:end={anchor === 'end'} class:later={later(seq)}>
-          {#each lines as line, i (i)}<tspan
-              class={army === null ? '' : `army a${army}`}
-              x={at.x}
-              y={at.y + i * lineHeight}
-            >
-              {line}
-            </tspan>{/each}
-        </text>
-      {/if}
-    {/each}
+      {#each picture.labels as { key, lines, at, anchor, kind, army, seq, box } (key)}
+        {#if kind === 'step'}
+          <rect class="pill" class:later={later(seq)} x={box.x} y={box.y - 1} width={box.width} height="17" rx="8.5" />
+          <text class="label step" class:later={later(seq)} x={box.x + box.width / 2} y={at.y + 1}>{lines[0]}</text>
+        {:else}
+          <text class="label {kind}" class:end={anchor === 'end'} class:later={later(seq)}>
+            {#each lines as line, i (i)}<tspan
+                class={army === null ? '' : `army a${army}`}
+                x={at.x}
+                y={at.y + i * lineHeight}
+              >
+                {line}
+              </tspan>{/each}
+          </text>
+        {/if}
+      {/each}
+    </Soon>
   </svg>
 </g>

@@ -137,9 +137,7 @@ const READABLE = { full: 70, less: 260 };
 
 export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
   const { moment, viewport, turned, filter = EVERYTHING } = look;
-  const { spacing, lanes, edge, units, width, height } = layoutOf(state, look);
-  const scale = (units - MARGIN) / viewport.length;
-  const frame: Frame = { turned, from: viewport.start, start: edge + MARGIN, scale };
+  const { spacing, lanes, edge, units, width, height, frame } = sheetOf(state, look);
   const afar = look.afar !== undefined;
   const view: View = {
     ...{
@@ -151,7 +149,7 @@ export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
       gap: spacing.gap,
       detail: look.rough === true ? 'least' : afar ? 'full' : detailOf(state, viewport, units),
     },
-    from: Math.max(0, viewport.start - MARGIN / scale),
+    from: Math.max(0, viewport.start - MARGIN / frame.scale),
     until: timeOf(state, moment),
     within: turned
       ? { x: 0, y: edge, width, height: height - edge }
@@ -172,6 +170,14 @@ export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
     folds: afar ? [] : foldsIn(view, to),
     ...contents(view, to, filter, words, look.steps ?? NO_STEPS, across),
   };
+}
+
+/** The size of a picture, and where time runs on it. This costs little: nothing is drawn yet. */
+export function sheetOf(state: SpaceTime, look: Look): ReturnType<typeof layoutOf> & { readonly frame: Frame } {
+  const { viewport, turned } = look;
+  const layout = layoutOf(state, look);
+  const scale = (layout.units - MARGIN) / viewport.length;
+  return { ...layout, frame: { turned, from: viewport.start, start: layout.edge + MARGIN, scale } };
 }
 
 interface Layout extends Pick<Picture, 'lanes' | 'edge' | 'width' | 'height'> {
