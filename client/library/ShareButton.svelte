@@ -5,7 +5,7 @@
   import { titleOf } from './words.ts';
   import Icon from '../parts/Icon.svelte';
   import { placeFor } from './share/credential-for.ts';
-  import ShareDialog from './share/ShareDialog.svelte';
+  import Later from '../parts/Later.svelte';
 
   /** For a game that was played where this browser has a place; `named` where many such buttons stand together. */
   let { card, named = false }: { card: SessionSummary; named?: boolean } = $props();
@@ -24,6 +24,10 @@
     <Icon name="share" />{m.share_open()}
   </button>
   {#if asked}
-    <ShareDialog asking={{ ...place, session: sessionOf(card) }} onclose={() => (asked = false)} />
+    <Later part={() => import('./share/ShareDialog.svelte')}>
+      {#snippet children(ShareDialog)}
+        <ShareDialog asking={{ ...place, session: sessionOf(card) }} onclose={() => (asked = false)} />
+      {/snippet}
+    </Later>
   {/if}
 {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
+  import { inOwnFrame } from '../browser/frame-queue.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import Page from '../parts/Page.svelte';
@@ -10,7 +11,7 @@
   import { Playhead } from '../replay/playhead.svelte.ts';
   import ReplayDesk from '../replay/ReplayDesk.svelte';
   import TryAgain from '../replay/retry/TryAgain.svelte';
-  import { showThere } from '../replay/show-event.ts';
+  import { showCursor } from '../replay/show-event.ts';
   import { stampsOf, type Session } from '../replay/open-session.ts';
   import { TourState } from '../replay/tour/tour-state.svelte.ts';
   import TourStop from '../replay/tour/TourStop.svelte';
@@ -53,9 +54,7 @@
   }
 
   // A link to a moment leads to where it can be seen.
-  onMount(() => {
-    if (head.seq > 0) void showThere(head, head.seq);
-  });
+  onMount(() => (head.seq > 0 ? inOwnFrame(() => void showCursor()) : undefined));
   $effect(() => () => head.pause());
 </script>
 
@@ -68,42 +67,46 @@
       <Perspectives armies={session.record.header.armies} {as} onchoose={choose} />
     {/if}
   {/snippet}
-  <h1 class="hidden">{m.replay_page({ name })}</h1>
-  <ReplayDesk {session} {name} {head} {as} onas={roomy.current ? undefined : choose}>
-    {#snippet bar()}
-      <TryAgain {session} {id} seq={head.seq} {as} />
-      {@render beside?.()}
-    {/snippet}
-    {#snippet caption()}
-      {#if as === 'all' && guide.at !== null}<TourStop {guide} />{/if}
-    {/snippet}
-    {#snippet below()}
-      {#if session.kind === 'record' && as === 'all'}
-        <Later part={() => import('../replay/retry/BesideParent.svelte')}>
-          {#snippet children(BesideParent)}
-            <BesideParent {session} />
-          {/snippet}
-        </Later>
-        {#if judged.verdict !== null}
-          {@const { verdict } = judged}
-          <Later part={() => import('../replay/why/WhyPanel.svelte')}>
-            {#snippet children(WhyPanel)}
-              <WhyPanel {session} {verdict} {head} />
-            {/snippet}
-          </Later>
-          <Later part={() => import('../replay/tour/Tour.svelte')}>
-            {#snippet children(Tour)}
-              <Soon><Tour index={session.index} {verdict} {guide} /></Soon>
-            {/snippet}
-          </Later>
-        {:else if judged.failed}
-          <p role="alert">{m.replay_judge_failed()}</p>
-        {:else}
-          <p class="eyebrow" role="status">{m.judging_short()}</p>
+  <Soon>
+    <h1 class="hidden">{m.replay_page({ name })}</h1>
+    <ReplayDesk {session} {name} {head} {as} onas={roomy.current ? undefined : choose}>
+      {#snippet bar()}
+        <TryAgain {session} {id} seq={head.seq} {as} />
+        {@render beside?.()}
+      {/snippet}
+      {#snippet caption()}
+        {#if as === 'all' && guide.at !== null}<TourStop {guide} />{/if}
+      {/snippet}
+      {#snippet below()}
+        {#if session.kind === 'record' && as === 'all'}
+          {#if session.record.header['parent'] !== undefined}
+            <Later part={() => import('../replay/retry/BesideParent.svelte')}>
+              {#snippet children(BesideParent)}
+                <BesideParent {session} />
+              {/snippet}
+            </Later>
+          {/if}
+          {#if judged.verdict !== null}
+            {@const { verdict } = judged}
+            <Later part={() => import('../replay/why/WhyPanel.svelte')}>
+              {#snippet children(WhyPanel)}
+                <WhyPanel {session} {verdict} {head} />
+              {/snippet}
+            </Later>
+            <Later part={() => import('../replay/tour/Tour.svelte')}>
+              {#snippet children(Tour)}
+                <Soon><Tour index={session.index} {verdict} {guide} /></Soon>
+              {/snippet}
+            </Later>
+          {:else if judged.failed}
+            <p role="alert">{m.replay_judge_failed()}</p>
+          {:else}
+            <p class="eyebrow" role="status">{m.judging_short()}</p>
+          {/if}
         {/if}
-      {/if}
-    {/snippet}
-  </ReplayDesk>
+      {/snippet}
+    </ReplayDesk>
+  </Soon>
 </Page>
 
 <style>

@@ -9,7 +9,6 @@
   import ReplayNote from '../replay/ReplayNote.svelte';
   import { openBody } from '../replay/open-session.ts';
   import ShareButton from '../library/ShareButton.svelte';
-  import UnknownSession from '../replay/UnknownSession.svelte';
 
   const id = $derived(route.params.id ?? '');
   const found = $derived(open(id));
@@ -24,7 +23,11 @@
   <ReplayNote title={m.replay_title()}><p role="status">{m.replay_opening()}</p></ReplayNote>
 {:then result}
   {#if result === null}
-    <ReplayNote title={m.replay_title()}><UnknownSession /></ReplayNote>
+    <ReplayNote title={m.replay_title()}>
+      <Later part={() => import('../replay/UnknownSession.svelte')}>
+        {#snippet children(UnknownSession)}<UnknownSession />{/snippet}
+      </Later>
+    </ReplayNote>
   {:else if result.opened.ok}
     {@const { session } = result.opened}
     {#key result}

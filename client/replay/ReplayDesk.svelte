@@ -229,22 +229,22 @@
   </div>
 </div>
 <!-- The controls stay in reach while the page is scrolled. -->
-<div class="helm screen-only">
-  <Transport {head} {at} {of} {finely} onorder={carryOut} />
-  <div class="line" bind:clientWidth={reach}>
-    <Scrubber
-      track={marked}
-      {at}
-      {of}
-      {place}
-      scale={alone}
-      words={m.replay_value({ at, of, words: read.words })}
-      led={led?.seq ?? null}
-      onseek={drag}
-    />
-  </div>
-</div>
 <Soon>
+  <div class="helm screen-only">
+    <Transport {head} {at} {of} {finely} onorder={carryOut} />
+    <div class="line" bind:clientWidth={reach}>
+      <Scrubber
+        track={marked}
+        {at}
+        {of}
+        {place}
+        scale={alone}
+        words={m.replay_value({ at, of, words: read.words })}
+        led={led?.seq ?? null}
+        onseek={drag}
+      />
+    </div>
+  </div>
   <Later part={() => import('./KeyList.svelte')}>
     {#snippet children(KeyList)}
       <KeyList bind:open={listing} led={led !== undefined} />
