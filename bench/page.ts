@@ -4,7 +4,7 @@
  * How soon a newcomer on a slow line and a slow phone sees the first page, can press something, and is in the first lesson.
  * Prints a table and, last, one line of JSON.
  */
-import { chromium, type BrowserContext } from '@playwright/test';
+import { chromium, type BrowserContext, type CDPSession, type Page } from '@playwright/test';
 import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';
 import { ServerProcess } from './support/server-process.ts';
@@ -62,12 +62,27 @@ const server = await ServerProcess.start({
 });
 const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
 
-async function visit(context: BrowserContext): Promise<Visit> {
+async function slowPage(context: BrowserContext): Promise<{ readonly page: Page; readonly devtools: CDPSession }> {
   const page = await context.newPage();
   const devtools = await context.newCDPSession(page);
   await devtools.send('Network.enable');
   await devtools.send('Network.emulateNetworkConditions', LINE);
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
+  return { page, devtools };
+}
+
+/** Milliseconds until one line of text is painted, without styles or scripts. No page can be quicker. */
+async function bareVisit(context: BrowserContext): Promise<number> {
+  const { page } = await slowPage(context);
+  await page.goto(`http://127.0.0.1:${server.port}/livez`);
+  const painted = await page.waitForFunction("performance.getEntriesByName('first-contentful-paint')[0]?.startTime");
+  const milliseconds = Number(await painted.jsonValue());
+  await page.close();
+  return Math.round(milliseconds);
+}
+
+async function visit(context: BrowserContext): Promise<Visit> {
+  const { page, devtools } = await slowPage(context);
   let bytes = 0;
   devtools.on('Network.loadingFinished', ({ encodedDataLength }) => (bytes += encodedDataLength));
   await page.addInitScript(WATCH);
@@ -94,14 +109,16 @@ function best(visits: readonly Visit[]): Visit {
 
 const cold: Visit[] = [];
 const warm: Visit[] = [];
+const bare: number[] = [];
 for (let round = 0; round < ROUNDS; round += 1) {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'en-US' });
   cold.push(await visit(context));
   warm.push(await visit(context));
+  bare.push(await bareVisit(context));
   await context.close();
 }
 await browser.close();
 await server.stop();
-const figures = { cold: best(cold), warm: best(warm) };
+const figures = { cold: best(cold), warm: best(warm), bare: { painted: Math.min(...bare) } };
 console.table(figures);
 console.log(JSON.stringify(figures));
