@@ -1,6 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
-import { chunkGroups } from './tools/chunk-groups.ts';
+import { chunkGroups, compileHints } from './tools/chunk-groups.ts';
 import { dictionaries } from './tools/dictionaries.ts';
 import { compileMessages } from './tools/messages.ts';
 
@@ -8,7 +8,7 @@ export default defineConfig({
   root: 'client',
   // The server may stand under a path: the page's files find each other wherever they are.
   base: './',
-  plugins: [svelte(), { name: 'messages', buildStart: compileMessages }, dictionaries()],
+  plugins: [svelte(), { name: 'messages', buildStart: compileMessages }, dictionaries(), compileHints()],
   build: {
     outDir: '../dist/client',
     emptyOutDir: true,

@@ -6,6 +6,7 @@ import './styles/parts.css';
 import './styles/print.css';
 import App from './App.svelte';
 import { HAS_SERVER } from './browser/base.ts';
+import { nextTask } from './browser/frame-queue.ts';
 import { startRouter } from './browser/navigation.ts';
 import { followTranslation } from './browser/translated-texts.ts';
 import { language } from './i18n/language.svelte.ts';
@@ -18,6 +19,7 @@ const PAINTED_WITHIN = 300;
 
 /** What the server sent of the first page is seen before the processor is busy with the rest. */
 async function firstPaint(): Promise<void> {
+  await nextTask();
   if (document.hidden || document.getElementById('first') === null) return;
   await new Promise<unknown>((resolve) => {
     new PerformanceObserver(resolve).observe({ type: 'paint', buffered: true });

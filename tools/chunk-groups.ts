@@ -3,7 +3,7 @@
  * that its modules import, unless a group before it has that.
  */
 import path from 'node:path';
-import { normalizePath, type Rolldown } from 'vite';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { ROOT } from './command.ts';
 
 const GAME = ['pages/RoomPage', 'pages/RoomPages', 'table/PlayerTable'];
@@ -30,10 +30,33 @@ function group(name: string, ...lists: readonly (readonly string[])[]): Rolldown
 export const chunkGroups = (): Rolldown.CodeSplittingGroup[] => [
   { name: 'first', tags: ['$initial'] },
   // A game needs these four. The first page fetches them while nothing else is to do.
-  group('rules', GAME, REPLAY),
+  group('rules', GAME, [...REPLAY, 'replay/why/WhyPanel']),
   group('lessons', GAME, ['pages/LessonPage']),
   group('room', ['pages/RoomPage', 'pages/RoomPages']),
   group('table', GAME),
   group('records', REPLAY, ['pages/VerdictPage', 'dashboard/rooms/RoomsBoard']),
   group('diagram', REPLAY, ['diagram/Diagram']),
+  group('ReplayPage', ['pages/ReplayPage']),
+  group('ReplayDesk', ['replay/ReplayDesk']),
 ];
+
+/** Much of each of these files runs as soon as it has come. */
+const RUNS_AT_ONCE = [
+  ...['index', 'rules', 'room', 'table', 'records', 'diagram'],
+  ...['ReplayPage', 'OpenSession', 'ReplayDesk', 'WhyPanel', 'VerdictSheet', 'FourLines'],
+];
+
+/** Chromium compiles a file with this first line in another thread, while it comes. That is a third of a page's first work. */
+export const compileHints = (): Plugin => ({
+  name: 'compile-hints',
+  generateBundle: {
+    // Vite puts a line of its own before a banner.
+    order: 'post',
+    handler(_options, bundle) {
+      for (const file of Object.values(bundle)) {
+        if (file.type === 'chunk' && RUNS_AT_ONCE.includes(file.name))
+          file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+      }
+    },
+  },
+});

@@ -49,15 +49,25 @@ function keepForever(name: string): string {
   return kept;
 }
 
-/** Where early.js finds the first sentences of each language. */
-const sentences = (): string =>
-  readdirSync(path.join(PAGE, 'assets'))
-    .flatMap((name) => {
-      const language = /^main-(en|zh)-.*\.json$/.exec(name)?.[1];
-      if (language === undefined) return [];
-      return `<meta name="sentences" lang="${language === 'zh' ? 'zh-CN' : 'en'}" content="./assets/${name}" />`;
-    })
+/** By pattern of addresses that people are sent links to: the parts that are shown there first. */
+const NEEDED: Readonly<Record<string, readonly string[]>> = {
+  '^/lessons/(?!edit)[^/]+/?$': ['LessonPage'],
+  '^/replay/(?!shared)[^/]+$': ['ReplayPage', 'OpenSession'],
+};
+const IMPORT = /(?:\bfrom|\bimport)\s*"\.\/([\w.-]+\.js)"/g;
+
+/** For early.js: the sentences of these parts in each language, their scripts, and all that those import. */
+function needed(at: string, parts: readonly string[]): string {
+  const assets = path.join(PAGE, 'assets');
+  const files = new Set(readdirSync(assets).filter((name) => parts.some((part) => name.startsWith(`${part}-`))));
+  for (const name of files) {
+    for (const [, other = ''] of readFileSync(path.join(assets, name), 'utf8').matchAll(IMPORT)) files.add(other);
+  }
+  const langOf = (name: string): string => (name.endsWith('.js') ? '' : /^\w+-zh-/.test(name) ? 'zh-CN' : 'en');
+  return [...files]
+    .map((name) => `<meta name="needed" data-at="${at}" lang="${langOf(name)}" content="./assets/${name}" />`)
     .join('');
+}
 
 /** What a game needs. The home page fetches it while it is made: the line has nothing else to do (client/pages/ahead.ts). */
 const SOON = /^(?:rules|lessons|room|table|alone-host\.worker)-.*\.js$/;
@@ -71,9 +81,13 @@ export async function writeFirstScreens(siteHome: string): Promise<void> {
   const file = path.join(PAGE, 'index.html');
   const page = readFileSync(file, 'utf8').replace(
     '<script src="./early.js">',
-    `${sentences()}<script src="./${keepForever('early.js')}">`,
+    `${needed('', ['main'])}<script src="./${keepForever('early.js')}">`,
   );
-  writeFileSync(path.join(PAGE, 'page.html'), page);
+  const ofPages = Object.entries(NEEDED).map(([at, parts]) => needed(at, parts));
+  writeFileSync(
+    path.join(PAGE, 'page.html'),
+    page.replace('<script', (script) => ofPages.join('') + script),
+  );
   const folder = mkdtempSync(path.join(ROOT, 'dist', 'first-screen-'));
   try {
     const built = await buildForNode('pages/first-screen.ts', folder);

@@ -2,6 +2,7 @@
 import { tick, type Component } from 'svelte';
 import { createRouter, type RouterApi } from 'sv-router';
 import type { PageAddress } from '../../shared/wire/page-addresses.ts';
+import { nextTask } from './frame-queue.ts';
 import { latePage } from './late-page.svelte.ts';
 
 /** Most pages come as a file of their own, when their address is asked for. */
@@ -16,7 +17,11 @@ let shown: string | null = null;
 
 /** Called once, before anything else here. */
 export function startRouter(pages: Pages, onshown: (pathname: string) => void = () => undefined): void {
-  const beforeLoad = (): void => latePage.want(true);
+  const beforeLoad = async (): Promise<void> => {
+    latePage.want(true);
+    // The first page is made in a task of its own, after the frame around it.
+    if (shown === null) await nextTask();
+  };
   const afterLoad = async (at: { readonly pathname: string }): Promise<void> => {
     latePage.want(false);
     onshown(at.pathname);

@@ -1,4 +1,4 @@
-// Before the first paint: the remembered theme, the reader's language, and the sentences of the first page in that language.
+// Before the first paint: the remembered theme, the reader's language, and the files that this address needs.
 {
   const page = document.documentElement;
   // Storage may be forbidden. The names are those of client/browser/storage.ts.
@@ -20,9 +20,11 @@
   const preferred = [recall('language') ?? '', ...navigator.languages].map((tag) => tag.toLowerCase().split('-')[0]);
   page.lang = preferred.find((tag) => tag === 'en' || tag === 'zh') === 'zh' ? 'zh-CN' : 'en';
 
-  const sentences = document.querySelector(`meta[name='sentences'][lang='${page.lang}']`);
-  if (sentences !== null) {
-    const file = { rel: 'preload', as: 'fetch', crossOrigin: 'anonymous', href: sentences.content };
-    document.head.append(Object.assign(document.createElement('link'), file));
+  // Without this, the page's own files would be asked for only after the first script has run. See tools/first-screen.ts.
+  const address = location.pathname.slice((page.dataset.base ?? '').length);
+  for (const { lang, dataset, content } of document.querySelectorAll("meta[name='needed']")) {
+    if (!['', page.lang].includes(lang) || !new RegExp(dataset.at).test(address)) continue;
+    const how = lang === '' ? { rel: 'modulepreload' } : { rel: 'preload', as: 'fetch' };
+    document.head.append(Object.assign(document.createElement('link'), how, { crossOrigin: '', href: content }));
   }
 }
