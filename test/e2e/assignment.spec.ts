@@ -99,7 +99,6 @@ test('the tab of lessons, and the page behind the link, look right', async ({ br
   await page.goto(new URL(await link.inputValue()).pathname);
   await expect(page.getByRole('combobox')).toBeVisible();
   await lookAround(page, 'assignment-page');
-  await page.context().close();
 });
 
 /** Officer 1 from the first letter to dawn, without any help; of the questions the second one is answered rightly. */

@@ -166,7 +166,6 @@ test('a class, from its opening to its records', async ({ page, browser, baseURL
   const walls = await openWalls(page, code, browser, origin);
   for (const wall of walls) await expect(wall.getByText(/^Well played|^打得好/)).toBeVisible();
   await lookAtWalls(walls, 'end-without-lesson');
-  for (const wall of walls) await wall.context().close();
 });
 
 test('the plan: what the instructor sees at each step, and what the wall shows to it', async ({
@@ -234,5 +233,4 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   await lookAround(page, 'class-now-end', LOOKS);
   await hold(page, 'rooms');
   await onWall('rooms', 'Room 1');
-  for (const one of walls) await one.context().close();
 });

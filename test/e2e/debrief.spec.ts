@@ -147,7 +147,6 @@ test('an instructor leads three students; one wanders off and comes back, one re
     await expect(number).toHaveValue('4');
     await expect(page.getByText('Following you: 0, on their own: 0')).toBeVisible();
   });
-  for (const person of [ann, bo, cem]) await person.page.context().close();
 });
 
 test('a host without a class leads whoever is in the room', async ({ browser, page }) => {
@@ -170,5 +169,4 @@ test('a host without a class leads whoever is in the room', async ({ browser, pa
   await page.goBack();
   await expect(bar(guest.page)).toBeHidden();
   await expect(guest.page.getByRole('heading', { name: 'The verdict' })).toBeVisible();
-  await guest.page.context().close();
 });

@@ -1,7 +1,15 @@
 /** The page of every test is watched: nothing leaves the origin, and the page and its policy are at peace. */
 import { expect, test as base, type ConsoleMessage } from '@playwright/test';
 
-export const test = base.extend({
+export const test = base.extend<{ readonly othersLeave: null }>({
+  // A page that a test has opened besides would go on playing, and slow all later tests.
+  othersLeave: [
+    async ({ browser }, use) => {
+      await use(null);
+      for (const context of browser.contexts()) await context.close();
+    },
+    { auto: true },
+  ],
   page: async ({ page, baseURL }, use) => {
     const trouble: string[] = [];
     page.on('request', (request) => {

@@ -68,7 +68,6 @@ test('a code may be typed any way, and seats fill before everyone’s eyes', asy
   await expect(page.getByRole('heading', { name: 'What happened' })).toBeVisible();
   // The button that began it is gone; the keyboard goes on with what has come instead.
   await expect(page.locator('main')).toBeFocused();
-  await guest.page.context().close();
 });
 
 test('F6: a place that is open twice says so in both tabs', async ({ page, context }) => {
@@ -89,7 +88,6 @@ test('a name may hold anything, and is only ever text', async ({ page, browser }
   const name = page.getByText('<b>x</b> عبد', { exact: true });
   await expect(name).toBeVisible();
   expect(await name.evaluate((element) => element.tagName)).toBe('BDI');
-  await guest.page.context().close();
 });
 
 test('whoever is removed is told, and comes again once the host agrees', async ({ page, browser }) => {
@@ -106,7 +104,6 @@ test('whoever is removed is told, and comes again once the host agrees', async (
   await expect(page.getByText('Bob asks to come in.')).toBeVisible();
   await page.getByRole('button', { name: 'Let them in' }).click();
   await expect(guest.page.getByRole('heading', { name: 'Seats' })).toBeVisible();
-  await guest.page.context().close();
 });
 
 test('two people at one browser have a place each, and the host keeps theirs', async ({ page, context }) => {

@@ -51,5 +51,4 @@ test('where the page cannot start it says so, in both languages, without any scr
   await expect(page.locator('h1:visible')).toHaveCount(1);
   await expect(page.getByText('Your browser may be too old.')).toBeVisible({ timeout: 30_000 });
   await expect(page.getByText('你的浏览器可能太旧')).toBeVisible();
-  await context.close();
 });

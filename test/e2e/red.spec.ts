@@ -74,5 +74,4 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   // It was listening: every walker came over this very line.
   expect(told.join()).toContain('"departed"');
   for (const player of players) player.close();
-  await red.page.context().close();
 });

@@ -140,5 +140,4 @@ test('the dialog, its link, and what the link leads to: nothing sticks out, and 
   await seen.goto(`/replay/shared#${'x'.repeat(40)}`);
   await expect(seen.getByRole('alert')).toBeVisible();
   await lookAround(seen, 'shared-damaged');
-  await seen.context().close();
 });

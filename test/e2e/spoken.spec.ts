@@ -118,5 +118,4 @@ test('a class: a place, a game, time that stands still, a question, what came of
   await instructor.button(/Yes, end/).click();
   await ear.hears(/^The game is over\. The verdict: /, /^What was true in your room$/);
   ann.close();
-  await context.close();
 });
