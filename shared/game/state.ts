@@ -28,8 +28,8 @@ export interface GameState {
   messengers: Map<string, Messenger>;
   /** How many messengers ever left with each letter of which there are copies. */
   readonly copies: Map<string, number>;
-  /** How many letters went each way, by sender and addressee: what names the chance of the next one. */
-  readonly written: Map<Seat, Map<Seat, number>>;
+  /** How many letters went each way, by wayOf: what names the chance of the next one. */
+  readonly written: Map<string, number>;
   /** The highest number that each player has written or read. */
   readonly known: Map<Seat, number>;
   /** How far each line of the valley's script has come. */
@@ -57,20 +57,20 @@ export function messengerKey({ letter, copy }: Pick<Messenger, 'letter' | 'copy'
   return `${letter} ${copy}`;
 }
 
-function countLetter({ written }: GameState, { from, to }: Letter): void {
-  const counts = written.get(from) ?? new Map<Seat, number>();
-  written.set(from, counts.set(to, (counts.get(to) ?? 0) + 1));
+const wayOf = ({ from, to }: Pick<Letter, 'from' | 'to'>): string => `${from} ${to}`;
+
+function countLetter({ written }: GameState, letter: Letter): void {
+  const way = wayOf(letter);
+  written.set(way, (written.get(way) ?? 0) + 1);
 }
 
 /**
  * The chance for the next letter from one seat to another. It is named by the two seats and their letter count. So
  * letters to other seats do not change what this addressee sees.
  */
-export function chanceOfNext(
-  { header, digest, written }: GameState,
-  { from, to }: Pick<Letter, 'from' | 'to'>,
-): Chance {
-  return chanceOf(header.seed, `${from} ${to} ${(written.get(from)?.get(to) ?? 0) + 1}`, digest);
+export function chanceOfNext({ header, digest, written }: GameState, way: Pick<Letter, 'from' | 'to'>): Chance {
+  const name = wayOf(way);
+  return chanceOf(header.seed, `${name} ${(written.get(name) ?? 0) + 1}`, digest);
 }
 
 export function hasEnded({ referee }: GameState): boolean {
