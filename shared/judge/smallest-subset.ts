@@ -90,17 +90,22 @@ function smallestMeeting(cores: readonly Part[]): Part | null {
   let steps = 0;
   for (let size = 0; size <= cores.length; size += 1) {
     const found: Part[] = [];
-    const extend = (part: Part): void => {
+    // `open`: the cores that this part does not meet yet.
+    const extend = (part: Part, open: readonly Part[]): void => {
       steps += 1;
       if (steps > MOST_STEPS) return;
-      const missed = cores.find((core) => !core.some((i) => part.includes(i)));
+      const [missed] = open;
       if (!missed) {
         found.push([...part].sort((a, b) => a - b));
       } else if (part.length < size) {
-        for (const i of missed) extend([...part, i]);
+        for (const i of missed)
+          extend(
+            [...part, i],
+            open.filter((core) => !core.includes(i)),
+          );
       }
     };
-    extend([]);
+    extend([], cores);
     if (steps > MOST_STEPS) return null;
     if (found.length > 0) return found.reduce((best, part) => (isEarlier(part, best) ? part : best));
   }
