@@ -12,9 +12,6 @@ const LEFT_OUT = [
   ...['OptimizationHints', 'PaintHolding', 'PreconnectToSearch', 'ThirdPartyStoragePartitioning'],
 ];
 
-/** Tests that take more than half a minute, most of it waiting. */
-const LONG = /(red-alone|newcomer|class-look|class-plan|class|kill|alone|debrief)\.spec\.ts$/;
-
 const port = Number(process.env['E2E_PORT'] ?? 3210);
 
 export default defineConfig({
@@ -22,12 +19,7 @@ export default defineConfig({
   outputDir: 'test-results/e2e',
   fullyParallel: true,
   // Two cores: while one test waits for its bots, others go on.
-  workers: 4,
-  // The longest begin first, so that none of them ends alone.
-  projects: [
-    { name: 'long', testMatch: LONG },
-    { name: 'short', testIgnore: LONG },
-  ],
+  workers: 5,
   // A busy machine is slow, not wrong. A test waits less than this only where it then tries something else.
   timeout: 600_000,
   expect: { timeout: 60_000, toPass: { timeout: 120_000 } },
@@ -44,7 +36,7 @@ export default defineConfig({
       executablePath: chromiumPath() ?? '/usr/bin/chromium',
       args: [
         // Pages live for seconds: what is compiled for long runs comes too late for them.
-        '--js-flags=--no-maglev --no-opt --single-threaded-gc',
+        '--js-flags=--max-lazy --no-maglev --no-opt --single-threaded-gc',
         ...['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking'],
         ...['--disable-component-update', '--disable-sync'],
         `--disable-features=${LEFT_OUT.join(',')}`,

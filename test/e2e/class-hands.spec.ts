@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { instructorAt, type Instructor } from './table/class.ts';
+import { instructorAt, type Instructor, setSpeed } from './table/class.ts';
 
 async function fill(instructor: Instructor, origin: string, count: number): Promise<readonly LiveStudent[]> {
   const students = Array.from({ length: count }, (_, i) => new LiveStudent(origin, `student ${i + 1}`));
@@ -73,6 +73,7 @@ async function leadOn(instructor: Instructor, first: LiveStudent, press: (next: 
   await first.until(() => first.room?.game?.running === true, 'the game');
   await press(instructor.next('Ask them now'));
   await first.until(() => first.desk.ask?.on === true && first.room?.game?.running === false, 'the question');
+  await setSpeed(instructor.page, 8);
   await press(instructor.next('Show the answers'));
   await first.until(() => (first.desk.ask?.outcome ?? null) !== null, 'what was true');
   await press(instructor.next('Look back'));

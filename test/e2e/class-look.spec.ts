@@ -2,6 +2,7 @@
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
+import { setSpeed } from './table/class.ts';
 import { look, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
 
 const LIGHT = { locale: 'en-US', colorScheme: 'light' } as const;
@@ -216,6 +217,7 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   await press(page, /Show the answers|公布答案/);
   await onWall('last-orders', 'Dawn is near');
   await lookAround(page, 'class-now-last-orders', LOOKS);
+  await setSpeed(page, 8);
   await onWall('result', /No letter can prove/);
   await lookAround(page, 'class-now-shown', LOOKS);
 

@@ -6,7 +6,7 @@ import type { Seat } from '../../shared/paxos/seats.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { playRound } from '../support/live-round.ts';
 import { expect, test } from './fixtures.ts';
-import { attend } from './table/class.ts';
+import { attend, setSpeed } from './table/class.ts';
 import { look, PHONE } from './table/look.ts';
 import type { Person } from './table/person.ts';
 
@@ -120,7 +120,9 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
     expect(await wall.locator('body').innerText()).not.toMatch(OUTCOMES);
     expect(await wall.locator('body').innerText()).not.toMatch(/right/);
     await lookAtWall(wall, '5-last-orders');
+    await setSpeed(desk, 8);
     await expect(wall.getByText(/\d right/).first()).toBeVisible();
+    await setSpeed(desk, 1);
     await lookAtWall(wall, '5-result');
   });
 
@@ -133,13 +135,16 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
   });
 
   await test.step('the second game, and to the end', async () => {
-    for (const scene of [
-      /Agree on one time/,
-      /Is an attack time chosen by now/,
-      /No letter can prove/,
-      /Look back/,
-      /Well played/,
-    ]) {
+    for (const [does, scene] of [
+      ['Begin', /Agree on one time/],
+      ['Ask them now', /Is an attack time chosen by now/],
+      ['Show the answers', /No letter can prove/],
+      ['Look back', /Look back/],
+      ['Take home', /Well played/],
+    ] as const) {
+      if (does === 'Show the answers') await setSpeed(desk, 8);
+      // The wall may show a step before the desk does. Until then the button still asks for that same step.
+      await expect(next(desk).locator('b').first()).toContainText(does);
       await next(desk).click();
       await expect(wall.getByText(scene).first()).toBeVisible();
     }

@@ -6,7 +6,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { send } from './table/officer.ts';
 import { Person } from './table/person.ts';
-import { attend, instructorAt } from './table/class.ts';
+import { attend, instructorAt, setSpeed } from './table/class.ts';
 
 const NAMES = ['Ann', 'Bo', '王小明', 'Chen', 'Dina', 'Eli', 'Fay', 'Gus', 'Hana', 'Ivo', 'Jun', 'Kim'];
 /** Those whose pages are looked at. Programs sit where the others would. */
@@ -97,6 +97,7 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
     await sheet.getByRole('button', { name: 'Send my answers' }).click();
     await expect(sheet.getByText('Your answers are sent.')).toBeVisible();
     await expect(page.getByText('1 of 12 have answered')).toBeVisible();
+    await setSpeed(page, 8);
     await instructor.next('Show the answers').click();
     await expect(student('Kim').page.getByText('What was true in your room').first()).toBeVisible();
     await page.getByRole('region', { name: 'Question 1' }).getByRole('button', { name: 'Close the answers' }).click();
@@ -105,6 +106,7 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
 
   await test.step('the next round, with officers and generals changed', async () => {
     await expect(student('Ann').page.getByRole('heading', { name: 'The verdict' })).toBeVisible();
+    await setSpeed(page, 1);
     await instructor.button('Next round, seats change').click();
     await instructor.button('Start').click();
     await student('Ann').atTable('A1');
@@ -130,6 +132,5 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
     const acts = Object.entries(files).find(([name]) => name.endsWith('acts.csv'));
     expect(new TextDecoder().decode(acts?.[1])).toContain('prepare');
   });
-  for (const person of students.values()) await person.page.context().close();
   for (const program of programs) program.close();
 });

@@ -1,12 +1,25 @@
 /** The page of every test is watched: nothing leaves the origin, and the page and its policy are at peace. */
 import { expect, test as base, type ConsoleMessage } from '@playwright/test';
 
+/** Playwright reads the stack at each step, and looks for a source map for each frame. Only our own files have one. */
+const withSourceMaps = Error.prepareStackTrace.bind(Error);
+Error.prepareStackTrace = (error, frames) => {
+  const head = String(withSourceMaps(error, []));
+  const lineOf = (frame: NodeJS.CallSite & { toString: () => string }): string =>
+    frame.getFileName()?.endsWith('.ts') === true
+      ? String(withSourceMaps(error, [frame])).slice(head.length)
+      : `\n    at ${frame.toString()}`;
+  return head + frames.map(lineOf).join('');
+};
+
 export const test = base.extend<{ readonly othersLeave: null }>({
   // A page that a test has opened besides would go on playing, and slow all later tests.
   othersLeave: [
     async ({ browser }, use) => {
+      // Those of a beforeAll stay.
+      const before = browser.contexts();
       await use(null);
-      for (const context of browser.contexts()) await context.close();
+      for (const context of browser.contexts()) if (!before.includes(context)) await context.close();
     },
     { auto: true },
   ],

@@ -1,5 +1,6 @@
 /** A class at real browsers: its instructor, and students who come in by its code. */
 import type { Browser, BrowserContextOptions, Locator } from '@playwright/test';
+import { LiveInstructor } from '../../support/live-class.ts';
 import { expect } from '../fixtures.ts';
 import { Person } from './person.ts';
 
@@ -45,6 +46,25 @@ export async function instructorAt(page: Person['page']): Promise<Instructor> {
   const instructor = new Instructor(page, 'Ms Wu');
   await instructor.openClass();
   return instructor;
+}
+
+/** Game time in all rooms of the class that this page leads. Nobody reads along while the last orders take their 30 seconds. */
+export async function setSpeed(desk: Person['page'], speed: 1 | 8): Promise<void> {
+  const { origin, pathname } = new URL(desk.url());
+  const instructor = new LiveInstructor(origin, 'instructor');
+  instructor.code = pathname.slice('/desk/'.length);
+  const token = await desk.evaluate((code) => localStorage.getItem(`desk/${code}`) ?? '', instructor.code);
+  await instructor.enterClass(token);
+  for (const room of instructor.desk.rooms) {
+    await instructor.request('enter', { code: room, token, session: null, have: 0, beside: true });
+    const answer = await instructor.request('arrange', {
+      id: crypto.randomUUID(),
+      room,
+      command: { type: 'speed', speed },
+    });
+    expect(answer).toMatchObject({ ok: true });
+  }
+  instructor.close();
 }
 
 /** From the home page, as the code is read out. */
