@@ -36,6 +36,7 @@ export const chunkGroups = (): Rolldown.CodeSplittingGroup[] => [
   group('table', GAME),
   group('records', REPLAY, ['pages/VerdictPage', 'dashboard/rooms/RoomsBoard']),
   group('diagram', REPLAY, ['diagram/Diagram']),
+  group('VerdictSheet', ['judge/VerdictSheet']),
   group('ReplayPage', ['pages/ReplayPage']),
   group('ReplayDesk', ['replay/ReplayDesk']),
 ];
@@ -43,7 +44,7 @@ export const chunkGroups = (): Rolldown.CodeSplittingGroup[] => [
 /** Much of each of these files runs as soon as it has come. */
 const RUNS_AT_ONCE = [
   ...['index', 'rules', 'room', 'table', 'records', 'diagram'],
-  ...['ReplayPage', 'OpenSession', 'ReplayDesk', 'WhyPanel', 'VerdictSheet', 'FourLines'],
+  ...['ReplayPage', 'OpenSession', 'ReplayDesk', 'WhyPanel', 'VerdictSheet'],
 ];
 
 /** Chromium compiles a file with this first line in another thread, while it comes. That is a third of a page's first work. */
