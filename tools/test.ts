@@ -1,5 +1,5 @@
 /** npm test: everything, the tests in a real browser included. Arguments are passed to vitest, and then it runs alone. */
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { buildIfStale } from './build.ts';
 import { ensureChromium } from './chromium.ts';
@@ -67,17 +67,33 @@ const browserCount = (report: unknown): Count => {
   return { passed: stats.expected + stats.flaky, failed: stats.unexpected + errors.length };
 };
 
+interface UnitFile {
+  readonly name: string;
+  readonly assertionResults: readonly { readonly fullName: string; readonly failureMessages: readonly string[] }[];
+}
+
+/** A line for each. The browser's tests print much after them, and a long output is read from its end. */
+function failedUnitTests(): readonly string[] {
+  if (!existsSync(UNIT)) return [];
+  const { testResults } = JSON.parse(readFileSync(UNIT, 'utf8')) as { testResults: readonly UnitFile[] };
+  return testResults.flatMap(({ name, assertionResults }) =>
+    assertionResults.flatMap(({ fullName, failureMessages: [why] }) =>
+      why === undefined ? [] : `${path.relative(ROOT, name)}: ${fullName}: ${why.split('\n')[0]}`,
+    ),
+  );
+}
+
 /** Before tests are run whose results are to be counted. */
 export function forgetResults(): void {
   rmSync(RESULTS, { recursive: true, force: true });
   mkdirSync(RESULTS, { recursive: true });
 }
 
-/** Of all that ran since: the last line of what is printed. */
+/** Of all that ran since: the last lines of what is printed. */
 export function totals(withBrowser = true): string {
   const counts = [counted(UNIT, unitCount), ...(withBrowser ? [counted(BROWSER, browserCount)] : [])];
   const sum = (what: keyof Count): number => counts.reduce((total, count) => total + count[what], 0);
-  return `${sum('passed')} passed, ${sum('failed')} failed`;
+  return [...failedUnitTests(), `${sum('passed')} passed, ${sum('failed')} failed`].join('\n');
 }
 
 if (import.meta.filename === process.argv[1]) {
