@@ -66,6 +66,8 @@ export class DebriefFollow {
   take({ room, cursor }: DebriefFrame): void {
     if (room !== this.#room) return;
     this.cursor = cursor;
+    // The move that is on its way would begin it again, with nobody to end it.
+    if (cursor === null && this.#flying) this.stop();
     // Another page that moves has relieved this one.
     if (cursor === null || (this.leading && !this.#isOwn(cursor) && !this.#flying)) this.#end();
   }

@@ -94,6 +94,13 @@ describe('whoever leads', () => {
     expect(led).toMatchObject({ leading: false, refusal: null });
   });
 
+  test('a move that crosses the end on its way does not bring the debrief back', () => {
+    led.begin(at(3));
+    expect(line.take('lead').request).toEqual({ cursor: at(3) });
+    led.take({ room: null, cursor: null });
+    expect(line.take('lead').request).toEqual({ cursor: null });
+  });
+
   test('another page that moves relieves this one, which sends nothing more; its own moves do not', async () => {
     led.begin(at(0));
     line.take('lead').answer(NOBODY);
