@@ -146,6 +146,7 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
       // The wall may show a step before the desk does. Until then the button still asks for that same step.
       await expect(next(desk).locator('b').first()).toContainText(does);
       await next(desk).click();
+      await expect(next(desk).locator('b').first()).not.toContainText(does);
       await expect(wall.getByText(scene).first()).toBeVisible();
     }
     await lookAtWall(wall, '7-end');

@@ -142,6 +142,10 @@
   .go:hover {
     background: #fffefa;
   }
+  /* Its words change by themselves. A press that began on a line that has gone would be lost. */
+  .go > :global(*) {
+    pointer-events: none;
+  }
   .go span {
     display: grid;
     min-width: 0;
