@@ -8,6 +8,7 @@ import type { DeskView, StudentView } from '../../shared/wire/class-view.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
 import { LivePlayer, type LineOptions } from './live-player.ts';
 import type { LiveServer } from './live-server.ts';
+import { PATIENCE_MS } from './patience.ts';
 
 /** Letters at once, bots that do not wait, and nobody's word against anybody's. */
 export const QUICK: ClassSettings = {
@@ -43,10 +44,11 @@ export class LiveStudent extends LivePlayer {
   async enterRoom(): Promise<void> {
     await this.until(() => this.desk.place !== null, 'a place');
     this.code = this.desk.place?.room ?? '';
+    const end = performance.now() + PATIENCE_MS;
     for (let tries = 0; ; tries += 1) {
       const answer = await this.enter();
       if (answer.ok) return;
-      if (tries > 50) throw new Error(`no way into the room: ${answer.code}`);
+      if (performance.now() > end) throw new Error(`no way into the room: ${answer.code}`);
       // The place is there as soon as the room's log has it.
       await setTimeout(tries);
     }

@@ -60,6 +60,7 @@ export class LivePlayer {
       forceNew: true,
       path: options.path ?? '/socket.io',
       reconnection: false,
+      timeout: PATIENCE_MS,
       transports: options.transports ?? ['websocket'],
       ...(options.headers ? { extraHeaders: options.headers } : {}),
     });

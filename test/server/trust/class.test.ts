@@ -190,8 +190,10 @@ describe('the instructor’s link', () => {
     const other = await startServer({ store: slow });
     const instructor = instructorAt(other);
     const code = await instructor.openClass();
-    await studentsAt(other, code, 1);
+    const [student] = await studentsAt(other, code, 1);
     await instructor.rule({ type: 'seat', all: false });
+    // Else the commit that is held below may be that of the seating.
+    await student?.enterRoom();
     const room = instructor.desk.rooms[0] ?? '';
     const thief = instructorAt(other);
     slow.slowCommits = true;
