@@ -19,6 +19,7 @@ export default defineConfig({
     hookTimeout: LONGEST_MS,
     // By default one core is left idle: of two that is half.
     maxWorkers: '100%',
+    sequence: { groupOrder: 2 },
     projects: [
       {
         extends: true,
@@ -37,6 +38,9 @@ export default defineConfig({
           name: 'server',
           environment: 'node',
           include: APART,
+          // They wait much. So they come first, while other checks use the cores.
+          sequence: { groupOrder: 1 },
+          maxWorkers: 3,
           isolate: false,
           globalSetup: 'test/support/postgres-end.ts',
         },

@@ -19,8 +19,8 @@ compileMessages();
 const failedSteps = [
   // Both kinds of tests start the built server.
   ...(await runAll([BUILD, FORMAT], 2)),
-  // Tests wait much, so both kinds begin at once. The third lane uses what they leave of two cores.
-  ...(await runAll([BROWSER_TESTS, UNIT_TESTS, ...lint(), SVELTE_CHECK, KNIP, ...TSC], 3)),
+  // Two lanes for two cores. Tests wait much, so both kinds begin at once. What never waits fills the end.
+  ...(await runAll([BROWSER_TESTS, UNIT_TESTS, ...lint(), SVELTE_CHECK, KNIP, ...TSC], 2)),
 ];
 console.log(failedSteps.length === 0 ? '\nAll is well.' : `\nFailed: ${failedSteps.join(', ')}`);
 console.log(totals());
