@@ -25,6 +25,10 @@ function countsIn(registry: Registry, name: string, help: string, label: string)
 
 const SECONDS = [0.0005, 0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.25, 0.5, 1, 2, 4];
 
+/** Once for a process, however many servers it has: these start a timer and an observer that nothing can stop. */
+const OF_PROCESS = new Registry();
+collectDefaultMetrics({ register: OF_PROCESS });
+
 export function newMetrics(): {
   readonly registry: Registry;
   readonly rooms: Gauge;
@@ -36,8 +40,7 @@ export function newMetrics(): {
   readonly storeFailures: Counter;
   readonly outdated: Counter;
 } {
-  const registry = new Registry();
-  collectDefaultMetrics({ register: registry });
+  const registry = Registry.merge([OF_PROCESS]);
   const registers = [registry];
   return {
     registry,
