@@ -15,6 +15,8 @@ const BITS = 1.6e6;
 const LINE = { offline: false, latency: 150, downloadThroughput: BITS / 8, uploadThroughput: BITS / 8 };
 /** The processor works at a quarter of its speed. */
 const SLOWER = 4;
+/** A person reads the first page before pressing. */
+const READS_MS = 6000;
 
 interface Visit {
   /** Milliseconds from asking for the page. */
@@ -29,13 +31,14 @@ interface Visit {
 
 type Noted = typeof globalThis & { readonly notes?: Partial<Visit> };
 
-/** Runs in the page: it presses the first button as soon as that works, and notes when. */
-const WATCH = `
+/** Runs in the page: it presses the first button as soon as that works, but not before `readsMs`. It notes when. */
+const watch = (readsMs: number): string => `
   globalThis.notes = { shift: 0 };
   new PerformanceObserver((list) => {
     for (const { value } of list.getEntries()) if (!('pressable' in notes)) notes.shift += value;
   }).observe({ type: 'layout-shift', buffered: true });
   const watching = setInterval(() => {
+    if (performance.now() < ${readsMs}) return;
     const start = document.querySelector('.start button.primary');
     if (!('pressable' in notes) && start !== null && start.closest('[inert]') === null) {
       notes.pressable = performance.now();
@@ -81,11 +84,11 @@ async function bareVisit(context: BrowserContext): Promise<number> {
   return Math.round(milliseconds);
 }
 
-async function visit(context: BrowserContext): Promise<Visit> {
+async function visit(context: BrowserContext, readsMs = 0): Promise<Visit> {
   const { page, devtools } = await slowPage(context);
   let bytes = 0;
   devtools.on('Network.loadingFinished', ({ encodedDataLength }) => (bytes += encodedDataLength));
-  await page.addInitScript(WATCH);
+  await page.addInitScript(watch(readsMs));
   await page.goto(`http://127.0.0.1:${server.port}/`, { waitUntil: 'commit' });
   await page.waitForFunction(() => (globalThis as Noted).notes?.pressable);
   const kilobytes = bytes / 1000;
@@ -109,16 +112,18 @@ function best(visits: readonly Visit[]): Visit {
 
 const cold: Visit[] = [];
 const warm: Visit[] = [];
+const reader: Visit[] = [];
 const bare: number[] = [];
 for (let round = 0; round < ROUNDS; round += 1) {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, locale: 'en-US' });
   cold.push(await visit(context));
   warm.push(await visit(context));
+  reader.push(await visit(context, READS_MS));
   bare.push(await bareVisit(context));
   await context.close();
 }
 await browser.close();
 await server.stop();
-const figures = { cold: best(cold), warm: best(warm), bare: { painted: Math.min(...bare) } };
+const figures = { cold: best(cold), warm: best(warm), reader: best(reader), bare: { painted: Math.min(...bare) } };
 console.table(figures);
 console.log(JSON.stringify(figures));

@@ -89,3 +89,8 @@ test('the first page, and each part that comes later, is light', () => {
   expect(before.size).toBeGreaterThan(20);
   expect(trouble.filter((one) => one !== null)).toEqual([]);
 });
+
+test('the first script begins with the line that lets Chromium compile it on its way', () => {
+  const [, text] = [...texts].find(([name]) => stem(name) === 'index') ?? [];
+  expect(text?.split('\n')[0]).toBe('//# allFunctionsCalledOnLoad');
+});
