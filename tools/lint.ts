@@ -11,7 +11,11 @@ const COMPONENTS = {
 /** Both read all that they know where no file is named. */
 export const lint = (...files: readonly string[]): readonly Step[] => [
   packageStep('eslint', 'eslint/bin/eslint.js', [...orAll(files), '--max-warnings=0', '--no-warn-ignored'], COMPONENTS),
-  packageStep('oxlint', 'oxlint/bin/oxlint', ['--config=oxlint.config.js', ...orAll(files)]),
+  packageStep('oxlint', 'oxlint/bin/oxlint', [
+    '--config=oxlint.config.js',
+    '--no-error-on-unmatched-pattern',
+    ...orAll(files),
+  ]),
 ];
 const orAll = (files: readonly string[]): readonly string[] => (files.length > 0 ? files : ['.']);
 
