@@ -19,7 +19,7 @@ export default defineConfig({
     hookTimeout: LONGEST_MS,
     // By default one core is left idle: of two that is half.
     maxWorkers: '100%',
-    sequence: { groupOrder: 2 },
+    sequence: { groupOrder: 1 },
     projects: [
       {
         extends: true,
@@ -38,8 +38,8 @@ export default defineConfig({
           name: 'server',
           environment: 'node',
           include: APART,
-          // They wait much. So they come first, while other checks use the cores.
-          sequence: { groupOrder: 1 },
+          // They come last. Beside five browsers a server gets so little time that nginx takes it for dead.
+          sequence: { groupOrder: 2 },
           maxWorkers: 3,
           isolate: false,
           globalSetup: 'test/support/postgres-end.ts',
