@@ -38,7 +38,7 @@ export default defineConfig({
           name: 'server',
           environment: 'node',
           include: APART,
-          // They come last. Beside five browsers a server gets so little time that nginx takes it for dead.
+          // They come last. Beside five browsers a server gets little time, and nginx may take it for dead.
           sequence: { groupOrder: 2 },
           maxWorkers: 3,
           isolate: false,
