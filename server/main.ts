@@ -30,9 +30,9 @@ function readConfig(): Config {
   }
 }
 
-async function openStore({ data, database }: Config, log: Logger): Promise<Store> {
+async function openStore({ data, database, limits }: Config, log: Logger): Promise<Store> {
   if (database === null && data === ':memory:') return memoryStore(wallTime);
-  const opened = await (database === null ? openFolder(data, log) : openDatabase(database, log));
+  const opened = await (database === null ? openFolder(data, log) : openDatabase(database, log, limits));
   return typeof opened === 'string' ? fail(opened) : opened;
 }
 
@@ -49,7 +49,7 @@ const { http, close } = createApplication({
   config,
   store: await openStore(config, log),
   shared: config.database !== null,
-  together: config.database === null ? null : countingIn(config.database),
+  together: config.database === null ? null : countingIn(config.database, config.limits),
   log,
 });
 

@@ -6,16 +6,17 @@ import { Pool, type QueryConfig } from 'pg';
 import { RateLimiterPostgres } from 'rate-limiter-flexible';
 import { hashOf } from '../system/random-ids.ts';
 import { TEN_MINUTES } from './consume.ts';
+import type { Limits } from './limits.ts';
 
 /** Adds one. Resolves to what all servers have counted, or 0 where nobody knows. */
 export type CountTogether = (key: string) => Promise<number>;
 
-export function countingIn(database: string): CountTogether {
+export function countingIn(database: string, { databaseMs }: Pick<Limits, 'databaseMs'>): CountTogether {
   const pool = new Pool({
     connectionString: database,
     max: 1,
-    connectionTimeoutMillis: 3000,
-    query_timeout: 2000,
+    connectionTimeoutMillis: 2 * databaseMs,
+    query_timeout: databaseMs,
     allowExitOnIdle: true,
     application_name: 'three-armies',
   });

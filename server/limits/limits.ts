@@ -11,6 +11,8 @@ export const LIMITS = {
   socketsPerAddress: 8000,
   /** A socket that answers no ping within this time is dead. On a bad line a ping waits behind what is long. */
   pongMs: 7000,
+  /** A line to PostgreSQL is dead when a write takes longer. Connecting may take twice as long, and reading twenty times. */
+  databaseMs: 1500,
   /** Bytes of one message; anything larger closes the socket that sent it. A roster of the longest names and ids fits in. */
   messageBytes: 192 * 1024,
   /** Bytes of a record that somebody wants to go on with in a new room: to read so much takes less than 50 ms. */

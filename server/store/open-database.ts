@@ -6,10 +6,6 @@ import type { Store } from '../../shared/host/base/store.ts';
 import { prepareTables } from './postgres-schema.ts';
 import { postgresStore, TYPES } from './postgres-store.ts';
 
-/** Milliseconds. A line that is dead says nothing: who waits for it gives up, and tries another. */
-const CONNECTING_MS = 3000;
-const WRITING_MS = 1500;
-const READING_MS = 30_000;
 const READERS = 4;
 
 /** By the codes of Node and of PostgreSQL, or by the words of what has no code. */
@@ -49,20 +45,20 @@ function troubleWith(address: string, error: unknown): string {
 export interface DatabaseOptions {
   /** Of the logs that this server can read. */
   readonly version?: number;
-  /** Milliseconds after which a silent line counts as dead, in place of the usual ones. */
-  readonly patience?: number;
+  /** The limit of this name. A dead line says nothing: who waits for it gives up, and tries another. */
+  readonly databaseMs: number;
 }
 
 export async function openDatabase(
   address: string,
   log: Pick<Log, 'warn'>,
-  { version = LOG_VERSION, patience }: DatabaseOptions = {},
+  { version = LOG_VERSION, databaseMs }: DatabaseOptions,
 ): Promise<Store | string> {
   const poolOf = (max: number, query_timeout: number): Pool => {
     const config: PoolConfig = { connectionString: address, max, query_timeout, types: TYPES };
     const pool = new Pool({
       ...config,
-      connectionTimeoutMillis: patience ?? CONNECTING_MS,
+      connectionTimeoutMillis: 2 * databaseMs,
       keepAlive: true,
       application_name: 'three-armies',
     });
@@ -74,8 +70,8 @@ export async function openDatabase(
     pool.on('connect', (client) => client.on('error', () => undefined));
     return pool;
   };
-  const writing = poolOf(1, patience ?? WRITING_MS);
-  const reading = poolOf(READERS, patience ?? READING_MS);
+  const writing = poolOf(1, databaseMs);
+  const reading = poolOf(READERS, 20 * databaseMs);
   try {
     // This may take longer than a commit, and waits for others who do the same.
     const client = await reading.connect();

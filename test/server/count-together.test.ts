@@ -7,6 +7,7 @@ import type { Clock } from '../../shared/host/base/clock.ts';
 import { openDatabase } from '../../server/store/open-database.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { fakeClock } from '../support/fake-clock.ts';
+import { TEST_LIMITS } from '../support/patience.ts';
 import { newDatabase } from '../support/postgres.ts';
 
 const GUEST = { address: '192.0.2.7', counted: 0, gone: false };
@@ -23,7 +24,7 @@ function serverAt(address: string) {
       return () => undefined;
     },
   };
-  const counting = countingIn(address);
+  const counting = countingIn(address, TEST_LIMITS);
   let counted: readonly Promise<number>[] = [];
   const together: CountTogether = (key) => {
     const all = counting(key);
@@ -47,7 +48,7 @@ function serverAt(address: string) {
 
 test.runIf(hasPostgres)('whoever has guessed too much at one server guesses in turns at the others', async () => {
   const address = await newDatabase();
-  const store = await openDatabase(address, { warn: () => undefined });
+  const store = await openDatabase(address, { warn: () => undefined }, TEST_LIMITS);
   if (typeof store === 'string') throw new Error(store);
   const [one, other] = [serverAt(address), serverAt(address)];
   for (let i = 0; i < MOST; i += 1) expect(await one()).toBe(true);

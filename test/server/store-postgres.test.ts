@@ -10,11 +10,12 @@ import { append, lineAt, linesOf, storeContract } from '../support/store-contrac
 
 if (!hasPostgres) console.warn('PostgreSQL is not installed: the tests of its store are skipped.');
 
-const SILENT = { warn: () => undefined };
 const EMPTY = 'DELETE FROM three_armies.heads; DELETE FROM three_armies.log; DELETE FROM three_armies.names';
 
+const tryToOpen = (address: string) => openDatabase(address, { warn: () => undefined }, { databaseMs: PATIENCE_MS });
+
 async function opened(address: string): Promise<Store> {
-  const store = await openDatabase(address, SILENT, { patience: PATIENCE_MS });
+  const store = await tryToOpen(address);
   if (typeof store === 'string') throw new Error(store);
   return store;
 }
@@ -172,7 +173,7 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
         change(url);
         url.password = 'secret';
       });
-      const said = await openDatabase(wrong, SILENT);
+      const said = await tryToOpen(wrong);
       expect(said).toMatch(words);
       expect(said).toMatch(/^The games cannot be kept in the database \w+ at /);
       expect(said).not.toContain('secret');
@@ -182,18 +183,13 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
       await sql(address, `DROP ROLE IF EXISTS student; CREATE ROLE student LOGIN`);
       const fresh = new URL(await newDatabase());
       fresh.username = 'student';
-      expect(await openDatabase(fresh.href, SILENT)).toMatch(/This user may not make tables there\. .*GRANT CREATE/);
+      expect(await tryToOpen(fresh.href)).toMatch(/This user may not make tables there\. .*GRANT CREATE/);
       const newer = await newDatabase();
       await (await opened(newer)).close();
       await sql(newer, 'UPDATE three_armies.version SET number = 99');
-      expect(await openDatabase(newer, SILENT)).toMatch(/used by a newer Three Armies\.\nUpdate this one\./);
+      expect(await tryToOpen(newer)).toMatch(/used by a newer Three Armies\.\nUpdate this one\./);
       await sql(address, `CREATE DATABASE latin ENCODING 'LATIN1' TEMPLATE template0`);
-      expect(
-        await openDatabase(
-          at((url) => (url.pathname = '/latin')),
-          SILENT,
-        ),
-      ).toMatch(/It keeps texts as LATIN1\./);
+      expect(await tryToOpen(at((url) => (url.pathname = '/latin')))).toMatch(/It keeps texts as LATIN1\./);
     });
   });
 });

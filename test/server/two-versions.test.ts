@@ -25,7 +25,7 @@ const log = pino({ level: 'silent' });
 
 /** So many versions ahead of this one, in its logs and on the wire. */
 async function serverOn(address: string, newer: number, port = 0): Promise<LiveServer> {
-  const store = await openDatabase(address, log, { version: LOG_VERSION + newer, patience: PATIENCE_MS });
+  const store = await openDatabase(address, log, { version: LOG_VERSION + newer, databaseMs: PATIENCE_MS });
   if (typeof store === 'string') throw new Error(store);
   return startServer({ store, shared: true, wireVersion: WIRE_VERSION + newer, port });
 }

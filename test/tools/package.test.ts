@@ -9,6 +9,7 @@ import { isBuilt } from '../../tools/build.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { build, type Container } from '../support/dockerfile.ts';
 import { seatTable } from '../support/live-table.ts';
+import { TEST_LIMITS } from '../support/patience.ts';
 import { newDatabase } from '../support/postgres.ts';
 import { readyAt } from '../support/server-process.ts';
 
@@ -86,6 +87,7 @@ test.runIf(hasPostgres)(
       PORT: '0',
       TRUST_PROXY,
       DATABASE_URL: await newDatabase(),
+      LIMITS: JSON.stringify(TEST_LIMITS),
     });
     const origin = await readyAt(server);
     expect((await fetch(`${origin}/readyz`)).status).toBe(200);
