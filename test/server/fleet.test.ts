@@ -6,6 +6,7 @@ import { hasPostgres } from '../../tools/local-postgres.ts';
 import { startFleet, type Fleet } from '../support/fleet.ts';
 import { playingClass } from '../support/playing-class.ts';
 import { isLong } from '../support/seeds.ts';
+import { measureSlowness } from '../support/slowness.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const isPossible = hasNginx && hasPostgres;
@@ -53,7 +54,9 @@ const TROUBLES: Readonly<Record<string, (fleet: Fleet) => Promise<() => Promise<
 test.runIf(isPossible)(
   'F1: whatever becomes of its server, a class goes on within 5 s: nothing acknowledged is lost or done twice',
   async ({ annotate }) => {
-    const fleet = await startFleet(temporaryFolder());
+    const slowness = measureSlowness();
+    await annotate(`timeouts × ${slowness}`);
+    const fleet = await startFleet(temporaryFolder(), slowness);
     const playing = await playingClass(SIZE.students, fleet.at);
     await playing.allActAgain();
     const waits: { readonly after: string; readonly took: number; readonly late: number }[] = [];
@@ -69,6 +72,6 @@ test.runIf(isPossible)(
     await playing.endAndExpectAll();
     await annotate(waits.map(({ after, took, late }) => `${after}: ${took} ms, ${late} late`).join('\n'));
     // A slow machine must not fail the short run.
-    expect(waits.filter(({ took, late }) => isLong && took > LONGEST_MS + LATE * late)).toEqual([]);
+    expect(waits.filter(({ took, late }) => isLong && took > LONGEST_MS * slowness + LATE * late)).toEqual([]);
   },
 );

@@ -3,36 +3,33 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
+import { LIMITS } from '../../server/limits/limits.ts';
 import type { Cluster } from '../../tools/local-postgres.ts';
 import { freePort } from '../../tools/free-port.ts';
 import { badLineTo, type BadLine } from './bad-line.ts';
 import { metricAt } from './eventually.ts';
 import { startBalancer, type Balancer } from './nginx.ts';
+import { TEST_LIMITS } from './patience.ts';
 import { newCluster } from './postgres.ts';
 import { readyAt, SERVER } from './server-process.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
-const LIMITS = JSON.stringify({ requestsPerSecond: 10_000, requestsAtOnce: 10_000 });
 
 export class FleetServer {
   readonly origin: string;
-  readonly #port: number;
-  readonly #database: string;
+  readonly #env: NodeJS.ProcessEnv;
   /** To the database. */
   readonly line: BadLine;
   #process: ChildProcess | null = null;
 
-  constructor(port: number, database: string, line: BadLine) {
-    this.#port = port;
+  constructor(port: number, settings: NodeJS.ProcessEnv, line: BadLine) {
     this.origin = `http://127.0.0.1:${port}`;
-    this.#database = database;
+    this.#env = { ...process.env, ...settings, HOST: '127.0.0.1', PORT: String(port) };
     this.line = line;
   }
 
   async start(): Promise<void> {
-    const env = { HOST: '127.0.0.1', PORT: String(this.#port), DATABASE_URL: this.#database, LIMITS };
-    const stdio = ['ignore', 'pipe', 'pipe'] as const;
-    this.#process = spawn(process.execPath, SERVER, { cwd: ROOT, stdio: [...stdio], env: { ...process.env, ...env } });
+    this.#process = spawn(process.execPath, SERVER, { cwd: ROOT, stdio: ['ignore', 'pipe', 'pipe'], env: this.#env });
     await readyAt(this.#process);
   }
 
@@ -57,15 +54,16 @@ export interface Fleet {
   readonly database: Cluster;
 }
 
-/** It ends with the test. */
-export async function startFleet(folder: string): Promise<Fleet> {
+/** It ends with the test. Its timeouts are those of the documents, times `slowness`. */
+export async function startFleet(folder: string, slowness: number): Promise<Fleet> {
+  const limits = { ...TEST_LIMITS, pongMs: LIMITS.pongMs * slowness, databaseMs: LIMITS.databaseMs * slowness };
   const cluster = await newCluster(path.join(folder, 'postgres'));
   const database = new URL(cluster.address);
   const servers: FleetServer[] = [];
   for (let i = 0; i < 3; i += 1) {
     const line = await badLineTo(Number(database.port));
     const address = database.href.replace(database.port, String(line.port));
-    servers.push(new FleetServer(await freePort(), address, line));
+    servers.push(new FleetServer(await freePort(), { DATABASE_URL: address, LIMITS: JSON.stringify(limits) }, line));
   }
   let nginx: Balancer | null = null;
   onTestFinished(async () => {
@@ -78,8 +76,7 @@ export async function startFleet(folder: string): Promise<Fleet> {
   nginx = await startBalancer(
     servers.map(({ origin }) => origin),
     path.join(folder, 'nginx'),
-    // With the very times of the documents.
-    (recipe) => recipe,
+    (ms) => ms * slowness,
   );
   const { origin: address } = nginx;
   return {

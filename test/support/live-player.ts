@@ -73,10 +73,11 @@ export class LivePlayer {
       if (event === 'log') this.take(data as LogFrame);
       this.#changed();
     });
-    this.socket.on('disconnect', () => {
+    const end = (): void => {
       this.#gone = true;
       this.#changed();
-    });
+    };
+    this.socket.on('disconnect', end).on('connect_error', end);
   }
 
   /** Rejects where nobody takes it in. */
@@ -101,6 +102,7 @@ export class LivePlayer {
     // The socket would keep the request for a connection that never comes.
     if (this.#gone) throw new Error(`${this.#name} is disconnected: ${name}`);
     return new Promise((resolve, reject) => {
+      if (!this.socket.connected) this.connected().catch(reject);
       this.socket.timeout(PATIENCE_MS).emit(name, payload, (error: Error | null, answer: Answer<Name>) => {
         if (error !== null) {
           reject(error);

@@ -37,15 +37,20 @@ export function startNginx(
   return start(folder, (port) => `server { listen 127.0.0.1:${port}; ${location} }`);
 }
 
-/** It takes no slow server for a dead one. */
-const patient = (said: string): string => said.replaceAll(/(proxy_\w+_timeout) \w+/g, `$1 ${PATIENCE_MS}ms`);
-
-/** In front of three. */
-export function startBalancer(servers: readonly string[], folder: string, change = patient): Promise<Balancer> {
+/** In front of three. `timeout` is given each timeout of the recipe. By default no slow server is taken for a dead one. */
+export function startBalancer(
+  servers: readonly string[],
+  folder: string,
+  timeout: (ms: number) => number = () => PATIENCE_MS,
+): Promise<Balancer> {
+  const timed = recipe('many-servers.md').replaceAll(
+    /(?<=proxy_\w+_timeout )(\d+)(m?s)/g,
+    (_, count: string, unit: string) => `${timeout(Number(count) * (unit === 's' ? 1000 : 1))}ms`,
+  );
   return start(folder, (port) =>
     servers.reduce(
       (said, origin, i) => said.replace(`10.0.0.${i + 1}:3000`, origin.replace('http://', '')),
-      change(recipe('many-servers.md')).replace('listen 80', `listen 127.0.0.1:${port}`),
+      timed.replace('listen 80', `listen 127.0.0.1:${port}`),
     ),
   );
 }

@@ -10,6 +10,7 @@ import { LiveInstructor, studentsAt } from './live-class.ts';
 import { AS_A_PAGE } from './live-player.ts';
 import { endAndRead } from './live-record.ts';
 import { secondTab } from './live-return.ts';
+import { PATIENCE_MS } from './patience.ts';
 import { StubbornPlayer } from './stubborn-player.ts';
 
 const ARMIES = 3;
@@ -50,8 +51,13 @@ export class PlayingClass {
   async allActAgain(since = performance.now()): Promise<Return> {
     const start = performance.now();
     const players = this.#rooms.flatMap((room) => [...room.players.values()]);
+    const idle = () => players.filter((player) => (this.#begun.get(player) ?? 0) < start).map(({ name }) => name);
     let looks = 0;
-    for (; players.some((player) => (this.#begun.get(player) ?? 0) < start); looks += 1) await setTimeout(LOOK_MS);
+    for (; idle().length > 0; looks += 1) {
+      if (looks * LOOK_MS > PATIENCE_MS) throw new Error(`waited in vain for ${idle().join(', ')}`);
+      // Whoever is refused for good ends the wait, and says why.
+      await Promise.race([setTimeout(LOOK_MS), this.#over]);
+    }
     const end = performance.now();
     return { took: Math.round(end - since), late: Math.round(end - start) - looks * LOOK_MS };
   }

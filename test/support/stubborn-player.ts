@@ -17,7 +17,7 @@ export class StubbornPlayer {
   line: LivePlayer;
   /** Commands that were acknowledged, in order. */
   readonly acknowledged: (PlayerCommand | WireCommand)[] = [];
-  readonly #name: string;
+  readonly name: string;
   #sent = 0;
   #returns = 0;
   #returning: Promise<void> | null = null;
@@ -25,7 +25,7 @@ export class StubbornPlayer {
   #back: Promise<string>;
 
   constructor(name: string, line: LivePlayer, back: Promise<string>) {
-    this.#name = name;
+    this.name = name;
     this.line = line;
     this.#back = back;
   }
@@ -42,14 +42,14 @@ export class StubbornPlayer {
   /** Resolves when it is acknowledged, however many servers that takes. */
   async do(command: PlayerCommand | WireCommand): Promise<void> {
     this.#sent += 1;
-    const id = `${this.#name}-number-${this.#sent}`;
+    const id = `${this.name}-number-${this.#sent}`;
     for (;;) {
       const answer = await this.line.act(command, id).catch(() => null);
       if (answer?.ok === true) {
         this.acknowledged.push(command);
         return;
       }
-      if (answer !== null && !RETRY.has(answer.code)) throw new Error(`${this.#name} was refused: ${answer.code}`);
+      if (answer !== null && !RETRY.has(answer.code)) throw new Error(`${this.name} was refused: ${answer.code}`);
       await this.return();
     }
   }
@@ -81,7 +81,7 @@ export class StubbornPlayer {
     for (;;) {
       const origin = await this.#back;
       this.#returns += 1;
-      const line = await tryToComeBack(origin, this.line, `${this.#name}-${this.#returns}`);
+      const line = await tryToComeBack(origin, this.line, `${this.name}-${this.#returns}`);
       if (line !== null) {
         this.line = line;
         return;
