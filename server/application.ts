@@ -15,7 +15,7 @@ import { serveUnder } from './http/base-path.ts';
 import { linkKeyIn } from './http/link-key.ts';
 import { createRoutes } from './http/routes.ts';
 import { oneOfMany } from './one-of-many.ts';
-import { judgeInThread } from './judge/judge-in-thread.ts';
+import type { JudgeGame } from '../shared/host/base/judge-game.ts';
 import { clientsBehind } from './system/client-address.ts';
 import { newMetrics } from './system/metrics.ts';
 import { lanOf } from './system/network-addresses.ts';
@@ -39,6 +39,7 @@ export interface ApplicationOptions {
   /** The newest that it speaks. A test has servers of two versions. */
   readonly wireVersion?: number;
   readonly store: Store;
+  readonly judge: JudgeGame;
   readonly log: Logger;
   readonly clock?: Clock;
   /** Milliseconds since 1970. */
@@ -73,14 +74,13 @@ export function createApplication(options: ApplicationOptions): Application {
   // A server that takes over from another has to read hundreds of rooms at once.
   const store = namingDamage(shared ? options.store : pacingReads(options.store, clock, memory / READING_BYTES), log);
   const metrics = newMetrics();
-  const judge = judgeInThread();
   const host = createHost({
     store,
     clock,
     wallTime,
     ids: { ...randomIds, ...options.ids },
     chance,
-    judge: judge.judge,
+    judge: options.judge,
     limits,
     log,
     metrics,
@@ -169,7 +169,6 @@ export function createApplication(options: ApplicationOptions): Application {
       await host.stop();
       await Promise.race([sockets.close(), later(FAREWELL_MS)]);
       for (const connection of connections) connection.destroy();
-      await judge.close();
       await store.close();
     },
   };

@@ -6,6 +6,7 @@ import { lanAddresses, listensEverywhere } from './system/network-addresses.ts';
 import { packageRoot } from './system/package-root.ts';
 import { createApplication } from './application.ts';
 import { wallTime } from './system/system-clock.ts';
+import { judgeInThread } from './judge/judge-in-thread.ts';
 import { countingIn } from './limits/count-together.ts';
 import { configFrom, type Config } from './config.ts';
 import { memoryStore } from '../shared/host/base/memory-store.ts';
@@ -48,6 +49,7 @@ const { http, close } = createApplication({
   page: path.join(ROOT, 'dist', 'client'),
   config,
   store: await openStore(config, log),
+  judge: judgeInThread(),
   shared: config.database !== null,
   together: config.database === null ? null : countingIn(config.database, config.limits),
   log,

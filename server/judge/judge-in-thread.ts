@@ -12,13 +12,8 @@ export interface JudgeAnswer {
   readonly judged: JudgedGame;
 }
 
-export interface JudgeThread {
-  readonly judge: JudgeGame;
-  readonly close: () => Promise<void>;
-}
-
-/** The thread begins with the first game, and again after it has broken down. */
-export function judgeInThread(): JudgeThread {
+/** The thread begins with the first game, and again after it has broken down. It ends with the process. */
+export function judgeInThread(): JudgeGame {
   const waiting = new Map<number, (judged: JudgedGame | null) => void>();
   let worker: Worker | null = null;
   let last = 0;
@@ -39,16 +34,11 @@ export function judgeInThread(): JudgeThread {
     return started;
   }
 
-  return {
-    judge: (text) =>
-      new Promise((resolve) => {
-        last += 1;
-        waiting.set(last, resolve);
-        worker ??= start();
-        worker.postMessage({ id: last, text } satisfies JudgeQuestion);
-      }),
-    close: async () => {
-      await worker?.terminate();
-    },
-  };
+  return (text) =>
+    new Promise((resolve) => {
+      last += 1;
+      waiting.set(last, resolve);
+      worker ??= start();
+      worker.postMessage({ id: last, text } satisfies JudgeQuestion);
+    });
 }

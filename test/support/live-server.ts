@@ -3,6 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { pino, type Logger } from 'pino';
 import { createApplication, type Application, type ApplicationOptions } from '../../server/application.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
+import { judgeInThread } from '../../server/judge/judge-in-thread.ts';
 import { LIMITS, type Limits } from '../../server/limits/limits.ts';
 import { trustedProxies } from '../../server/system/client-address.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
@@ -40,6 +41,9 @@ export interface LiveOptions {
   readonly wireVersion?: number;
 }
 
+/** One thread for all servers of these tests: from source it takes a second to start. */
+const judge = judgeInThread();
+
 export async function startServer(options: LiveOptions = {}): Promise<LiveServer> {
   const {
     store = memoryStore(Date.now),
@@ -68,6 +72,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
       trustsProxy: trustedProxies(trustProxy),
     },
     store,
+    judge,
     shared,
     wireVersion: options.wireVersion ?? WIRE_VERSION,
     log,
