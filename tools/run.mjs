@@ -22,8 +22,7 @@ if (script === undefined) {
 }
 
 install();
-const { register } = await import('tsx/esm/api');
-register();
+await import('./typescript-loader.mjs');
 
 const file = path.resolve(script);
 process.argv = [process.execPath, file, ...rest];

@@ -6,7 +6,10 @@
  */
 import { pathToFileURL } from 'node:url';
 import { BUILT_SERVER, buildIfStale } from './build.ts';
+import { unregister } from './typescript-loader.mjs';
 
 process.env['NODE_ENV'] ??= 'production';
 await buildIfStale();
+// The built server is plain JavaScript. The loader would only make its start slow.
+await unregister();
 await import(pathToFileURL(BUILT_SERVER).href);

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { readyAt } from '../support/server-process.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
@@ -21,6 +21,14 @@ test.each(['SIGTERM', 'SIGINT'] as const)('%s to npm stops the server, which end
   npm.kill(signal);
   expect(await once(npm, 'exit')).toEqual([0, null]);
   await expect(fetch(`${origin}/healthz`)).rejects.toThrow();
+});
+
+test('the server is light: no builder and no loader has left its work in memory', async () => {
+  const npm = start();
+  onTestFinished(() => void npm.kill());
+  const metrics = await (await fetch(`${await readyAt(npm)}/metrics`)).text();
+  const megabytes = Number(/^process_resident_memory_bytes (\d+)$/m.exec(metrics)?.[1]) / 2 ** 20;
+  expect(megabytes).toBeLessThan(250);
 });
 
 test('the exit code is that of the server', async () => {

@@ -1,0 +1,4 @@
+/** Lets this process import TypeScript, until `unregister` is called. */
+import { register } from 'tsx/esm/api';
+
+export const unregister = register();
