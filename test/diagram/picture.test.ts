@@ -83,8 +83,8 @@ test.each([false, true])('no label lies on a label, and none on a letter (turned
     const picture = pictureAt(game, turned);
     labels += picture.labels.length;
     picture.labels.forEach(({ box }, i) => {
-      for (const other of picture.labels.slice(i + 1)) expect(overlap(box, other.box)).toBe(false);
-      for (const { shaft } of picture.letters) expect(crosses(shaftOf(shaft), smaller(box))).toBe(false);
+      expect(picture.labels.slice(i + 1).filter((other) => overlap(box, other.box))).toEqual([]);
+      expect(picture.letters.filter(({ shaft }) => crosses(shaftOf(shaft), smaller(box)))).toEqual([]);
     });
   }
   expect(labels).toBeGreaterThan(100);

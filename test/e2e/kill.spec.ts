@@ -1,11 +1,11 @@
 /** The server is killed in the middle of a game: everyone goes on, and no letter is lost or doubled. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { test as base } from '@playwright/test';
 import type { Acceptor } from '../../shared/paxos/seats.ts';
+import { freePort } from '../../tools/free-port.ts';
 import { expect } from './fixtures.ts';
 import { answer, openLetter, writeAnswer } from './table/general.ts';
 import { claim, readLetter, send } from './table/officer.ts';
@@ -13,14 +13,6 @@ import { endGame, goHome, judgedTwice, sitDown, sixPeople } from './table/table.
 
 const ALL: readonly Acceptor[] = ['A1', 'A2', 'A3'];
 const ROOT = path.join(import.meta.dirname, '../..');
-
-async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return port;
-}
 
 /** The very server that players get, on a port and with a folder of its own. */
 class Server {

@@ -65,13 +65,16 @@ const LETTER_KEYS = ['letter', 're', 'notebook', 'evidence', 'seed', 'script', '
 /** All that is not the log itself: rooms, answers and the verdict tell nothing of letters. */
 function expectNothingElse(player: LivePlayer, { events }: LiveRecord): void {
   const ids = events.flatMap((event) => (event.type === 'sent' ? [event.letter.id] : []));
+  const secrets = player.room?.you.host === true ? ids : [...ids, ...LETTER_KEYS.map((key) => `"${key}":`)];
   for (const { name, data } of player.received) {
     expect(['room', 'log', 'verdict'].includes(name) || name.startsWith('answer to '), name).toBe(true);
     // The verdict is everyone's once the game is over, and so is the record the host's.
     if (name === 'verdict' || name === 'answer to record') continue;
     const text = JSON.stringify({ ...(data as object), log: null, events: null, verdict: null });
-    for (const id of ids) expect(text).not.toContain(id);
-    for (const key of LETTER_KEYS) if (player.room?.you.host !== true) expect(text).not.toContain(`"${key}":`);
+    expect(
+      secrets.filter((secret) => text.includes(secret)),
+      text,
+    ).toEqual([]);
     if (name === 'room') expectRoom(data as RoomView, player);
   }
 }
