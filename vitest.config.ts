@@ -2,6 +2,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 import { partsAtOnce } from './test/support/parts-at-once.ts';
 import { PATIENCE_MS } from './test/support/patience.ts';
+import { SHORT_RUN } from './tools/command.ts';
 
 /** Tests that need modules and globals of their own: they start servers and programs. */
 const APART = [
@@ -15,6 +16,7 @@ const LONGEST_MS = 5 * PATIENCE_MS;
 
 export default defineConfig({
   test: {
+    execArgv: SHORT_RUN,
     testTimeout: LONGEST_MS,
     hookTimeout: LONGEST_MS,
     // By default one core is left idle: of two that is half.
@@ -38,7 +40,7 @@ export default defineConfig({
           name: 'server',
           environment: 'node',
           include: APART,
-          // They come last. Beside five browsers a server gets little time, and nginx may take it for dead.
+          // They come last: they wait much, and the linter runs meanwhile.
           sequence: { groupOrder: 2 },
           maxWorkers: 3,
           isolate: false,

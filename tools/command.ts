@@ -53,6 +53,14 @@ export async function run(
   });
 }
 
+/** Node's flags for programs that live for a minute while all cores are busy. They save about a tenth of the processor time. */
+export const SHORT_RUN = [
+  '--no-turbo-inlining',
+  '--single-threaded-gc',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=512',
+];
+
 /** Runs the JavaScript of an installed package with this very Node: no PATH, no shell, the same on every system. */
 export async function runPackage(
   file: string,
@@ -60,7 +68,7 @@ export async function runPackage(
   env: NodeJS.ProcessEnv = {},
   kept?: Buffer[],
 ): Promise<number> {
-  return run(process.execPath, [path.join(ROOT, 'node_modules', file), ...args], env, kept);
+  return run(process.execPath, [...SHORT_RUN, path.join(ROOT, 'node_modules', file), ...args], env, kept);
 }
 
 export interface Step {

@@ -2,11 +2,7 @@ import { compileMessages } from './messages.ts';
 import { packageStep, runAll, type Step } from './command.ts';
 
 /** Reads components as TypeScript from the first. Without it the linter builds its program anew for each component. */
-const COMPONENTS = {
-  SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK: '1',
-  // With room for what lives shortly, it collects a fifth less.
-  NODE_OPTIONS: '--max-semi-space-size=64',
-};
+const COMPONENTS = { SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK: '1' };
 
 /** Both read all that they know where no file is named. */
 export const lint = (...files: readonly string[]): readonly Step[] => [
