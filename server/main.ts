@@ -7,11 +7,11 @@ import { packageRoot } from './system/package-root.ts';
 import { createApplication } from './application.ts';
 import { wallTime } from './system/system-clock.ts';
 import { judgeInThread } from './judge/judge-in-thread.ts';
-import { countingIn } from './limits/count-together.ts';
+import { countingIn } from './limits/shared-guess-counter.ts';
 import { configFrom, type Config } from './config.ts';
 import { memoryStore } from '../shared/host/base/memory-store.ts';
-import { nameOf, openDatabase } from './store/open-database.ts';
-import { openFolder } from './store/open-folder.ts';
+import { nameOf, openDatabase } from './store/open-postgres.ts';
+import { openFolder } from './store/open-data-folder.ts';
 import type { Store } from '../shared/host/base/store.ts';
 
 const ROOT = packageRoot();

@@ -74,7 +74,7 @@ async function build(): Promise<void> {
       rolldownOptions: {
         input: {
           main: 'server/main.ts',
-          'three-armies': 'server/command.ts',
+          'three-armies': 'server/cli.ts',
           worker: 'server/judge/judge-thread.ts',
           'store-thread': 'server/store/sqlite-thread.ts',
         },

@@ -3,7 +3,7 @@
   import SureButton from '../parts/SureButton.svelte';
   import { goHome } from '../browser/navigation.ts';
   import type { ClassModel } from './class-model.svelte.ts';
-  import { classCredentials } from '../net/class-credentials.ts';
+  import { classCredentials } from '../net/student-credentials.ts';
 
   let { model, code }: { model: ClassModel; code: string } = $props();
 

@@ -36,14 +36,14 @@ export class ClassModel {
   readonly #connection: Connection;
   readonly #place: Credential;
   readonly #outbox: Outbox<ClassOrder>;
-  readonly #entrance: Rejoin<'enterClass'>;
+  readonly #rejoin: Rejoin<'enterClass'>;
 
   /** The connection is the class's from here on. */
   constructor(connection: Connection, place: Credential) {
     this.#connection = connection;
     this.#place = place;
     this.led = new DebriefFollow(this.request);
-    this.#entrance = new Rejoin(connection, {
+    this.#rejoin = new Rejoin(connection, {
       ask: () => connection.request('enterClass', place),
       entered: (answer) => {
         this.#show(answer.class);
@@ -98,7 +98,7 @@ export class ClassModel {
   }
 
   close(): void {
-    this.#entrance.close();
+    this.#rejoin.close();
     this.#outbox.close();
     this.#keep(NO_ROOMS);
     this.#connection.close();
@@ -120,7 +120,7 @@ export class ClassModel {
 
   #enterAgain(): void {
     this.#outbox.close();
-    this.#entrance.again();
+    this.#rejoin.again();
   }
 
   #end(trouble: Trouble): void {

@@ -6,8 +6,8 @@
   import Fold from '../parts/Fold.svelte';
   import Icon from '../parts/Icon.svelte';
   import type { DashboardRequests } from './requests.svelte.ts';
-  import { linkOf, nextToken, takeNext } from '../net/own-classes.ts';
-  import { chosenHost, hostsFor } from '../net/server-address.ts';
+  import { linkOf, nextToken, takeNext } from '../net/instructor-credentials.ts';
+  import { chosenHost, hostsFor } from '../net/invite-address.ts';
   import QrCode from '../parts/QrCode.svelte';
   import SureButton from '../parts/SureButton.svelte';
 

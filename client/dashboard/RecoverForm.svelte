@@ -4,7 +4,7 @@
   import { codeFrom, formatCode, type Credential } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import TextField from '../parts/TextField.svelte';
-  import { recallOwnClass, recoverDesk } from '../net/own-classes.ts';
+  import { recallOwnClass, recoverDesk } from '../net/instructor-credentials.ts';
 
   /** For an instructor whose link is lost: the class is led again with its passphrase. */
   interface Props {

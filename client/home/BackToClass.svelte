@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { ownClasses } from '../net/own-classes.ts';
+  import { ownClasses } from '../net/instructor-credentials.ts';
   import { m } from '../i18n/generated/messages.js';
   import { formatCode } from '../net/credentials.ts';
   import Icon from '../parts/Icon.svelte';

@@ -6,7 +6,7 @@
   import type { Reply } from '../net/response.ts';
   import { attendClass, joinRoom, lookAt } from '../net/join-requests.ts';
   import type WayBack from '../room/WayBack.svelte';
-  import { ComingIn } from '../net/coming-in.svelte.ts';
+  import { ComingIn } from '../net/join-backoff.svelte.ts';
   import Later from '../parts/Later.svelte';
   import ManyComing from '../parts/ManyComing.svelte';
   import TextField from '../parts/TextField.svelte';

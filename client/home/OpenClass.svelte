@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import { isLongPassphrase, LEAST_PASSPHRASE } from '../../shared/class/passphrase-rules.ts';
   import { refused } from '../../shared/wire/refusal.ts';
-  import { openClass } from '../net/own-classes.ts';
+  import { openClass } from '../net/instructor-credentials.ts';
   import { m } from '../i18n/generated/messages.js';
   import { refusalWords } from '../words/refusals.ts';
   import type { Reply } from '../net/response.ts';

@@ -13,28 +13,28 @@ export function judgeInWorker(): JudgeElsewhere {
   let worker: Worker | null = null;
   let lastId = 0;
 
-  function hire(): Worker {
-    const hired = new Worker(new URL('./judge.worker.ts', import.meta.url), { type: 'module' });
-    hired.addEventListener('message', ({ data }: MessageEvent<Answer>) => {
+  function startWorker(): Worker {
+    const started = new Worker(new URL('./judge.worker.ts', import.meta.url), { type: 'module' });
+    started.addEventListener('message', ({ data }: MessageEvent<Answer>) => {
       const asker = waiting.get(data.id);
       waiting.delete(data.id);
       if (data.judged) asker?.resolve(data.judged);
       else asker?.reject(new Error('the judge broke down'));
     });
-    hired.addEventListener('error', () => {
+    started.addEventListener('error', () => {
       worker = null;
-      hired.terminate();
+      started.terminate();
       for (const { reject } of waiting.values()) reject(new Error('the worker died'));
       waiting.clear();
     });
-    return hired;
+    return started;
   }
 
   return (content) =>
     new Promise((resolve, reject) => {
       lastId += 1;
       waiting.set(lastId, { resolve, reject });
-      worker ??= hire();
+      worker ??= startWorker();
       worker.postMessage({ id: lastId, content } satisfies Question);
     });
 }

@@ -4,7 +4,7 @@
   import type { Lesson } from '../../shared/lessons/lesson.ts';
   import { m } from '../i18n/generated/messages.js';
   import { refusalWords } from '../words/refusals.ts';
-  import { readyAlone } from '../net/alone-line.ts';
+  import { readyAlone } from '../net/alone-worker-socket.ts';
   import type { Reply } from '../net/response.ts';
   import { goToRoom, readyRoom } from '../browser/navigation.ts';
   import { beginLesson } from './start-lesson.ts';

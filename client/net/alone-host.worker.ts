@@ -7,10 +7,10 @@ import { roomStream } from '../../shared/host/base/stream-names.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { createHost } from '../../shared/host/host.ts';
 import { newToken } from './new-token.ts';
-import { browserStore } from './browser-store.ts';
-import { newAloneCode } from './alone-code.ts';
-import type { Hello } from './alone-messages.ts';
-import { Visitor, type VisitorDeps } from './alone-visitor.ts';
+import { browserStore } from './indexeddb-store.ts';
+import { newAloneCode } from './alone-room-code.ts';
+import type { Hello } from './alone-worker-messages.ts';
+import { AloneSession, type AloneDeps } from './alone-request-handlers.ts';
 
 const SWEEP_MS = 60_000;
 /** A page that is being shown comes first. */
@@ -35,7 +35,7 @@ async function storeOf(): Promise<Store> {
   );
 }
 
-async function start(): Promise<VisitorDeps> {
+async function start(): Promise<AloneDeps> {
   const store = await storeOf();
   const host = createHost({
     store,
@@ -64,5 +64,5 @@ async function start(): Promise<VisitorDeps> {
 const started = start();
 
 self.addEventListener('message', ({ data }: MessageEvent<Hello>) => {
-  void started.then((deps) => new Visitor(data.port, deps));
+  void started.then((deps) => new AloneSession(data.port, deps));
 });

@@ -1,6 +1,6 @@
 /** The page's connection to the server: its state, and requests that are always answered, by the server or with `offline`. */
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
-import type { ServerFrames, ClientSocket } from './socket.ts';
+import type { ServerFrames, ClientSocket } from './socket-interface.ts';
 import { OFFLINE, type Reply } from './response.ts';
 
 export type Status =

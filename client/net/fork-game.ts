@@ -4,10 +4,10 @@
  */
 import type { Seat } from '../../shared/paxos/seats.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
-import { forkAlone } from './alone-line.ts';
+import { forkAlone } from './alone-worker-socket.ts';
 import { newToken } from './new-token.ts';
 import { rememberName, rememberPlace, type Credential } from './credentials.ts';
-import { HERE } from './home.ts';
+import { HERE } from './balancer-key.ts';
 import { post } from './http.ts';
 import type { Offline } from './response.ts';
 

@@ -3,12 +3,12 @@ import type { Seat } from '../../shared/paxos/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
-import { classCredentials } from './class-credentials.ts';
+import { classCredentials } from './student-credentials.ts';
 import { Connection } from './connection.svelte.ts';
-import { aloneLine } from './alone-line.ts';
-import { HERE, rememberHome } from './home.ts';
-import { lineTo } from './line.ts';
-import { connectSocket } from './socket.ts';
+import { aloneLine } from './alone-worker-socket.ts';
+import { HERE, rememberHome } from './balancer-key.ts';
+import { lineTo } from './open-socket.ts';
+import { connectSocket } from './socket-interface.ts';
 import { newId } from './new-id.ts';
 import { newToken } from './new-token.ts';
 import {
@@ -21,7 +21,7 @@ import {
 } from './credentials.ts';
 import { sameName } from '../../shared/room/names.ts';
 import type { Reply } from './response.ts';
-import type { Refusal } from './retry-request.ts';
+import type { Refusal } from './retry-when-busy.ts';
 import { forget, recall, remember } from '../browser/storage.ts';
 
 /** A connection for what `use` asks, closed again afterwards. What is not there yet may be opened anywhere. */

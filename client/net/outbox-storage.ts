@@ -11,7 +11,7 @@ export interface OutboxStorage<Kind extends Sendable> {
 
 export function outboxStorage<Kind extends Sendable>({ code, token }: Credential): OutboxStorage<Kind> {
   const key = `outbox/${code}/${token}`;
-  const read = (): readonly (Kind & QueuedCommand)[] => parcelsIn<Kind & QueuedCommand>(recall(key));
+  const read = (): readonly (Kind & QueuedCommand)[] => commandsIn<Kind & QueuedCommand>(recall(key));
   return {
     read,
     put: (queued) => remember(key, JSON.stringify([...read(), queued])),
@@ -24,11 +24,11 @@ export function outboxStorage<Kind extends Sendable>({ code, token }: Credential
 }
 
 /** Whether a command that an older page has written still makes sense is the server's to judge. */
-function parcelsIn<Parcel>(text: string | null): readonly Parcel[] {
+function commandsIn<Command>(text: string | null): readonly Command[] {
   try {
-    const parcels: unknown = JSON.parse(text ?? '[]');
-    if (!Array.isArray(parcels)) return [];
-    return parcels.filter((one): one is Parcel => typeof one === 'object' && one !== null && 'id' in one);
+    const commands: unknown = JSON.parse(text ?? '[]');
+    if (!Array.isArray(commands)) return [];
+    return commands.filter((one): one is Command => typeof one === 'object' && one !== null && 'id' in one);
   } catch {
     return [];
   }

@@ -6,7 +6,7 @@
   import { route } from '../browser/navigation.ts';
   import EnterClass from '../class/EnterClass.svelte';
   import InClass from './InClass.svelte';
-  import { classCredentials } from '../net/class-credentials.ts';
+  import { classCredentials } from '../net/student-credentials.ts';
 
   const code = $derived(codeFrom(route.params.code ?? ''));
   let place = $derived<Credential | null>(code === null ? null : classCredentials.recall(code));

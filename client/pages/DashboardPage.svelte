@@ -5,7 +5,7 @@
   import Page from '../parts/Page.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import { goToDesk, route } from '../browser/navigation.ts';
-  import { arriveAt, recallOwnClass, takeNext } from '../net/own-classes.ts';
+  import { arriveAt, recallOwnClass, takeNext } from '../net/instructor-credentials.ts';
   import NoLink from '../dashboard/NoLink.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));

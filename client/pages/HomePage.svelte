@@ -18,7 +18,7 @@
   import Page from '../parts/Page.svelte';
   import Soon from '../parts/Soon.svelte';
   import { goToDesk, goToRoom, readyRoom } from '../browser/navigation.ts';
-  import { openClass } from '../net/own-classes.ts';
+  import { openClass } from '../net/instructor-credentials.ts';
   import BackToClass from '../home/BackToClass.svelte';
   import Door from '../home/Door.svelte';
   import DoorPicture from '../home/DoorPicture.svelte';

@@ -3,7 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
-  import { lineTo } from '../net/line.ts';
+  import { lineTo } from '../net/open-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import Page from '../parts/Page.svelte';

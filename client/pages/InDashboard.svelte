@@ -5,7 +5,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
-  import { lineTo } from '../net/line.ts';
+  import { lineTo } from '../net/open-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import CodeAndLine from '../parts/CodeAndLine.svelte';
@@ -16,7 +16,7 @@
   import DashboardNotices from '../dashboard/DashboardNotices.svelte';
   import DashboardTabs from '../dashboard/DashboardTabs.svelte';
   import type { Tab } from '../dashboard/tabs.ts';
-  import { forgetOwnClass } from '../net/own-classes.ts';
+  import { forgetOwnClass } from '../net/instructor-credentials.ts';
   import { FirstShow } from '../dashboard/now/first-show.svelte.ts';
   import NoLink from '../dashboard/NoLink.svelte';
   import ClaimList from '../dashboard/people/ClaimList.svelte';

@@ -5,7 +5,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
-  import { lineTo } from '../net/line.ts';
+  import { lineTo } from '../net/open-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import { refusalWords } from '../words/refusals.ts';

@@ -3,7 +3,7 @@
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { goToDesk } from '../browser/navigation.ts';
   import DashboardNote from '../dashboard/DashboardNote.svelte';
-  import { ownClasses } from '../net/own-classes.ts';
+  import { ownClasses } from '../net/instructor-credentials.ts';
 
   const codes = ownClasses();
 </script>

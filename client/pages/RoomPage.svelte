@@ -5,7 +5,7 @@
   import Page from '../parts/Page.svelte';
   import { route } from '../browser/navigation.ts';
   import { HAS_SERVER } from '../browser/base.ts';
-  import { isAlone } from '../net/alone-code.ts';
+  import { isAlone } from '../net/alone-room-code.ts';
   import InRoom from './InRoom.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
 

@@ -3,7 +3,7 @@
   import Later from '../parts/Later.svelte';
   import { seatLabel } from '../words/judge.ts';
   import { refusalWords } from '../words/refusals.ts';
-  import { openLink } from '../net/share-links.ts';
+  import { openLink } from '../net/replay-links.ts';
   import ReplayNote from '../replay/ReplayNote.svelte';
   import { openBody } from '../replay/open-session.ts';
   import { dayWords, troubleOf } from '../library/share/share-words.ts';

@@ -4,7 +4,7 @@
   import Page from '../parts/Page.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import { route } from '../browser/navigation.ts';
-  import { arriveAt } from '../net/own-classes.ts';
+  import { arriveAt } from '../net/instructor-credentials.ts';
   import InWall from './InWall.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));

@@ -1,7 +1,7 @@
 /** What whoever stays on the first pages needs next: a lesson, or a room with others. */
 import { HAS_SERVER } from '../browser/base.ts';
 import { readyRoom } from '../browser/navigation.ts';
-import { readyAlone } from '../net/alone-line.ts';
+import { readyAlone } from '../net/alone-worker-socket.ts';
 
 /** Many are elsewhere by then, and need nothing of it. */
 const STAYS_MS = 3000;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import { chooseHost } from '../net/server-address.ts';
+  import { chooseHost } from '../net/invite-address.ts';
 
   /** In which of the networks of this machine the others are: its owner knows. Nothing where there is no choice. */
   let { hosts, host = $bindable() }: { hosts: readonly string[]; host: string } = $props();

@@ -46,7 +46,7 @@ export class RoomModel {
   readonly #place: Credential;
   readonly #beside: boolean;
   readonly #outbox: Outbox<RoomOrder>;
-  readonly #entrance: Rejoin<'enter'>;
+  readonly #rejoin: Rejoin<'enter'>;
   readonly #stopListening: () => void;
   #log = $state.raw<OwnLog | null>(null);
   /** The log as it was when the room was last asked to let this place in. */
@@ -59,7 +59,7 @@ export class RoomModel {
     this.#place = place;
     this.#beside = beside;
     this.led = new DebriefFollow((name, request) => connection.request(name, request), place.code, beside);
-    this.#entrance = new Rejoin(connection, {
+    this.#rejoin = new Rejoin(connection, {
       ask: () => this.#ask(),
       entered: (answer) => this.#entered(answer),
       refused: (refusal) => this.#end(refusal),
@@ -149,7 +149,7 @@ export class RoomModel {
   };
 
   close(): void {
-    this.#entrance.close();
+    this.#rejoin.close();
     this.#outbox.close();
     this.#stopListening();
     if (!this.#beside) this.#connection.close();
@@ -180,7 +180,7 @@ export class RoomModel {
 
   #enterAgain(): void {
     this.#outbox.close();
-    this.#entrance.again();
+    this.#rejoin.again();
   }
 
   #ask(): Promise<Reply<'enter'>> {
@@ -198,7 +198,7 @@ export class RoomModel {
     if (this.#continues(log)) this.#outbox.open(room.game?.session ?? null);
     // What was asked for belonged to another place or game; the next answer starts from nothing.
     else if (this.#log !== before) this.#enterAgain();
-    else this.#entrance.soon();
+    else this.#rejoin.soon();
   }
 
   #continues(log: LogFrame | null): boolean {
@@ -232,7 +232,7 @@ export class RoomModel {
   /** False where the room has to be entered again. */
   #take(frame: LogFrame): boolean {
     // What comes before the answer to `enter` is in that answer.
-    if (this.#entrance.entering) return true;
+    if (this.#rejoin.entering) return true;
     const before = this.#log?.ended ?? false;
     const taken = this.#log?.take(frame) ?? false;
     if (!before) void this.#keepOwn();

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { chosenHost, hostsFor, joinLink } from '../net/server-address.ts';
+  import { chosenHost, hostsFor, joinLink } from '../net/invite-address.ts';
   import AddressChoice from '../parts/AddressChoice.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { formatCode } from '../net/credentials.ts';

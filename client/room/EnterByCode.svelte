@@ -5,7 +5,7 @@
   import { refusalWords } from '../words/refusals.ts';
   import type { Reply } from '../net/response.ts';
   import { lookAt, type Found } from '../net/join-requests.ts';
-  import { ComingIn } from '../net/coming-in.svelte.ts';
+  import { ComingIn } from '../net/join-backoff.svelte.ts';
   import ManyComing from '../parts/ManyComing.svelte';
   import Page from '../parts/Page.svelte';
   import TextField from '../parts/TextField.svelte';

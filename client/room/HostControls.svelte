@@ -5,7 +5,7 @@
   import Icon from '../parts/Icon.svelte';
   import SureButton from '../parts/SureButton.svelte';
   import { HAS_SERVER } from '../browser/base.ts';
-  import { isAlone } from '../net/alone-code.ts';
+  import { isAlone } from '../net/alone-room-code.ts';
   import WithOthers from './WithOthers.svelte';
   import PersonName from './PersonName.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';

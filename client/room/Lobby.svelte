@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { isAlone } from '../net/alone-code.ts';
+  import { isAlone } from '../net/alone-room-code.ts';
   import CodePlate from './CodePlate.svelte';
   import HostDesk from './HostDesk.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import { isAlone } from '../net/alone-code.ts';
+  import { isAlone } from '../net/alone-room-code.ts';
   import CodeAndLine from '../parts/CodeAndLine.svelte';
   import HostControls from './HostControls.svelte';
   import LeaveButton from './LeaveButton.svelte';

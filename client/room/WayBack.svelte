@@ -2,7 +2,7 @@
   import { onDestroy } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
   import { attendClass, claimPlace, joinRoom } from '../net/join-requests.ts';
-  import type { Refusal } from '../net/retry-request.ts';
+  import type { Refusal } from '../net/retry-when-busy.ts';
   import { refusalWords } from '../words/refusals.ts';
 
   /** Past a door that somebody else opens: the instructor of a class, or the host of a room. */

@@ -3,7 +3,7 @@ import express, { Router, type ErrorRequestHandler, type Response } from 'expres
 import type { Logger } from 'pino';
 import * as v from 'valibot';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
-import { NewerStream } from '../../shared/host/base/newer-stream.ts';
+import { NewerStream } from '../../shared/host/base/log-version.ts';
 import type { Forks } from '../../shared/host/room/fork.ts';
 import { tidyName } from '../../shared/room/names.ts';
 import { FORK } from '../../shared/wire/fork-schema.ts';
@@ -14,7 +14,7 @@ import type { Limits } from '../limits/limits.ts';
 import type { RateLimits, Tally } from '../limits/rate-limiters.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
 import { askerOf, type ClientOf } from '../system/client-address.ts';
-import { makeLink, offerTo, openLink, type Sharing } from './share-links.ts';
+import { makeLink, offerTo, openLink, type Sharing } from './replay-links.ts';
 
 export interface RoutesOptions {
   readonly forks: Forks;

@@ -4,7 +4,7 @@
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { Seat } from '../../shared/paxos/seats.ts';
-import type { LinkKey } from './link-key.ts';
+import type { LinkKey } from './link-signing-key.ts';
 
 export interface Grant {
   readonly session: string;

@@ -1,11 +1,11 @@
 /** Against guessing and flooding: counts of what was guessed wrong, or was opened. */
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import { blocked, consume, TEN_MINUTES } from './consume.ts';
-import type { CountTogether } from './count-together.ts';
-import { KnownCodes } from './known-codes.ts';
+import { blocked, consume, TEN_MINUTES } from './consume-quota.ts';
+import type { CountTogether } from './shared-guess-counter.ts';
+import { KnownCodes } from './codes-in-use-by-address.ts';
 import type { Limits } from './limits.ts';
-import { TurnLimit } from './turn-limit.ts';
+import { QueueingThrottle } from './queueing-throttle.ts';
 import { WriteAllowance } from './write-allowance.ts';
 
 const MINUTE = 60;
@@ -15,12 +15,12 @@ const FORKS_SECONDS = 10;
 const UNLIMITED = Number.MAX_SAFE_INTEGER;
 
 export interface RateLimits {
-  readonly codes: TurnLimit;
+  readonly codes: QueueingThrottle;
   readonly known: KnownCodes;
   /** Of classes, and the password of the server. People choose them, so they are tried out more slowly. */
-  readonly passphrases: TurnLimit;
+  readonly passphrases: QueueingThrottle;
   /** Of rooms, of classes, and of attempts at assignments. */
-  readonly openings: TurnLimit;
+  readonly openings: QueueingThrottle;
   readonly writes: WriteAllowance;
   /** Games that somebody goes on with in a new room. */
   readonly forks: Tally;
@@ -67,10 +67,10 @@ export function newRateLimits(limits: Limits, clock: Clock, together: CountToget
     together: null,
   };
   return {
-    codes: new TurnLimit(codes, clock),
+    codes: new QueueingThrottle(codes, clock),
     known: new KnownCodes(clock),
-    passphrases: new TurnLimit(passphrases, clock),
-    openings: new TurnLimit(openings, clock),
+    passphrases: new QueueingThrottle(passphrases, clock),
+    openings: new QueueingThrottle(openings, clock),
     writes: new WriteAllowance(limits, clock),
     forks: tally(limits.roomsPerAddress, TEN_MINUTES),
     sendFork: (address, bytes) => consume(sent, address, bytes),

@@ -2,12 +2,12 @@
 import type { Logger } from 'pino';
 import type { Classes } from '../../shared/host/class/classes.ts';
 import type { Rooms } from '../../shared/host/room/rooms.ts';
-import type { GameVerdicts } from '../../shared/host/room/game-verdicts.ts';
+import type { VerdictCache } from '../../shared/host/room/verdict-cache.ts';
 import type { JoinDeps } from '../../shared/host/requests/join-room.ts';
 import type { Limits } from '../limits/limits.ts';
 import type { Metrics } from '../system/metrics.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import type { Handlers } from './handler.ts';
+import type { Handlers } from './handler-types.ts';
 import type { RateLimits } from '../limits/rate-limiters.ts';
 import type { ClientOf } from '../system/client-address.ts';
 
@@ -17,7 +17,7 @@ export interface SocketDeps extends JoinDeps {
   readonly classes: Classes;
   /** What whoever opens a class has to know; null where everyone may. */
   readonly classPassword: string | null;
-  readonly verdicts: GameVerdicts;
+  readonly verdicts: VerdictCache;
   readonly rateLimits: RateLimits;
   readonly clientOf: ClientOf;
   readonly limits: Limits;

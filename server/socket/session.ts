@@ -4,16 +4,16 @@ import { INSTRUCTOR, type ClassSubscriber, type Who } from '../../shared/host/cl
 import type { Classroom } from '../../shared/host/class/classroom.ts';
 import { Json } from '../../shared/host/base/json-text.ts';
 import { give, type Reply } from '../../shared/host/requests/result.ts';
-import { RoomPlaces, type RoomReader } from '../../shared/host/requests/room-places.ts';
+import { EnteredRooms, type RoomReader } from '../../shared/host/requests/entered-rooms.ts';
 import type { Member } from '../../shared/room/events.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import { FIRST_FAULT, REQUESTS, type RequestName, type Requests } from '../../shared/wire/schemas.ts';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
-import { NewerStream } from '../../shared/host/base/newer-stream.ts';
-import { canTakeMore } from './backpressure.ts';
+import { NewerStream } from '../../shared/host/base/log-version.ts';
+import { canTakeMore } from './disconnect-slow-clients.ts';
 import type { SocketDeps } from './deps.ts';
-import { leaveToNewer } from './newer-homes.ts';
-import { ConnectedGuest } from '../limits/guest.ts';
+import { leaveToNewer } from './refuse-newer-logs.ts';
+import { ConnectionThrottle } from '../limits/connection-throttle.ts';
 import { classSubscriber, RoomSocket, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
 
@@ -46,8 +46,8 @@ export interface ClassPlace {
 
 export class Session implements RoomReader {
   readonly deps: SocketDeps;
-  readonly guest: ConnectedGuest;
-  readonly places: RoomPlaces;
+  readonly guest: ConnectionThrottle;
+  readonly places: EnteredRooms;
   readonly #socket: Socket;
   readonly #bucket: TokenBucket;
   readonly #writes: TokenBucket;
@@ -56,8 +56,8 @@ export class Session implements RoomReader {
 
   constructor(socket: Socket, deps: SocketDeps) {
     this.deps = deps;
-    this.guest = new ConnectedGuest(deps.clientOf(socket.handshake), socket, deps);
-    this.places = new RoomPlaces(this, deps.limits.roomsPerSocket);
+    this.guest = new ConnectionThrottle(deps.clientOf(socket.handshake), socket, deps);
+    this.places = new EnteredRooms(this, deps.limits.roomsPerSocket);
     this.#socket = socket;
     this.#bucket = { tokens: deps.limits.requestsAtOnce, at: deps.clock.now(), refusedInARow: 0 };
     this.#writes = deps.rateLimits.writes.newBucket();

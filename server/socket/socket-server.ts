@@ -6,7 +6,7 @@ import { isSameOrigin } from '../limits/same-origin.ts';
 import { askerOf } from '../system/client-address.ts';
 import { BatchingServer } from './batching-websocket.ts';
 import { parser } from './packet-encoder.ts';
-import { Connections, type Connection } from './connections.ts';
+import { Connections, type Connection } from './connections-per-address.ts';
 import type { SocketDeps } from './deps.ts';
 import { Session } from './session.ts';
 

@@ -8,7 +8,7 @@ import { isAtServer } from '../system/network-addresses.ts';
 import type { Json } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { ClassSubscriber, Who } from '../../shared/host/class/class-presence.ts';
-import { canTakeMore } from './backpressure.ts';
+import { canTakeMore } from './disconnect-slow-clients.ts';
 
 export type Socket = BareSocket<ClientToServer, ServerToClient>;
 

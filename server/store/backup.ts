@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { lockFolder } from './folder-lock.ts';
-import { fileIn } from './open-folder.ts';
+import { fileIn } from './open-data-folder.ts';
 import { VERSION } from './sqlite-file.ts';
 import { wallDate } from '../system/system-clock.ts';
 

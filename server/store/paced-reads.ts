@@ -1,6 +1,6 @@
 /** However many logs are asked for at once, few are fetched at a time. No commit waits behind all of them. */
 import type { Clock } from '../../shared/host/base/clock.ts';
-import { heldInSteps } from '../../shared/host/base/in-steps.ts';
+import { heldInSteps } from '../../shared/host/base/time-slicing.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 
 const AT_ONCE = 4;

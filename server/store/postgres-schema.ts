@@ -31,7 +31,7 @@ const STEPS: readonly string[] = [
     PRIMARY KEY (stream, member)
   );
   `,
-  // Of whoever wrote there last: see shared/host/base/newer-stream.ts.
+  // Of whoever wrote there last: see shared/host/base/log-version.ts.
   'ALTER TABLE three_armies.heads ADD COLUMN version integer NOT NULL DEFAULT 1',
   // As rate-limiter-flexible wants it. It may be lost.
   `CREATE UNLOGGED TABLE three_armies.guesses (

@@ -2,11 +2,11 @@
 import { types, type CustomTypesConfig, type Pool, type PoolClient } from 'pg';
 import { checkAppends } from '../../shared/host/base/check-appends.ts';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
-import { LOG_VERSION, NewerStream } from '../../shared/host/base/newer-stream.ts';
+import { LOG_VERSION, NewerStream } from '../../shared/host/base/log-version.ts';
 import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
-import { groupsOf } from '../../shared/host/base/tied-appends.ts';
+import { groupsOf } from '../../shared/host/base/atomic-appends.ts';
 import { wallTime } from '../system/system-clock.ts';
-import { isSound, sumOf } from './row-check.ts';
+import { isSound, sumOf } from './row-checksum.ts';
 
 /**
  * Each stream once. The length in its head is the only lock: whoever comes second waits for the first, and finds another

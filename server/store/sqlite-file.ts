@@ -16,7 +16,7 @@ import Database from 'better-sqlite3';
  */
 export const VERSION = 5;
 
-/** `commands` are joined by spaces, `lines` by line breaks. `sum` is the check of its row (`row-check.ts`). */
+/** `commands` are joined by spaces, `lines` by line breaks. `sum` is the check of its row (`row-checksum.ts`). */
 const TABLES = `
   CREATE TABLE IF NOT EXISTS log (
     id INTEGER PRIMARY KEY,

@@ -12,11 +12,11 @@ import {
   type Head,
   type Name,
   type Row,
-} from './row-check.ts';
+} from './row-checksum.ts';
 import { openSqliteFile } from './sqlite-file.ts';
-import { sweeperOf } from './sweeper.ts';
+import { sweeperOf } from './sqlite-erase-deleted.ts';
 import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
-import { appendInGroups } from '../../shared/host/base/tied-appends.ts';
+import { appendInGroups } from '../../shared/host/base/atomic-appends.ts';
 
 interface LinkedRow extends Row {
   readonly prev: number | null;

@@ -3,8 +3,8 @@ import { parentPort, workerData } from 'node:worker_threads';
 import type { StoreAnswer, StoreQuestion } from './thread-store.ts';
 import { failureOf } from './thread-error.ts';
 import type { Store, Stretch } from '../../shared/host/base/store.ts';
-import { mendFile } from './mend-file.ts';
-import { partsOf, type Part } from './parts.ts';
+import { mendFile } from './sqlite-repair.ts';
+import { partsOf, type Part } from './stream-chunks.ts';
 import { sqliteStore } from './sqlite-store.ts';
 
 const { file } = workerData as { readonly file: string };

@@ -1,6 +1,6 @@
 /** A SQLite store in a thread of its own: while it waits for the disk, everyone else is served. */
 import { Worker } from 'node:worker_threads';
-import { stretchOf, type Part } from './parts.ts';
+import { stretchOf, type Part } from './stream-chunks.ts';
 import { errorOf, type Failure } from './thread-error.ts';
 import type { Store, Stretch } from '../../shared/host/base/store.ts';
 

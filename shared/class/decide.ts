@@ -5,7 +5,7 @@ import type { ClassCommand, ClassDeed, ClassRefusal, StudentCommand } from './co
 import type { ClassEvent, Moment, SeatPlace, Student, GroundTruth } from './events.ts';
 import { againstAttempt, assignmentIn, attemptWith, MOST_ASSIGNMENTS } from './assignments.ts';
 import { newRooms, nextSeats, spread, type Board } from './seating.ts';
-import { commandsFor } from './step-commands.ts';
+import { commandsFor } from './plan-step-commands.ts';
 import { askThatIsOn, evolveClass, findGame, studentWith, type ClassState } from './state.ts';
 
 export type ClassDecision =

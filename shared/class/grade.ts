@@ -1,6 +1,6 @@
 /** One grade for a student, from 0 to 100, and how it came about. docs/lessons.md tells the rule to whoever teaches. */
 import type { Result } from '../lessons/result.ts';
-import type { StudentDeed } from './deeds.ts';
+import type { StudentDeed } from './activity-by-person.ts';
 import type { Guess, GroundTruth, Student } from './events.ts';
 import type { Seat } from '../paxos/seats.ts';
 import { gradeGuess, QUESTIONS } from './grade-guess.ts';

@@ -6,17 +6,17 @@ import { Classes } from './class/classes.ts';
 import type { HostDeps } from './base/deps.ts';
 import { handOver } from './hand-over.ts';
 import { deleteOld } from './retention.ts';
-import { shed } from './shed.ts';
+import { shed } from './evict-from-memory.ts';
 import { Forks } from './room/fork.ts';
 import { Rooms } from './room/rooms.ts';
 import { GroupCommit } from './base/group-commit.ts';
-import { GameVerdicts } from './room/game-verdicts.ts';
+import { VerdictCache } from './room/verdict-cache.ts';
 
 export interface Host {
   readonly rooms: Rooms;
   readonly classes: Classes;
   readonly forks: Forks;
-  readonly verdicts: GameVerdicts;
+  readonly verdicts: VerdictCache;
   /** The store refuses to write at the moment: nobody can act. */
   readonly stalled: () => boolean;
   /** Takes out of memory what nobody has had open for a while. */
@@ -47,7 +47,7 @@ export function createHost(deps: HostDeps): Host {
       log.error({ error, stream: stream.join(' ') }, 'a commit went wrong; what the store refuses is tried again');
     },
   });
-  const verdicts = new GameVerdicts(store, deps.judge);
+  const verdicts = new VerdictCache(store, deps.judge);
   // Rooms and classes share their codes, and a room tells its class what goes on in it.
   const freeCode = async (): Promise<string> => {
     for (;;) {

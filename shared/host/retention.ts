@@ -8,7 +8,7 @@ import type { ClassEvent } from '../class/events.ts';
 import type { ClassState } from '../class/state.ts';
 import type { RoomEvent } from '../room/events.ts';
 import type { Clock } from './base/clock.ts';
-import { inSteps } from './base/in-steps.ts';
+import { inSteps } from './base/time-slicing.ts';
 import { classIn } from './class/classes.ts';
 import { retentionOf, type DayLimits } from './class/retention-policy.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { ViewEvent } from '../game/redact.ts';
 import type { RuleBreak } from '../class/violations-by-person.ts';
-import type { StudentDeed } from '../class/deeds.ts';
+import type { StudentDeed } from '../class/activity-by-person.ts';
 import type { Student } from '../class/events.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Extent } from '../judge/judge.ts';

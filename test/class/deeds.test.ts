@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { deedsIn, studentDeeds } from '../../shared/class/deeds.ts';
+import { deedsIn, studentDeeds } from '../../shared/class/activity-by-person.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { StudentDeed } from '../../shared/class/deeds.ts';
+import type { StudentDeed } from '../../shared/class/activity-by-person.ts';
 import type { Guess, GroundTruth } from '../../shared/class/events.ts';
 import { assignmentGrade, classGrade, type Asked, type PlayedDeeds } from '../../shared/class/grade.ts';
 import type { Result } from '../../shared/lessons/result.ts';

@@ -1,7 +1,7 @@
 /** The line to the games of this browser: what the page asks comes to their worker once. */
 import { expect, test, vi } from 'vitest';
-import { aloneLine } from '../../client/net/alone-line.ts';
-import type { Asked, Hello } from '../../client/net/alone-messages.ts';
+import { aloneLine } from '../../client/net/alone-worker-socket.ts';
+import type { Asked, Hello } from '../../client/net/alone-worker-messages.ts';
 import { Connection } from '../../client/net/connection.svelte.ts';
 
 test('what is asked before the line is there is asked once', async () => {

@@ -1,7 +1,7 @@
 /** What a browser keeps of games that are played alone, with the IndexedDB of a test. */
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb';
 import { afterAll, beforeAll, describe, vi } from 'vitest';
-import { browserStore } from '../../client/net/browser-store.ts';
+import { browserStore } from '../../client/net/indexeddb-store.ts';
 import { storeContract } from '../support/store-contract.ts';
 
 let stores = 0;

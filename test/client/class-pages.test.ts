@@ -9,7 +9,7 @@ import { seatedView, studentAsk, studentView } from './support/classes.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { gameView, roomView } from './support/rooms.ts';
 import InClass from '../../client/pages/InClass.svelte';
-import { classCredentials } from '../../client/net/class-credentials.ts';
+import { classCredentials } from '../../client/net/student-credentials.ts';
 import { fakeLines, fakeWays } from './support/stand-ins.ts';
 
 const lines = fakeLines();

@@ -1,12 +1,12 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { chooseHost, chosenHost, hostsFor, joinLink } from '../../client/net/server-address.ts';
+import { chooseHost, chosenHost, hostsFor, joinLink } from '../../client/net/invite-address.ts';
 import ArrivalCard from '../../client/dashboard/ArrivalCard.svelte';
 import { DashboardRequests } from '../../client/dashboard/requests.svelte.ts';
 
 import DashboardTabs from '../../client/dashboard/DashboardTabs.svelte';
 import CodePlate from '../../client/room/CodePlate.svelte';
-import { recallOwnClass, rememberOwnClass, takeNext } from '../../client/net/own-classes.ts';
+import { recallOwnClass, rememberOwnClass, takeNext } from '../../client/net/instructor-credentials.ts';
 import OwnLink from '../../client/dashboard/OwnLink.svelte';
 import RosterCard from '../../client/dashboard/RosterCard.svelte';
 import WallCode from '../../client/dashboard/wall/WallCode.svelte';

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { refused } from '../../shared/wire/refusal.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import EnterClass from '../../client/class/EnterClass.svelte';
-import { classCredentials } from '../../client/net/class-credentials.ts';
+import { classCredentials } from '../../client/net/student-credentials.ts';
 import { fakeLines, fakeWays } from './support/stand-ins.ts';
 
 const lines = fakeLines();

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { keepRecord } from '../../client/library/store-session.ts';
 import { library } from '../../client/library/library.ts';
-import * as alone from '../../client/net/alone-line.ts';
+import * as alone from '../../client/net/alone-worker-socket.ts';
 import { openFork } from '../../client/net/fork-game.ts';
 import { recallPlace } from '../../client/net/credentials.ts';
 import { openBody, type FullSession } from '../../client/replay/open-session.ts';

@@ -2,8 +2,8 @@
 import { Manager } from 'socket.io-client';
 import { expect, test, vi } from 'vitest';
 import { lookAt } from '../../client/net/join-requests.ts';
-import { lineTo } from '../../client/net/line.ts';
-import * as socket from '../../client/net/socket.ts';
+import { lineTo } from '../../client/net/open-socket.ts';
+import * as socket from '../../client/net/socket-interface.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { FakeLine } from './support/fake-socket.ts';
 

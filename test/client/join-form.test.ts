@@ -6,7 +6,7 @@ import { studentView } from './support/classes.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import JoinForm from '../../client/home/JoinForm.svelte';
 import { forgetPlace, roomCredentials } from '../../client/net/credentials.ts';
-import { classCredentials } from '../../client/net/class-credentials.ts';
+import { classCredentials } from '../../client/net/student-credentials.ts';
 import { fakeLines, fakeWays } from './support/stand-ins.ts';
 
 const lines = fakeLines();

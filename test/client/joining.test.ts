@@ -5,7 +5,7 @@ import { studentView } from './support/classes.ts';
 import { roomView } from './support/rooms.ts';
 import { attendClass, joinRoom } from '../../client/net/join-requests.ts';
 import { roomCredentials } from '../../client/net/credentials.ts';
-import { classCredentials } from '../../client/net/class-credentials.ts';
+import { classCredentials } from '../../client/net/student-credentials.ts';
 import { fakeLines } from './support/stand-ins.ts';
 
 const lines = fakeLines();

@@ -14,7 +14,7 @@ import {
   rememberOwnClass,
   takeNext,
   tokenIn,
-} from '../../client/net/own-classes.ts';
+} from '../../client/net/instructor-credentials.ts';
 import OpenClass from '../../client/home/OpenClass.svelte';
 import BackToClass from '../../client/home/BackToClass.svelte';
 import DesksPage from '../../client/pages/OwnClassesPage.svelte';

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { classCredentials } from '../../client/net/class-credentials.ts';
-import { rememberOwnClass } from '../../client/net/own-classes.ts';
+import { classCredentials } from '../../client/net/student-credentials.ts';
+import { rememberOwnClass } from '../../client/net/instructor-credentials.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { nameFor, sessionOf } from '../../client/library/session-summary.ts';
 import type { SessionSummary } from '../../client/library/stored-session.ts';

@@ -1,7 +1,7 @@
 /** However long logs are, and however many are read at once, others have their turn after each short step. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { linkKeyIn } from '../../server/http/link-key.ts';
-import { openLink } from '../../server/http/share-links.ts';
+import { linkKeyIn } from '../../server/http/link-signing-key.ts';
+import { openLink } from '../../server/http/replay-links.ts';
 import { linkFor } from '../../server/http/signed-link.ts';
 import { randomIds } from '../../server/system/random-ids.ts';
 import { systemClock } from '../../server/system/system-clock.ts';
@@ -11,7 +11,7 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { classIn } from '../../shared/host/class/classes.ts';
 import { Forks } from '../../shared/host/room/fork.ts';
-import { roomDuring } from '../../shared/host/room/room-during.ts';
+import { roomDuring } from '../../shared/host/room/room-as-of-game.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
 
 /** Characters that are parsed between two turns of the event loop. Milliseconds would say how busy the machine is. */

@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { configFrom } from '../../server/config.ts';
-import { troubleWith } from '../../server/store/open-folder.ts';
+import { troubleWith } from '../../server/store/open-data-folder.ts';
 import { SERVER, startProcess } from '../support/server-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 

@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { NewerStream } from '../../shared/host/base/newer-stream.ts';
+import { NewerStream } from '../../shared/host/base/log-version.ts';
 import { newToken } from '../../server/system/random-ids.ts';
 import { hasNginx, recipeIn } from '../../tools/local-nginx.ts';
 import { eventually } from '../support/eventually.ts';

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { mendFile } from '../../server/store/mend-file.ts';
-import { openFolder } from '../../server/store/open-folder.ts';
+import { mendFile } from '../../server/store/sqlite-repair.ts';
+import { openFolder } from '../../server/store/open-data-folder.ts';
 import { openWithConnection } from '../support/sqlite-connection.ts';
 import { append, linesOf } from '../support/store-contract.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { mendFile } from '../../server/store/mend-file.ts';
+import { mendFile } from '../../server/store/sqlite-repair.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import type { Store } from '../../shared/host/base/store.ts';

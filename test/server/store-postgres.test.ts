@@ -1,7 +1,7 @@
 /** The store in PostgreSQL, against a real one of the tests' own. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Store } from '../../shared/host/base/store.ts';
-import { openDatabase } from '../../server/store/open-database.ts';
+import { openDatabase } from '../../server/store/open-postgres.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { badLineTo } from '../support/bad-line.ts';
 import { PATIENCE_MS } from '../support/patience.ts';

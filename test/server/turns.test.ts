@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Turns, type Guest } from '../../server/limits/turns.ts';
+import { Turns, type Guest } from '../../server/limits/throttle-queue.ts';
 import { fakeClock } from '../support/fake-clock.ts';
 
 const PAUSE_MS = 200;

@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { pino } from 'pino';
 import { expect, onTestFinished, test } from 'vitest';
-import { openDatabase } from '../../server/store/open-database.ts';
-import { LOG_VERSION, NewerStream } from '../../shared/host/base/newer-stream.ts';
+import { openDatabase } from '../../server/store/open-postgres.ts';
+import { LOG_VERSION, NewerStream } from '../../shared/host/base/log-version.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';

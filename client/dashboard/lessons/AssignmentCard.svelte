@@ -9,7 +9,7 @@
   import { refusalWords } from '../../words/refusals.ts';
   import Icon from '../../parts/Icon.svelte';
   import SureButton from '../../parts/SureButton.svelte';
-  import { withRetry } from '../../net/retry-request.ts';
+  import { withRetry } from '../../net/retry-when-busy.ts';
   import { toPractise } from '../../lessons/recommendation.ts';
   import Said from '../../lessons/Said.svelte';
   import Fold from '../../parts/Fold.svelte';

@@ -3,7 +3,7 @@
   import { Copying } from '../../browser/clipboard.svelte.ts';
   import Fold from '../../parts/Fold.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { chosenHost, hostsFor, joinLink } from '../../net/server-address.ts';
+  import { chosenHost, hostsFor, joinLink } from '../../net/invite-address.ts';
   import AddressChoice from '../../parts/AddressChoice.svelte';
   import QrCode from '../../parts/QrCode.svelte';
 

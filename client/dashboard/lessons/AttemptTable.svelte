@@ -15,7 +15,7 @@
   import { formatGameTime } from '../../words/events.ts';
   import PersonName from '../../room/PersonName.svelte';
   import { goToReplay } from '../../browser/navigation.ts';
-  import { withRetry } from '../../net/retry-request.ts';
+  import { withRetry } from '../../net/retry-when-busy.ts';
   import { bestAttempts, byPerson } from '../results/best-attempts.ts';
 
   interface Props {

@@ -8,7 +8,7 @@
   import Icon from '../../parts/Icon.svelte';
   import { Ticking } from '../../parts/ticking.svelte.ts';
   import NextButton from './NextButton.svelte';
-  import { clockWords, startTimes, timeLeft } from './step-times.ts';
+  import { formatMinutes, startTimes, timeLeft } from './step-times.ts';
   import { STEP_NAMES, stepWords } from './plan-words.ts';
   import WallChoice from './WallChoice.svelte';
 
@@ -46,7 +46,7 @@
 
   const leftWords = $derived.by(() => {
     if (left === null) return '';
-    return left >= 0 ? clockWords(left) : m.plan_over({ minutes: Math.ceil(-left / 60_000) });
+    return left >= 0 ? formatMinutes(left) : m.plan_over({ minutes: Math.ceil(-left / 60_000) });
   });
 </script>
 

@@ -25,7 +25,7 @@ export function startTimes(plan: PlanView, since: number, now: number): readonly
 }
 
 /** m:ss, as clocks count down. */
-export function clockWords(milliseconds: number): string {
+export function formatMinutes(milliseconds: number): string {
   const seconds = Math.ceil(milliseconds / 1000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }

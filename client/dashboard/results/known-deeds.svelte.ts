@@ -1,9 +1,9 @@
 /** What students did in games that are over, as the server found it in the records: asked for once each, some at a time. */
 import { SvelteMap } from 'svelte/reactivity';
-import type { StudentDeed } from '../../../shared/class/deeds.ts';
+import type { StudentDeed } from '../../../shared/class/activity-by-person.ts';
 import { SESSIONS_AT_ONCE } from '../../../shared/class/violations-by-person.ts';
 import type { Connection } from '../../net/connection.svelte.ts';
-import { withRetry, type Refusal } from '../../net/retry-request.ts';
+import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
 
 export class KnownDeeds {
   /** By session; null for a game that cannot be read. */

@@ -2,7 +2,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import { SESSIONS_AT_ONCE, type RuleBreak } from '../../../shared/class/violations-by-person.ts';
 import type { Connection } from '../../net/connection.svelte.ts';
-import { withRetry } from '../../net/retry-request.ts';
+import { withRetry } from '../../net/retry-when-busy.ts';
 
 export class JudgedViolations {
   readonly games = new SvelteMap<string, readonly RuleBreak[]>();

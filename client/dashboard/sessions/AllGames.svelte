@@ -6,7 +6,7 @@
   import SureButton from '../../parts/SureButton.svelte';
   import type { NameOf } from './acts-csv.ts';
   import { actsCsv, zipOf, type JudgedGame } from './exports.ts';
-  import type { Refusal } from '../../net/retry-request.ts';
+  import type { Refusal } from '../../net/retry-when-busy.ts';
   import type { GamesCache } from './games-cache.svelte.ts';
   import { deletedWords, gamesWords, goneWords, savedWords } from './session-words.ts';
 

@@ -9,7 +9,7 @@
   import RetentionChoice from './RetentionChoice.svelte';
   import type { SessionsModel } from './sessions-model.ts';
   import { namesOf } from './current-names.ts';
-  import { withRetry, type Refusal } from '../../net/retry-request.ts';
+  import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
   import SessionRow from './SessionRow.svelte';
   import WorthShowing from './WorthShowing.svelte';
   import { goalsOf } from './session-goal.ts';

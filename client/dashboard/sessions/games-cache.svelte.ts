@@ -8,7 +8,7 @@ import { readRecord } from '../../../shared/game/record.ts';
 import type { Players, VerdictFrame } from '../../../shared/wire/wire.ts';
 import { factsOf, type GameFacts } from './game-facts.ts';
 import type { SessionsModel } from './sessions-model.ts';
-import { withRetry, type Refusal } from '../../net/retry-request.ts';
+import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
 import { valleyIn, type Valley } from './valley-words.ts';
 
 export interface Fetched {

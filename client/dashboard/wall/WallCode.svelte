@@ -2,7 +2,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { formatCode } from '../../net/credentials.ts';
-  import { chosenHost, hostsFor, joinLink } from '../../net/server-address.ts';
+  import { chosenHost, hostsFor, joinLink } from '../../net/invite-address.ts';
   import QrCode from '../../parts/QrCode.svelte';
   import { cellsFor } from './name-size.ts';
   import WallName from './WallName.svelte';

@@ -2,7 +2,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { formatCode } from '../../net/credentials.ts';
-  import { chosenHost, hostsFor } from '../../net/server-address.ts';
+  import { chosenHost, hostsFor } from '../../net/invite-address.ts';
 
   /** What to do now, and the code for latecomers. */
   let { view, words }: { view: DeskView; words: string } = $props();

@@ -4,7 +4,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Hill from '../../map/Hill.svelte';
   import { titleIn } from '../lessons/lesson-titles.ts';
-  import { clockWords } from '../plan/step-times.ts';
+  import { formatMinutes } from '../plan/step-times.ts';
 
   /** The task, and how long there still is. Nothing of what happens in any room. */
   interface Props {
@@ -43,7 +43,7 @@
   </svg>
   <div class="task">
     {#if lesson !== undefined}<p class="lesson">{titleIn(lesson)}</p>{/if}
-    {#if left !== null && left > 0}<p class="clock" role="timer">{clockWords(left)}</p>{/if}
+    {#if left !== null && left > 0}<p class="clock" role="timer">{formatMinutes(left)}</p>{/if}
     <h1>{m.wall_task()}</h1>
     <p>{m.wall_task_quorum({ quorum: quorumOf(armies), armies })}</p>
     <p>{m.wall_task_roles()}</p>

@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import type { Link } from '../../../shared/wire/shares.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { addressOf } from '../../net/share-links.ts';
+  import { addressOf } from '../../net/replay-links.ts';
   import { Copying } from '../../browser/clipboard.svelte.ts';
   import Icon from '../../parts/Icon.svelte';
   import { dayWords } from './share-words.ts';

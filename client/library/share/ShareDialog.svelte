@@ -4,7 +4,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { seatLabel } from '../../words/judge.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import { askOffer, makeLink, type ShareReply } from '../../net/share-links.ts';
+  import { askOffer, makeLink, type ShareReply } from '../../net/replay-links.ts';
   import Dialog from '../../parts/Dialog.svelte';
   import Choice from '../../parts/Choice.svelte';
   import MadeLink from './MadeLink.svelte';

@@ -1,7 +1,7 @@
 /** As whom this browser may ask for a link: the places that it has in the class or the room of a game. */
-import { isAlone } from '../../net/alone-code.ts';
-import { classCredentials } from '../../net/class-credentials.ts';
-import { recallOwnClass } from '../../net/own-classes.ts';
+import { isAlone } from '../../net/alone-room-code.ts';
+import { classCredentials } from '../../net/student-credentials.ts';
+import { recallOwnClass } from '../../net/instructor-credentials.ts';
 import { recallPlace, type Credential } from '../../net/credentials.ts';
 
 /** Null for a game of this browser alone: no server has it. `codes`: of the room, and then of its class. A student may sit in another room by now, and is in the class still. */

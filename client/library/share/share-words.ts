@@ -1,7 +1,7 @@
 /** What is said of links to replays. */
 import { language } from '../../i18n/language.svelte.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { ShareReply } from '../../net/share-links.ts';
+import type { ShareReply } from '../../net/replay-links.ts';
 
 /** By the reader's calendar, language and time zone; `time` in milliseconds since 1970. */
 export function dayWords(time: number): string {

@@ -7,7 +7,7 @@
   import type { FullSession } from '../open-session.ts';
   import { showThere } from '../show-event.ts';
   import BlameChains from './BlameChains.svelte';
-  import MendedGame from './MendedGame.svelte';
+  import RepairedGame from './RepairedGame.svelte';
   import Soon from '../../parts/Soon.svelte';
 
   /** What the judge says of the whole session; whatever it names leads to where it happened. */
@@ -33,7 +33,7 @@
       </button>
     </p>
     <div id="mended">
-      {#if repaired}<MendedGame {session} {verdict} {head} />{/if}
+      {#if repaired}<RepairedGame {session} {verdict} {head} />{/if}
     </div>
   </section>
 {/if}

@@ -5,7 +5,7 @@ import { hashOf } from '../../system/random-ids.ts';
 import { tidyName } from '../../../shared/room/names.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
-import type { Handlers } from '../handler.ts';
+import type { Handlers } from '../handler-types.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 
 export const ASSIGNMENT = {

@@ -9,7 +9,7 @@ import { entryFinder } from '../../../shared/class/roster.ts';
 import { tidyName } from '../../../shared/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
-import type { Handlers } from '../handler.ts';
+import type { Handlers } from '../handler-types.ts';
 import { withClassCode } from './preconditions.ts';
 
 export const CLASS = {

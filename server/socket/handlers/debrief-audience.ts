@@ -6,7 +6,7 @@ import { questionResults } from '../../../shared/host/class/question-results.ts'
 import type { DebriefAsk } from '../../../shared/wire/debrief.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { SocketDeps } from '../deps.ts';
-import type { RoomPlace } from '../../../shared/host/requests/room-places.ts';
+import type { RoomPlace } from '../../../shared/host/requests/entered-rooms.ts';
 import type { ClassPlace, Session } from '../session.ts';
 
 /** The audience, as one of those who are in it has to do with it. */

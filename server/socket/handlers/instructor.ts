@@ -8,7 +8,7 @@ import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { sameName, tidyName } from '../../../shared/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import type { Handlers } from '../handler.ts';
+import type { Handlers } from '../handler-types.ts';
 import { asInstructor } from './preconditions.ts';
 
 export const INSTRUCTOR_ONLY = {

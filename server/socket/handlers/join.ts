@@ -7,7 +7,7 @@ import type { ClassCard } from '../../../shared/wire/class-view.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { RoomCard } from '../../../shared/wire/room-view.ts';
 import type { SocketDeps } from '../deps.ts';
-import type { Handlers } from '../handler.ts';
+import type { Handlers } from '../handler-types.ts';
 
 export const JOIN = {
   open: async ({ deps, guest }, { name, settings }) => {

@@ -5,7 +5,7 @@
 import type { Clock } from './clock.ts';
 import type { HostMetrics } from './deps.ts';
 import type { Append, Kept, Store } from './store.ts';
-import { tie } from './tied-appends.ts';
+import { tie } from './atomic-appends.ts';
 
 /** Somebody who has something to append. */
 export interface CommitWriter {

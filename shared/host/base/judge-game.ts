@@ -1,6 +1,6 @@
 /** Judging the record of a game: what a host asks for, wherever it is done. */
 import { ruleBreaksOf, type RuleBreak } from '../../class/violations-by-person.ts';
-import { deedsIn, type GameDeeds } from '../../class/deeds.ts';
+import { deedsIn, type GameDeeds } from '../../class/activity-by-person.ts';
 import { readRecord } from '../../game/record.ts';
 import { judge, type Judged } from '../../judge/judge.ts';
 

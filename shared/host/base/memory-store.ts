@@ -1,7 +1,7 @@
 /** A store that keeps nothing beyond the process: for tests, and for trying things out. */
 import { checkAppends } from './check-appends.ts';
 import type { Append, Kept, Store, Stretch } from './store.ts';
-import { appendInGroups } from './tied-appends.ts';
+import { appendInGroups } from './atomic-appends.ts';
 
 interface Stream {
   length: number;

@@ -6,7 +6,7 @@ import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../cl
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Clock } from '../base/clock.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
-import { inSteps } from '../base/in-steps.ts';
+import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';
 import { sizeOf } from '../base/store.ts';
 import type { Room } from '../room/room.ts';

@@ -20,14 +20,14 @@ import type { Append } from '../base/store.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
 import { Attempts } from './attempts.ts';
-import { Claims } from '../base/claims.ts';
+import { Claims } from '../base/admission-requests.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type Who } from './class-presence.ts';
 import { roomsSnapshot, withoutBarred, type Decision } from './rooms-snapshot.ts';
 import { ClassRooms } from './class-rooms.ts';
 import { retentionOf } from './retention-policy.ts';
 import type { ClassDeps } from './deps.ts';
-import { budgetOf, does, studies, teaches } from './payers.ts';
-import { playedDeeds } from './played-deeds.ts';
+import { budgetOf, does, studies, teaches } from './log-budget-payers.ts';
+import { playedDeeds } from './student-activity.ts';
 import { deskView, studentView } from './class-views.ts';
 
 /** A class as the store tells of it. */

@@ -2,32 +2,32 @@
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RequestName, Requests } from '../../wire/schemas.ts';
 import { Json, jsonObject } from '../base/json-text.ts';
-import type { GameVerdicts } from '../room/game-verdicts.ts';
+import type { VerdictCache } from '../room/verdict-cache.ts';
 import type { Rooms } from '../room/rooms.ts';
 import { carriedOut, type Result } from './result.ts';
-import type { RoomPlace, RoomPlaces } from './room-places.ts';
+import type { RoomPlace, EnteredRooms } from './entered-rooms.ts';
 
 /** Whoever asks: a socket of the server, or the page itself where the host runs in a browser. */
-export interface RoomVisitor {
+export interface RoomSession {
   readonly connected: boolean;
-  readonly places: RoomPlaces;
+  readonly places: EnteredRooms;
   readonly deps: {
     readonly rooms: Rooms;
-    readonly verdicts: GameVerdicts;
+    readonly verdicts: VerdictCache;
     readonly tokenHash: (token: string) => string;
   };
 }
 
 type RoomRequests = {
   readonly [Name in RequestName]?: (
-    visitor: RoomVisitor,
+    caller: RoomSession,
     payload: Requests[Name],
   ) => Result<Name> | Promise<Result<Name>>;
 };
 
 export const ROOM = {
-  enter: async (visitor, { code, token, session: game, have, beside = false }) => {
-    const { places, deps } = visitor;
+  enter: async (caller, { code, token, session: game, have, beside = false }) => {
+    const { places, deps } = caller;
     if (!places.mayEnter(code)) return refused('too-many', { seconds: 60 });
     const room = await deps.rooms.find(code);
     const member = room?.memberWith(deps.tokenHash(token)) ?? null;
@@ -38,7 +38,7 @@ export const ROOM = {
     }
     const verdict = room.game === null ? null : await deps.verdicts.of(room.game);
     // Whoever has left meanwhile must not be counted as here for good, and the secret may be another one by now.
-    if (!visitor.connected || room.gone || room.memberWith(deps.tokenHash(token)) !== member) return refused('moved');
+    if (!caller.connected || room.gone || room.memberWith(deps.tokenHash(token)) !== member) return refused('moved');
     const subscriber = places.enter(room, member, beside);
     return (respond) => {
       room.presence.follow(subscriber, game, have, (log) => {
@@ -80,10 +80,10 @@ export const ROOM = {
 
 /** Of whoever has entered the room that is named, or any room where none is. */
 export function inRoom<Payload extends { readonly room?: string }, Given>(
-  serve: (place: RoomPlace, payload: Payload, visitor: RoomVisitor) => Given,
+  serve: (place: RoomPlace, payload: Payload, caller: RoomSession) => Given,
 ) {
-  return (visitor: RoomVisitor, payload: Payload): Given | Refused => {
-    const place = visitor.places.in(payload.room);
-    return place === null ? refused('not-entered') : serve(place, payload, visitor);
+  return (caller: RoomSession, payload: Payload): Given | Refused => {
+    const place = caller.places.in(payload.room);
+    return place === null ? refused('not-entered') : serve(place, payload, caller);
   };
 }

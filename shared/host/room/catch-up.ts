@@ -6,7 +6,7 @@ import { redact, redactionContext, type Viewer } from '../../game/redact.ts';
 import { evolve, newGame } from '../../game/state.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Stretch } from '../base/store.ts';
-import { inSteps } from '../base/in-steps.ts';
+import { inSteps } from '../base/time-slicing.ts';
 import type { Game } from './game.ts';
 import type { ViewerStream } from './viewer-stream.ts';
 

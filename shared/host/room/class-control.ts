@@ -5,14 +5,14 @@ import type { Member } from '../../room/events.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { memberWith, type Sight } from '../../room/state.ts';
 import type { Refused } from '../../wire/refusal.ts';
-import type { PendingRoom } from './pending-room.ts';
+import type { UncommittedRoom } from './uncommitted-room.ts';
 import type { Room } from './room.ts';
 
 export class ClassControl {
   readonly #room: Room;
-  readonly #pending: PendingRoom;
+  readonly #pending: UncommittedRoom;
 
-  constructor(room: Room, pending: PendingRoom) {
+  constructor(room: Room, pending: UncommittedRoom) {
     this.#room = room;
     this.#pending = pending;
   }

@@ -14,7 +14,7 @@ import { gameHeader } from '../../room/settings.ts';
 import { playableEvent, settingsOf } from '../../wire/fork-schema.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
-import { inSteps } from '../base/in-steps.ts';
+import { inSteps } from '../base/time-slicing.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import type { Append } from '../base/store.ts';
 import type { RoomDeps } from './deps.ts';

@@ -20,8 +20,8 @@ import type { Clock } from '../base/clock.ts';
 import { DamagedStream } from '../base/damaged-stream.ts';
 import type { Append, Stretch } from '../base/store.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
-import { inSteps } from '../base/in-steps.ts';
-import { NO_PARTS, partViews, type PartViews } from './part-views.ts';
+import { inSteps } from '../base/time-slicing.ts';
+import { NO_PARTS, partViews, type PartViews } from './lesson-part-views.ts';
 import { ViewerStream } from './viewer-stream.ts';
 
 export type ViewerKey = Sight | 'spectator' | 'instructor';

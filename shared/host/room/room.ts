@@ -17,10 +17,10 @@ import type { Append } from '../base/store.ts';
 import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
 import { actorFor, toThePlayer } from './authorize.ts';
 import { ClassControl } from './class-control.ts';
-import { Door } from './door.ts';
+import { Door } from './room-admission.ts';
 import type { RoomDeps } from './deps.ts';
 import type { Game, ViewerKey } from './game.ts';
-import { PendingRoom, type PendingOwner, type RoomPast } from './pending-room.ts';
+import { UncommittedRoom, type PendingOwner, type RoomPast } from './uncommitted-room.ts';
 import { RoomPresence } from './room-presence.ts';
 import { viewFor, type RoomViewer } from './room-view.ts';
 import type { ViewerStream } from './viewer-stream.ts';
@@ -43,7 +43,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
   /** What its class does to it. */
   readonly classControl: ClassControl;
   readonly door: Door;
-  readonly #pending: PendingRoom;
+  readonly #pending: UncommittedRoom;
   readonly #writer: StreamWriter;
   readonly #names: Map<Member, string>;
   #stopClock: (() => void) | null = null;
@@ -62,7 +62,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     const people = () => this.#pending.state.members;
     const budget = new LogBudget(deps, { most, size: past.size, people, places });
     this.#writer = new StreamWriter(this, deps, budget, past.commands);
-    this.#pending = new PendingRoom(this, past);
+    this.#pending = new UncommittedRoom(this, past);
     this.classControl = new ClassControl(this, this.#pending);
     this.presence = new RoomPresence(this);
     this.door = new Door(this, deps.clock);

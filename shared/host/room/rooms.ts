@@ -5,11 +5,11 @@ import { ROOM_DEFAULTS, type RoomSettings } from '../../room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../room/state.ts';
 import { DamagedStream } from '../base/damaged-stream.ts';
 import { sizeOf } from '../base/store.ts';
-import { inSteps } from '../base/in-steps.ts';
+import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';
 import type { RoomDeps } from './deps.ts';
 import { Game } from './game.ts';
-import { NO_PAST } from './pending-room.ts';
+import { NO_PAST } from './uncommitted-room.ts';
 import { Room, type OfClass } from './room.ts';
 
 export class Rooms extends Registry<Room> {

@@ -6,7 +6,7 @@ import { prefersReducedMotion } from 'svelte/motion';
 import { beforeEach, vi, type Mock } from 'vitest';
 import * as navigation from '../../../client/browser/navigation.ts';
 import type { Answer, Question } from '../../../client/judge/worker-messages.ts';
-import * as socket from '../../../client/net/socket.ts';
+import * as socket from '../../../client/net/socket-interface.ts';
 import { readRecord } from '../../../shared/game/record.ts';
 import { judge } from '../../../shared/judge/judge.ts';
 import { FakeLine } from './fake-socket.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Audience } from '../../../server/socket/handlers/debrief-audience.ts';
-import { moveCursor } from '../../../server/socket/handlers/debrief.ts';
+import { moveCursor } from '../../../server/socket/handlers/debrief-presenting.ts';
 import { Presenter } from '../../../shared/host/base/debrief-presenter.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { DebriefCursor } from '../../../shared/wire/debrief.ts';

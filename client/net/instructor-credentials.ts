@@ -4,7 +4,7 @@ import { newToken } from './new-token.ts';
 import type { Credential } from './credentials.ts';
 import type { Reply } from './response.ts';
 import { once } from './join-requests.ts';
-import { lineTo } from './line.ts';
+import { lineTo } from './open-socket.ts';
 import { forget, recall, remember } from '../browser/storage.ts';
 
 /** Tokens of this page, by code, and those it has asked for: where nothing may be stored, they last until it is closed. */

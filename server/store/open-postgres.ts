@@ -1,7 +1,7 @@
 /** The store in PostgreSQL. Where that cannot be, a sentence says why, and what to do. */
 import { Pool, type PoolConfig } from 'pg';
 import type { Log } from '../../shared/host/base/deps.ts';
-import { LOG_VERSION } from '../../shared/host/base/newer-stream.ts';
+import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { prepareTables } from './postgres-schema.ts';
 import { postgresStore, TYPES } from './postgres-store.ts';

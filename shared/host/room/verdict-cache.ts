@@ -9,7 +9,7 @@ import type { Store } from '../base/store.ts';
 const VERDICTS_KEPT = 200;
 const SUMMARIES_KEPT = 5000;
 
-export class GameVerdicts {
+export class VerdictCache {
   readonly #store: Store;
   readonly #judge: JudgeGame;
   readonly #known = new Map<string, Promise<VerdictFrame | null>>();

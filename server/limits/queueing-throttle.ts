@@ -4,9 +4,9 @@
  */
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import { consume, TEN_MINUTES } from './consume.ts';
-import type { CountTogether } from './count-together.ts';
-import { Turns, type Counts, type Guest } from './turns.ts';
+import { consume, TEN_MINUTES } from './consume-quota.ts';
+import type { CountTogether } from './shared-guess-counter.ts';
+import { Turns, type Counts, type Guest } from './throttle-queue.ts';
 
 export interface TurnLimitOptions {
   /** What counts within ten minutes and needs no turn: of one address, and of all. */
@@ -20,7 +20,7 @@ export interface TurnLimitOptions {
   readonly together: CountTogether | null;
 }
 
-export class TurnLimit {
+export class QueueingThrottle {
   readonly #options: TurnLimitOptions;
   readonly #clock: Clock;
   readonly #byAddress: RateLimiterMemory;

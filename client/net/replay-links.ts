@@ -2,7 +2,7 @@
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { ShareAnswers, ShareRequests } from '../../shared/wire/shares.ts';
 import { BASE } from '../browser/base.ts';
-import { homeOf } from './home.ts';
+import { homeOf } from './balancer-key.ts';
 import { post } from './http.ts';
 import type { Offline } from './response.ts';
 

@@ -1,10 +1,10 @@
 /** What is guessed wrong at one server counts at the others that have its database. */
 import { expect, test } from 'vitest';
-import { countingIn, type CountTogether } from '../../server/limits/count-together.ts';
+import { countingIn, type CountTogether } from '../../server/limits/shared-guess-counter.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { newRateLimits } from '../../server/limits/rate-limiters.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import { openDatabase } from '../../server/store/open-database.ts';
+import { openDatabase } from '../../server/store/open-postgres.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { fakeClock } from '../support/fake-clock.ts';
 import { TEST_LIMITS } from '../support/patience.ts';

@@ -3,7 +3,7 @@
  * lie there. How SQLite writes them: https://sqlite.org/fileformat2.html, 1.6 and 2.1.
  */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { isSound, type Row } from './row-check.ts';
+import { isSound, type Row } from './row-checksum.ts';
 
 /** The kind of a page that holds rows of a table. */
 const TABLE_LEAF = 0x0d;

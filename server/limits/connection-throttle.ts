@@ -11,8 +11,8 @@
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Limits } from './limits.ts';
 import type { RateLimits } from './rate-limiters.ts';
-import type { TurnLimit } from './turn-limit.ts';
-import type { Counts, Guest } from './turns.ts';
+import type { QueueingThrottle } from './queueing-throttle.ts';
+import type { Counts, Guest } from './throttle-queue.ts';
 
 interface Connection {
   readonly connected: boolean;
@@ -45,7 +45,7 @@ class Counter implements Guest {
   }
 
   async run<Done>(
-    limit: TurnLimit,
+    limit: QueueingThrottle,
     kind: string,
     work: () => Promise<Done>,
     counts: Counts<Done | null>,
@@ -68,7 +68,7 @@ interface GuestDeps {
   readonly limits: Pick<Limits, 'requestsAtOnce'>;
 }
 
-export class ConnectedGuest {
+export class ConnectionThrottle {
   readonly address: string;
   readonly #deps: GuestDeps;
   readonly #guesses: Counter;
@@ -122,7 +122,7 @@ export class ConnectedGuest {
   }
 
   async #guess<Found extends object>(
-    limit: TurnLimit,
+    limit: QueueingThrottle,
     lock: string,
     find: () => Promise<Found | null>,
     wrong: Refused,

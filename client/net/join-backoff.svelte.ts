@@ -2,7 +2,7 @@
  * The way in where many come at once. Whoever has to wait for that is let in by itself: what was asked is asked again,
  * until there is another answer.
  */
-import type { Refusal } from './retry-request.ts';
+import type { Refusal } from './retry-when-busy.ts';
 
 /** Those who wait do not all come back in the same moment. */
 const SPREAD_S = 4;

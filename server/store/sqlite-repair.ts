@@ -4,9 +4,9 @@
  */
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import Database from 'better-sqlite3';
-import { rowsInPages } from './rows-in-pages.ts';
+import { rowsInPages } from './sqlite-salvage-rows.ts';
 import { openSqliteFile, VERSION } from './sqlite-file.ts';
-import { isSoundHead, isSoundName, sumOfHead, type Head, type Name, type Row } from './row-check.ts';
+import { isSoundHead, isSoundName, sumOfHead, type Head, type Name, type Row } from './row-checksum.ts';
 import { wallDate, wallTime } from '../system/system-clock.ts';
 
 interface Place {

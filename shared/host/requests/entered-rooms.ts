@@ -13,7 +13,7 @@ export interface RoomReader {
   subscribe(code: string, member: Member): RoomSubscriber;
 }
 
-export class RoomPlaces {
+export class EnteredRooms {
   readonly #reader: RoomReader;
   readonly #most: number;
   /** The one entered last at the end. A list of its own length: nearly everyone has one place. */

@@ -2,7 +2,7 @@
 import { createStore, promisifyRequest as done } from 'idb-keyval';
 import { checkAppends } from '../../shared/host/base/check-appends.ts';
 import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
-import { groupsOf } from '../../shared/host/base/tied-appends.ts';
+import { groupsOf } from '../../shared/host/base/atomic-appends.ts';
 
 interface Head {
   readonly stream: string;
@@ -13,7 +13,7 @@ interface Head {
 }
 
 type Names = ReadonlyMap<string, string>;
-type Shelf = 'head' | 'lines' | 'names';
+type Section = 'head' | 'lines' | 'names';
 
 /** All keys that begin so: an array is larger than any number or text. */
 const all = (...start: readonly string[]): IDBKeyRange => IDBKeyRange.bound(start, [...start, []]);
@@ -21,8 +21,8 @@ const all = (...start: readonly string[]): IDBKeyRange => IDBKeyRange.bound(star
 /** `now`: milliseconds since 1970. */
 export function browserStore(now: () => number, name = 'three-armies-games'): Store {
   const open = createStore(name, 'streams');
-  const get = <Value>(rows: IDBObjectStore, shelf: Shelf, stream: string): Promise<Value | undefined> =>
-    done(rows.get([shelf, stream]) as IDBRequest<Value | undefined>);
+  const get = <Value>(rows: IDBObjectStore, section: Section, stream: string): Promise<Value | undefined> =>
+    done(rows.get([section, stream]) as IDBRequest<Value | undefined>);
 
   async function append(rows: IDBObjectStore, group: readonly Append[], moment: number): Promise<readonly Kept[]> {
     const heads = await Promise.all(group.map(({ stream }) => get<Head>(rows, 'head', stream)));

@@ -1,25 +1,25 @@
 /** A line to the games that run in this very browser, in the shape of a line to a server. */
 import type { Fork, Opened } from '../../shared/host/room/fork.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
-import type { ClientSocket, SocketEvents } from './socket.ts';
+import type { ClientSocket, SocketEvents } from './socket-interface.ts';
 import { OFFLINE, type Offline } from './response.ts';
-import type { Asked, Said } from './alone-messages.ts';
+import type { Asked, Said } from './alone-worker-messages.ts';
 
 let worker: Worker | null = null;
 
-function hire(): Worker {
-  const hired = new Worker(new URL('./alone-host.worker.ts', import.meta.url), { type: 'module' });
-  hired.addEventListener('error', () => {
+function startWorker(): Worker {
+  const started = new Worker(new URL('./alone-host.worker.ts', import.meta.url), { type: 'module' });
+  started.addEventListener('error', () => {
     // The next line gets a new one; the games are in the browser's own storage.
-    if (worker === hired) worker = null;
-    hired.terminate();
+    if (worker === started) worker = null;
+    started.terminate();
   });
-  return hired;
+  return started;
 }
 
 /** The first line will not have to wait for it. */
 export function readyAlone(): void {
-  worker ??= hire();
+  worker ??= startWorker();
 }
 
 type Listener = (...args: readonly unknown[]) => void;
@@ -57,7 +57,7 @@ export function aloneLine(): AloneLine {
     if (port !== null) return;
     const { port1, port2 } = new MessageChannel();
     port = port1;
-    const mine = (worker ??= hire());
+    const mine = (worker ??= startWorker());
     mine.addEventListener('error', () => {
       if (port === port1) disconnect();
     });

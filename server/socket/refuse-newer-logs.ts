@@ -1,5 +1,5 @@
 /** Homes that this server leaves to newer ones. The balancer asks another server as soon as this one refuses them. */
-import { NewerStream } from '../../shared/host/base/newer-stream.ts';
+import { NewerStream } from '../../shared/host/base/log-version.ts';
 import type { SocketDeps } from './deps.ts';
 
 const MOST_HOMES = 10_000;

@@ -1,5 +1,5 @@
 /** What a page and the worker say to each other in which its own games run. */
-import type { ServerFrames } from './socket.ts';
+import type { ServerFrames } from './socket-interface.ts';
 
 export interface Asked {
   readonly id: number;

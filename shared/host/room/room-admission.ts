@@ -3,7 +3,7 @@ import type { Member } from '../../room/events.ts';
 import { sameName } from '../../room/names.ts';
 import { isOpen, type RoomState } from '../../room/state.ts';
 import type { KnockView } from '../../wire/room-view.ts';
-import { Claims } from '../base/claims.ts';
+import { Claims } from '../base/admission-requests.ts';
 import type { Clock } from '../base/clock.ts';
 
 /** What the door needs of its room. */

@@ -1,7 +1,7 @@
 /** What is asked of a debrief that somebody leads, by whoever is in the class or in the room. */
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
-import type { Handlers } from '../handler.ts';
+import type { Handlers } from '../handler-types.ts';
 import type { Session } from '../session.ts';
 import { audienceOf, type Audience } from './debrief-audience.ts';
 

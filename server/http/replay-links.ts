@@ -13,12 +13,12 @@ import { replayFor } from '../../shared/host/room/catch-up.ts';
 import type { Rooms } from '../../shared/host/room/rooms.ts';
 import { hashOf } from '../system/random-ids.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import { inSteps } from '../../shared/host/base/in-steps.ts';
+import { inSteps } from '../../shared/host/base/time-slicing.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import type { LinkKey } from './link-key.ts';
+import type { LinkKey } from './link-signing-key.ts';
 import { grantIn, linkFor } from './signed-link.ts';
-import { roomDuring } from '../../shared/host/room/room-during.ts';
-import { mayShare } from './share-rights.ts';
+import { roomDuring } from '../../shared/host/room/room-as-of-game.ts';
+import { mayShare } from './replay-share-rights.ts';
 
 const DAY_MS = 86_400_000;
 

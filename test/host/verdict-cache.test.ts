@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { GameVerdicts } from '../../shared/host/room/game-verdicts.ts';
+import { VerdictCache } from '../../shared/host/room/verdict-cache.ts';
 import { exampleText } from '../support/example-text.ts';
 
 test('a record that could not be read once is judged when it is asked for again', async () => {
@@ -11,7 +11,7 @@ test('a record that could not be read once is judged when it is asked for again'
   let broken = true;
   const read: typeof inner.read = (...asked) =>
     broken ? Promise.reject(new Error('the disk is gone')) : inner.read(...asked);
-  const verdicts = new GameVerdicts({ ...inner, read }, (text) => Promise.resolve(judgeGame(text)));
+  const verdicts = new VerdictCache({ ...inner, read }, (text) => Promise.resolve(judgeGame(text)));
   await expect(verdicts.on('story')).rejects.toThrow('the disk is gone');
   broken = false;
   expect((await verdicts.on('story'))?.verdict.outcome).toBe('consensus');

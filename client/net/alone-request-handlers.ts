@@ -3,8 +3,8 @@ import { Json } from '../../shared/host/base/json-text.ts';
 import type { Host } from '../../shared/host/host.ts';
 import { joinRoom, type JoinDeps } from '../../shared/host/requests/join-room.ts';
 import { give } from '../../shared/host/requests/result.ts';
-import { RoomPlaces } from '../../shared/host/requests/room-places.ts';
-import { ROOM, type RoomVisitor } from '../../shared/host/requests/room-requests.ts';
+import { EnteredRooms } from '../../shared/host/requests/entered-rooms.ts';
+import { ROOM, type RoomSession } from '../../shared/host/requests/room-requests.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Member } from '../../shared/room/events.ts';
 import { tidyName } from '../../shared/room/names.ts';
@@ -12,23 +12,23 @@ import { refused } from '../../shared/wire/refusal.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
 import { newToken } from './new-token.ts';
 import type { Fork } from '../../shared/host/room/fork.ts';
-import type { Asked, Said } from './alone-messages.ts';
+import type { Asked, Said } from './alone-worker-messages.ts';
 
-export interface VisitorDeps extends JoinDeps {
+export interface AloneDeps extends JoinDeps {
   readonly host: Host;
 }
 
 type Answered = Json | object;
 
-export class Visitor implements RoomVisitor {
-  readonly deps: RoomVisitor['deps'];
-  readonly places = new RoomPlaces(this, 1);
+export class AloneSession implements RoomSession {
+  readonly deps: RoomSession['deps'];
+  readonly places = new EnteredRooms(this, 1);
   readonly #port: MessagePort;
   readonly #host: Host;
   readonly #join: JoinDeps;
   connected = true;
 
-  constructor(port: MessagePort, { host, ...join }: VisitorDeps) {
+  constructor(port: MessagePort, { host, ...join }: AloneDeps) {
     const { rooms, verdicts } = host;
     this.deps = { rooms, verdicts, tokenHash: join.tokenHash };
     this.#port = port;
@@ -93,7 +93,7 @@ export class Visitor implements RoomVisitor {
       case 'enter':
       case 'arrange':
       case 'act':
-        return (ROOM[name] as (visitor: RoomVisitor, payload: unknown) => unknown)(this, payload);
+        return (ROOM[name] as (visitor: RoomSession, payload: unknown) => unknown)(this, payload);
       case 'record':
         return this.#record();
       default:

@@ -1,8 +1,8 @@
 /** What each student did in games of their class: from the records, and from the logs of the rooms. */
-import { studentDeeds, type StudentDeed } from '../../class/deeds.ts';
+import { studentDeeds, type StudentDeed } from '../../class/activity-by-person.ts';
 import type { ClassState, Played } from '../../class/state.ts';
 import { sightsIn } from '../../room/state.ts';
-import { roomDuring } from '../room/room-during.ts';
+import { roomDuring } from '../room/room-as-of-game.ts';
 import type { ClassDeps } from './deps.ts';
 
 type Deps = Pick<ClassDeps, 'store' | 'clock' | 'verdicts'>;

@@ -5,7 +5,7 @@
 import { Pool, type QueryConfig } from 'pg';
 import { RateLimiterPostgres } from 'rate-limiter-flexible';
 import { hashOf } from '../system/random-ids.ts';
-import { TEN_MINUTES } from './consume.ts';
+import { TEN_MINUTES } from './consume-quota.ts';
 import type { Limits } from './limits.ts';
 
 /** Adds one. Resolves to what all servers have counted, or 0 where nobody knows. */

@@ -48,7 +48,7 @@ export interface PendingOwner extends BotsOwner {
   readonly changed: () => void;
 }
 
-export class PendingRoom {
+export class UncommittedRoom {
   readonly bots: Bots;
   readonly #owner: PendingOwner;
   readonly #stream: EventStream<RoomState, RoomEvent, DurableRoom>;

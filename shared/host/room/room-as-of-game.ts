@@ -1,7 +1,7 @@
 import type { RoomEvent } from '../../room/events.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../room/state.ts';
 import type { Clock } from '../base/clock.ts';
-import { inSteps } from '../base/in-steps.ts';
+import { inSteps } from '../base/time-slicing.ts';
 import type { Store } from '../base/store.ts';
 import { roomStream } from '../base/stream-names.ts';
 
