@@ -2,14 +2,14 @@
 import { Json } from '../../shared/host/base/json-text.ts';
 import type { Host } from '../../shared/host/host.ts';
 import { joinRoom, type JoinDeps } from '../../shared/host/requests/join-room.ts';
-import { give } from '../../shared/host/requests/result.ts';
+import { give, type Reply, type Result } from '../../shared/host/requests/result.ts';
 import { EnteredRooms } from '../../shared/host/requests/entered-rooms.ts';
 import { ROOM, type RoomSession } from '../../shared/host/requests/room-requests.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Member } from '../../shared/room/events.ts';
 import { tidyName } from '../../shared/room/names.ts';
 import { refused } from '../../shared/wire/refusal.ts';
-import type { Requests } from '../../shared/wire/schemas.ts';
+import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { newToken } from './new-token.ts';
 import type { Fork } from '../../shared/host/room/fork.ts';
 import type { Asked, Said } from './alone-worker-messages.ts';
@@ -18,7 +18,19 @@ export interface AloneDeps extends JoinDeps {
   readonly host: Host;
 }
 
-type Answered = Json | object;
+type Payloads = Pick<Requests, keyof typeof ROOM | 'open'> & { readonly fork: Fork };
+type Served = Result<RequestName>;
+
+const HANDLERS: {
+  readonly [Name in keyof Payloads]: (session: AloneSession, payload: Payloads[Name]) => Served | Promise<Served>;
+} = {
+  ...ROOM,
+  open: (session, payload) => session.open(payload),
+  fork: (session, fork) => session.fork(fork),
+  record: (session) => session.record(),
+};
+
+const isServed = (name: string): name is keyof Payloads => Object.hasOwn(HANDLERS, name);
 
 export class AloneSession implements RoomSession {
   readonly deps: RoomSession['deps'];
@@ -67,7 +79,7 @@ export class AloneSession implements RoomSession {
   }
 
   #serve({ id, name, payload }: Asked): void {
-    const respond = (answer: Answered): void => {
+    const respond = (answer: Reply<RequestName>): void => {
       this.#say({ id, answer: answer instanceof Json ? (JSON.parse(answer.text) as unknown) : answer });
     };
     const failed = (error: unknown): void => {
@@ -75,48 +87,35 @@ export class AloneSession implements RoomSession {
       respond(refused('store-down'));
     };
     try {
-      const result = this.#result(name, payload);
-      if (result instanceof Promise) result.then((late) => give(late as never, respond)).catch(failed);
-      else Promise.resolve(give(result as never, respond)).catch(failed);
+      // Nobody else can come here, and so there is nothing else to ask.
+      const result = isServed(name) ? this.#result(name, payload) : refused('unknown-room', { code: '' });
+      if (result instanceof Promise) result.then((late) => give(late, respond)).catch(failed);
+      else Promise.resolve(give(result, respond)).catch(failed);
     } catch (error) {
       failed(error);
     }
   }
 
   /** The page that asks is ours: what it asks was checked when the page was built. */
-  #result(name: string, payload: unknown): unknown {
-    switch (name) {
-      case 'open':
-        return this.#open(payload as Requests['open']);
-      case 'fork':
-        return this.#fork(payload as Fork);
-      case 'enter':
-      case 'arrange':
-      case 'act':
-        return (ROOM[name] as (visitor: RoomSession, payload: unknown) => unknown)(this, payload);
-      case 'record':
-        return this.#record();
-      default:
-        // Nobody else can come here, and so there is nothing else to ask.
-        return refused('unknown-room', { code: '' });
-    }
+  #result<Name extends keyof Payloads>(name: Name, payload: unknown): Served | Promise<Served> {
+    return HANDLERS[name](this, payload as Payloads[Name]);
   }
 
-  async #open({ name, settings }: Requests['open']): Promise<object> {
+  async open({ name, settings }: Requests['open']): Promise<Served> {
     const tidy = tidyName(name);
     if (tidy === null) return refused('bad-name');
     return joinRoom(tidy, newToken(), await this.#host.rooms.open(settings), this.#join);
   }
 
   /** The game as it is, also while it is on: whoever wants company takes it to a server. */
-  async #record(): Promise<object> {
+  async record(): Promise<Served> {
     const room = this.places.in(undefined)?.room ?? null;
     if (room === null || room.game === null) return refused('no-game');
     const { session } = room.game;
     return { ok: true, name: `${session}.jsonl`, text: await this.#host.verdicts.record(session) };
   }
 
-  async #fork(fork: Fork): Promise<object> {
+  async fork(fork: Fork): Promise<Served> {
     const opened = await this.#host.forks.open(fork);
     return 'ok' in opened ? opened : { ok: true, ...opened };
   }
