@@ -1,4 +1,4 @@
-import { cleanup, render, screen } from '@testing-library/svelte';
+import { cleanup, render, screen, waitFor } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { refused } from '../../shared/wire/refusal.ts';
@@ -93,9 +93,9 @@ test.each([
 test('a room is opened in full from wherever one is, in one step that goes back', async () => {
   const where = new DashboardAddress(PLACE.code);
   where.tab = 'people';
-  await vi.waitFor(() => expect(where.tab).toBe('people'));
+  await waitFor(() => expect(where.tab).toBe('people'));
   where.open('R00M01');
-  await vi.waitFor(() => expect([where.tab, where.room]).toEqual(['rooms', 'R00M01']));
+  await waitFor(() => expect([where.tab, where.room]).toEqual(['rooms', 'R00M01']));
   where.room = null;
-  await vi.waitFor(() => expect([where.tab, where.room]).toEqual(['people', null]));
+  await waitFor(() => expect([where.tab, where.room]).toEqual(['people', null]));
 });

@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, within, waitFor } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseHost, chosenHost, hostsFor, joinLink } from '../../client/net/invite-address.ts';
 import ArrivalCard from '../../client/dashboard/ArrivalCard.svelte';
@@ -134,7 +134,7 @@ test('the link is replaced when asked twice, and the class goes on with the new 
   await press('Replace my link');
   expect(request).not.toHaveBeenCalled();
   await press(/^Really\?/);
-  await vi.waitFor(() => {
+  await waitFor(() => {
     expect(onplace).toHaveBeenCalledOnce();
   });
   const [[, asked] = []] = request.mock.calls as [string, { token: string }][];

@@ -1,5 +1,5 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
-import { afterEach, expect, test, vi } from 'vitest';
+import { cleanup, fireEvent, render, screen, within, waitFor } from '@testing-library/svelte';
+import { afterEach, expect, test } from 'vitest';
 import GradeBook from '../../client/dashboard/results/GradeBook.svelte';
 import type { DeskView, PlayedGame } from '../../shared/wire/class-view.ts';
 import { begin, end, saved } from './support/sessions-board.ts';
@@ -30,7 +30,7 @@ async function open(view: DeskView = VIEW) {
     games: { a: [deed('s1', true), deed('s2', false), deed('s9', true)], b: null },
   });
   render(GradeBook, { model, view });
-  await vi.waitFor(() => screen.getByText('Did nothing'));
+  await waitFor(() => screen.getByText('Did nothing'));
   return request;
 }
 

@@ -87,4 +87,4 @@ test('each rule has its sentence: guided stops what is certain and names what is
   }
   expect([...walked.keys()].sort()).toEqual([...SENTENCES].sort());
   expect(new Set(walked.values())).toEqual(new Set(RULES.map(({ id }) => id)));
-}, 120_000);
+});

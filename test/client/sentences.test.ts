@@ -1,4 +1,5 @@
 /** The sentences of the built page come with its parts, in one language, and a language is taken once it is all here. */
+import { waitFor } from '@testing-library/svelte';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { bringWith, language } from '../../client/i18n/language.svelte.ts';
 import { m as built, withSentences } from '../../client/i18n/sentences.ts';
@@ -41,19 +42,19 @@ test('a part brings its sentences in the language of the page alone', async () =
 test('a language that cannot be fetched says so, and the page stays as it is; then it can be chosen again', async () => {
   connected = false;
   language.choose('zh');
-  await vi.waitFor(() => expect(language.lost).toBe(true));
+  await waitFor(() => expect(language.lost).toBe(true));
   expect([language.locale, m['hill']?.({ army: 2 })]).toEqual(['en', 'Hill 2']);
   connected = true;
   language.choose('zh');
   expect(language.lost).toBe(false);
-  await vi.waitFor(() => expect(language.locale).toBe('zh'));
+  await waitFor(() => expect(language.locale).toBe('zh'));
   expect(m['hill']?.({ army: 2 })).toBe('2号山');
 });
 
 test('a part that is asked for while another language comes has its sentences in that one, too', async () => {
   language.choose('en');
   const part = withSentences('camp', () => Promise.resolve(null));
-  await vi.waitFor(() => expect(language.locale).toBe('en'));
+  await waitFor(() => expect(language.locale).toBe('en'));
   await part;
   expect(m['camp']?.()).toBe('Camp');
 });

@@ -1,5 +1,5 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
-import { afterEach, expect, test, vi } from 'vitest';
+import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
+import { afterEach, expect, test } from 'vitest';
 import { readRecord } from '../../shared/game/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
@@ -46,7 +46,7 @@ test('whoever may have the record is led from an event of the verdict to its pla
   if (event !== undefined) await fireEvent.click(event);
   line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
   await line.flush();
-  await vi.waitFor(() => {
+  await waitFor(() => {
     expect(goToReplay).toHaveBeenCalledExactlyOnceWith(expect.any(String), 48);
   });
 });

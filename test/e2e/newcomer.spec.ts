@@ -1,5 +1,6 @@
 /** Somebody who has never heard of Paxos, alone with a phone, in Chinese: from the first page to the first lessons' ends. */
 import type { Locator, Page } from '@playwright/test';
+import { measureSlowness } from '../support/slowness.ts';
 import { expect, test } from './fixtures.ts';
 import { look } from './table/look.ts';
 
@@ -23,7 +24,7 @@ test('a newcomer seals the first letter at once, and climbs through the first le
   await page.getByRole('button', { name: '06:00' }).tap();
   await page.getByRole('button', { name: /^盖印/ }).tap();
   await expect(page.getByText('已送出：我们在 06:00 进攻。')).toBeAttached();
-  expect(Date.now() - begun).toBeLessThan(FIRST_LETTER);
+  expect(Date.now() - begun).toBeLessThan(FIRST_LETTER * measureSlowness());
   await look(page, 'lesson-table', 'newcomer');
 
   await learner.climb();

@@ -106,6 +106,10 @@ describe('oxlint keeps the direction of imports', () => {
   });
 });
 
+test('eslint keeps the direction of imports in components', () => {
+  expect(output('eslint/bin/eslint.js', 'client/table/SeesPage.svelte').text).toContain('Pages compose');
+});
+
 describe('oxlint knows the types', () => {
   test.each(['switch-exhaustiveness-check', 'no-floating-promises', 'no-explicit-any'])('%s', (rule) => {
     expect(about('server/careless.ts')).toContain(`typescript(${rule})`);

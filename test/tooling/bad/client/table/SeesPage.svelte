@@ -1,0 +1,3 @@
+<script lang="ts">
+  import '../pages/page.ts';
+</script>
