@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { ALLOWED } from '../shared/judge/repair.ts';
 import { RULES } from '../shared/paxos/rules.ts';
 
 const root = path.join(import.meta.dirname, '..');
@@ -44,4 +45,9 @@ test('every code with which a text is refused has its row', () => {
   const codes = Object.keys(messages).flatMap((key) => /^flaw_(.*)$/.exec(key)?.[1] ?? []);
   for (const code of codes.filter((name) => !own.includes(name)))
     expect(spec).toContain(`\`${code.replaceAll('_', '-')}\``);
+});
+
+test('the section on blame names each rule that is not mended', () => {
+  const text = readFileSync(new URL('../SPEC.md', import.meta.url), 'utf8');
+  expect(/\.([^.]+) never make an act fall/.exec(text)?.[1]?.match(/D\d+/g)).toEqual([...ALLOWED]);
 });

@@ -66,7 +66,7 @@ export function repair(
 
 /** Of what is strange: whether it is mended, too. What is not is allowed by the tables of right acts. */
 const MENDED: Readonly<Record<Extract<RuleId, `D${string}`>, boolean>> = { D1: true, D2: false, D3: false, D4: false };
-const ALLOWED: ReadonlySet<string> = new Set(
+export const ALLOWED: ReadonlySet<string> = new Set(
   Object.entries(MENDED).flatMap(([rule, mended]) => (mended ? [] : [rule])),
 );
 

@@ -1,11 +1,12 @@
 /** A setting of a room has to be known in several places. Those that the compiler does not check are checked here. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import { SETTINGS } from '../../shared/wire/schemas.ts';
+import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 
 const textOf = (file: string): string => readFileSync(path.join(import.meta.dirname, '../..', file), 'utf8');
 const names = Object.keys(SETTINGS);
@@ -26,4 +27,35 @@ test.each(names.filter((name) => !WITHOUT_CHOICE.includes(name)))('the host can 
 
 test('a lesson passes on every setting that a room has by default', () => {
   expect(Object.keys(settingsOf(oneOfficer, false))).toEqual(expect.arrayContaining(Object.keys(ROOM_DEFAULTS)));
+});
+
+/** How many settings each version of the wire knows. Add a version; never change one. */
+const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = { 1: 12 };
+
+test('a new setting comes with a new WIRE_VERSION, because an older server refuses it', () => {
+  expect(names).toHaveLength(SETTINGS_BY_VERSION[WIRE_VERSION] ?? 0);
+});
+
+describe('what players are told of a room', () => {
+  const view = textOf('shared/wire/room-view.ts').split('interface RoomView {')[1] ?? '';
+  const fields = view.match(/(?<=^ {2}readonly )\w+/gm) ?? [];
+  const page = readdirSync(path.join(import.meta.dirname, '../../client'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.(svelte|ts)$/.test(file))
+    .map((file) => textOf(`client/${file}`))
+    .join('\n');
+
+  test('is described in docs/protocol.md', () => {
+    const frame =
+      textOf('docs/protocol.md')
+        .split('\n\n')
+        .find((part) => part.includes('"watchers":')) ?? '';
+    expect(fields).toContain('phase');
+    expect(fields.filter((name) => !frame.includes(`"${name}":`))).toEqual([]);
+  });
+
+  test('is read by the page', () => {
+    // The page finds the red army's commander in the class.
+    const shown = fields.filter((name) => name !== 'red');
+    expect(shown.filter((name) => !new RegExp(`\\b(view|room)\\??\\.${name}\\b`).test(page))).toEqual([]);
+  });
 });
