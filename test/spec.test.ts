@@ -48,6 +48,5 @@ test('every code with which a text is refused has its row', () => {
 });
 
 test('the section on blame names each rule that is not mended', () => {
-  const text = readFileSync(new URL('../SPEC.md', import.meta.url), 'utf8');
-  expect(/\.([^.]+) never make an act fall/.exec(text)?.[1]?.match(/D\d+/g)).toEqual([...ALLOWED]);
+  expect(/\.([^.]+) never make an act fall/.exec(spec)?.[1]?.match(/D\d+/g)).toEqual([...ALLOWED]);
 });

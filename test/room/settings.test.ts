@@ -54,7 +54,7 @@ describe('what players are told of a room', () => {
   });
 
   test('is read by the page', () => {
-    // The page finds the red army's commander in the class.
+    // The red army's commander is told for programs.
     const shown = fields.filter((name) => name !== 'red');
     expect(shown.filter((name) => !new RegExp(`\\b(view|room)\\??\\.${name}\\b`).test(page))).toEqual([]);
   });
