@@ -13,7 +13,7 @@ import { NewerStream } from '../../shared/host/base/log-version.ts';
 import { canTakeMore } from './disconnect-slow-clients.ts';
 import type { SocketDeps } from './deps.ts';
 import { leaveToNewer } from './refuse-newer-logs.ts';
-import { ConnectionThrottle } from '../limits/connection-throttle.ts';
+import { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
 import { classSubscriber, RoomSocket, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
 
@@ -46,7 +46,7 @@ export interface ClassPlace {
 
 export class Session implements RoomReader {
   readonly deps: SocketDeps;
-  readonly guest: ConnectionThrottle;
+  readonly guest: GuessAndOpenLimits;
   readonly places: EnteredRooms;
   readonly #socket: Socket;
   readonly #bucket: TokenBucket;
@@ -56,7 +56,7 @@ export class Session implements RoomReader {
 
   constructor(socket: Socket, deps: SocketDeps) {
     this.deps = deps;
-    this.guest = new ConnectionThrottle(deps.clientOf(socket.handshake), socket, deps);
+    this.guest = new GuessAndOpenLimits(deps.clientOf(socket.handshake), socket, deps);
     this.places = new EnteredRooms(this, deps.limits.roomsPerSocket);
     this.#socket = socket;
     this.#bucket = { tokens: deps.limits.requestsAtOnce, at: deps.clock.now(), refusedInARow: 0 };

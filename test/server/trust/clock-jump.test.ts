@@ -36,8 +36,8 @@ test('F7: nothing that decides reads the clock on the wall; only how old somethi
     'server/main.ts',
     'server/store/backup.ts',
     'server/store/folder-lock.ts',
-    'server/store/sqlite-repair.ts',
     'server/store/postgres-store.ts',
+    'server/store/sqlite-repair.ts',
     'server/store/sqlite-store.ts',
   ]);
 });

@@ -68,7 +68,7 @@ interface GuestDeps {
   readonly limits: Pick<Limits, 'requestsAtOnce'>;
 }
 
-export class ConnectionThrottle {
+export class GuessAndOpenLimits {
   readonly address: string;
   readonly #deps: GuestDeps;
   readonly #guesses: Counter;
