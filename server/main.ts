@@ -15,8 +15,6 @@ import { openFolder } from './store/open-data-folder.ts';
 import type { Store } from '../shared/host/base/store.ts';
 
 const ROOT = packageRoot();
-/** A stop that hangs is cut short. */
-const STOP_TIMEOUT_MS = 5000;
 
 function fail(sentence: string): never {
   console.error(sentence);
@@ -81,7 +79,7 @@ http.listen(port, host, () => {
 });
 
 function stop(): void {
-  setTimeout(() => process.exit(1), STOP_TIMEOUT_MS).unref();
+  setTimeout(() => process.exit(1), config.limits.stopMs).unref();
   void close().then(() => process.exit(0));
 }
 process.once('SIGTERM', stop);

@@ -13,6 +13,8 @@ export const LIMITS = {
   pongMs: 7000,
   /** A line to PostgreSQL is dead when a write takes longer. Connecting may take twice as long, and reading twenty times. */
   databaseMs: 1500,
+  /** A server that is told to stop has so long to finish its writes. Then it exits with code 1. */
+  stopMs: 5000,
   /** Bytes of one message; anything larger closes the socket that sent it. A roster of the longest names and ids fits in. */
   messageBytes: 192 * 1024,
   /** Bytes of a record that somebody wants to go on with in a new room: to read so much takes less than 50 ms. */
