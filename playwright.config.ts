@@ -1,4 +1,5 @@
 import { defineConfig } from '@playwright/test';
+import { PATIENCE_MS, PATIENT_SERVER } from './test/support/patience.ts';
 import { chromiumPath } from './tools/chromium.ts';
 
 /**
@@ -20,16 +21,17 @@ export default defineConfig({
   fullyParallel: true,
   // Two cores: while one test waits for its bots, others go on.
   workers: 5,
-  // A busy machine is slow, not wrong. A test waits less than this only where it then tries something else.
-  timeout: 600_000,
-  expect: { timeout: 60_000, toPass: { timeout: 120_000 } },
+  // A busy machine is slow, not wrong. Each step has a limit; that of a whole test only ends an endless loop.
+  timeout: 15 * PATIENCE_MS,
+  expect: { timeout: PATIENCE_MS, toPass: { timeout: 2 * PATIENCE_MS } },
   forbidOnly: process.env['CI'] !== undefined,
   // A browser on a busy machine may stumble once; what fails twice is broken.
   retries: process.env['CI'] === undefined ? 0 : 1,
   reporter: [['list'], ['json', { outputFile: 'test-results/playwright.json' }]],
   use: {
     baseURL: `http://127.0.0.1:${port}`,
-    actionTimeout: 60_000,
+    actionTimeout: PATIENCE_MS,
+    navigationTimeout: PATIENCE_MS,
     // Drawing what moves takes most of a processor. Whoever plays alone sees it move.
     contextOptions: { reducedMotion: 'reduce' },
     launchOptions: {
@@ -48,8 +50,8 @@ export default defineConfig({
   // The very server that players get.
   webServer: {
     command: 'node tools/run.mjs tools/start.ts',
-    env: { PORT: String(port), HOST: '127.0.0.1', DATA: ':memory:' },
+    env: { ...PATIENT_SERVER, PORT: String(port), HOST: '127.0.0.1', DATA: ':memory:' },
     url: `http://127.0.0.1:${port}/healthz`,
-    timeout: 120_000,
+    timeout: PATIENCE_MS,
   },
 });

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import Papa from 'papaparse';
 import { expect, test } from './fixtures.ts';
+import { pressIfThere } from './table/changing-page.ts';
 import { look, lookAround, NARROW } from './table/look.ts';
 import { Person } from './table/person.ts';
 import { instructorAt } from './table/class.ts';
@@ -118,7 +119,7 @@ async function play(phone: Page): Promise<void> {
   const openUntil = async (done: () => Promise<boolean>): Promise<void> => {
     const letter = button(/^拆开/).last();
     await expect(async () => {
-      if (await letter.isVisible()) await letter.tap({ timeout: 2000 });
+      await pressIfThere(letter, 'tap');
       expect(await done()).toBe(true);
     }).toPass();
   };
@@ -141,11 +142,9 @@ async function play(phone: Page): Promise<void> {
   const [open, dawn] = [button(/^拆开/).last(), button('结束：让天亮')];
   // Whoever has letters to open is not tempted to end the night, and another one may come at any moment.
   await expect(async () => {
-    if (await open.isVisible()) await open.tap({ timeout: 2000 });
-    else await dawn.tap({ timeout: 2000 });
-    await expect(dawn.or(open)).toHaveCount(0, { timeout: 500 });
+    if (!(await pressIfThere(open, 'tap'))) await pressIfThere(dawn, 'tap');
+    expect(await phone.getByRole('heading', { name: '目标全部完成' }).isVisible()).toBe(true);
   }).toPass();
-  await expect(phone.getByRole('heading', { name: '目标全部完成' })).toBeVisible();
 }
 
 async function csvOf(page: Page): Promise<readonly Record<string, string>[]> {

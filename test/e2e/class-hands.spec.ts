@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
+import { withOffersKept } from './table/changing-page.ts';
 import { instructorAt, type Instructor, setSpeed } from './table/class.ts';
 
 async function fill(instructor: Instructor, origin: string, count: number): Promise<readonly LiveStudent[]> {
@@ -56,9 +57,11 @@ test('everything by keyboard: seats, a move by hand, begin, freeze, go on, one r
   await page.keyboard.press('Escape');
   await byKeyboard(page, instructor.button('Freeze and ask'));
   const question = page.getByRole('region', { name: 'Question 1' });
-  await byKeyboard(page, instructor.next('Show the answers'));
-  await byKeyboard(page, question.getByRole('button', { name: 'Go on' }));
-  await expect(question).toBeHidden();
+  await withOffersKept(page, async () => {
+    await byKeyboard(page, instructor.next('Show the answers'));
+    await byKeyboard(page, question.getByRole('button', { name: 'Go on' }));
+    await expect(question).toBeHidden();
+  });
   await byKeyboard(page, instructor.button(/^End$/));
   await byKeyboard(page, instructor.button('Yes, end 2 games'));
   await byKeyboard(page, instructor.button('Next round, seats change'));
@@ -90,9 +93,11 @@ test('the plan by keyboard: its length, each step, one taken back', async ({ pag
   if (!first) throw new Error('nobody came');
   await byKeyboard(page, instructor.rail.getByRole('button', { name: '20', exact: true }));
   await expect(instructor.rail.getByRole('listitem')).toHaveCount(6);
-  await byKeyboard(page, instructor.next('Seat everyone'));
-  await first.until(() => first.desk.place !== null, 'a seat');
-  await byKeyboard(page, instructor.button('Take it back'));
+  await withOffersKept(page, async () => {
+    await byKeyboard(page, instructor.next('Seat everyone'));
+    await first.until(() => first.desk.place !== null, 'a seat');
+    await byKeyboard(page, instructor.button('Take it back'));
+  });
   await leadOn(instructor, first, async (next) => byKeyboard(page, next));
 });
 

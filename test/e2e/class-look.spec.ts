@@ -2,7 +2,7 @@
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { setSpeed } from './table/class.ts';
+import { inLastOrders, setSpeed } from './table/class.ts';
 import { look, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
 
 const LIGHT = { locale: 'en-US', colorScheme: 'light' } as const;
@@ -148,9 +148,9 @@ test('a class, from its opening to its records', async ({ page, browser, baseURL
   await expect(player.getByRole('dialog')).toBeVisible();
   await lookAround(player, 'class-question', LOOKS);
   await lookAround(page, 'class-ask', LOOKS);
-  await press(page, /Show the answers|公布答案/);
   await press(page, /^(End|结束)$/);
   await press(page, /Yes, end|确定，结束/);
+  await press(page, /Show the answers|公布答案/);
   await expect(player.getByText(/True:|实际/).first()).toBeVisible();
   await lookAround(player, 'class-outcome', LOOKS);
   await page
@@ -214,9 +214,11 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   await press(page, /Ask them now|现在提问/);
   await onWall('question', 'of 3 have answered');
   await lookAround(page, 'class-now-ask', LOOKS);
-  await press(page, /Show the answers|公布答案/);
-  await onWall('last-orders', 'Dawn is near');
-  await lookAround(page, 'class-now-last-orders', LOOKS);
+  const call = () => press(page, /Show the answers|公布答案/);
+  await inLastOrders(page, call, async () => {
+    await onWall('last-orders', 'Dawn is near');
+    await lookAround(page, 'class-now-last-orders', LOOKS);
+  });
   await setSpeed(page, 8);
   await onWall('result', /No letter can prove/);
   await lookAround(page, 'class-now-shown', LOOKS);

@@ -6,7 +6,7 @@ import type { Seat } from '../../shared/paxos/seats.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { playRound } from '../support/live-round.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, setSpeed } from './table/class.ts';
+import { attend, inLastOrders, setSpeed } from './table/class.ts';
 import { look, PHONE } from './table/look.ts';
 import type { Person } from './table/person.ts';
 
@@ -112,14 +112,16 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
   });
 
   await test.step('the last orders, with the time that is left; then the answers, and why', async () => {
-    await next(phone).click();
-    for (const page of [wall, desk, phone]) {
-      await expect(page.getByText('Dawn is near').first()).toBeVisible();
-      await expect(page.getByText(/^\d+ s$/).first()).toBeVisible();
-    }
-    expect(await wall.locator('body').innerText()).not.toMatch(OUTCOMES);
-    expect(await wall.locator('body').innerText()).not.toMatch(/right/);
-    await lookAtWall(wall, '5-last-orders');
+    const call = () => next(phone).click();
+    await inLastOrders(desk, call, async () => {
+      for (const page of [wall, desk, phone]) {
+        await expect(page.getByText('Dawn is near').first()).toBeVisible();
+        await expect(page.getByText(/^\d+ s$/).first()).toBeVisible();
+      }
+      expect(await wall.locator('body').innerText()).not.toMatch(OUTCOMES);
+      expect(await wall.locator('body').innerText()).not.toMatch(/right/);
+      await lookAtWall(wall, '5-last-orders');
+    });
     await setSpeed(desk, 8);
     await expect(wall.getByText(/\d right/).first()).toBeVisible();
     await setSpeed(desk, 1);

@@ -6,7 +6,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { send } from './table/officer.ts';
 import { Person } from './table/person.ts';
-import { attend, instructorAt, setSpeed } from './table/class.ts';
+import { attend, instructorAt, keepMessengersWalking, setSpeed } from './table/class.ts';
 
 const NAMES = ['Ann', 'Bo', '王小明', 'Chen', 'Dina', 'Eli', 'Fay', 'Gus', 'Hana', 'Ivo', 'Jun', 'Kim'];
 /** Those whose pages are looked at. Programs sit where the others would. */
@@ -18,6 +18,7 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
   baseURL,
 }) => {
   const instructor = await instructorAt(page);
+  await keepMessengersWalking(page);
   const students = new Map<string, Person>();
   const programs: LiveStudent[] = [];
   for (const name of NAMES) {

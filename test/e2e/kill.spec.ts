@@ -6,6 +6,7 @@ import path from 'node:path';
 import { test as base } from '@playwright/test';
 import type { Acceptor } from '../../shared/paxos/seats.ts';
 import { freePort } from '../../tools/free-port.ts';
+import { PATIENT_SERVER } from '../support/patience.ts';
 import { expect } from './fixtures.ts';
 import { answer, openLetter, writeAnswer } from './table/general.ts';
 import { claim, readLetter, send } from './table/officer.ts';
@@ -22,7 +23,7 @@ class Server {
 
   constructor(port: number, data: string) {
     this.origin = `http://127.0.0.1:${port}`;
-    this.#env = { ...process.env, PORT: String(port), HOST: '127.0.0.1', DATA: data };
+    this.#env = { ...process.env, ...PATIENT_SERVER, PORT: String(port), HOST: '127.0.0.1', DATA: data };
   }
 
   async start(): Promise<void> {

@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { measureSlowness } from '../support/slowness.ts';
 import { expect, test } from './fixtures.ts';
+import { pressIfThere } from './table/changing-page.ts';
 import { look } from './table/look.ts';
 
 test.use({
@@ -133,9 +134,6 @@ class Learner {
 
   /** False where something has come between the look and the tap: a letter, or a question that lies over it. */
   async #tap(button: Locator): Promise<boolean> {
-    return button.tap({ timeout: 10_000 }).then(
-      () => true,
-      () => false,
-    );
+    return pressIfThere(button, 'tap');
   }
 }

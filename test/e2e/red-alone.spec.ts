@@ -9,12 +9,13 @@ test('a red army alone keeps everyone undecided for a minute, and reads its scor
   page,
 }) => {
   const red = new Person(page, 'Player');
+  await page.addInitScript(captureEveryone);
   await page.goto('/lessons/red-army');
   await red.button('Start').click();
   await expect(page.getByText(/^Lesson \d+$/)).toBeVisible();
   await expect(page.getByText('no time is chosen for 60 seconds')).toBeVisible();
 
-  const captured = await captureForAMinute(red);
+  const captured = await capturedInFirstMinute(red);
   expect(captured).toBeGreaterThan(0);
   await expect(page.getByText('undecided', { exact: true }).first()).toBeVisible();
   await red.button('End now').click();
@@ -30,18 +31,28 @@ test('a red army alone keeps everyone undecided for a minute, and reads its scor
   await look(page, 'red-alone', 'debrief');
 });
 
-/** Nobody crosses the valley; returns how many were captured before a minute of game time was over. */
-async function captureForAMinute({ page }: Person): Promise<number> {
-  const capture = page.getByRole('button', { name: /^Capture/ }).first();
+/** In the page: presses each such button as it comes. From outside, a busy machine would take longer than a messenger walks. */
+function captureEveryone(): void {
+  const pressed = new WeakSet<Element>();
+  new MutationObserver(() => {
+    for (const button of document.querySelectorAll('button')) {
+      if (button.textContent.trim() === 'Capture' && !pressed.has(button)) button.click();
+      pressed.add(button);
+    }
+  }).observe(document, { childList: true, subtree: true });
+}
+
+/** Waits until a minute of game time is over. */
+async function capturedInFirstMinute({ page }: Person): Promise<number> {
   const events = page.getByRole('region', { name: 'What happened' }).getByRole('listitem');
-  const late = events.filter({ hasText: /^\s*[1-9]:\d\d/ }).first();
-  const caught = events.filter({ hasText: 'is captured' });
-  while (!(await late.isVisible())) {
-    await expect(capture.or(late).first()).toBeVisible();
-    // Whoever has arrived meanwhile cannot be captured any more.
-    await capture.click({ timeout: 1000 }).catch(() => undefined);
-  }
+  await expect(events.filter({ hasText: /^\s*[1-9]:\d\d/ }).first()).toBeVisible();
   const earlier = page.getByRole('button', { name: 'Show earlier ones' });
-  while (await earlier.isVisible()) await earlier.click();
-  return (await caught.count()) - (await caught.filter({ hasText: /^\s*[1-9]:\d\d/ }).count());
+  for (;;) {
+    const count = await events
+      .filter({ hasText: /^\s*0:\d\d/ })
+      .filter({ hasText: 'is captured' })
+      .count();
+    if (!(await earlier.isVisible())) return count;
+    await earlier.click();
+  }
 }

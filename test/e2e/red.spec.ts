@@ -1,7 +1,7 @@
 /** A student who commands the red army: sees who walks and lays hands on them, and never learns what they carry. */
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, instructorAt } from './table/class.ts';
+import { attend, instructorAt, keepMessengersWalking } from './table/class.ts';
 
 const NUMBER = 97;
 const VALUE = '04:37';
@@ -14,6 +14,7 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   baseURL,
 }) => {
   const instructor = await instructorAt(page);
+  await keepMessengersWalking(page);
   const players = await Promise.all(
     ['Ann', 'Bo', 'Chen', 'Dina', 'Eli', 'Fay'].map(async (name) => {
       const player = new LiveStudent(baseURL ?? '', name);
@@ -42,7 +43,6 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
 
   await instructor.tab('Rooms');
   await instructor.button('Start').click();
-  // Time enough for a hand on each of them, on a busy machine as well.
   await page.getByRole('group', { name: 'Speed' }).getByRole('button', { name: '½×' }).click();
   await expect(red.page.getByRole('heading', { name: 'You command the red army' })).toBeVisible();
   await instructor.button('Room 1, undecided: open').click();

@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
 import { expect, test } from './fixtures.ts';
+import { pressIfThere } from './table/changing-page.ts';
 import { beginFast } from './table/fast-lesson.ts';
 import { nameOf } from './table/person.ts';
 import { RuleFollower } from './table/rule-follower.ts';
@@ -50,37 +51,33 @@ const LOOK_MS = 150;
 
 async function mash(page: Page): Promise<void> {
   const pressed = new Map<string, number>();
+  let presses = 0;
   for (let times = 0; times < MOST_PRESSES && !(await verdict(page).isVisible()); times += 1) {
     await chooseFirst(page);
-    await pressFilled(page, pressed);
+    if (await pressFilled(page, pressed)) presses += 1;
     await page.waitForTimeout(LOOK_MS);
   }
+  expect(presses, 'whoever presses nothing is the idler').toBeGreaterThan(0);
 }
 
 /** Where something is to be chosen: what stands first. */
 async function chooseFirst(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog').getByRole('button', { name: /^yes$/i });
   const time = page.getByRole('group', { name: 'Times' }).getByRole('button');
-  const choice = page.locator('main fieldset input[type=radio]:enabled');
-  for (const one of [dialog, time, choice]) {
-    const first = one.first();
-    if ((await first.count()) > 0) await first.click({ force: true, timeout: 300 }).catch(() => undefined);
-  }
+  const choice = page.locator('main fieldset label:has(input[type=radio]:enabled)');
+  for (const one of [dialog, time, choice]) await pressIfThere(one);
 }
 
 /** The filled button; of several, the one that was pressed least. */
-async function pressFilled(page: Page, pressed: Map<string, number>): Promise<void> {
+async function pressFilled(page: Page, pressed: Map<string, number>): Promise<boolean> {
   const filled = page.locator('.button.primary:visible');
   const names = await filled.allInnerTexts();
   const times = names.map((name) => pressed.get(name) ?? 0);
   const at = times.indexOf(Math.min(...times));
   const name = names[at];
-  if (name === undefined) return;
+  if (name === undefined) return false;
   pressed.set(name, (pressed.get(name) ?? 0) + 1);
-  await filled
-    .nth(at)
-    .click({ timeout: 300 })
-    .catch(() => undefined);
+  return pressIfThere(filled.nth(at));
 }
 
 async function end(page: Page): Promise<void> {

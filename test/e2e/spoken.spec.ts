@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
+import { pressIfThere } from './table/changing-page.ts';
 import { heardOn, listen } from './table/listening.ts';
 import { instructorAt } from './table/class.ts';
 import { writeLetter } from './table/officer.ts';
@@ -37,7 +38,7 @@ class Ear {
 /** Opens letters as they come, until this is so. */
 async function openUntil(next: Locator, done: () => Promise<boolean>): Promise<void> {
   await expect(async () => {
-    if (await next.isVisible()) await next.click({ timeout: 2000 });
+    await pressIfThere(next);
     expect(await done()).toBe(true);
   }).toPass();
 }

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { BUILT_SERVER } from '../../tools/build.ts';
 import { hasNginx } from '../../tools/local-nginx.ts';
 import { startNginx } from '../support/nginx.ts';
+import { PATIENT_SERVER } from '../support/patience.ts';
 import { readyAt } from '../support/server-process.ts';
 import { expect, test as watched } from './fixtures.ts';
 
@@ -13,7 +14,7 @@ const test = watched.extend({
   // The page of every test is watched: it asks for nothing outside of this.
   // eslint-disable-next-line no-empty-pattern
   baseURL: async ({}, use) => {
-    const env = { ...process.env, BASE: '/paxos', PORT: '0', HOST: '127.0.0.1', DATA: ':memory:' };
+    const env = { ...process.env, ...PATIENT_SERVER, BASE: '/paxos', PORT: '0', HOST: '127.0.0.1', DATA: ':memory:' };
     const server = spawn(process.execPath, [BUILT_SERVER], { env, stdio: ['ignore', 'pipe', 'pipe'] });
     const folder = mkdtempSync(path.join(tmpdir(), 'three-armies-nginx-'));
     const direct = { origin: await readyAt(server), end: () => Promise.resolve() };

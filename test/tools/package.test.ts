@@ -9,7 +9,7 @@ import { isBuilt } from '../../tools/build.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { build, type Container } from '../support/dockerfile.ts';
 import { seatTable } from '../support/live-table.ts';
-import { TEST_LIMITS } from '../support/patience.ts';
+import { PATIENT_SERVER } from '../support/patience.ts';
 import { newDatabase } from '../support/postgres.ts';
 import { readyAt } from '../support/server-process.ts';
 
@@ -48,7 +48,7 @@ afterAll(() => {
 });
 
 test('it serves the page, a game is played, and SIGTERM ends it in good order', async () => {
-  const server = container.start('CMD', { HOST: '127.0.0.1', PORT: '0' });
+  const server = container.start('CMD', { ...PATIENT_SERVER, HOST: '127.0.0.1', PORT: '0' });
   const origin = await readyAt(server);
   const page = await fetch(origin);
   expect(await page.text()).toContain('<script type="module"');
@@ -87,7 +87,7 @@ test.runIf(hasPostgres)(
       PORT: '0',
       TRUST_PROXY,
       DATABASE_URL: await newDatabase(),
-      LIMITS: JSON.stringify(TEST_LIMITS),
+      ...PATIENT_SERVER,
     });
     const origin = await readyAt(server);
     expect((await fetch(`${origin}/readyz`)).status).toBe(200);

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { PATIENT_SERVER } from '../support/patience.ts';
 import { readyAt } from '../support/server-process.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
@@ -11,7 +12,7 @@ const start = (env: Readonly<Record<string, string>> = {}) =>
   spawn('npm', ['start'], {
     cwd: ROOT,
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, HOST: '127.0.0.1', PORT: '0', DATA: ':memory:', ...env },
+    env: { ...process.env, ...PATIENT_SERVER, HOST: '127.0.0.1', PORT: '0', DATA: ':memory:', ...env },
   });
 
 test.each(['SIGTERM', 'SIGINT'] as const)('%s to npm stops the server, which ends in good order', async (signal) => {

@@ -1,8 +1,10 @@
 /** A class at real browsers: its instructor, and students who come in by its code. */
-import type { Browser, BrowserContextOptions, Locator } from '@playwright/test';
+import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
 import { LiveInstructor } from '../../support/live-class.ts';
 import { expect } from '../fixtures.ts';
 import { Person } from './person.ts';
+
+const LONG_WALK_MS = 600_000;
 
 export class Instructor extends Person {
   code = '';
@@ -42,29 +44,66 @@ export class Instructor extends Person {
   }
 }
 
-export async function instructorAt(page: Person['page']): Promise<Instructor> {
+export async function instructorAt(page: Page): Promise<Instructor> {
   const instructor = new Instructor(page, 'Ms Wu');
   await instructor.openClass();
   return instructor;
 }
 
-/** Game time in all rooms of the class that this page leads. Nobody reads along while the last orders take their 30 seconds. */
-export async function setSpeed(desk: Person['page'], speed: 1 | 8): Promise<void> {
+/** Acts for the instructor of this page, on a connection of its own. */
+async function besideDesk(desk: Page, act: (instructor: LiveInstructor) => Promise<unknown>): Promise<void> {
   const { origin, pathname } = new URL(desk.url());
-  const instructor = new LiveInstructor(origin, 'instructor');
+  // The ids of its commands begin with its name, and none may come twice.
+  const instructor = new LiveInstructor(origin, crypto.randomUUID().slice(0, 8));
   instructor.code = pathname.slice('/desk/'.length);
   const token = await desk.evaluate((code) => localStorage.getItem(`desk/${code}`) ?? '', instructor.code);
   await instructor.enterClass(token);
-  for (const room of instructor.desk.rooms) {
-    await instructor.request('enter', { code: room, token, session: null, have: 0, beside: true });
-    const answer = await instructor.request('arrange', {
-      id: crypto.randomUUID(),
-      room,
-      command: { type: 'speed', speed },
-    });
-    expect(answer).toMatchObject({ ok: true });
+  for (const code of instructor.desk.rooms) {
+    await instructor.request('enter', { code, token, session: null, have: 0, beside: true });
   }
+  await act(instructor);
   instructor.close();
+}
+
+/** Game time in all rooms of the class that this page leads. Nobody reads along while the last orders take their 30 seconds. */
+export async function setSpeed(desk: Page, speed: 1 | 8): Promise<void> {
+  await besideDesk(desk, async (instructor) => {
+    for (const room of instructor.desk.rooms) {
+      const command = { type: 'speed', speed } as const;
+      expect(await instructor.request('arrange', { id: instructor.newId(), room, command })).toMatchObject({
+        ok: true,
+      });
+    }
+  });
+}
+
+/** `call` brings the last orders about. Then all games are paused until `look` is done, however long that takes. */
+export async function inLastOrders(desk: Page, call: () => Promise<void>, look: () => Promise<void>): Promise<void> {
+  await besideDesk(desk, async (instructor) => {
+    const { rooms } = instructor.desk;
+    const inAll = async (type: 'pause' | 'resume'): Promise<void> => {
+      const answers = rooms.map((room) =>
+        instructor.request('act', { id: instructor.newId(), room, command: { type } }),
+      );
+      for (const answer of await Promise.all(answers)) expect(answer).toMatchObject({ ok: true });
+    };
+    const dawns = (): number => instructor.frames.filter((frame) => frame.includes('"type":"dawn"')).length;
+    await Promise.all([
+      call(),
+      instructor.until(() => dawns() >= rooms.length, 'the last orders').then(() => inAll('pause')),
+    ]);
+    await look();
+    await inAll('resume');
+  });
+}
+
+/** In the games to come, messengers stay in the valley until a hand is laid on them. */
+export async function keepMessengersWalking(desk: Page): Promise<void> {
+  await besideDesk(desk, (instructor) => {
+    const { settings } = instructor.desk;
+    const valley = { ...settings.room.valley, walk: [LONG_WALK_MS, LONG_WALK_MS] as const };
+    return instructor.rule({ type: 'settle', settings: { ...settings, room: { ...settings.room, valley } } });
+  });
 }
 
 /** From the home page, as the code is read out. */

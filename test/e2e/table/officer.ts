@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { acceptorsOf, type Acceptor } from '../../../shared/paxos/seats.ts';
 import { expect } from '../fixtures.ts';
+import { pressIfThere, retry, type Within } from './changing-page.ts';
 import { nameOf, type Person } from './person.ts';
 
 /** Waits for this letter, opens it and reads it in its place. */
@@ -14,26 +15,24 @@ export async function readLetter({ page }: Person, from: Acceptor, words: string
 }
 
 /** The sheet for a letter of this kind, with its number. A letter that comes before anything is written takes its place. */
-async function sheetFor(page: Page, kind: 'prepare' | 'accept' | 'claim', n: number) {
+async function sheetFor(page: Page, kind: 'prepare' | 'accept' | 'claim', n: number, within: Within) {
   const sheet = page.getByRole('form', { name: 'Write a letter' });
-  await expect(async () => {
-    await choosePaper(page, kind);
-    const number = sheet.getByLabel('number', { exact: true });
-    if ((await number.inputValue({ timeout: 2000 })) !== String(n)) await number.fill(String(n), { timeout: 2000 });
-  }).toPass();
+  await choosePaper(page, kind, within);
+  const number = sheet.getByLabel('number', { exact: true });
+  if ((await number.inputValue(within)) !== String(n)) await number.fill(String(n), within);
   return sheet;
 }
 
 /** What is rarely wanted is one press further. */
-async function choosePaper(page: Page, kind: 'prepare' | 'accept' | 'claim'): Promise<void> {
+async function choosePaper(page: Page, kind: 'prepare' | 'accept' | 'claim', within: Within): Promise<void> {
   const more = page.getByRole('button', { name: 'another letter', exact: true });
   const paper = page.getByRole('button', { name: 'Write another letter' });
   const choice = page.getByRole('radio', { name: new RegExp(`^${kind}`) });
   await expect(more.or(paper).or(choice).first()).toBeVisible();
-  if (await paper.isVisible()) await paper.click({ timeout: 2000 });
-  await expect(more.or(choice).first()).toBeVisible();
-  if (!(await choice.isVisible())) await more.click({ timeout: 2000 });
-  await choice.check({ timeout: 2000 });
+  if (await paper.isVisible()) await paper.click(within);
+  await expect(more.or(choice).first()).toBeVisible(within);
+  if (!(await choice.isVisible())) await more.click(within);
+  await choice.check(within);
 }
 
 export async function writeLetter(
@@ -42,14 +41,14 @@ export async function writeLetter(
   { n, time, to }: { readonly n: number; readonly time?: string; readonly to: readonly Acceptor[] },
 ): Promise<void> {
   // Where the lesson has written the sheet, nothing is typed, and a letter may still take its place.
-  await expect(async () => {
-    const sheet = await sheetFor(page, kind, n);
-    if (time !== undefined) await sheet.getByLabel('attack time', { exact: true }).fill(time, { timeout: 2000 });
+  await retry(async (within) => {
+    const sheet = await sheetFor(page, kind, n, within);
+    if (time !== undefined) await sheet.getByLabel('attack time', { exact: true }).fill(time, within);
     for (const general of acceptorsOf(3)) {
-      await sheet.getByRole('checkbox', { name: nameOf(general) }).setChecked(to.includes(general), { timeout: 2000 });
+      await sheet.getByRole('checkbox', { name: nameOf(general) }).setChecked(to.includes(general), within);
     }
-    await sheet.getByRole('button', { name: /^Seal/ }).click({ timeout: 2000 });
-  }).toPass();
+    expect(await pressIfThere(sheet.getByRole('button', { name: /^Seal/ }))).toBe(true);
+  });
 }
 
 export async function send(
@@ -68,10 +67,12 @@ export async function expectSent({ page }: Person): Promise<void> {
 
 /** Claims with every opened letter that says so. */
 export async function claim({ page }: Person, n: number, time: string, letters: string | RegExp): Promise<void> {
-  const sheet = await sheetFor(page, 'claim', n);
-  await sheet.getByLabel('attack time', { exact: true }).fill(time);
-  for (const letter of await sheet.getByRole('checkbox', { name: letters }).all()) await letter.check();
-  await sheet.getByRole('button', { name: 'Seal the claim' }).click();
+  await retry(async (within) => {
+    const sheet = await sheetFor(page, 'claim', n, within);
+    await sheet.getByLabel('attack time', { exact: true }).fill(time, within);
+    for (const letter of await sheet.getByRole('checkbox', { name: letters }).all()) await letter.check(within);
+  });
+  await page.getByRole('button', { name: 'Seal the claim' }).click();
   await expect(page.getByText('Your claim is in the record.')).toBeAttached();
 }
 

@@ -2,13 +2,15 @@
 import type { Locator } from '@playwright/test';
 import { armyOf, isAcceptor, type Proposer, type Seat } from '../../../shared/paxos/seats.ts';
 import { expect } from '../fixtures.ts';
+import { pressIfThere } from './changing-page.ts';
 import { seal, writeAnswer } from './general.ts';
 import { claim, order, send } from './officer.ts';
 import type { Person } from './person.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
 /** It looks up so often in vain before it tries again. */
-const PATIENCE = 5;
+const PATIENCE = 10;
+const LOOK_MS = 1000;
 
 interface Reply {
   readonly kind: 'ok' | 'accepted';
@@ -41,10 +43,10 @@ export class RuleFollower {
     ) as [Locator, Locator];
     const letter = page.getByRole('button', { name: /^Open the letter/ }).last();
     for (let acts = 0; acts < 200 && !(await verdict.isVisible()); acts += 1) {
-      if (await honest.isVisible()) await this.#press(honest);
-      else if (await goOn.isVisible()) await this.#press(goOn);
-      else if (await letter.isVisible()) await this.#press(letter);
-      else if (!(await this.#act())) await page.waitForTimeout(200);
+      if (await honest.isVisible()) await pressIfThere(honest);
+      else if (await goOn.isVisible()) await pressIfThere(goOn);
+      else if (await letter.isVisible()) await pressIfThere(letter);
+      else if (!(await this.#act())) await page.waitForTimeout(LOOK_MS);
     }
     await expect(verdict).toBeVisible();
   }
@@ -56,11 +58,11 @@ export class RuleFollower {
       if (await page.getByRole('button', { name: 'Seal the reply' }).isVisible()) return this.#answer();
       // Put aside, and not answered yet.
       const waiting = page.getByRole('button', { name: /^Answer officer/ }).last();
-      if (await waiting.isVisible()) return this.#press(waiting);
+      if (await waiting.isVisible()) return pressIfThere(waiting);
     } else if (await this.#propose(this.#seat)) return true;
     const read = page.getByRole('button', { name: 'Go on', exact: true }).last();
-    if (await read.isVisible()) return this.#press(read);
-    return this.#press(page.getByRole('button', { name: 'Let dawn come' }));
+    if (await read.isVisible()) return pressIfThere(read);
+    return pressIfThere(page.getByRole('button', { name: 'Let dawn come' }));
   }
 
   async #answer(): Promise<boolean> {
@@ -92,7 +94,7 @@ export class RuleFollower {
     const sheet = page.getByRole('form', { name: /^(Announce a time|Order for your army)$/ });
     const time = page.getByRole('group', { name: 'Times' }).getByRole('button').first();
     if (!(await sheet.isVisible()) || !(await time.isVisible())) return false;
-    return (await this.#press(time)) && this.#press(sheet.getByRole('button', { name: /^Seal/ }));
+    return (await pressIfThere(time)) && pressIfThere(sheet.getByRole('button', { name: /^Seal/ }));
   }
 
   async #propose(seat: Proposer): Promise<boolean> {
@@ -148,13 +150,5 @@ export class RuleFollower {
       const yes = /: accepted (\d+), (\d\d:\d\d)/.exec(line);
       return yes === null ? [] : [{ kind: 'accepted', n: Number(yes[1]), pair: [Number(yes[1]), yes[2] ?? ''] }];
     });
-  }
-
-  /** It may be gone by then. */
-  async #press(button: Locator): Promise<boolean> {
-    return button.click({ timeout: 2000 }).then(
-      () => true,
-      () => false,
-    );
   }
 }
