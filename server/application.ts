@@ -20,7 +20,7 @@ import { clientsBehind } from './system/client-address.ts';
 import { newMetrics } from './system/metrics.ts';
 import { lanOf } from './system/network-addresses.ts';
 import { randomIds } from './system/random-ids.ts';
-import { namingDamage } from './store/log-damaged-streams.ts';
+import { withDamageLog } from './store/log-damaged-streams.ts';
 import { pacingReads } from './store/paced-reads.ts';
 import { HANDLERS } from './socket/handlers/all.ts';
 import type { CountTogether } from './limits/shared-guess-counter.ts';
@@ -72,7 +72,7 @@ export function createApplication(options: ApplicationOptions): Application {
   const { host: address, base, limits, origins, classPassword } = config;
   const memory = limits.heapShare * getHeapStatistics().heap_size_limit;
   // A server that takes over from another has to read hundreds of rooms at once.
-  const store = namingDamage(shared ? options.store : pacingReads(options.store, clock, memory / READING_BYTES), log);
+  const store = withDamageLog(shared ? options.store : pacingReads(options.store, clock, memory / READING_BYTES), log);
   const metrics = newMetrics();
   const host = createHost({
     store,

@@ -7,7 +7,7 @@ import { packageRoot } from './system/package-root.ts';
 import { createApplication } from './application.ts';
 import { wallTime } from './system/system-clock.ts';
 import { judgeInThread } from './judge/judge-in-thread.ts';
-import { countingIn } from './limits/shared-guess-counter.ts';
+import { sharedGuessCounter } from './limits/shared-guess-counter.ts';
 import { configFrom, type Config } from './config.ts';
 import { memoryStore } from '../shared/host/base/memory-store.ts';
 import { nameOf, openDatabase } from './store/open-postgres.ts';
@@ -49,7 +49,7 @@ const { http, close } = createApplication({
   store: await openStore(config, log),
   judge: judgeInThread(),
   shared: config.database !== null,
-  together: config.database === null ? null : countingIn(config.database, config.limits),
+  together: config.database === null ? null : sharedGuessCounter(config.database, config.limits),
   log,
 });
 

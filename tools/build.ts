@@ -22,7 +22,7 @@ const SOURCES = [
 ];
 const MADE = path.join('client', 'i18n', 'generated');
 /** They stand where their loaders stand in the source. */
-const THREADS = ['worker', 'store-thread'];
+const THREADS = ['judge-thread', 'sqlite-thread'];
 const STAMP = path.join(ROOT, 'dist', 'build.stamp');
 /** The home page where there is no server: tools/site.ts. */
 export const SITE_HOME = path.join(ROOT, 'dist', 'site-home.html');
@@ -75,8 +75,8 @@ async function build(): Promise<void> {
         input: {
           main: 'server/main.ts',
           'three-armies': 'server/cli.ts',
-          worker: 'server/judge/judge-thread.ts',
-          'store-thread': 'server/store/sqlite-thread.ts',
+          'judge-thread': 'server/judge/judge-thread.ts',
+          'sqlite-thread': 'server/store/sqlite-thread.ts',
         },
         output: { entryFileNames: ({ name }) => (THREADS.includes(name) ? '[name].mjs' : '[name].js') },
       },

@@ -28,9 +28,9 @@ const BEGIN = `(() => {
   };
 })()`;
 
-export async function framesDuring(page: Page, deed: () => Promise<unknown>): Promise<Smoothness> {
+export async function framesDuring(page: Page, action: () => Promise<unknown>): Promise<Smoothness> {
   await page.evaluate(BEGIN);
-  await deed();
+  await action();
   const gaps = (await page.evaluate<number[]>('globalThis.endOfFrames()')).sort((a, b) => a - b);
   const at = (part: number): number => gaps[Math.min(gaps.length - 1, Math.floor(gaps.length * part))] ?? 0;
   const perSecond = (gaps.length * 1000) / gaps.reduce((total, gap) => total + gap, 0);

@@ -32,7 +32,7 @@ export class ClassModel {
   /** How often the instructor has asked this student to go on. */
   nudges = $state(0);
   /** The debrief of the whole class. */
-  readonly led: DebriefFollow;
+  readonly debrief: DebriefFollow;
   readonly #connection: Connection;
   readonly #place: Credential;
   readonly #outbox: Outbox<ClassOrder>;
@@ -42,13 +42,13 @@ export class ClassModel {
   constructor(connection: Connection, place: Credential) {
     this.#connection = connection;
     this.#place = place;
-    this.led = new DebriefFollow(this.request);
+    this.debrief = new DebriefFollow(this.request);
     this.#rejoin = new Rejoin(connection, {
       ask: () => connection.request('enterClass', place),
       entered: (answer) => {
         this.#show(answer.class);
         this.#outbox.open(questionIn(answer.class));
-        this.led.entered(answer.led);
+        this.debrief.entered(answer.led);
       },
       refused: (refusal) => this.#end(refusal),
     });
@@ -67,8 +67,8 @@ export class ClassModel {
         }
       },
       nudged: () => (this.nudges += 1),
-      led: (frame) => this.led.take(frame),
-      followers: (frame) => this.led.count(frame),
+      led: (frame) => this.debrief.take(frame),
+      followers: (frame) => this.debrief.count(frame),
       online: () => this.#enterAgain(),
       offline: () => this.#outbox.close(),
     });

@@ -12,7 +12,7 @@ import { seatLabel } from '../words/judge.ts';
 import { adviceWords } from '../words/advice.ts';
 import { decisionWords, helpWords } from '../words/decisions.ts';
 import type { LessonContext } from './lesson-context.svelte.ts';
-import { deedWords } from '../words/lessons.ts';
+import { cueActionWords } from '../words/lessons.ts';
 import { cueOf } from './part.ts';
 
 /** For whoever asks, one step after the other. */
@@ -49,7 +49,7 @@ export function nextStepFor(here: LessonContext, view: PlayerView): NextStep {
   const cue = part === null ? null : cueOf(part);
   if (cue !== null) {
     const asked = here.asked(view);
-    if (asked !== null) return stepTo(here, view, asked, deedWords(cue.do));
+    if (asked !== null) return stepTo(here, view, asked, cueActionWords(cue.do));
     const isFirst = view.sent.length === 0 && view.received.size === 0;
     return waitFor(isFirst ? m.lesson_turn_later() : waitingWords(view), false);
   }
@@ -62,10 +62,10 @@ function hasCues({ part }: LessonContext): boolean {
 }
 
 /** An act that is right now: said, and written where the level does, unless the player is to decide it. */
-function stepTo(here: LessonContext, view: PlayerView, act: PlayerCommand, deed: string): NextStep {
+function stepTo(here: LessonContext, view: PlayerView, act: PlayerCommand, sentence: string): NextStep {
   const { level } = view.header;
   if (level !== 'exam' && here.decides(act, view)) return decide(view, act);
-  return { ...now(deed), button: level === 'guided' ? { does: 'write', act } : null };
+  return { ...now(sentence), button: level === 'guided' ? { does: 'write', act } : null };
 }
 
 function decide(view: PlayerView, act: PlayerCommand): NextStep {

@@ -15,18 +15,20 @@ export function cueOf({ cues, done }: PartView): Cue | null {
 export function actOf(part: PartView, view: PlayerView): PlayerCommand | null {
   const cue = part.due ? cueOf(part) : null;
   if (cue === null) return null;
-  const deed = cue.do;
-  switch (deed.type) {
+  const action = cue.do;
+  switch (action.type) {
     case 'claim':
-      return { type: 'claim', n: deed.n, value: deed.value, evidence: proofOf(view, deed) };
+      return { type: 'claim', n: action.n, value: action.value, evidence: proofOf(view, action) };
     case 'answer': {
       const asked = [...view.received.values()].find(
-        ({ letter, answered }) => !answered && matches(deed.letter, letter),
+        ({ letter, answered }) => !answered && matches(action.letter, letter),
       );
-      return asked === undefined ? null : { type: 'answer', re: asked.letter.id, entry: deed.entry, reply: deed.reply };
+      return asked === undefined
+        ? null
+        : { type: 'answer', re: asked.letter.id, entry: action.entry, reply: action.reply };
     }
     default:
-      return deed;
+      return action;
   }
 }
 

@@ -55,7 +55,7 @@
   const line = $derived(ledIn(debrief?.room ?? null));
 
   function ledIn(room: string | null) {
-    return room === null ? model.led : model.rooms.get(room)?.led;
+    return room === null ? model.debrief : model.rooms.get(room)?.debrief;
   }
 
   function nameOf(session: string): string {
@@ -84,13 +84,13 @@
   $effect.pre(() => {
     if (view === null || !first.follow(view.plan)) return;
     // The address may not know yet of a debrief that has just begun.
-    const hasLed = untrack(() => model.led.leading);
+    const wasPresenting = untrack(() => model.debrief.leading);
     // The server ends it, too. But its beginning may still be on the way there.
-    untrack(() => model.led.stop());
-    if (hasLed || untrack(() => first.due || (debrief !== null && debrief.room === null))) showTab('now');
+    untrack(() => model.debrief.stop());
+    if (wasPresenting || untrack(() => first.due || (debrief !== null && debrief.room === null))) showTab('now');
   });
   $effect(() => {
-    if (model.led.cursor !== null) first.due = false;
+    if (model.debrief.cursor !== null) first.due = false;
   });
 
   function next(): void {

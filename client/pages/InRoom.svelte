@@ -51,7 +51,7 @@
     <Later part={() => import('./LeadDebrief.svelte')}>
       {#snippet children(LeadDebrief)}
         <LeadDebrief
-          line={model.led}
+          line={model.debrief}
           session={debrief}
           name={title}
           onleave={() => void showInRoom(place.code, {}, true)}
@@ -64,7 +64,7 @@
     </Later>
   {:else}
     <DebriefPages
-      line={model.led}
+      line={model.debrief}
       name={title}
       playing={view === null ? null : view.phase === 'playing'}
       offered={m.debrief_offer_room}

@@ -34,9 +34,9 @@
 
   const view = $derived(model.view?.role === 'instructor' ? model.view : null);
   const ask = $derived(view?.asks.at(-1) ?? null);
-  const led = $derived(model.led.cursor);
+  const cursor = $derived(model.debrief.cursor);
   const orders = $derived(clock.now > 0 ? lastOrdersLeft(model.rooms) : null);
-  const scene = $derived(sceneShown(view?.plan.scene ?? 'code', led !== null));
+  const scene = $derived(sceneShown(view?.plan.scene ?? 'code', cursor !== null));
 
   const FEET: Readonly<Record<WallScene, () => string>> = {
     code: () => '',
@@ -68,17 +68,17 @@
   const at = $derived(view?.plan.at);
   $effect(() => {
     void at;
-    untrack(() => model.led.stop());
+    untrack(() => model.debrief.stop());
   });
 
   /** The desk takes a moment to find the game worth showing. */
   const FINDING_MS = 10_000;
   const isComing = $derived(
-    led === null && (orders !== null || (view?.plan.elapsed ?? 0) + clock.now - seenAt < FINDING_MS),
+    cursor === null && (orders !== null || (view?.plan.elapsed ?? 0) + clock.now - seenAt < FINDING_MS),
   );
 
   function goBack(command: ReturnType<typeof stepBack>): void {
-    if (scene === 'replay') model.led.step(-1);
+    if (scene === 'replay') model.debrief.step(-1);
     else if (command !== null && (scene !== 'question' || ask?.guesses.length === 0)) void model.teach(command);
   }
 
@@ -89,9 +89,9 @@
     if (event.key !== 'PageDown') return;
     event.preventDefault();
     const command = nextPress(view)?.command ?? null;
-    if (scene === 'replay' && (model.led.goesOn || isComing)) model.led.step(1);
+    if (scene === 'replay' && (model.debrief.goesOn || isComing)) model.debrief.step(1);
     else if (command !== null) void model.teach(command);
-    else if (led !== null) model.led.finish();
+    else if (cursor !== null) model.debrief.finish();
   }
 </script>
 
@@ -112,7 +112,7 @@
     {:else if scene === 'seats'}
       <h1 class="hidden">{m.wall_find()}</h1>
       <WallSeats {view} />
-    {:else if orders !== null && (scene === 'game' || (scene === 'replay' && led === null))}
+    {:else if orders !== null && (scene === 'game' || (scene === 'replay' && cursor === null))}
       <div class="soon">
         <h1>{m.wall_last_orders()}</h1>
         <p class="clock" role="timer">{m.order_left({ seconds: orders })}</p>
@@ -124,10 +124,10 @@
       <WallQuestion {ask} />
     {:else if scene === 'result' && ask !== null}
       <WallResult {ask} />
-    {:else if scene === 'replay' && led !== null}
-      {#key led.session}
+    {:else if scene === 'replay' && cursor !== null}
+      {#key cursor.session}
         <Later part={() => import('../dashboard/wall/WallDebrief.svelte')}>
-          {#snippet children(WallDebrief)}<WallDebrief line={model.led} name={nameOf(led.session)} />{/snippet}
+          {#snippet children(WallDebrief)}<WallDebrief line={model.debrief} name={nameOf(cursor.session)} />{/snippet}
         </Later>
       {/key}
     {:else if scene === 'rooms'}

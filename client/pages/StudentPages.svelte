@@ -69,7 +69,7 @@
   });
 
   /** The debrief of the whole class goes before that of the room. */
-  const line = $derived(model.led.cursor === null && room !== undefined ? room.led : model.led);
+  const line = $derived(model.debrief.cursor === null && room !== undefined ? room.debrief : model.debrief);
   /** Unknown while the room is being entered. */
   const playing = $derived(
     room === undefined || room.trouble !== null ? false : room.view === null ? null : room.view.phase === 'playing',

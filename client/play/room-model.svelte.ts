@@ -41,7 +41,7 @@ export class RoomModel {
   /** Under which name the library keeps what this player saw of the last game; null while it does not. */
   ownSession = $state.raw<string | null>(null);
   /** The debrief of this room. */
-  readonly led: DebriefFollow;
+  readonly debrief: DebriefFollow;
   readonly #connection: Connection;
   readonly #place: Credential;
   readonly #beside: boolean;
@@ -58,7 +58,7 @@ export class RoomModel {
     this.#connection = connection;
     this.#place = place;
     this.#beside = beside;
-    this.led = new DebriefFollow((name, request) => connection.request(name, request), place.code, beside);
+    this.debrief = new DebriefFollow((name, request) => connection.request(name, request), place.code, beside);
     this.#rejoin = new Rejoin(connection, {
       ask: () => this.#ask(),
       entered: (answer) => this.#entered(answer),
@@ -78,8 +78,8 @@ export class RoomModel {
         if (frame.session === this.view?.game?.session && !this.#take(frame)) this.#enterAgain();
       },
       verdict: (frame) => this.#judge(frame),
-      led: (frame) => this.led.take(frame),
-      followers: (frame) => this.led.count(frame),
+      led: (frame) => this.debrief.take(frame),
+      followers: (frame) => this.debrief.count(frame),
       out: (reason, room) => {
         if (room !== place.code) return;
         if (reason === 'moved') this.#enterAgain();
@@ -194,7 +194,7 @@ export class RoomModel {
     const before = this.#asked;
     this.#show(room);
     if (verdict !== null) this.#judge(verdict);
-    this.led.entered(led);
+    this.debrief.entered(led);
     if (this.#continues(log)) this.#outbox.open(room.game?.session ?? null);
     // What was asked for belonged to another place or game; the next answer starts from nothing.
     else if (this.#log !== before) this.#enterAgain();

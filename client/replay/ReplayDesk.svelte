@@ -40,7 +40,7 @@
     /** Another perspective was chosen. Without it, there is no choice. */
     onas?: ((as: Viewpoint) => void) | undefined;
     /** Of whoever may follow somebody else: where that one stands, if elsewhere, and the way back there. */
-    led?: { readonly seq: number | null; readonly hushed: boolean; readonly onrejoin: () => void };
+    presenter?: { readonly seq: number | null; readonly hushed: boolean; readonly onrejoin: () => void };
     /** Beside the choice of perspective. */
     bar?: Snippet;
     /** Above the diagram: what somebody tells of what it shows. */
@@ -48,7 +48,7 @@
     /** Below all else: what the judge says, what somebody may try. */
     below?: Snippet;
   }
-  let { session, name = '', head: given, as = 'all', onas, led, bar, caption, below }: Props = $props();
+  let { session, name = '', head: given, as = 'all', onas, presenter, bar, caption, below }: Props = $props();
 
   const TEN = 10;
 
@@ -56,14 +56,14 @@
   const own = new Playhead(stampsOf(session));
   const head = $derived(given ?? own);
   const hand = new Drag();
-  const eyes = $derived(replayPerspective(session));
-  const seen = $derived(eyes(as));
+  const perspectiveOf = $derived(replayPerspective(session));
+  const seen = $derived(perspectiveOf(as));
   const track = $derived(seen.track);
   const facts = $derived(session.kind === 'record' ? boardDataOf(session.index) : null);
   const whole = $derived(session.kind === 'record' && seen.log === null ? session.index : null);
 
   /** Whoever follows sees what all see: what led to this moment, and nothing of what comes. */
-  const follows = $derived(led?.hushed === true);
+  const follows = $derived(presenter?.hushed === true);
 
   let width = $state(0);
   let reach = $state(0);
@@ -135,7 +135,7 @@
       case 'speed':
         return head.hasten(order.by);
       case 'rejoin':
-        return led?.onrejoin();
+        return presenter?.onrejoin();
       case 'keys':
         listing = true;
     }
@@ -240,14 +240,14 @@
         {place}
         scale={alone}
         words={m.replay_value({ at, of, words: read.words })}
-        led={led?.seq ?? null}
+        presenter={presenter?.seq ?? null}
         onseek={drag}
       />
     </div>
   </div>
   <Later part={() => import('./KeyList.svelte')}>
     {#snippet children(KeyList)}
-      <KeyList bind:open={listing} led={led !== undefined} />
+      <KeyList bind:open={listing} presenter={presenter !== undefined} />
     {/snippet}
   </Later>
 </Soon>

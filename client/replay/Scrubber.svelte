@@ -18,11 +18,11 @@
     place: number;
     words: string;
     /** Where somebody else stands who leads; null where nobody does. */
-    led?: number | null;
+    presenter?: number | null;
     /** To an event, and maybe to a moment after it. */
     onseek: (seq: number, moment: number | null) => void;
   }
-  let { track, scale, at, of, place, words, led = null, onseek }: Props = $props();
+  let { track, scale, at, of, place, words, presenter = null, onseek }: Props = $props();
 
   const HEIGHT = 76;
   const LINE = 50;
@@ -130,9 +130,9 @@
   <!-- Apart from what never moves, which is not painted anew for each place of the thumb. -->
   <svg class="moving" viewBox="0 0 {scale.width} {HEIGHT}" width={scale.width} height={HEIGHT} aria-hidden="true">
     <path class="gone" d="M{scale.start} {LINE}H{x}" />
-    {#if led !== null}
-      <g class="led" transform="translate({placeX(led)} {LINE})">
-        <title>{m.debrief_here({ seq: led })}</title>
+    {#if presenter !== null}
+      <g class="presenter" transform="translate({placeX(presenter)} {LINE})">
+        <title>{m.debrief_here({ seq: presenter })}</title>
         <path class="pole" d="M0 12V-40" /><path class="flag" d="M0 -40l15 6l-15 6z" />
       </g>
     {/if}
@@ -221,11 +221,11 @@
     fill: none;
     stroke-width: 1;
   }
-  .led > .pole {
+  .presenter > .pole {
     stroke: var(--known);
     stroke-width: 2.5;
   }
-  .led > .flag {
+  .presenter > .flag {
     fill: var(--known);
     stroke: var(--raised);
     stroke-width: 1;

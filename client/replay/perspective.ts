@@ -14,8 +14,8 @@ export function replayPerspective(session: Session): (as: Viewpoint) => ReplayPe
   if (session.kind === 'own') {
     const { log } = session;
     const own: Perspective = { ...log, seqs: log.events.map((_, i) => i + 1) };
-    const eyes = { track: trackOfOne(own), log: own };
-    return () => eyes;
+    const perspective = { track: trackOfOne(own), log: own };
+    return () => perspective;
   }
   const { index } = session;
   const all = { track: trackOfAll(index), log: null };
@@ -24,8 +24,8 @@ export function replayPerspective(session: Session): (as: Viewpoint) => ReplayPe
     const before = made.get(as);
     if (before !== undefined || as === 'all') return before ?? all;
     const log = perspectiveOf(index, as);
-    const eyes = { track: trackOfOne(log, mistakesOf(all.track.marks, as)), log };
-    made.set(as, eyes);
-    return eyes;
+    const perspective = { track: trackOfOne(log, mistakesOf(all.track.marks, as)), log };
+    made.set(as, perspective);
+    return perspective;
   };
 }

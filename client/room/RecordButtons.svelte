@@ -25,7 +25,7 @@
   }
 
   function lead(session: string): void {
-    model.led.begin(startOf(session));
+    model.debrief.begin(startOf(session));
     void showInRoom(view.code, { debrief: session });
   }
 

@@ -38,7 +38,7 @@
     kind: m.lobby_want_kind,
     number: m.lobby_want_number,
     milliseconds: m.lobby_want_milliseconds,
-    deed: m.lobby_want_deed,
+    action: m.lobby_want_action,
     until: m.lobby_want_until,
     nothing: m.lobby_want_nothing,
   };

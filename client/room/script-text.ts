@@ -22,7 +22,7 @@ export type ScriptWant =
   | 'kind'
   | 'number'
   | 'milliseconds'
-  | 'deed'
+  | 'action'
   | 'until'
   /** There is no such field here. */
   | 'nothing';
@@ -40,7 +40,7 @@ const WANTS: Readonly<Record<string, ScriptWant>> = {
   nth: 'number',
   by: 'milliseconds',
   after: 'milliseconds',
-  do: 'deed',
+  do: 'action',
   until: 'until',
   type: 'until',
 };

@@ -83,30 +83,30 @@ export function whyWords(ask: Ask, { evidence, value }: Grade): string {
   }
 }
 
-export function deedWords(deed: CueAction): string {
-  switch (deed.type) {
+export function cueActionWords(action: CueAction): string {
+  switch (action.type) {
     case 'prepare':
-      return m.lesson_do_prepare({ n: deed.n, to: listed(deed.to) });
+      return m.lesson_do_prepare({ n: action.n, to: listed(action.to) });
     case 'accept':
-      return m.lesson_do_accept({ n: deed.n, value: deed.value, to: listed(deed.to) });
+      return m.lesson_do_accept({ n: action.n, value: action.value, to: listed(action.to) });
     case 'announce':
-      return m.lesson_do_announce({ value: deed.value, to: listed(deed.to) });
+      return m.lesson_do_announce({ value: action.value, to: listed(action.to) });
     case 'claim':
-      return m.lesson_do_claim({ n: deed.n, value: deed.value });
+      return m.lesson_do_claim({ n: action.n, value: action.value });
     case 'order':
-      return deed.value === null ? m.lesson_do_hold() : m.lesson_do_order({ value: deed.value });
+      return action.value === null ? m.lesson_do_hold() : m.lesson_do_order({ value: action.value });
     case 'write':
-      return m.lesson_do_write({ entry: entryWords(deed.entry) });
+      return m.lesson_do_write({ entry: entryWords(action.entry) });
     case 'answer': {
       // It is this player's own letter: who else would it have gone to?
-      const { from, kind, n } = deed.letter;
+      const { from, kind, n } = action.letter;
       const letter = letterOf({
         ...(from === undefined ? {} : { from }),
         ...(kind === undefined ? {} : { kind }),
         ...(n === undefined ? {} : { n }),
       });
-      if (deed.reply !== null) return m.lesson_do_answer({ letter, reply: kindWords(deed.reply.kind) });
-      const entry = entryWords(deed.entry);
+      if (action.reply !== null) return m.lesson_do_answer({ letter, reply: kindWords(action.reply.kind) });
+      const entry = entryWords(action.entry);
       return entry === '' ? m.lesson_do_ignore({ letter }) : m.lesson_do_note({ letter, entry });
     }
   }

@@ -17,7 +17,7 @@ import { inSteps } from '../../shared/host/base/time-slicing.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import type { LinkKey } from './link-signing-key.ts';
 import { grantIn, linkFor } from './signed-link.ts';
-import { roomDuring } from '../../shared/host/room/room-as-of-game.ts';
+import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
 import { mayShare } from './replay-share-rights.ts';
 
 const DAY_MS = 86_400_000;
@@ -81,7 +81,7 @@ async function rightsOf({ code, token, session }: Asking, sharing: Sharing): Pro
   const tokenHash = hashOf(token);
   const place = await placeOf(code, tokenHash, session, sharing);
   if (place === null) return refused('bad-token');
-  const room = place.room === null ? null : await roomDuring(sharing, place.room, session);
+  const room = place.room === null ? null : await roomAsOfGame(sharing, place.room, session);
   const [head] = (await store.read(sessionStream(session))).flatMap(({ lines }) => lines);
   if (room === null || head === undefined) return refused('session-gone');
   return mayShare({ tokenHash, host: place.host }, room, (JSON.parse(head) as GameHeader).armies);

@@ -19,7 +19,7 @@ export function judgeInThread(): JudgeGame {
   let last = 0;
 
   function start(): Worker {
-    const started = new Worker(new URL('./worker.mjs', import.meta.url));
+    const started = new Worker(new URL('./judge-thread.mjs', import.meta.url));
     started.on('message', ({ id, judged }: JudgeAnswer) => {
       waiting.get(id)?.(judged);
       waiting.delete(id);

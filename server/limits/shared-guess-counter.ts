@@ -11,7 +11,7 @@ import type { Limits } from './limits.ts';
 /** Adds one. Resolves to what all servers have counted, or 0 where nobody knows. */
 export type CountTogether = (key: string) => Promise<number>;
 
-export function countingIn(database: string, { databaseMs }: Pick<Limits, 'databaseMs'>): CountTogether {
+export function sharedGuessCounter(database: string, { databaseMs }: Pick<Limits, 'databaseMs'>): CountTogether {
   const pool = new Pool({
     connectionString: database,
     max: 1,

@@ -3,7 +3,7 @@ import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import type { Log } from '../../shared/host/base/deps.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 
-export function namingDamage(store: Store, log: Pick<Log, 'error'>): Store {
+export function withDamageLog(store: Store, log: Pick<Log, 'error'>): Store {
   const named = new Set<string>();
   return {
     ...store,

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Log } from '../../shared/host/base/deps.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { lockFolder } from './folder-lock.ts';
-import { storeInThread } from './thread-store.ts';
+import { storeInThread } from './store-in-thread.ts';
 
 export const fileIn = (folder: string): string => path.join(folder, 'three-armies.db');
 

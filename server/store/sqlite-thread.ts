@@ -1,6 +1,6 @@
 /** The thread that holds the file: what is asked of it is done in order, and answered. */
 import { parentPort, workerData } from 'node:worker_threads';
-import type { StoreAnswer, StoreQuestion } from './thread-store.ts';
+import type { StoreAnswer, StoreQuestion } from './store-in-thread.ts';
 import { failureOf } from './thread-error.ts';
 import type { Store, Stretch } from '../../shared/host/base/store.ts';
 import { mendFile } from './sqlite-repair.ts';

@@ -13,23 +13,23 @@ import type { Sight } from '../room/state.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';
 import type { Student } from './events.ts';
 
-export interface Deed {
+export interface Activity {
   /** Anything at all; a bot that stands in acts for nobody. */
   readonly acted: boolean;
   /** How many rules they broke that endanger agreement. One that only follows from an earlier slip is none. */
   readonly broken: number;
 }
 
-export interface GameDeeds {
+export interface GameActivity {
   /** Milliseconds of game time. */
   readonly lasted: number;
-  readonly seats: readonly (Deed & { readonly seat: Seat; readonly player: Member })[];
+  readonly seats: readonly (Activity & { readonly seat: Seat; readonly player: Member })[];
   /** Of whoever commanded the red army. */
-  readonly red: Deed;
+  readonly red: Activity;
 }
 
 /** `violations`: what the judge says of this record. */
-export function deedsIn(record: SessionRecord, violations: readonly Violation[]): GameDeeds {
+export function activityIn(record: SessionRecord, violations: readonly Violation[]): GameActivity {
   const { header, events } = record;
   const people = new Map<string, { seat: Seat; player: Member; acted: boolean; rules: Set<RuleId> }>();
   for (const event of events) {
@@ -73,7 +73,7 @@ function hadTask({ events }: SessionRecord, stage: Stage | undefined, seat: Seat
   return false;
 }
 
-export interface StudentDeed extends Deed {
+export interface StudentActivity extends Activity {
   readonly student: Student;
   readonly lasted: number;
 }
@@ -82,11 +82,11 @@ export interface StudentDeed extends Deed {
  * By students of the class. `beside`: who had a place that the record does not name, such as a partner, who shares what
  * was done on the seat.
  */
-export function studentDeeds(
-  { lasted, seats, red }: GameDeeds,
+export function activityByStudent(
+  { lasted, seats, red }: GameActivity,
   students: ReadonlyMap<Member, Student>,
   beside: ReadonlyMap<Member, Sight>,
-): readonly StudentDeed[] {
+): readonly StudentActivity[] {
   const named = new Set(seats.map(({ player }) => player));
   const others = [...beside].flatMap(([player, sight]) => {
     if (named.has(player)) return [];

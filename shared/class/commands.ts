@@ -54,7 +54,7 @@ export type ClassCommand =
 export type StudentCommand = { readonly type: 'guess'; readonly guess: Guess } | { readonly type: 'leave' };
 
 /** What the server does by itself. */
-export type ClassDeed =
+export type InternalClassCommand =
   | {
       readonly type: 'open';
       readonly code: string;

@@ -1,7 +1,7 @@
 /** decideClass: a command becomes events of the class's log, or a refusal code. Pure. */
 import { lessonWith } from '../lessons/ladder.ts';
 import { seatsOf } from '../paxos/seats.ts';
-import type { ClassCommand, ClassDeed, ClassRefusal, StudentCommand } from './commands.ts';
+import type { ClassCommand, InternalClassCommand, ClassRefusal, StudentCommand } from './commands.ts';
 import type { ClassEvent, Moment, SeatPlace, Student, GroundTruth } from './events.ts';
 import { againstAttempt, assignmentIn, attemptWith, MOST_ASSIGNMENTS } from './assignments.ts';
 import { newRooms, nextSeats, spread, type Board } from './seating.ts';
@@ -129,7 +129,11 @@ export function decideStudent(state: ClassState, command: StudentCommand, by: St
 }
 
 /** `mostStudents` is a limit of the server. */
-export function decideClassDeed(state: ClassState, command: ClassDeed, mostStudents: number): ClassDecision {
+export function decideClassInternal(
+  state: ClassState,
+  command: InternalClassCommand,
+  mostStudents: number,
+): ClassDecision {
   switch (command.type) {
     case 'open': {
       const { code, link, passphrase, settings } = command;

@@ -1,6 +1,6 @@
 /** One grade for a student, from 0 to 100, and how it came about. docs/lessons.md tells the rule to whoever teaches. */
 import type { Result } from '../lessons/result.ts';
-import type { StudentDeed } from './activity-by-person.ts';
+import type { StudentActivity } from './activity-by-person.ts';
 import type { Guess, GroundTruth, Student } from './events.ts';
 import type { Seat } from '../paxos/seats.ts';
 import { gradeGuess, QUESTIONS } from './grade-guess.ts';
@@ -33,9 +33,9 @@ export interface Grade {
   readonly lasted: number;
 }
 
-export interface PlayedDeeds {
+export interface RoundActivity {
   readonly round: number;
-  readonly deeds: readonly StudentDeed[];
+  readonly activity: readonly StudentActivity[];
 }
 
 /** A question that was asked while time stood still. */
@@ -47,9 +47,9 @@ export interface Asked {
 }
 
 /** `student`: null for somebody who never came. */
-export function classGrade(student: Student | null, games: readonly PlayedDeeds[], asks: readonly Asked[]): Grade {
-  const own = games.flatMap(({ round, deeds }) =>
-    deeds.filter((one) => one.student === student).map((one) => ({ round, ...one })),
+export function classGrade(student: Student | null, games: readonly RoundActivity[], asks: readonly Asked[]): Grade {
+  const own = games.flatMap(({ round, activity }) =>
+    activity.filter((one) => one.student === student).map((one) => ({ round, ...one })),
   );
   const rounds = new Set(own.map(({ round }) => round)).size;
   const acted = new Set(own.filter((one) => one.acted).map(({ round }) => round)).size;

@@ -104,8 +104,8 @@ export function sceneOf({ steps, at, held }: Plan, ask: AskStage | null): WallSc
 }
 
 /** A game that is led goes before all but a question. */
-export function sceneShown(planned: WallScene, isLed: boolean): WallScene {
-  return isLed && planned !== 'question' ? 'replay' : planned;
+export function sceneShown(planned: WallScene, isPresented: boolean): WallScene {
+  return isPresented && planned !== 'question' ? 'replay' : planned;
 }
 
 /** From looking back to the next game: nobody waits for last orders any more. */

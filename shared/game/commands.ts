@@ -26,7 +26,7 @@ export type HostCommand =
   | { readonly type: 'dawn'; readonly within: number };
 
 /** The room that the game is played in says who acts for a seat. */
-export interface RoomDeed {
+export interface SeatingCommand {
   readonly type: 'seat';
   readonly seat: Seat;
   readonly player: string | null;
@@ -36,7 +36,7 @@ export interface RoomDeed {
 /** The clock: whoever is due arrives, and the game ends when dawn has come. */
 export type ClockCommand = { readonly type: 'arrive' };
 
-export type Command = PlayerCommand | RedCommand | HostCommand | RoomDeed | ClockCommand;
+export type Command = PlayerCommand | RedCommand | HostCommand | SeatingCommand | ClockCommand;
 
 export type Actor =
   | { readonly role: 'player'; readonly seat: Seat }

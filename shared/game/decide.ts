@@ -44,7 +44,7 @@ function eventsFor(state: GameState, command: Command, actor: Actor, at: number)
     case 'resume':
     case 'end':
     case 'dawn':
-      return hostDeed(state, command, at);
+      return decideForHost(state, command, at);
     case 'seat':
       return [{ type: 'seated', seat: command.seat, player: command.player, bot: command.bot }];
     case 'capture':
@@ -66,7 +66,7 @@ function eventsFor(state: GameState, command: Command, actor: Actor, at: number)
   }
 }
 
-function hostDeed({ ends }: GameState, command: HostCommand, at: number): Outcome {
+function decideForHost({ ends }: GameState, command: HostCommand, at: number): Outcome {
   switch (command.type) {
     case 'pause':
       return [{ type: 'paused' }];

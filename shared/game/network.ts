@@ -45,13 +45,13 @@ export interface Until extends Omit<LetterMatch, 'nth'> {
   readonly type: 'sent' | 'delivered' | 'answered';
 }
 
-export type ScriptDeed =
+export type ScriptAction =
   | { readonly do: 'capture' }
   | { readonly do: 'delay'; readonly by: number }
   | { readonly do: 'copy'; readonly after: number }
   | { readonly do: 'hold'; readonly until: Until | null };
 
-export type ScriptLine = { readonly match: LetterMatch } & ScriptDeed;
+export type ScriptLine = { readonly match: LetterMatch } & ScriptAction;
 
 /** One messenger, carrying one copy of a letter. */
 export interface Messenger {

@@ -13,7 +13,7 @@ export interface Change {
 
 export interface RepairedGame {
   /** Events keep the seqs that they have in the record, so that one cursor serves both. */
-  readonly chronicle: SessionIndex;
+  readonly index: SessionIndex;
   /** What came out otherwise, in order: what was mended, and what followed from it. */
   readonly changes: readonly Change[];
 }
@@ -30,5 +30,5 @@ export function repairedGame({ header, events }: SessionRecord, seqs: ReadonlySe
       ? []
       : [{ seq: was.seq, was, now }];
   });
-  return { chronicle: sessionIndexOf({ header, events: repaired }), changes };
+  return { index: sessionIndexOf({ header, events: repaired }), changes };
 }

@@ -24,7 +24,7 @@ export type RoomCommand =
   | ({ readonly type: 'reply' } & Omit<Reply, 'seq'>);
 
 /** What the server does by itself. */
-export type RoomDeed =
+export type InternalRoomCommand =
   | {
       readonly type: 'open';
       readonly code: string;

@@ -1,6 +1,6 @@
 /** decideRoom: a command becomes events of the room's log, or a refusal code. Pure. */
 import { seatsOf, type Seat } from '../paxos/seats.ts';
-import type { RoomCommand, RoomDeed, RoomRefusal } from './commands.ts';
+import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { heldBy, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
 
@@ -130,7 +130,7 @@ function man(room: RoomState, by: Member, seat: Seat, bot: boolean): RoomDecisio
 }
 
 /** `mostMembers` is a limit of the server. */
-export function decideDeed(room: RoomState, command: RoomDeed, mostMembers: number): RoomDecision {
+export function decideRoomInternal(room: RoomState, command: InternalRoomCommand, mostMembers: number): RoomDecision {
   switch (command.type) {
     case 'open':
       return done({

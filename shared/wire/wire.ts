@@ -4,7 +4,7 @@
  */
 import type { ViewEvent } from '../game/redact.ts';
 import type { RuleBreak } from '../class/violations-by-person.ts';
-import type { StudentDeed } from '../class/activity-by-person.ts';
+import type { StudentActivity } from '../class/activity-by-person.ts';
 import type { Student } from '../class/events.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Extent } from '../judge/judge.ts';
@@ -86,7 +86,7 @@ interface Data {
   /** By session; by pseudonyms of the class. A game that is not over, deleted or not of this class is left out. */
   readonly breaches: { readonly games: Readonly<Record<string, readonly RuleBreak[]>> };
   /** By session, as above; null for a game that cannot be read. */
-  readonly deeds: { readonly games: Readonly<Record<string, readonly StudentDeed[] | null>> };
+  readonly deeds: { readonly games: Readonly<Record<string, readonly StudentActivity[] | null>> };
   readonly lesson: { readonly lesson: Lesson };
   readonly assignment: { readonly assignment: AssignmentCard };
   /** The room's. */

@@ -8,7 +8,7 @@ import {
   type Attempting,
 } from '../../shared/class/assignments.ts';
 import type { ClassCommand } from '../../shared/class/commands.ts';
-import { decideClass, decideClassDeed, type ClassDecision } from '../../shared/class/decide.ts';
+import { decideClass, decideClassInternal, type ClassDecision } from '../../shared/class/decide.ts';
 import type { ClassEvent } from '../../shared/class/events.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
 import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
@@ -80,12 +80,12 @@ describe('handing out a lesson', () => {
     const after = evolveClass(state, { type: 'assignment-dropped', assignment: 1 });
     expect(peopleIn(after)).toEqual(new Set(['p2']));
     expect(ruled(after, { type: 'drop-assignment', assignment: 1 })).toEqual({ ok: true, events: [] });
-    expect(decideClassDeed(after, attempt('R9'), 9)).toEqual({ ok: false, code: 'unknown-assignment' });
+    expect(decideClassInternal(after, attempt('R9'), 9)).toEqual({ ok: false, code: 'unknown-assignment' });
   });
 });
 
 describe('an attempt', () => {
-  const decide = (state: ClassState, deed: ReturnType<typeof attempt>) => decideClassDeed(state, deed, 9);
+  const decide = (state: ClassState, internal: ReturnType<typeof attempt>) => decideClassInternal(state, internal, 9);
 
   test('is counted for each person, and asked for again with the same token it is the same', () => {
     const state = given(assigned(1), attempted('R1'), attempted('R2', 'p2'), attempted('R3'));
@@ -132,12 +132,12 @@ describe('an attempt', () => {
     expect(begun.attempts.get('R1')).toMatchObject({ session: 'g1', result: null });
     const score = { type: 'score', room: 'R1', result: RESULT } as const;
     const scored: ClassEvent = { ...score, type: 'scored' };
-    expect(decideClassDeed(begun, score, 9)).toEqual({ ok: true, events: [scored] });
+    expect(decideClassInternal(begun, score, 9)).toEqual({ ok: true, events: [scored] });
     const after = evolveClass(begun, scored);
     expect(after.attempts.get('R1')?.result).toEqual(RESULT);
     const other = { ...score, result: { ...RESULT, goals: [true, true] } };
-    expect(decideClassDeed(after, other, 9)).toEqual({ ok: true, events: [] });
-    expect(decideClassDeed(after, { ...score, room: 'R2' }, 9)).toEqual({ ok: true, events: [] });
+    expect(decideClassInternal(after, other, 9)).toEqual({ ok: true, events: [] });
+    expect(decideClassInternal(after, { ...score, room: 'R2' }, 9)).toEqual({ ok: true, events: [] });
   });
 
   test('with a record that is deleted by hand it goes, with one that was too old its result stays', () => {

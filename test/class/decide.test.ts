@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ClassCommand, ClassRefusal } from '../../shared/class/commands.ts';
 import {
   decideClass,
-  decideClassDeed,
+  decideClassInternal,
   decideStudent,
   MOST_LESSONS,
   newRoomsFor,
@@ -47,30 +47,33 @@ const ruled = (state: ClassState, command: ClassCommand, fresh?: readonly string
 describe('arriving', () => {
   test('each gets the next pseudonym, also after somebody has left', () => {
     const state = given(...arrived(1, 2), { type: 'left', student: 's2' });
-    expect(events(decideClassDeed(state, { type: 'arrive', token: 't' }, 9))).toEqual([
+    expect(events(decideClassInternal(state, { type: 'arrive', token: 't' }, 9))).toEqual([
       { type: 'arrived', student: 's3', token: 't' },
     ]);
   });
 
   test('class-locked, class-full: nobody new comes in', () => {
-    refused(decideClassDeed(given({ type: 'locked', on: true }), { type: 'arrive', token: 't' }, 9), 'class-locked');
-    refused(decideClassDeed(given(...arrived(1, 2)), { type: 'arrive', token: 't' }, 2), 'class-full');
+    refused(
+      decideClassInternal(given({ type: 'locked', on: true }), { type: 'arrive', token: 't' }, 9),
+      'class-locked',
+    );
+    refused(decideClassInternal(given(...arrived(1, 2)), { type: 'arrive', token: 't' }, 2), 'class-full');
   });
 
   test('another secret opens a place, also in a locked class; the student, and where they sit, stay the same', () => {
     const state = given(...TWO, { type: 'locked', on: true });
-    const rekeyed = events(decideClassDeed(state, { type: 'rekey', student: 's1', token: 'new' }, 9));
+    const rekeyed = events(decideClassInternal(state, { type: 'rekey', student: 's1', token: 'new' }, 9));
     expect(rekeyed).toEqual([{ type: 'rekeyed', student: 's1', token: 'new' }]);
     const after = rekeyed.reduce(evolveClass, state);
     expect(after.students.get('s1')).toEqual({ token: 'new', place: at('R1', 'P1') });
-    expect(events(decideClassDeed(after, { type: 'rekey', student: 's1', token: 'new' }, 9))).toEqual([]);
+    expect(events(decideClassInternal(after, { type: 'rekey', student: 's1', token: 'new' }, 9))).toEqual([]);
   });
 
   test('claim-over, unknown-student: a secret opens one place alone, and the instructor’s no other', () => {
     const state = given(...arrived(1, 2));
-    refused(decideClassDeed(state, { type: 'rekey', student: 's1', token: 't2' }, 9), 'claim-over');
-    refused(decideClassDeed(state, { type: 'rekey', student: 's1', token: 'l' }, 9), 'claim-over');
-    refused(decideClassDeed(state, { type: 'rekey', student: 's7', token: 'new' }, 9), 'unknown-student');
+    refused(decideClassInternal(state, { type: 'rekey', student: 's1', token: 't2' }, 9), 'claim-over');
+    refused(decideClassInternal(state, { type: 'rekey', student: 's1', token: 'l' }, 9), 'claim-over');
+    refused(decideClassInternal(state, { type: 'rekey', student: 's7', token: 'new' }, 9), 'unknown-student');
   });
 });
 
@@ -185,7 +188,7 @@ describe('rounds', () => {
       ...['a', 'b'].map((session): ClassEvent => ({ type: 'played', room: 'R1', session, at: 5 })),
     );
     const erase = (session: string, due: boolean) => (before: ClassState) =>
-      events(decideClassDeed(before, { type: 'erase', session, due }, 9));
+      events(decideClassInternal(before, { type: 'erase', session, due }, 9));
     const after = [...erase('a', true)(state), ...erase('b', false)(state)].reduce(evolveClass, state);
     expect(after.played).toEqual([{ round: 1, room: 'R1', session: 'a', at: 5, lesson: null, gone: true }]);
     expect(erase('a', true)(after)).toEqual([]);
@@ -195,7 +198,7 @@ describe('rounds', () => {
 
   test('who the members of a room are is written down once, and stays when they have left and the room is given up', () => {
     const enrol = (state: ClassState, members: Readonly<Record<string, string>>) =>
-      events(decideClassDeed(state, { type: 'enrol', room: 'R1', members }, 9));
+      events(decideClassInternal(state, { type: 'enrol', room: 'R1', members }, 9));
     const state = enrol(given(...TWO), { m2: 's1', m3: 's2' }).reduce(evolveClass, given(...TWO));
     expect(enrol(state, { m2: 's1' })).toEqual([]);
     expect(enrol(state, { m2: 's1', m4: 's3' })).toEqual([{ type: 'enrolled', room: 'R1', members: { m4: 's3' } }]);
@@ -211,12 +214,12 @@ describe('rounds', () => {
 
   test('what is played belongs to the round that is on', () => {
     const state = given(...TWO, { type: 'round', round: 1 }, { type: 'round', round: 2 });
-    const after = events(decideClassDeed(state, { type: 'play', room: 'R1', session: 'g', at: 5 }, 9)).reduce(
+    const after = events(decideClassInternal(state, { type: 'play', room: 'R1', session: 'g', at: 5 }, 9)).reduce(
       evolveClass,
       state,
     );
     expect(after.played).toEqual([{ round: 2, room: 'R1', session: 'g', at: 5, lesson: null, gone: false }]);
-    refused(decideClassDeed(state, { type: 'play', room: 'R7', session: 'g', at: 5 }, 9), 'not-in-class');
+    refused(decideClassInternal(state, { type: 'play', room: 'R7', session: 'g', at: 5 }, 9), 'not-in-class');
   });
 });
 
@@ -246,8 +249,8 @@ describe('freeze and ask', () => {
     refused(decideStudent(state, { type: 'guess', guess: GUESS }, 's1'), 'not-frozen');
     expect(events(decideClass(state, { type: 'show' }, around([], 'R1')))).toEqual([]);
     // By itself, once it can be.
-    expect(events(decideClassDeed(state, { type: 'reveal' }, 9))).toEqual([{ type: 'shown', ask: 1 }]);
-    expect(events(decideClassDeed(asked, { type: 'reveal' }, 9))).toEqual([]);
+    expect(events(decideClassInternal(state, { type: 'reveal' }, 9))).toEqual([{ type: 'shown', ask: 1 }]);
+    expect(events(decideClassInternal(asked, { type: 'reveal' }, 9))).toEqual([]);
     expect(events(decideClass(asked, { type: 'show' }, around()))).toEqual([{ type: 'shown', ask: 1 }]);
   });
 
@@ -320,7 +323,7 @@ test('settle, lock and a new link are noted; what is so already is not noted aga
   expect(ruled(given(), { type: 'lock', on: false })).toEqual([]);
   const after = [
     ...ruled(given(), { type: 'lock', on: true }),
-    ...events(decideClassDeed(given(), { type: 'relink', link: 'new' }, 9)),
+    ...events(decideClassInternal(given(), { type: 'relink', link: 'new' }, 9)),
   ].reduce(evolveClass, given());
   expect(after).toMatchObject({ locked: true, link: 'new' });
   refused(decideClass(after, { type: 'remove', student: 's1' }, around()), 'unknown-student');

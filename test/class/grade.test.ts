@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import type { StudentDeed } from '../../shared/class/activity-by-person.ts';
+import type { StudentActivity } from '../../shared/class/activity-by-person.ts';
 import type { Guess, GroundTruth } from '../../shared/class/events.ts';
-import { assignmentGrade, classGrade, type Asked, type PlayedDeeds } from '../../shared/class/grade.ts';
+import { assignmentGrade, classGrade, type Asked, type RoundActivity } from '../../shared/class/grade.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 
-const game = (round: number, rest: Partial<StudentDeed> = {}): PlayedDeeds => ({
+const game = (round: number, rest: Partial<StudentActivity> = {}): RoundActivity => ({
   round,
-  deeds: [{ student: 's1', acted: true, broken: 0, lasted: 60_000, ...rest }],
+  activity: [{ student: 's1', acted: true, broken: 0, lasted: 60_000, ...rest }],
 });
 const TRUTH: GroundTruth = { chosen: ['06:00'], open: false, known: ['P1'] };
 const RIGHT: Guess = { chosen: true, value: '06:00', open: false, known: ['P1'] };

@@ -9,7 +9,7 @@ import {
   type SortableRoom,
 } from '../../client/dashboard/rooms/sort-rooms.ts';
 import type { RoomSummary } from '../../client/dashboard/rooms/room-summary.ts';
-import { violationsByRound, type Breaches } from '../../client/dashboard/rooms/violations-by-round.ts';
+import { violationsByRound, type RuleBreaksByGame } from '../../client/dashboard/rooms/violations-by-round.ts';
 
 const CALM: RoomSummary = {
   ...{ phase: 'playing', session: 'g1', outcome: { kind: 'undecided' }, letters: 0, walking: 0, held: 0 },
@@ -26,7 +26,7 @@ const ALL: readonly SortableRoom[] = [
   standing(1, { outcome: { kind: 'chosen', value: '06:00' } }),
   standing(2, {}),
   standing(3, { outcome: { kind: 'stuck', since: 0, numbers: null } }),
-  standing(4, { idle: [{ seat: 'P1', deed: 'first', since: 0, begins: true }] }),
+  standing(4, { idle: [{ seat: 'P1', todo: 'first', since: 0, begins: true }] }),
   standing(5, { outcome: { kind: 'broken', values: ['06:00', '07:00'] } }),
   standing(6, {}, [119]),
   standing(7, {}, [120]),
@@ -84,7 +84,7 @@ describe('whoever is away', () => {
 });
 
 describe('the heat of a class', () => {
-  const known: Breaches = new Map([
+  const known: RuleBreaksByGame = new Map([
     ['a', [{ rule: 'O1', by: ['s1'] }]],
     [
       'b',

@@ -119,7 +119,7 @@ describe('the cards', () => {
 });
 
 describe('running rooms', () => {
-  test('without a selection a deed is done in all rooms where it can be', async () => {
+  test('without a selection an action is done in all rooms where it can be', async () => {
     const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02', { phase: 'lobby' })];
     await board([one, two]);
     await fireEvent.click(button('Pause'));

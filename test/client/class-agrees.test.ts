@@ -19,7 +19,7 @@ const truth = { chosen: ['06:00'], open: false, known: [] };
 test('while a game is shown, the desk says that it is on the wall, and that Next skips it', () => {
   const view = deskView({ plan: { ...FIRST_STEP, at: 4, scene: 'end' } });
   const { model } = fakeModel(view);
-  Object.assign(model, { led: { cursor: startOf('a'), goesOn: true } });
+  Object.assign(model, { debrief: { cursor: startOf('a'), goesOn: true } });
   render(WallChoice, { model, view });
   render(NextButton, { model, view, onnext: () => undefined, onresults: () => undefined });
   expect(screen.getByText('the game that you show')).toBeTruthy();

@@ -218,7 +218,7 @@ describe('whoever is led', () => {
     flushSync();
     expect(stands()).toBe('event 0 of 57');
     expect(screen.getByText('The others are at event 30.')).toBeTruthy();
-    expect(document.querySelector('[role=slider] .led title')?.textContent).toBe('The others are here: event 30');
+    expect(document.querySelector('[role=slider] .presenter title')?.textContent).toBe('The others are here: event 30');
     press('b');
     expect(line.take('follow').request).toEqual({ stance: 'follows' });
     expect(stands()).toBe('event 30 of 57');

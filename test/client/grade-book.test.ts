@@ -20,14 +20,14 @@ const VIEW = deskView({
   students: [student('s1', 'Ann'), student('s2', 'Bob')],
   played: [game('a'), game('b'), game('c', { gone: true }), game('d', { assignment: 1 }), game('e')],
 });
-const deed = (who: string, acted: boolean) => ({ student: who, acted, broken: 0, lasted: 60_000 });
+const activity = (who: string, acted: boolean) => ({ student: who, acted, broken: 0, lasted: 60_000 });
 
 async function open(view: DeskView = VIEW) {
   begin();
   const { model, request } = fakeModel(view);
   request.mockResolvedValue({
     ok: true,
-    games: { a: [deed('s1', true), deed('s2', false), deed('s9', true)], b: null },
+    games: { a: [activity('s1', true), activity('s2', false), activity('s9', true)], b: null },
   });
   render(GradeBook, { model, view });
   await waitFor(() => screen.getByText('Did nothing'));

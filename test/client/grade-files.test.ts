@@ -19,7 +19,7 @@ const ROSTER: readonly RosterEntry[] = [
 const student = (id: string, name: string | null): StudentOfClass => ({
   ...{ student: id, name, place: null, is: 'here', awayFor: 0, listed: true },
 });
-const deed = { acted: true, broken: 1, lasted: 90_000 };
+const activity = { acted: true, broken: 1, lasted: 90_000 };
 const ROWS = classRows(
   {
     roster: ROSTER,
@@ -29,9 +29,9 @@ const ROWS = classRows(
   [
     {
       round: 1,
-      deeds: [
-        { ...deed, student: 's1' },
-        { ...deed, student: 's2', acted: false },
+      activity: [
+        { ...activity, student: 's1' },
+        { ...activity, student: 's2', acted: false },
       ],
     },
   ],

@@ -65,7 +65,7 @@ const at = (seat: Seat, all: readonly Person[]) => all.find((one) => one.seat ==
 const troubles = (all: readonly Person[]) =>
   needingHelp(all).map(({ seat, trouble }) => [
     seat,
-    trouble.kind === 'task' ? trouble.deed : trouble.kind,
+    trouble.kind === 'task' ? trouble.todo : trouble.kind,
     trouble.ms,
   ]);
 
@@ -135,7 +135,7 @@ describe('a student needs help', () => {
     const stuck = (student: string, ms: number) => {
       const [one] = people([]);
       if (one === undefined) throw new Error('nobody');
-      return { ...one, student, trouble: { kind: 'task', deed: 'letter', key: student, ms } } as const;
+      return { ...one, student, trouble: { kind: 'task', todo: 'letter', key: student, ms } } as const;
     };
     const names = (all: readonly Person[], before?: readonly string[]) =>
       needingHelp(all, before).map(({ student }) => student);
@@ -170,7 +170,7 @@ describe('nobody hurries a student', () => {
     const asked = [sent(0, 'a', 'P1', 'A1', 1)];
     expect(at('P2', people(asked, { stage }))).toMatchObject({ doing: 'waits', trouble: null });
     const due = people([...asked, arrives(2000, 'a')], { stage });
-    expect(at('P2', due)?.trouble).toMatchObject({ deed: 'first', ms: LATE - 2000 });
+    expect(at('P2', due)?.trouble).toMatchObject({ todo: 'first', ms: LATE - 2000 });
     const done = people([...asked, arrives(2000, 'a'), sent(3000, 'b', 'P2', 'A1', 2)], {
       stage: { ...stage, P2: { ...stage.P2, then: 'rest' } },
       now: 10 * LATE,

@@ -160,7 +160,7 @@ describe('players', () => {
     const idle = (now: number, more: readonly GameEvent[] = []) =>
       summary([...events, ...more], now).idle.filter(({ seat }) => seat === 'A2');
     expect(idle(STILL_MS - 1)).toEqual([]);
-    expect(idle(STILL_MS)).toEqual([{ seat: 'A2', deed: 'letter', since: 0, begins: false }]);
+    expect(idle(STILL_MS)).toEqual([{ seat: 'A2', todo: 'letter', since: 0, begins: false }]);
     expect(idle(STILL_MS, [silent(1000, 1)])).toEqual([]);
     // A late copy of a letter that was answered asks for nothing.
     expect(idle(STILL_MS, [silent(1000, 1), arrives(1500, 1)])).toEqual([]);
@@ -168,7 +168,7 @@ describe('players', () => {
 
   test('an officer who has something to do and does nothing for a minute is idle, until the army has its order', () => {
     const officers = (events: readonly GameEvent[], now = STILL_MS + 5000) =>
-      summary(events, now).idle.map(({ seat, deed, since }) => [seat, deed, since]);
+      summary(events, now).idle.map(({ seat, todo, since }) => [seat, todo, since]);
     // Who has sent a number leaves the others time to answer. Who has sent none is asked to begin.
     const both = [prepare(4000, 1), prepare(5000, 2, 'P2')];
     expect(officers(both)).toEqual([['P3', 'first', 0]]);
@@ -183,7 +183,7 @@ describe('players', () => {
 
   test('an officer who never wrote is idle, whatever the others do; one who is to try again lets them finish', () => {
     const idle = (events: readonly GameEvent[], now = STILL_MS + 5000) =>
-      summary(events, now).idle.map(({ seat, deed }) => [seat, deed]);
+      summary(events, now).idle.map(({ seat, todo }) => [seat, todo]);
     const others = [
       ['P2', 'first'],
       ['P3', 'first'],
@@ -192,7 +192,7 @@ describe('players', () => {
     expect(idle([prepare(5000, 1), arrives(5000, 1)])).toEqual([...others, ['A2', 'letter']]);
     const walking = [prepare(0, 1), prepare(0, 2, 'P2'), prepare(0, 3, 'P3'), departs(0, 1, 10 * STILL_MS)];
     expect(idle(walking, 5 * STILL_MS)).toEqual([]);
-    expect(summary(walking, 5 * STILL_MS).tasks.map(({ deed }) => deed)).toEqual(['again', 'again', 'again']);
+    expect(summary(walking, 5 * STILL_MS).tasks.map(({ todo }) => todo)).toEqual(['again', 'again', 'again']);
   });
 
   test('bots, and whoever is away, are not idle; nobody is while time stands still', () => {

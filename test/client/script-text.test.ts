@@ -27,7 +27,7 @@ describe('what is wrong is named by its line and field', () => {
     ['[{"match":{"form":"P1"},"do":"capture"}]', [[1, 'match.form', 'nothing']]],
     ['[{"match":{"from":"X1"},"do":"capture"}]', [[1, 'match.from', 'seat']]],
     ['[{"match":{"kind":"ok"},"do":"capture"}]', [[1, 'match.kind', 'kind']]],
-    ['[{"match":{},"do":"kill"}]', [[1, 'do', 'deed']]],
+    ['[{"match":{},"do":"kill"}]', [[1, 'do', 'action']]],
     ['[{"match":{},"do":"hold"}]', [[1, 'until', 'until']]],
     ['[{"match":{},"do":"hold","until":{"type":"lost"}}]', [[1, 'until.type', 'until']]],
     [

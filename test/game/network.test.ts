@@ -129,7 +129,7 @@ describe('by script, in one decision', () => {
 });
 
 describe('by hand', () => {
-  const deed = (type: 'capture' | 'hold' | 'release' | 'copy', play: Play): Command => ({
+  const action = (type: 'capture' | 'hold' | 'release' | 'copy', play: Play): Command => ({
     type,
     letter: idOf(play),
     copy: 1,
@@ -137,30 +137,30 @@ describe('by hand', () => {
 
   test('captured: that copy never arrives', () => {
     const play = walking();
-    expect(act(play, deed('capture', play), red, 1000)).toBeNull();
+    expect(act(play, action('capture', play), red, 1000)).toBeNull();
     at(play, 60_000);
     expect(arrivalsOf(play, 'A2')).toBe(0);
   });
 
   test('held and released', () => {
     const play = walking();
-    act(play, deed('hold', play), red, 1000);
+    act(play, action('hold', play), red, 1000);
     expect(nextRing(play.state)).toBeNull();
     at(play, 60_000);
     expect(arrivalsOf(play, 'A2')).toBe(0);
-    act(play, deed('release', play), red, 61_000);
+    act(play, action('release', play), red, 61_000);
     at(play, 61_000);
     expect(arrivalsOf(play, 'A2')).toBe(1);
   });
 
   test('copied: the same letter arrives twice, and each copy can be captured alone', () => {
     const play = walking();
-    act(play, deed('copy', play), red, 1000);
+    act(play, action('copy', play), red, 1000);
     act(play, { type: 'capture', letter: idOf(play), copy: 1 }, red, 1000);
     at(play, 60_000);
     expect(arrivalsOf(play, 'A2')).toBe(1);
     const again = walking();
-    act(again, deed('copy', again), red, 1000);
+    act(again, action('copy', again), red, 1000);
     at(again, 60_000);
     expect(arrivalsOf(again, 'A2')).toBe(2);
     expect(viewOf(again, 'A2').received.size).toBe(1);

@@ -11,7 +11,7 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { classIn } from '../../shared/host/class/classes.ts';
 import { Forks } from '../../shared/host/room/fork.ts';
-import { roomDuring } from '../../shared/host/room/room-as-of-game.ts';
+import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
 
 /** Characters that are parsed between two turns of the event loop. Milliseconds would say how busy the machine is. */
@@ -88,7 +88,7 @@ test('a long log of a room, where somebody asks who has played', async () => {
   const store = memoryStore(() => 0);
   const lines = Array.from({ length: 1000 }, () => JSON.stringify({ type: 'settled', settings: CLASS_DEFAULTS.room }));
   await store.commit([{ stream: 'room/R', after: 0, lines, commands: [] }]);
-  expect(await longestStep(() => roomDuring({ store, clock: systemClock }, 'R', 'game'))).toBeLessThan(MOST);
+  expect(await longestStep(() => roomAsOfGame({ store, clock: systemClock }, 'R', 'game'))).toBeLessThan(MOST);
 });
 
 test('many forks, all at the same moment', async () => {

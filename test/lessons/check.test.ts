@@ -110,7 +110,7 @@ describe('the shape', () => {
 });
 
 describe('beyond the shape', () => {
-  const cue = (deed: unknown, when: unknown = null) => ({ cues: [{ when, do: deed }] });
+  const cue = (action: unknown, when: unknown = null) => ({ cues: [{ when, do: action }] });
   const script = (...lines: readonly unknown[]) => ({ valley: { ...oneOfficer.valley, script: lines } });
   const cases: readonly (readonly [string, Loose, readonly string[]])[] = [
     ['an empty text', { idea: { en: ' ', zh: '字' } }, ['idea.en: empty-text']],

@@ -208,7 +208,7 @@ describe('who is to blame', () => {
 });
 
 describe('you are the red army', () => {
-  /** Any deed, on any messenger, at any time. */
+  /** Any action, on any messenger, at any time. */
   function atRandom(seed: number) {
     const chance = prngOf(seed);
     const eager = chance.pick([0.05, 0.4, 0.98]);
@@ -220,9 +220,10 @@ describe('you are the red army', () => {
         seen.add(key);
         if (!chance.chance(eager)) continue;
         const { letter, copy } = messenger;
-        const deed = chance.pick<RedCommand['type']>(['capture', 'hold', 'delay', 'copy', 'release']);
+        const action = chance.pick<RedCommand['type']>(['capture', 'hold', 'delay', 'copy', 'release']);
         const by = chance.between(0, 60_000);
-        const command: RedCommand = deed === 'delay' ? { type: deed, letter, copy, by } : { type: deed, letter, copy };
+        const command: RedCommand =
+          action === 'delay' ? { type: action, letter, copy, by } : { type: action, letter, copy };
         return act(play, command, { role: 'red' }, now) === null;
       }
       return false;

@@ -42,7 +42,7 @@ function watched(seed: number): { readonly play: Play; readonly held: ReadonlyMa
 }
 
 /** As a record that was saved and opened again. */
-function chronicled({ header, events }: Play): SessionIndex {
+function indexed({ header, events }: Play): SessionIndex {
   const read = readRecord(writeRecord({ header, events }));
   if (!read.ok) throw new Error(`not a record: ${read.flaw.code}`);
   return sessionIndexOf(read.record);
@@ -63,17 +63,17 @@ function rewindOf(
 describe('a player in replay', () => {
   test.each(SEEDS)('has the very log that its page was sent, seat by seat (seed %i)', (seed) => {
     const { play } = watched(seed);
-    const chronicle = chronicled(play);
+    const index = indexed(play);
     for (const seat of seatsOf(play.header.armies)) {
-      expect(perspectiveOf(chronicle, seat).events, `seed ${seed}, ${seat}`).toEqual(play.logs.get(seat));
+      expect(perspectiveOf(index, seat).events, `seed ${seed}, ${seat}`).toEqual(play.logs.get(seat));
     }
   });
 
   test.each(SEEDS)('sees at every place what its page showed then (seed %i)', (seed) => {
     const { play, held } = watched(seed);
-    const chronicle = chronicled(play);
+    const index = indexed(play);
     for (const [seat, pages] of held) {
-      const { header, events, seqs } = perspectiveOf(chronicle, seat);
+      const { header, events, seqs } = perspectiveOf(index, seat);
       const rewind = rewindOf(header, seat, events);
       for (const { seq, view } of pages) {
         expect(rewind.after(countUpTo(seqs, seq)), `seed ${seed}, ${seat}, event ${seq}`).toEqual(view);
@@ -83,10 +83,10 @@ describe('a player in replay', () => {
 
   test.each(SEEDS)('sees at any place, come to from anywhere, what its page showed then (seed %i)', (seed) => {
     const { play, held } = watched(seed);
-    const chronicle = chronicled(play);
+    const index = indexed(play);
     const chance = prngOf(seed);
     for (const [seat, pages] of held) {
-      const { header, events, seqs } = perspectiveOf(chronicle, seat);
+      const { header, events, seqs } = perspectiveOf(index, seat);
       const rewind = rewindOf(header, seat, events);
       for (let i = 0; i < 40; i += 1) {
         const page = chance.pickFrom(pages);
@@ -101,9 +101,9 @@ describe('a player in replay', () => {
   test('fog: neither a captured letter nor who knows what is in any player’s log', () => {
     const read = readRecord(exampleText('story-crossing'));
     if (!read.ok) throw new Error('not a record');
-    const chronicle = sessionIndexOf(read.record);
+    const index = sessionIndexOf(read.record);
     for (const seat of seatsOf(3)) {
-      const { events } = perspectiveOf(chronicle, seat);
+      const { events } = perspectiveOf(index, seat);
       expect(events.filter(({ type }) => !/^(sent|delivered|answered|wrote|claimed|ended)$/.test(type))).toEqual([]);
       const own = events.every(
         (event) =>

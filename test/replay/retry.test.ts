@@ -20,8 +20,8 @@ interface Played {
 function played(seed: number, slips?: number): Played {
   const { header, events } = randomGame(seed, slips === undefined ? {} : { slips });
   const record: SessionRecord = { header: { format: RECORD_FORMAT, ...header }, events };
-  const chronicle = sessionIndexOf(record);
-  return { seed, record, logs: seatsOf(header.armies).map((seat) => perspectiveOf(chronicle, seat)) };
+  const index = sessionIndexOf(record);
+  return { seed, record, logs: seatsOf(header.armies).map((seat) => perspectiveOf(index, seat)) };
 }
 
 const GAMES = SEEDS.map((seed) => played(seed));

@@ -20,7 +20,7 @@ function random(seed: number): SessionRecord {
   return { header: { format: 'three-armies.record/1', ...header }, events };
 }
 
-/** What the judge's timeline says after each event, asked of the chronicle. */
+/** What the judge's timeline says after each event, asked of the index. */
 function retold({ header, generals, minds, chosen, gauge }: SessionIndex, seq: number) {
   const seats = seatsOf(header.armies);
   return {
@@ -38,7 +38,7 @@ function retold({ header, generals, minds, chosen, gauge }: SessionIndex, seq: n
 
 const EXAMPLES = ['story-sequential', 'story-crossing', 'story-stubborn', 'minority-overtaken', 'five-armies'];
 
-describe('a chronicle', () => {
+describe('a session index', () => {
   test.each(EXAMPLES)('agrees with the timeline after every event: %s', (name) => {
     agreesWithTimeline(example(name));
   });
@@ -51,18 +51,18 @@ describe('a chronicle', () => {
   );
 
   function agreesWithTimeline(record: SessionRecord): void {
-    const chronicle = sessionIndexOf(record);
+    const index = sessionIndexOf(record);
     for (const { seq, duty, chosen, choosable, knows } of timeline(record)) {
-      expect(retold(chronicle, seq)).toEqual({ duty, chosen, choosable, knows });
+      expect(retold(index, seq)).toEqual({ duty, chosen, choosable, knows });
     }
   }
 
   test('notebooks are as they were written, not as they should be', () => {
     const record = example('story-stubborn');
-    const chronicle = sessionIndexOf(record);
+    const index = sessionIndexOf(record);
     for (const event of record.events) {
       if (!isProtocolEvent(event) || (event.type !== 'answered' && event.type !== 'wrote')) continue;
-      const pages = chronicle.generals.get(event.by);
+      const pages = index.generals.get(event.by);
       expect(pages === undefined ? null : valueAt(pages, event.seq).notebook).toEqual(event.notebook);
     }
   });
@@ -96,15 +96,13 @@ describe('a chronicle', () => {
 
   test('a game that was played here shows just its own messengers', () => {
     const { header, events } = playWithBots(newPlay(headerFor('chronicle', { capture: 0.2, copy: 0.2 })));
-    const chronicle = sessionIndexOf({ header, events });
-    expect(chronicle.events).toEqual(events);
+    const index = sessionIndexOf({ header, events });
+    expect(index.events).toEqual(events);
     const under = new Set<string>();
     for (const event of events) {
       if (event.type === 'departed' || event.type === 'diverted') under.add(`${event.letter} ${event.copy}`);
       if (event.type === 'delivered' || event.type === 'captured') under.delete(`${event.letter} ${event.copy}`);
-      const shown = valueAt(chronicle.walkers, event.seq).map(
-        ({ messenger }) => `${messenger.letter} ${messenger.copy}`,
-      );
+      const shown = valueAt(index.walkers, event.seq).map(({ messenger }) => `${messenger.letter} ${messenger.copy}`);
       expect(new Set(shown)).toEqual(under);
     }
   });

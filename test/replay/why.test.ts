@@ -54,8 +54,8 @@ describe('the chain of blame', () => {
     expect(BROKEN.length).toBeGreaterThanOrEqual(shareOf(20));
     for (const record of BROKEN) {
       const verdict = judgeRecord(record);
-      const chronicle = sessionIndexOf(record);
-      const chains = chainsOf(chronicle, verdict);
+      const index = sessionIndexOf(record);
+      const chains = chainsOf(index, verdict);
       expect(chains.map(({ blamed }) => blamed)).toEqual(verdict.blame);
       for (const { acts, blamed } of chains) {
         expect(acts.at(-1)).toBe(blamed.seq);
@@ -67,20 +67,20 @@ describe('the chain of blame', () => {
 
 describe('the game mended', () => {
   test('the stubborn officer commits the reported time, and both generals vote for that', () => {
-    const { chronicle, changes } = repairedGame(example('story-stubborn'), new Set([48]));
+    const { index, changes } = repairedGame(example('story-stubborn'), new Set([48]));
     const told = changes.map(({ seq, was, now }) => `${seq} ${was.type}${now === null ? ' gone' : ''}`);
     expect(told).toEqual(['48 sent', '49 sent', '52 answered', '53 answered', '56 claimed gone']);
-    expect(chronicle.chosen.values.at(-1)).toEqual(['07:00']);
+    expect(index.chosen.values.at(-1)).toEqual(['07:00']);
   });
 
   test('by chance: with what is to blame mended agreement holds, and what does not change is not said to', () => {
     for (const record of BROKEN) {
       const seqs = new Set(judgeRecord(record).blame.map(({ seq }) => seq));
-      const { chronicle, changes } = repairedGame(record, seqs);
-      expect(new Set(chronicle.chosen.values.at(-1)).size).toBeLessThan(2);
+      const { index, changes } = repairedGame(record, seqs);
+      expect(new Set(index.chosen.values.at(-1)).size).toBeLessThan(2);
       const changed = new Set(changes.map(({ seq }) => seq));
       const asItWas = record.events.filter((event) => isProtocolEvent(event) && !changed.has(event.seq));
-      const kept = chronicle.events.filter(({ seq, type }) => type !== 'departed' && !changed.has(seq));
+      const kept = index.events.filter(({ seq, type }) => type !== 'departed' && !changed.has(seq));
       expect(kept.map(({ seq }) => seq)).toEqual(asItWas.map(({ seq }) => seq));
     }
   });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { seatsOf } from '../../shared/paxos/seats.ts';
-import type { RoomCommand, RoomDeed } from '../../shared/room/commands.ts';
-import { decideDeed, decideRoom } from '../../shared/room/decide.ts';
+import type { RoomCommand, InternalRoomCommand } from '../../shared/room/commands.ts';
+import { decideRoomInternal, decideRoom } from '../../shared/room/decide.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../support/given-room.ts';
@@ -91,42 +91,51 @@ describe('what the server does by itself', () => {
   test('join: each gets the next pseudonym, also after somebody left', () => {
     const join = { type: 'join', token: 'hash' } as const;
     const left = given(...OPEN, { type: 'left', member: 'm4' });
-    expect(decideDeed(left, join, 80)).toEqual({ ok: true, events: [{ type: 'joined', member: 'm5', token: 'hash' }] });
-    expect(decideDeed(left, join, 3)).toEqual({ ok: false, code: 'room-full' });
+    expect(decideRoomInternal(left, join, 80)).toEqual({
+      ok: true,
+      events: [{ type: 'joined', member: 'm5', token: 'hash' }],
+    });
+    expect(decideRoomInternal(left, join, 3)).toEqual({ ok: false, code: 'room-full' });
   });
 
   test('open, and close: a game that is on is over', () => {
     const settings = ROOM_DEFAULTS;
     const opened = { type: 'opened', code: 'K7Q4MX', settings } as const;
-    expect(decideDeed(given(), { type: 'open', code: 'K7Q4MX', settings, class: null, attempt: null }, 80)).toEqual({
+    expect(
+      decideRoomInternal(given(), { type: 'open', code: 'K7Q4MX', settings, class: null, attempt: null }, 80),
+    ).toEqual({
       ok: true,
       events: [opened],
     });
-    expect(decideDeed(given(...PLAYING), { type: 'close' }, 80)).toEqual({ ok: true, events: [{ type: 'over' }] });
-    expect(decideDeed(given(...OVER), { type: 'close' }, 80)).toEqual({ ok: true, events: [] });
+    expect(decideRoomInternal(given(...PLAYING), { type: 'close' }, 80)).toEqual({
+      ok: true,
+      events: [{ type: 'over' }],
+    });
+    expect(decideRoomInternal(given(...OVER), { type: 'close' }, 80)).toEqual({ ok: true, events: [] });
   });
 });
 
 describe('a question of the class', () => {
-  const deed = (room: readonly RoomEvent[], one: RoomDeed) => decideDeed(given(...room), one, 80);
+  const internal = (room: readonly RoomEvent[], one: InternalRoomCommand) =>
+    decideRoomInternal(given(...room), one, 80);
   const frozen = (still: boolean): RoomEvent => ({ type: 'frozen', still });
 
   test.each([true, false])('is noted once, with whether time stood still before: %s', (still) => {
-    expect(deed(PLAYING, { type: 'freeze', still })).toEqual({ ok: true, events: [frozen(still)] });
-    expect(deed([...PLAYING, frozen(still)], { type: 'freeze', still: true })).toEqual({ ok: true, events: [] });
+    expect(internal(PLAYING, { type: 'freeze', still })).toEqual({ ok: true, events: [frozen(still)] });
+    expect(internal([...PLAYING, frozen(still)], { type: 'freeze', still: true })).toEqual({ ok: true, events: [] });
     expect(given(...PLAYING, frozen(still)).frozen).toEqual({ still });
   });
 
   test('is over once', () => {
     const room = [...PLAYING, frozen(true)];
-    expect(deed(room, { type: 'thaw' })).toEqual({ ok: true, events: [{ type: 'thawed' }] });
+    expect(internal(room, { type: 'thaw' })).toEqual({ ok: true, events: [{ type: 'thawed' }] });
     expect(given(...room, { type: 'thawed' }).frozen).toBeNull();
-    expect(deed(PLAYING, { type: 'thaw' })).toEqual({ ok: true, events: [] });
+    expect(internal(PLAYING, { type: 'thaw' })).toEqual({ ok: true, events: [] });
   });
 
   test('is asked only while a game is on', () => {
     for (const room of [OPEN, OVER]) {
-      expect(deed(room, { type: 'freeze', still: false })).toEqual({ ok: true, events: [] });
+      expect(internal(room, { type: 'freeze', still: false })).toEqual({ ok: true, events: [] });
     }
   });
 });

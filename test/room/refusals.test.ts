@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seatsOf } from '../../shared/paxos/seats.ts';
 import type { RoomCommand, RoomRefusal } from '../../shared/room/commands.ts';
-import { decideDeed, decideRoom } from '../../shared/room/decide.ts';
+import { decideRoomInternal, decideRoom } from '../../shared/room/decide.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import { given, OPEN, OPENED, OVER, PLAYING, sat } from '../support/given-room.ts';
 
@@ -35,6 +35,6 @@ test.each(Object.entries(EXAMPLES))('%s', (code, [room, by, command]) => {
 
 test('room-full', () => {
   const join = { type: 'join', token: 'hash' } as const;
-  expect(decideDeed(given(...OPEN), join, 4)).toEqual({ ok: false, code: 'room-full' });
-  expect(decideDeed(given(...OPEN), join, 5)).toMatchObject({ ok: true });
+  expect(decideRoomInternal(given(...OPEN), join, 4)).toEqual({ ok: false, code: 'room-full' });
+  expect(decideRoomInternal(given(...OPEN), join, 5)).toMatchObject({ ok: true });
 });

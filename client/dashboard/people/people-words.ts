@@ -3,9 +3,9 @@ import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import type { Doing, Person, Trouble } from './people.ts';
 import { UNDONE } from '../rooms/undone-words.ts';
-import type { Deed } from '../rooms/seat-task.ts';
+import type { TaskKind } from '../rooms/seat-task.ts';
 
-const SENTENCES: Readonly<Record<Deed, () => string>> = {
+const SENTENCES: Readonly<Record<TaskKind, () => string>> = {
   letter: m.people_stuck_letter,
   first: m.people_stuck_first,
   again: m.people_stuck_again,
@@ -34,7 +34,7 @@ const DOES: Readonly<Record<Doing, () => string>> = {
 export function troubleWords(trouble: Trouble): string {
   switch (trouble.kind) {
     case 'task':
-      return SENTENCES[trouble.deed]();
+      return SENTENCES[trouble.todo]();
     case 'away':
       return trouble.missed ? m.people_stuck_missed() : m.people_stuck_away();
     case 'outbids':
@@ -47,7 +47,7 @@ export function troubleWords(trouble: Trouble): string {
 export function doingWords({ doing, trouble }: Person): string {
   switch (trouble?.kind) {
     case 'task':
-      return UNDONE[trouble.deed]();
+      return UNDONE[trouble.todo]();
     case 'outbids':
       return m.people_short_outbids({ who: seatLabel(trouble.over) });
     case 'errs':

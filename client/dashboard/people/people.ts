@@ -6,7 +6,7 @@ import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/cla
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { STILL_MS, type RoomSummary } from '../rooms/room-summary.ts';
 import { offered, type SortableRoom } from '../rooms/sort-rooms.ts';
-import type { Deed } from '../rooms/seat-task.ts';
+import type { TaskKind } from '../rooms/seat-task.ts';
 
 /** A room as far as this page has looked. */
 export interface SeenRoom extends SortableRoom {
@@ -34,7 +34,7 @@ export type Trouble = {
   readonly ms: number;
   /** The same as long as it is the same trouble. */ readonly key: string;
 } & (
-  | { readonly kind: 'task'; readonly deed: Deed }
+  | { readonly kind: 'task'; readonly todo: TaskKind }
   /** `missed`: the others cannot go on without this seat. */
   | { readonly kind: 'away'; readonly missed: boolean }
   | { readonly kind: 'outbids'; readonly over: Seat }
@@ -102,7 +102,7 @@ function troubleAt(
   }
   const task = idle.find((one) => one.seat === seat);
   if (task !== undefined) {
-    return { kind: 'task', deed: task.deed, ms: room.now - task.since, key: key(task.deed, task.since) };
+    return { kind: 'task', todo: task.todo, ms: room.now - task.since, key: key(task.todo, task.since) };
   }
   if (outbidding?.seat !== seat) return null;
   const { over, since } = outbidding;
@@ -123,7 +123,7 @@ function doingOf({ place, is }: StudentOfClass, room: SeenRoom | null): Doing {
   if (role !== 'player') return 'watches';
   const task = summary.tasks.find((one) => one.seat === seat);
   if (task === undefined) return 'waits';
-  return task.deed === 'letter' ? 'reads' : 'writes';
+  return task.todo === 'letter' ? 'reads' : 'writes';
 }
 
 function brokenBy(seat: Seat, summary: RoomSummary | null): readonly RuleId[] {

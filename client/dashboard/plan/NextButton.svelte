@@ -33,7 +33,7 @@
   const playing = $derived([...model.rooms.values()].some((room) => room.view?.phase === 'playing'));
   const ends = $derived(press !== null && playing && endsGame(press));
   /** The debrief's own button leads on, and is the bright one. */
-  const skips = $derived(model.led.goesOn);
+  const skips = $derived(model.debrief.goesOn);
   let pressing = $state(false);
   /** When the game is to end, by performance.now(). */
   let held = $state<number | null>(null);

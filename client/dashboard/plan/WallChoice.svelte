@@ -12,10 +12,10 @@
   const HELD = ['code', 'seats', 'game', 'result', 'end', 'rooms'] as const satisfies readonly WallScene[];
 
   const { held } = $derived(view.plan);
-  const isLed = $derived(model.led.cursor !== null);
-  const scene = $derived(sceneShown(view.plan.scene, isLed));
+  const isPresented = $derived(model.debrief.cursor !== null);
+  const scene = $derived(sceneShown(view.plan.scene, isPresented));
   /** A question that is open stays on the wall, and so does a game that is led. */
-  const fixed = $derived(isLed || view.asks.some(({ on }) => on));
+  const fixed = $derived(isPresented || view.asks.some(({ on }) => on));
 
   function hold(value: string): void {
     const chosen = HELD.find((one) => one === value) ?? null;

@@ -8,12 +8,12 @@
   import { DashboardRequests } from '../requests.svelte.ts';
   import { classRows } from './grade-rows.ts';
   import GradeTable from './GradeTable.svelte';
-  import { KnownDeeds } from './known-deeds.svelte.ts';
+  import { ActivityCache } from './activity-cache.svelte.ts';
 
   /** One grade for each student of the class, from all games of its rounds that are over. */
   let { model, view }: { model: Pick<ClassModel, 'request' | 'rooms'>; view: DeskView } = $props();
 
-  const known = untrack(() => new KnownDeeds(model.request));
+  const known = untrack(() => new ActivityCache(model.request));
   const requests = untrack(() => new DashboardRequests(model));
   let heading = $state<HTMLElement>();
 
@@ -26,12 +26,14 @@
   const unread = $derived(told.filter(({ session }) => known.games.get(session) === null));
   const gone = $derived(ofRounds.filter((game) => game.gone).length);
 
-  const games = $derived(told.map(({ session, round }) => ({ round, deeds: known.games.get(session) ?? [] })));
+  const games = $derived(told.map(({ session, round }) => ({ round, activity: known.games.get(session) ?? [] })));
   const rows = $derived(classRows(view, games));
   /** Who acted, and is not in the class any more. */
   const left = $derived.by(() => {
     const here = new Set(view.students.map(({ student }) => student));
-    return new Set(games.flatMap(({ deeds }) => deeds.map(({ student }) => student)).filter((one) => !here.has(one)));
+    return new Set(
+      games.flatMap(({ activity }) => activity.map(({ student }) => student)).filter((one) => !here.has(one)),
+    );
   });
 
   $effect(() => {

@@ -91,10 +91,10 @@
         {@const time = formatGameTime(seconds * 1000)}
         <p class="note gone small"><Icon name="away" />{m.board_away_for({ seat: seatLabel(seat), time })}</p>
       {/each}
-      {#each summary.idle as { seat, deed, since } (seat)}
+      {#each summary.idle as { seat, todo, since } (seat)}
         {@const time = formatGameTime(card.now - since)}
         <p class="note small">
-          <Icon name="bell" />{m.board_idle({ seat: seatLabel(seat), what: UNDONE[deed](), time })}
+          <Icon name="bell" />{m.board_idle({ seat: seatLabel(seat), what: UNDONE[todo](), time })}
         </p>
       {/each}
     {/if}

@@ -9,7 +9,7 @@
   import SureButton from '../../parts/SureButton.svelte';
   import { formatGameTime } from '../../words/events.ts';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
-  import { canBeDone, doIn, type Deed } from './room-actions.ts';
+  import { canBeDone, doIn, type RoomAction } from './room-actions.ts';
 
   interface Props {
     model: ClassModel;
@@ -25,7 +25,8 @@
 
   const asked = $derived(view.asks.find(({ on }) => on)?.rooms ?? []);
   const rooms = $derived(targets.map(({ model: room }) => room));
-  const within = (deed: Deed): readonly RoomCardModel[] => targets.filter((one) => canBeDone(deed, one.model));
+  const within = (action: RoomAction): readonly RoomCardModel[] =>
+    targets.filter((one) => canBeDone(action, one.model));
 
   const startable = $derived(within('start'));
   const running = $derived(within('pause'));
@@ -55,8 +56,8 @@
     );
   }
 
-  function run(deed: Deed): void {
-    void each(within(deed), (one) => doIn(deed, one.model));
+  function run(action: RoomAction): void {
+    void each(within(action), (one) => doIn(action, one.model));
   }
 
   function freeze(): void {

@@ -4,11 +4,12 @@
   import type { PlayedGame } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import RuleMark from '../../parts/RuleMark.svelte';
-  import { violationsByRound, type Breaches } from './violations-by-round.ts';
+  import { violationsByRound, type RuleBreaksByGame } from './violations-by-round.ts';
   import type { JudgedViolations } from './judged-violations.svelte.ts';
 
   /** `live`: of the games that are on. */
-  let { past, live, played }: { past: JudgedViolations; live: Breaches; played: readonly PlayedGame[] } = $props();
+  let { past, live, played }: { past: JudgedViolations; live: RuleBreaksByGame; played: readonly PlayedGame[] } =
+    $props();
 
   const STEPS = 5;
 

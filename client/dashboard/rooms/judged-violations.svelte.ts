@@ -28,6 +28,6 @@ export class JudgedViolations {
     const reply = await withRetry(() => this.#request('breaches', { sessions: [...sessions] }));
     this.#asked = this.#asked.filter((one) => !sessions.includes(one));
     if (!reply.ok) return;
-    for (const [session, breaches] of Object.entries(reply.games)) this.games.set(session, breaches);
+    for (const [session, ruleBreaks] of Object.entries(reply.games)) this.games.set(session, ruleBreaks);
   }
 }

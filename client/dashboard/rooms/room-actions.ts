@@ -2,13 +2,13 @@
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 
-export type Deed = 'start' | 'pause' | 'resume' | 'dawn' | 'end';
+export type RoomAction = 'start' | 'pause' | 'resume' | 'dawn' | 'end';
 
-export function canBeDone(deed: Deed, { view, ends }: Pick<RoomModel, 'view' | 'ends'>): boolean {
+export function canBeDone(action: RoomAction, { view, ends }: Pick<RoomModel, 'view' | 'ends'>): boolean {
   if (view === null) return false;
-  if (deed === 'start') return view.phase !== 'playing' && !view.frozen;
+  if (action === 'start') return view.phase !== 'playing' && !view.frozen;
   if (view.phase !== 'playing') return false;
-  switch (deed) {
+  switch (action) {
     case 'pause':
       return view.game?.running === true;
     case 'resume':
@@ -22,8 +22,8 @@ export function canBeDone(deed: Deed, { view, ends }: Pick<RoomModel, 'view' | '
 
 const DAWN_MS = 60_000;
 
-export async function doIn(deed: Deed, room: RoomModel): Promise<Refused | null> {
-  switch (deed) {
+export async function doIn(action: RoomAction, room: RoomModel): Promise<Refused | null> {
+  switch (action) {
     case 'start': {
       const empty = room.view?.seats.some(({ member, bot }) => member === null && !bot) === true;
       const refusal = empty ? await room.arrange({ type: 'fill' }) : null;
@@ -32,7 +32,7 @@ export async function doIn(deed: Deed, room: RoomModel): Promise<Refused | null>
     case 'pause':
     case 'resume':
     case 'end':
-      return room.rule({ type: deed });
+      return room.rule({ type: action });
     case 'dawn':
       return room.rule({ type: 'dawn', within: room.view?.settings?.dawn ?? DAWN_MS });
   }

@@ -300,7 +300,7 @@ function idleOf(
   lastAct: number,
 ): readonly Task[] {
   const late = (one: Task): boolean => now - one.since >= STILL_MS && !away.includes(one.seat);
-  const others = tasks.filter(({ seat, deed, begins }) => !begins || (deed === 'first' && !away.includes(seat)));
+  const others = tasks.filter(({ seat, todo, begins }) => !begins || (todo === 'first' && !away.includes(seat)));
   if (moving || others.length > 0) return others.filter(late);
   return tasks
     .map((one) => ({ ...one, since: Math.max(one.since, lastAct) }))

@@ -12,11 +12,11 @@ import { isAcceptor, quorumOf, type Seat } from '../../../shared/paxos/seats.ts'
 import type { SeatViews } from './seat-views.ts';
 
 /** letter: answer it. first, again: ask for promises, or with a higher number. accept: write the time. */
-export type Deed = 'letter' | 'first' | 'again' | 'accept' | 'claim' | 'announce' | 'order' | 'write';
+export type TaskKind = 'letter' | 'first' | 'again' | 'accept' | 'claim' | 'announce' | 'order' | 'write';
 
 export interface Task {
   readonly seat: Seat;
-  readonly deed: Deed;
+  readonly todo: TaskKind;
   /** Since this game time. */
   readonly since: number;
   /** To begin a round, which any other officer may do as well. */
@@ -39,7 +39,7 @@ export function taskOf(seats: SeatViews, seat: Seat, lastAct: number, now: numbe
   if (act === null) return null;
   const ready = cue === null ? readySince(view, act) : (seats.due.get(seat) ?? 0);
   return {
-    ...{ seat, deed: deedOf(act, view), since: Math.max(lastAct, ready) },
+    ...{ seat, todo: taskKindOf(act, view), since: Math.max(lastAct, ready) },
     begins: cue === null && act.type === 'prepare',
   };
 }
@@ -53,7 +53,7 @@ export function rests(part: Part): boolean {
 function letterFor(view: PlayerView, part: Part | null): Task | null {
   const letter = unanswered(view).find((one) => part === null || answerCue(part, one)?.due !== false);
   const since = letter === undefined ? undefined : view.received.get(letter.id)?.firstAt;
-  return since === undefined ? null : { seat: view.seat, deed: 'letter', since, begins: false };
+  return since === undefined ? null : { seat: view.seat, todo: 'letter', since, begins: false };
 }
 
 function officerAct(view: PlayerView, part: Part | null, now: number): PlayerCommand | null {
@@ -61,7 +61,7 @@ function officerAct(view: PlayerView, part: Part | null, now: number): PlayerCom
   return part === null ? honestBot(view, temper, now) : stageBot(view, part, temper, now);
 }
 
-function deedOf({ type }: PlayerCommand, { proposer }: PlayerView): Deed {
+function taskKindOf({ type }: PlayerCommand, { proposer }: PlayerView): TaskKind {
   if (type === 'prepare') return proposer.highest === 0 ? 'first' : 'again';
   return type === 'answer' ? 'letter' : type;
 }

@@ -1,8 +1,8 @@
 /** What a seat has not done yet, where there is room for some words only. */
 import { m } from '../../i18n/generated/messages.js';
-import type { Deed } from './seat-task.ts';
+import type { TaskKind } from './seat-task.ts';
 
-export const UNDONE: Readonly<Record<Deed, () => string>> = {
+export const UNDONE: Readonly<Record<TaskKind, () => string>> = {
   letter: m.people_short_letter,
   first: m.people_short_first,
   again: m.people_short_again,

@@ -4,7 +4,7 @@ import { RULES, type RuleId } from '../../../shared/paxos/rules.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
 
 /** By session. */
-export type Breaches = ReadonlyMap<string, readonly RuleBreak[]>;
+export type RuleBreaksByGame = ReadonlyMap<string, readonly RuleBreak[]>;
 
 export interface ViolationRow {
   readonly rule: RuleId;
@@ -20,15 +20,15 @@ export interface ViolationTable {
 }
 
 /** Rounds of which no game is known have no column; rules that nobody broke have no row. */
-export function violationsByRound(known: Breaches, played: readonly PlayedGame[]): ViolationTable {
+export function violationsByRound(known: RuleBreaksByGame, played: readonly PlayedGame[]): ViolationTable {
   const games = played.filter(({ session }) => known.has(session));
   const rounds = [...new Set(games.map(({ round }) => round))].sort((a, b) => a - b);
   const count = (rule: RuleId, round: number): number => {
     const by = games
       .filter((game) => game.round === round)
       .flatMap(({ session }) => known.get(session) ?? [])
-      .filter((breach) => breach.rule === rule)
-      .flatMap((breach) => breach.by);
+      .filter((ruleBreak) => ruleBreak.rule === rule)
+      .flatMap((ruleBreak) => ruleBreak.by);
     // Whoever plays twice in a round counts once; each whom nobody knows is somebody else.
     return new Set(by.filter((one) => one !== null)).size + by.filter((one) => one === null).length;
   };

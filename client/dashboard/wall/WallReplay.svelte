@@ -22,7 +22,7 @@
   // svelte-ignore state_referenced_locally (another game makes another component)
   const head = new Playhead(stampsOf(session));
   // svelte-ignore state_referenced_locally
-  const eyes = replayPerspective(session);
+  const perspectiveOf = replayPerspective(session);
   // svelte-ignore state_referenced_locally
   const judged = new VerdictOn(session);
   // svelte-ignore state_referenced_locally
@@ -33,7 +33,7 @@
     untrack(() => (as = movePlayhead(head, session, cursor)));
   });
 
-  const view = $derived(eyes(as));
+  const view = $derived(perspectiveOf(as));
   const happened = $derived(countUpTo(view.track.seqs, head.seq));
   const words = $derived(happened === 0 ? m.replay_before() : view.track.words(view.track.seqs[happened - 1] ?? 0));
 </script>

@@ -106,7 +106,7 @@
     {head}
     {as}
     onas={choose}
-    led={{ seq: wanders ? (line.cursor?.seq ?? null) : null, hushed: !wanders, onrejoin: rejoin }}
+    presenter={{ seq: wanders ? (line.cursor?.seq ?? null) : null, hushed: !wanders, onrejoin: rejoin }}
   >
     {#snippet caption()}
       {#if as === 'all' && guide.at !== null}

@@ -18,7 +18,7 @@
   const blamed = $derived(new Set(verdict.blame.map(({ seq }) => seq)));
   const repaired = $derived(repairedGame(session.record, blamed));
   const header = $derived(session.index.header);
-  const result = $derived(repaired.chronicle.chosen.values.at(-1) ?? []);
+  const result = $derived(repaired.index.chosen.values.at(-1) ?? []);
 </script>
 
 <p class="result">
@@ -40,7 +40,7 @@
     <Diagram
       armies={header.armies}
       session="{header.id} repaired"
-      seen={repaired.chronicle.seen}
+      seen={repaired.index.seen}
       now={head.ends}
       cursor={head.moment}
     />
@@ -52,7 +52,7 @@
     <li class="wrap-0-3" class:blamed={blamed.has(seq)}>
       <EventLink {seq} words={m.at_event({ seq })} />
       <s class="quiet">{actWordsAt(session.index, seq)}</s>
-      <span>{now === null ? m.why_change_gone() : actWordsAt(repaired.chronicle, seq)}</span>
+      <span>{now === null ? m.why_change_gone() : actWordsAt(repaired.index, seq)}</span>
       {#if blamed.has(seq)}<b>
           {m.why_change_mended({ who: seatLabel(verdict.blame.find((each) => each.seq === seq)?.by ?? 'A1') })}
         </b>{/if}

@@ -76,7 +76,7 @@ export const CLASS = {
     const refusal = await guest.unlock(code, isRight, refused('wrong-passphrase'));
     if (refusal !== null) return refusal;
     return carriedOut((answer) => {
-      classroom.deed({ type: 'relink', link: hashOf(token) }, answer);
+      classroom.runInternal({ type: 'relink', link: hashOf(token) }, answer);
     });
   }),
 

@@ -16,14 +16,14 @@ export const INSTRUCTOR_ONLY = {
 
   relink: asInstructor((classroom, { token }) =>
     carriedOut((answer) => {
-      classroom.deed({ type: 'relink', link: hashOf(token) }, answer);
+      classroom.runInternal({ type: 'relink', link: hashOf(token) }, answer);
     }),
   ),
 
   roster: asInstructor(async (classroom, { students, only }) => {
     await classroom.setRoster(students.map(tidyEntry).filter((entry) => entry !== null));
     return carriedOut((answer) => {
-      classroom.deed({ type: 'list', only }, answer);
+      classroom.runInternal({ type: 'list', only }, answer);
     });
   }),
 
@@ -66,7 +66,7 @@ export const INSTRUCTOR_ONLY = {
     return { ok: true, games };
   }),
 
-  deeds: asInstructor(async (classroom, { sessions }) => ({ ok: true, games: await classroom.deeds(sessions) })),
+  deeds: asInstructor(async (classroom, { sessions }) => ({ ok: true, games: await classroom.activity(sessions) })),
 
   lesson: asInstructor((classroom, { lesson: id }) => {
     const lesson = classroom.state.lessons.get(id);

@@ -19,7 +19,7 @@ interface Claim {
 const SILENT_MS = 120_000;
 
 /** `Whose`: the place that is asked for. */
-export class Claims<Whose extends string> {
+export class AdmissionRequests<Whose extends string> {
   readonly #clock: Clock;
   /** The desk has to be shown something else. */
   readonly #changed: () => void;

@@ -1,13 +1,13 @@
 /** Judging the record of a game: what a host asks for, wherever it is done. */
 import { ruleBreaksOf, type RuleBreak } from '../../class/violations-by-person.ts';
-import { deedsIn, type GameDeeds } from '../../class/activity-by-person.ts';
+import { activityIn, type GameActivity } from '../../class/activity-by-person.ts';
 import { readRecord } from '../../game/record.ts';
 import { judge, type Judged } from '../../judge/judge.ts';
 
 /** What is asked of whole classes. */
 export interface GameSummary {
   readonly ruleBreaks: readonly RuleBreak[];
-  readonly deeds: GameDeeds;
+  readonly activity: GameActivity;
 }
 
 export interface JudgedGame {
@@ -26,6 +26,6 @@ export function judgeGame(text: string): JudgedGame {
   const { violations } = judged.verdict;
   return {
     judged,
-    summary: { ruleBreaks: ruleBreaksOf(read.record, violations), deeds: deedsIn(read.record, violations) },
+    summary: { ruleBreaks: ruleBreaksOf(read.record, violations), activity: activityIn(read.record, violations) },
   };
 }

@@ -79,7 +79,7 @@ export class Attempts {
     );
     if (spare === null || spare.session === null) return;
     const { room, session } = spare;
-    this.#classroom.deed({ type: 'erase', session, due: false }, (refusal) => {
+    this.#classroom.runInternal({ type: 'erase', session, due: false }, (refusal) => {
       if (refusal !== null) return;
       this.#delete(room, session).catch((error: unknown) => {
         log.error({ error, room }, 'an abandoned attempt could not be deleted');
@@ -143,7 +143,7 @@ export class Attempts {
       ...resultOf(lesson, attempt.role, judged.verdict, read.record, answers),
       ended: (await verdicts.lastAt(session)) ?? wallTime(),
     };
-    classroom.deed({ type: 'score', room: room.code, result }, () => undefined);
+    classroom.runInternal({ type: 'score', room: room.code, result }, () => undefined);
   }
 
   /** Those whose games were over before anybody could write down what came of them. */

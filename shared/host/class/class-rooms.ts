@@ -1,5 +1,5 @@
 /** The rooms of a class: opened, read, and made to follow it. What a room already is, it is not told twice. */
-import { decideClassDeed } from '../../class/decide.ts';
+import { decideClassInternal } from '../../class/decide.ts';
 import type { Student } from '../../class/events.ts';
 import { isStill, type ClassState } from '../../class/state.ts';
 import type { Room } from '../room/room.ts';
@@ -60,9 +60,9 @@ export class ClassRooms {
       const member = room.memberToBe(token);
       return member === null ? [] : [[member, student] as const];
     });
-    const deed = { type: 'enrol', room: room.code, members: Object.fromEntries(members) } as const;
-    const decision = decideClassDeed(this.#classroom.decided, deed, this.#deps.limits.students);
-    if (decision.ok && decision.events.length > 0) this.#classroom.deed(deed, () => undefined);
+    const command = { type: 'enrol', room: room.code, members: Object.fromEntries(members) } as const;
+    const decision = decideClassInternal(this.#classroom.decided, command, this.#deps.limits.students);
+    if (decision.ok && decision.events.length > 0) this.#classroom.runInternal(command, () => undefined);
   }
 
   /** Makes every room what the class, as it is durable, wants it to be; `before`: as it was until now. */
@@ -111,7 +111,7 @@ export class ClassRooms {
     if (ask.moments[room.code]?.session === room.state.session) room.classControl.callDawn(LAST_ORDERS);
     const rooms = await this.all();
     if (rooms.some(({ code, playing }) => playing && ask.rooms.includes(code))) return;
-    this.#classroom.deed({ type: 'reveal' }, () => undefined);
+    this.#classroom.runInternal({ type: 'reveal' }, () => undefined);
   }
 
   /** The game of a round begins with its step, and ends with a later one. What was begun by hand meanwhile goes on. */

@@ -69,7 +69,7 @@ export class Classes extends Registry<Classroom> {
   /** These games are as old as games get. False where nobody has the class open. */
   async expire(code: string, sessions: readonly string[]): Promise<boolean> {
     const classroom = await this.loaded(code);
-    for (const session of sessions) classroom?.deed({ type: 'erase', session, due: true }, () => undefined);
+    for (const session of sessions) classroom?.runInternal({ type: 'erase', session, due: true }, () => undefined);
     return classroom !== null;
   }
 
@@ -83,7 +83,7 @@ export class Classes extends Registry<Classroom> {
     const past = { state: NO_CLASS, length: 0, size: 0, commands: new Set<string>(), names: new Map(), roster: [] };
     const classroom = this.add(new Classroom(code, this.#deps, past));
     const refusal = await new Promise<Refused | null>((resolve) => {
-      classroom.deed({ type: 'open', code, link, passphrase, settings }, resolve);
+      classroom.runInternal({ type: 'open', code, link, passphrase, settings }, resolve);
     });
     if (refusal === null) return { code };
     this.drop(classroom, null);

@@ -3,10 +3,10 @@
  * follow once more whenever the class or a room is read from the store, so nothing between the two logs is lost.
  */
 import { classStream, rosterStream, sessionStream } from '../base/stream-names.ts';
-import type { ClassCommand, ClassDeed, StudentCommand } from '../../class/commands.ts';
+import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/commands.ts';
 import { peopleIn, type Attempting, type Person } from '../../class/assignments.ts';
 import { entryFinder, rosterRows, type RosterEntry } from '../../class/roster.ts';
-import { decideClass, decideClassDeed, decideStudent, newRoomsFor } from '../../class/decide.ts';
+import { decideClass, decideClassInternal, decideStudent, newRoomsFor } from '../../class/decide.ts';
 import type { ClassEvent, Student } from '../../class/events.ts';
 import { endsGames } from '../../class/plan.ts';
 import { askThatIsOn, evolveClass, findGame, studentWith, type ClassState } from '../../class/state.ts';
@@ -20,14 +20,14 @@ import type { Append } from '../base/store.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
 import { Attempts } from './attempts.ts';
-import { Claims } from '../base/admission-requests.ts';
+import { AdmissionRequests } from '../base/admission-requests.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type Who } from './class-presence.ts';
 import { roomsSnapshot, withoutBarred, type Decision } from './rooms-snapshot.ts';
 import { ClassRooms } from './class-rooms.ts';
 import { retentionOf } from './retention-policy.ts';
 import type { ClassDeps } from './deps.ts';
 import { budgetOf, does, studies, teaches } from './log-budget-payers.ts';
-import { playedDeeds } from './student-activity.ts';
+import { activityByGame } from './student-activity.ts';
 import { deskView, studentView } from './class-views.ts';
 
 /** A class as the store tells of it. */
@@ -44,7 +44,7 @@ export class Classroom implements Running, StreamOwner {
   readonly code: string;
   readonly presence: ClassPresence;
   readonly attempts: Attempts;
-  readonly claims: Claims<Student>;
+  readonly claims: AdmissionRequests<Student>;
   readonly #deps: ClassDeps;
   readonly #rooms: ClassRooms;
   readonly #stream: EventStream<ClassState, ClassEvent>;
@@ -70,7 +70,7 @@ export class Classroom implements Running, StreamOwner {
     this.#rooms = new ClassRooms(this, deps);
     this.attempts = new Attempts(this, this.#rooms, deps);
     this.presence = new ClassPresence(deps.clock, (viewer) => this.viewFor(viewer));
-    this.claims = new Claims(deps.clock, () => {
+    this.claims = new AdmissionRequests(deps.clock, () => {
       this.presence.changed();
     });
   }
@@ -136,8 +136,13 @@ export class Classroom implements Running, StreamOwner {
   }
 
   /** What the class does by itself, or what was asked for with a secret instead of a command. */
-  deed(deed: ClassDeed, answer: Answer): void {
-    this.#run(null, does(deed), () => decideClassDeed(this.decided, deed, this.#deps.limits.students), answer);
+  runInternal(command: InternalClassCommand, answer: Answer): void {
+    this.#run(
+      null,
+      does(command),
+      () => decideClassInternal(this.decided, command, this.#deps.limits.students),
+      answer,
+    );
   }
 
   /** The student of this name, who is here or is about to be. A strict roster has one for each line, however it is spelled. */
@@ -153,7 +158,7 @@ export class Classroom implements Running, StreamOwner {
   answerClaim(number: number, admit: boolean, answer: Answer): void {
     const claim = this.claims.find(number);
     if (claim === null) answer(refused('claim-over'));
-    else if (admit) this.deed({ type: 'rekey', student: claim.whose, token: claim.token }, answer);
+    else if (admit) this.runInternal({ type: 'rekey', student: claim.whose, token: claim.token }, answer);
     else {
       this.claims.turnDown(claim.whose);
       answer(null);
@@ -165,7 +170,7 @@ export class Classroom implements Running, StreamOwner {
     const known = studentWith(this.decided, tokenHash);
     if (known === null) {
       const student = `s${this.decided.arrived + 1}`;
-      this.deed({ type: 'arrive', token: tokenHash }, (refusal) => {
+      this.runInternal({ type: 'arrive', token: tokenHash }, (refusal) => {
         if (refusal !== null) this.#names.delete(student);
         answer(refusal ?? student);
       });
@@ -191,7 +196,7 @@ export class Classroom implements Running, StreamOwner {
     const person = this.personCalled(name);
     const isNew = !this.#names.has(person);
     const refusal = await new Promise<Refused | null>((resolve) => {
-      this.deed({ type: 'attempt', ...attempt, person }, resolve);
+      this.runInternal({ type: 'attempt', ...attempt, person }, resolve);
       if (this.decided.attempts.has(attempt.room)) this.#names.set(person, this.#names.get(person) ?? name);
     });
     if (refusal !== null && isNew) this.#names.delete(person);
@@ -299,12 +304,12 @@ export class Classroom implements Running, StreamOwner {
       if (presenter?.cursor?.session === session) presenter.stop();
     }
     await this.#deps.store.remove(sessionStream(session));
-    this.deed({ type: 'erase', session, due: false }, answer);
+    this.runInternal({ type: 'erase', session, due: false }, answer);
   }
 
   /** What each student did in these games. */
-  deeds(sessions: readonly string[]): ReturnType<typeof playedDeeds> {
-    return playedDeeds(this.#deps, this.state, sessions);
+  activity(sessions: readonly string[]): ReturnType<typeof activityByGame> {
+    return activityByGame(this.#deps, this.state, sessions);
   }
 
   /** A room of this class was read, or a game has begun in it. */
@@ -314,7 +319,7 @@ export class Classroom implements Running, StreamOwner {
     const id = room.game?.header.lesson;
     const lesson = id === undefined ? {} : { lesson: id };
     const at = this.#deps.wallTime();
-    if (session !== null) this.deed({ type: 'play', room: room.code, session, at, ...lesson }, () => undefined);
+    if (session !== null) this.runInternal({ type: 'play', room: room.code, session, at, ...lesson }, () => undefined);
     await this.#rooms.settle(room.code);
     await this.attempts.score(room);
   }

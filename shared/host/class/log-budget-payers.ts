@@ -1,10 +1,10 @@
 /** Who pays for what is added to the log of a class. */
-import type { ClassCommand, ClassDeed, StudentCommand } from '../../class/commands.ts';
+import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/commands.ts';
 import type { Student } from '../../class/events.ts';
 import type { HostDeps } from '../base/deps.ts';
 import { LogBudget, type LogShares, type Payer } from '../base/log-budget.ts';
 
-type Asked = ClassCommand | ClassDeed | StudentCommand;
+type Asked = ClassCommand | InternalClassCommand | StudentCommand;
 
 /** They end what somebody has paid for, each of it once: a full class can still do that. */
 const ENDS: ReadonlySet<Asked['type']> = new Set([
@@ -44,6 +44,6 @@ export function studies({ type }: StudentCommand, who: Student): Payer | null {
 }
 
 /** What many people bring about, who may not be in the class yet: all of one kind together. */
-export function does({ type }: ClassDeed): Payer | null {
+export function does({ type }: InternalClassCommand): Payer | null {
   return ENDS.has(type) ? null : { who: type };
 }

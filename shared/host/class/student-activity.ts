@@ -1,34 +1,38 @@
 /** What each student did in games of their class: from the records, and from the logs of the rooms. */
-import { studentDeeds, type StudentDeed } from '../../class/activity-by-person.ts';
+import { activityByStudent, type StudentActivity } from '../../class/activity-by-person.ts';
 import type { ClassState, Played } from '../../class/state.ts';
 import { sightsIn } from '../../room/state.ts';
-import { roomDuring } from '../room/room-as-of-game.ts';
+import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassDeps } from './deps.ts';
 
 type Deps = Pick<ClassDeps, 'store' | 'clock' | 'verdicts'>;
 
 /** By session; null for a game that cannot be read. One that is not over, or is deleted, is left out. */
-export async function playedDeeds(
+export async function activityByGame(
   deps: Deps,
   state: ClassState,
   sessions: readonly string[],
-): Promise<Readonly<Record<string, readonly StudentDeed[] | null>>> {
-  const games: Record<string, readonly StudentDeed[] | null> = {};
+): Promise<Readonly<Record<string, readonly StudentActivity[] | null>>> {
+  const games: Record<string, readonly StudentActivity[] | null> = {};
   for (const played of state.played) {
     if (played.gone || !sessions.includes(played.session)) continue;
-    const found = await deedsIn(deps, state, played).catch(() => null);
+    const found = await activityIn(deps, state, played).catch(() => null);
     if (found !== 'on') games[played.session] = found;
   }
   return games;
 }
 
-async function deedsIn(
+async function activityIn(
   { store, clock, verdicts }: Deps,
   { members }: ClassState,
   { session, room }: Played,
-): Promise<readonly StudentDeed[] | null | 'on'> {
+): Promise<readonly StudentActivity[] | null | 'on'> {
   const summary = await verdicts.summary(session);
   if (summary === null) return (await verdicts.isOver(session)) ? null : 'on';
-  const during = await roomDuring({ store, clock }, room, session);
-  return studentDeeds(summary.deeds, members.get(room) ?? new Map(), during === null ? new Map() : sightsIn(during));
+  const during = await roomAsOfGame({ store, clock }, room, session);
+  return activityByStudent(
+    summary.activity,
+    members.get(room) ?? new Map(),
+    during === null ? new Map() : sightsIn(during),
+  );
 }

@@ -47,7 +47,7 @@ export class ClassControl {
   rekey(member: Member, tokenHash: string): void {
     const before = this.#pending.state.members.get(member);
     if (before === undefined || before === tokenHash) return;
-    this.#pending.deed({ type: 'rekey', member, token: tokenHash });
+    this.#pending.runInternal({ type: 'rekey', member, token: tokenHash });
     this.#room.presence.dismissMember(member);
   }
 
@@ -82,11 +82,11 @@ export class ClassControl {
     if (game === null || !playing) return;
     this.#pending.arrive();
     game.act({ type: 'end' }, { role: 'host' }, null);
-    this.#pending.deed({ type: 'close' });
+    this.#pending.runInternal({ type: 'close' });
   }
 
   settle(settings: RoomSettings): void {
-    this.#pending.deed({ type: 'settle', settings });
+    this.#pending.runInternal({ type: 'settle', settings });
   }
 
   /** What is true at this moment in the game that is on, and which moment that is; null where none is. */
@@ -102,14 +102,14 @@ export class ClassControl {
     const { game } = this.#pending;
     if (game === null) return;
     this.#pending.arrive();
-    const begins = this.#pending.deed({ type: 'freeze', still: game.still });
+    const begins = this.#pending.runInternal({ type: 'freeze', still: game.still });
     if (begins) game.act({ type: 'pause' }, { role: 'host' }, null);
   }
 
   /** Time goes on, unless it stood still before. */
   thaw(): void {
     const { state, game } = this.#pending;
-    this.#pending.deed({ type: 'thaw' });
+    this.#pending.runInternal({ type: 'thaw' });
     if (state.frozen?.still === false) game?.act({ type: 'resume' }, { role: 'host' }, null);
   }
 

@@ -3,7 +3,7 @@ import type { Member } from '../../room/events.ts';
 import { sameName } from '../../room/names.ts';
 import { isOpen, type RoomState } from '../../room/state.ts';
 import type { KnockView } from '../../wire/room-view.ts';
-import { Claims } from '../base/admission-requests.ts';
+import { AdmissionRequests } from '../base/admission-requests.ts';
 import type { Clock } from '../base/clock.ts';
 
 /** What the door needs of its room. */
@@ -28,11 +28,11 @@ const MOST_NEWCOMERS = 50;
 
 export class Door {
   readonly #room: DoorOwner;
-  readonly #claims: Claims<Place>;
+  readonly #claims: AdmissionRequests<Place>;
 
   constructor(room: DoorOwner, clock: Clock) {
     this.#room = room;
-    this.#claims = new Claims(clock, () => {
+    this.#claims = new AdmissionRequests(clock, () => {
       room.presence.changed();
     });
   }

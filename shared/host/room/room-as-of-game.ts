@@ -6,7 +6,7 @@ import type { Store } from '../base/store.ts';
 import { roomStream } from '../base/stream-names.ts';
 
 /** The room as it was last while this was its game: the next one makes it forget who played. Null where it never was. */
-export async function roomDuring(
+export async function roomAsOfGame(
   { store, clock }: { readonly store: Pick<Store, 'read'>; readonly clock: Pick<Clock, 'soon'> },
   code: string,
   session: string,

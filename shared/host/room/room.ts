@@ -3,7 +3,7 @@ import { roomStream } from '../base/stream-names.ts';
 import type { PlayerCommand } from '../../game/commands.ts';
 import type { Seat } from '../../paxos/seats.ts';
 import type { RoomCommand } from '../../room/commands.ts';
-import { decideDeed, decideRoom } from '../../room/decide.ts';
+import { decideRoomInternal, decideRoom } from '../../room/decide.ts';
 import type { Member } from '../../room/events.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { heldBy, isOpen, memberWith, seatOf, sightOf, type RoomState } from '../../room/state.ts';
@@ -111,14 +111,14 @@ export class Room implements Running, StreamOwner, PendingOwner {
 
   /** The room's first line; a class's room has its instructor as host from the beginning. */
   open(settings: RoomSettings, ofClass: OfClass | null): void {
-    this.#pending.deed({
+    this.#pending.runInternal({
       type: 'open',
       code: this.code,
       settings,
       class: ofClass?.code ?? null,
       attempt: ofClass?.attempt ?? null,
     });
-    if (ofClass !== null) this.#pending.deed({ type: 'join', token: ofClass.link });
+    if (ofClass !== null) this.#pending.runInternal({ type: 'join', token: ofClass.link });
   }
 
   /** Null forgets the name. */
@@ -154,7 +154,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     const member = known ?? `m${state.joined + 1}`;
     const decide = (): boolean | Refused => {
       if (known === null) {
-        const decision = decideDeed(state, { type: 'join', token: tokenHash }, this.deps.limits.members);
+        const decision = decideRoomInternal(state, { type: 'join', token: tokenHash }, this.deps.limits.members);
         if (!decision.ok) return refused(decision.code);
         this.#pending.add(decision.events, null);
       }
@@ -181,7 +181,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
       });
     } else {
       const { member, token } = knock;
-      this.#writer.run(null, { who: by }, () => this.#pending.deed({ type: 'rekey', member, token }), answer);
+      this.#writer.run(null, { who: by }, () => this.#pending.runInternal({ type: 'rekey', member, token }), answer);
     }
   }
 
@@ -365,7 +365,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     if (this.#writer.full) this.classControl.end();
     const { game, playing } = this.#pending;
     if (game?.over !== true) return;
-    if (playing) this.#pending.deed({ type: 'close' });
+    if (playing) this.#pending.runInternal({ type: 'close' });
     if (this.state.phase !== 'over' || this.#told === game.session) return;
     this.#told = game.session;
     this.presence.tellVerdict(game);

@@ -3,8 +3,8 @@
  * so that what is asked here is decided in one order.
  */
 import { roomStream } from '../base/stream-names.ts';
-import type { RoomDeed } from '../../room/commands.ts';
-import { decideDeed } from '../../room/decide.ts';
+import type { InternalRoomCommand } from '../../room/commands.ts';
+import { decideRoomInternal } from '../../room/decide.ts';
 import type { Member, RoomEvent } from '../../room/events.ts';
 import { gameHeader } from '../../room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../room/state.ts';
@@ -90,8 +90,8 @@ export class UncommittedRoom {
   }
 
   /** True where it changes something. */
-  deed(deed: RoomDeed): boolean {
-    const decision = decideDeed(this.state, deed, this.#owner.deps.limits.members);
+  runInternal(command: InternalRoomCommand): boolean {
+    const decision = decideRoomInternal(this.state, command, this.#owner.deps.limits.members);
     if (!decision.ok || decision.events.length === 0) return false;
     this.add(decision.events, null);
     this.#owner.changed();
@@ -144,7 +144,7 @@ export class UncommittedRoom {
   /** The game is none any more: its record is deleted. */
   clear(): void {
     this.#game = null;
-    this.deed({ type: 'clear' });
+    this.runInternal({ type: 'clear' });
   }
 
   get held(): readonly HeldStream[] {

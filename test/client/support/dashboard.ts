@@ -65,7 +65,7 @@ export function fakeModel(view: DeskView) {
     trouble: null,
     refusal: null,
     rooms: new Map(),
-    led: { cursor: null, goesOn: false },
+    debrief: { cursor: null, goesOn: false },
     nudges: 0,
     status: { state: 'online' },
     teach: (command: ClassCommand) => {

@@ -27,7 +27,7 @@ export async function storeInThread(
   file: string,
   onMended: (broken: string) => void = () => undefined,
 ): Promise<Store> {
-  const worker = new Worker(new URL('./store-thread.mjs', import.meta.url), { workerData: { file } });
+  const worker = new Worker(new URL('./sqlite-thread.mjs', import.meta.url), { workerData: { file } });
   const askers = new Map<number, Asker>();
   let last = 0;
   let dead: unknown = null;

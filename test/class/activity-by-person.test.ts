@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { deedsIn, studentDeeds } from '../../shared/class/activity-by-person.ts';
+import { activityIn, activityByStudent } from '../../shared/class/activity-by-person.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 
@@ -18,11 +18,11 @@ const broken = (seq: number | undefined, rule: Violation['rule'], rest: Partial<
   ...{ seq: seq ?? 0, by: 'P1', rule, severity: 'unsafe', root: true },
   ...rest,
 });
-const deeds = (seats: readonly object[], violations: readonly Violation[] = [], stage = {}) =>
-  deedsIn({ header: { ...header, stage }, events: [...seats, ...events] as typeof events }, violations);
+const activity = (seats: readonly object[], violations: readonly Violation[] = [], stage = {}) =>
+  activityIn({ header: { ...header, stage }, events: [...seats, ...events] as typeof events }, violations);
 
 test('whoever sits there and sends something has acted; a bot in their place acts for nobody', () => {
-  const { seats, lasted } = deeds([seated('P1', 'm2'), seated('P2', 'm3', true), seated('P3', null, true)]);
+  const { seats, lasted } = activity([seated('P1', 'm2'), seated('P2', 'm3', true), seated('P3', null, true)]);
   expect(seats).toEqual([
     { seat: 'P1', player: 'm2', acted: true, broken: 0 },
     { seat: 'P2', player: 'm3', acted: false, broken: 0 },
@@ -32,7 +32,7 @@ test('whoever sits there and sends something has acted; a bot in their place act
 
 test('a rule counts once a game, if it endangers agreement, follows from no other slip, and was not asked for', () => {
   const count = (violations: readonly Violation[], stage = {}) =>
-    deeds([seated('P1', 'm2')], violations, stage).seats[0]?.broken;
+    activity([seated('P1', 'm2')], violations, stage).seats[0]?.broken;
   expect(count([broken(first?.seq, 'O1'), broken(second?.seq, 'O1')])).toBe(1);
   expect(count([broken(first?.seq, 'O1'), broken(second?.seq, 'O2')])).toBe(2);
   expect(count([broken(first?.seq, 'O1', { severity: 'odd' }), broken(second?.seq, 'O2', { root: false })])).toBe(0);
@@ -40,7 +40,7 @@ test('a rule counts once a game, if it endangers agreement, follows from no othe
 });
 
 test('a partner shares what was done on the seat; somebody whom the class does not know is left out', () => {
-  const game = deeds([seated('P1', 'm2'), seated('P2', 'm9')], [broken(first?.seq, 'O1')]);
+  const game = activity([seated('P1', 'm2'), seated('P2', 'm9')], [broken(first?.seq, 'O1')]);
   const students = new Map([
     ['m2', 's1'],
     ['m3', 's2'],
@@ -52,7 +52,7 @@ test('a partner shares what was done on the seat; somebody whom the class does n
     ['m4', 'red'],
   ] as const);
   expect(
-    studentDeeds(game, students, beside).map(({ student, acted, broken: rules }) => [student, acted, rules]),
+    activityByStudent(game, students, beside).map(({ student, acted, broken: rules }) => [student, acted, rules]),
   ).toEqual([
     ['s1', true, 1],
     ['s2', true, 1],

@@ -1,13 +1,13 @@
 /** What students did in games that are over, as the server found it in the records: asked for once each, some at a time. */
 import { SvelteMap } from 'svelte/reactivity';
-import type { StudentDeed } from '../../../shared/class/activity-by-person.ts';
+import type { StudentActivity } from '../../../shared/class/activity-by-person.ts';
 import { SESSIONS_AT_ONCE } from '../../../shared/class/violations-by-person.ts';
 import type { Connection } from '../../net/connection.svelte.ts';
 import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
 
-export class KnownDeeds {
+export class ActivityCache {
   /** By session; null for a game that cannot be read. */
-  readonly games = new SvelteMap<string, readonly StudentDeed[] | null>();
+  readonly games = new SvelteMap<string, readonly StudentActivity[] | null>();
   /** Games that nobody has ended: a room may have been given up in the middle of one. */
   unfinished = $state.raw<readonly string[]>([]);
   refusal = $state.raw<Refusal | null>(null);
@@ -32,7 +32,7 @@ export class KnownDeeds {
       this.refusal = reply.ok ? null : reply;
       if (!reply.ok) break;
       this.unfinished = [...this.unfinished, ...some.filter((one) => !Object.hasOwn(reply.games, one))];
-      for (const [session, deeds] of Object.entries(reply.games)) this.games.set(session, deeds);
+      for (const [session, activity] of Object.entries(reply.games)) this.games.set(session, activity);
     }
     this.#asking = false;
   }
