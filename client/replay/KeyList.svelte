@@ -1,8 +1,8 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
 
-  /** `presenter`: there is somebody to come back to. */
-  let { open = $bindable(), presenter = false }: { open: boolean; presenter?: boolean } = $props();
+  /** `hasPresenter`: there is somebody to come back to. */
+  let { open = $bindable(), hasPresenter = false }: { open: boolean; hasPresenter?: boolean } = $props();
 
   const uid = $props.id();
   let dialog: HTMLDialogElement;
@@ -27,7 +27,7 @@
 <dialog class="floating" bind:this={dialog} aria-labelledby="{uid}-heading" onclose={() => (open = false)}>
   <h2 class="heading-4" id="{uid}-heading">{m.replay_keys()}</h2>
   <dl>
-    {#if presenter}<dt><kbd>B</kbd></dt>
+    {#if hasPresenter}<dt><kbd>B</kbd></dt>
       <dd>{m.replay_key_rejoin()}</dd>{/if}
     {#each LINES as [keys, words] (keys)}<dt><kbd>{keys}</kbd></dt>
       <dd>{words()}</dd>{/each}

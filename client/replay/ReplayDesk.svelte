@@ -240,14 +240,14 @@
         {place}
         scale={alone}
         words={m.replay_value({ at, of, words: read.words })}
-        presenter={presenter?.seq ?? null}
+        presenterSeq={presenter?.seq ?? null}
         onseek={drag}
       />
     </div>
   </div>
   <Later part={() => import('./KeyList.svelte')}>
     {#snippet children(KeyList)}
-      <KeyList bind:open={listing} presenter={presenter !== undefined} />
+      <KeyList bind:open={listing} hasPresenter={presenter !== undefined} />
     {/snippet}
   </Later>
 </Soon>

@@ -18,11 +18,11 @@
     place: number;
     words: string;
     /** Where somebody else stands who leads; null where nobody does. */
-    presenter?: number | null;
+    presenterSeq?: number | null;
     /** To an event, and maybe to a moment after it. */
     onseek: (seq: number, moment: number | null) => void;
   }
-  let { track, scale, at, of, place, words, presenter = null, onseek }: Props = $props();
+  let { track, scale, at, of, place, words, presenterSeq = null, onseek }: Props = $props();
 
   const HEIGHT = 76;
   const LINE = 50;
@@ -130,9 +130,9 @@
   <!-- Apart from what never moves, which is not painted anew for each place of the thumb. -->
   <svg class="moving" viewBox="0 0 {scale.width} {HEIGHT}" width={scale.width} height={HEIGHT} aria-hidden="true">
     <path class="gone" d="M{scale.start} {LINE}H{x}" />
-    {#if presenter !== null}
-      <g class="presenter" transform="translate({placeX(presenter)} {LINE})">
-        <title>{m.debrief_here({ seq: presenter })}</title>
+    {#if presenterSeq !== null}
+      <g class="presenter" transform="translate({placeX(presenterSeq)} {LINE})">
+        <title>{m.debrief_here({ seq: presenterSeq })}</title>
         <path class="pole" d="M0 12V-40" /><path class="flag" d="M0 -40l15 6l-15 6z" />
       </g>
     {/if}

@@ -33,7 +33,7 @@ export interface Grade {
   readonly lasted: number;
 }
 
-export interface RoundActivity {
+export interface GradedGame {
   readonly round: number;
   readonly activity: readonly StudentActivity[];
 }
@@ -47,7 +47,7 @@ export interface Asked {
 }
 
 /** `student`: null for somebody who never came. */
-export function classGrade(student: Student | null, games: readonly RoundActivity[], asks: readonly Asked[]): Grade {
+export function classGrade(student: Student | null, games: readonly GradedGame[], asks: readonly Asked[]): Grade {
   const own = games.flatMap(({ round, activity }) =>
     activity.filter((one) => one.student === student).map((one) => ({ round, ...one })),
   );

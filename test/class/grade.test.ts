@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { StudentActivity } from '../../shared/class/activity-by-person.ts';
 import type { Guess, GroundTruth } from '../../shared/class/events.ts';
-import { assignmentGrade, classGrade, type Asked, type RoundActivity } from '../../shared/class/grade.ts';
+import { assignmentGrade, classGrade, type Asked, type GradedGame } from '../../shared/class/grade.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 
-const game = (round: number, rest: Partial<StudentActivity> = {}): RoundActivity => ({
+const game = (round: number, rest: Partial<StudentActivity> = {}): GradedGame => ({
   round,
   activity: [{ student: 's1', acted: true, broken: 0, lasted: 60_000, ...rest }],
 });

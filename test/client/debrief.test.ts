@@ -222,7 +222,7 @@ describe('whoever is led', () => {
     press('b');
     expect(line.take('follow').request).toEqual({ stance: 'follows' });
     expect(stands()).toBe('event 30 of 57');
-    expect(document.querySelector('[role=slider] .led')).toBeNull();
+    expect(document.querySelector('[role=slider] .presenter')).toBeNull();
   });
 
   test('a screen reader hears the beginning, the breaking away, the coming back and the end, but no move', async () => {

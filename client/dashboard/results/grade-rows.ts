@@ -1,5 +1,5 @@
 /** One row for each student, in order of their names: those of the roster, and whoever came besides. */
-import { assignmentGrade, classGrade, type Grade, type RoundActivity } from '../../../shared/class/grade.ts';
+import { assignmentGrade, classGrade, type Grade, type GradedGame } from '../../../shared/class/grade.ts';
 import { entryFinder, matchRoster, type RosterEntry } from '../../../shared/class/roster.ts';
 import type { AssignmentView, AttemptView, DeskView } from '../../../shared/wire/class-view.ts';
 import { bestAttempts } from './best-attempts.ts';
@@ -16,7 +16,7 @@ export interface GradeRow {
 
 export function classRows(
   { roster, students, asks }: Pick<DeskView, 'roster' | 'students' | 'asks'>,
-  games: readonly RoundActivity[],
+  games: readonly GradedGame[],
 ): readonly GradeRow[] {
   const come = matchRoster(roster, students);
   const found = new Set(come.values());

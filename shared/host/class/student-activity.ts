@@ -16,13 +16,13 @@ export async function activityByGame(
   const games: Record<string, readonly StudentActivity[] | null> = {};
   for (const played of state.played) {
     if (played.gone || !sessions.includes(played.session)) continue;
-    const found = await activityIn(deps, state, played).catch(() => null);
+    const found = await activityOfStudents(deps, state, played).catch(() => null);
     if (found !== 'on') games[played.session] = found;
   }
   return games;
 }
 
-async function activityIn(
+async function activityOfStudents(
   { store, clock, verdicts }: Deps,
   { members }: ClassState,
   { session, room }: Played,
