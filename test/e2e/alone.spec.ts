@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { claim, order, send } from './table/officer.ts';
 import { Person } from './table/person.ts';
+import { useScript } from './table/table.ts';
 
 const ALL = ['A1', 'A2', 'A3'] as const;
 const PHONE = { width: 360, height: 780 };
@@ -25,10 +26,15 @@ test.describe('by touch', () => {
     await page.getByRole('button', { name: 'Open a room' }).tap();
     await page.getByText('Settings', { exact: true }).tap();
     await page.getByRole('group', { name: 'A messenger walks' }).getByText('at once', { exact: true }).tap();
+    const officer = new Person(page, 'Li');
+    // After half a minute the other officers would outbid a slow one.
+    await useScript(officer, [
+      { match: { from: 'P2' }, do: 'capture' },
+      { match: { from: 'P3' }, do: 'capture' },
+    ]);
     await page.getByRole('button', { name: 'Sit here: officer 1' }).tap();
     await page.getByRole('button', { name: /Put bots on 5/ }).tap();
     await page.getByRole('button', { name: 'Begin the game' }).tap();
-    const officer = new Person(page, 'Li');
     await send(officer, 'prepare', { n: 1, to: ALL });
     await openUntil(page, 'ok 1, nothing accepted', 2);
     await send(officer, 'accept', { n: 1, time: '06:00', to: ALL });

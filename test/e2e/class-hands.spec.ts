@@ -51,8 +51,9 @@ test('everything by keyboard: seats, a move by hand, begin, freeze, go on, one r
   await byKeyboard(page, tab('Seats'), 'ArrowRight');
   await byKeyboard(page, instructor.button('Start'));
   await expect(instructor.card(2)).toContainText('undecided');
+  await expect(instructor.opener(2)).toHaveAccessibleName('Room 2, undecided: open');
   await expect(page.getByRole('heading', { name: 'Nobody needs help now' })).toBeVisible();
-  await byKeyboard(page, instructor.button('Room 2, undecided: open'));
+  await byKeyboard(page, instructor.opener(2));
   await expect(page.getByRole('region', { name: 'Room 2' })).toBeVisible();
   await page.keyboard.press('Escape');
   await byKeyboard(page, instructor.button('Freeze and ask'));
@@ -146,7 +147,7 @@ test.describe('on a phone', () => {
     await first?.until(() => first.desk.ask?.on === true, 'the question');
     await page.getByRole('region', { name: 'Question 1' }).getByRole('button', { name: 'Go on' }).tap();
     await first?.until(() => first.desk.ask === null, 'no question');
-    await instructor.button('Room 1, undecided: open').tap();
+    await instructor.opener(1).tap();
     await expect(page.getByRole('heading', { name: 'In the valley' })).toBeVisible();
     await instructor.button('All rooms').tap();
     await instructor.button(/^End$/).tap();

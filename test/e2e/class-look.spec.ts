@@ -2,7 +2,7 @@
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { inLastOrders, setSpeed } from './table/class.ts';
+import { endBeforeAnswers, inLastOrders, setSpeed } from './table/class.ts';
 import { look, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
 
 const LIGHT = { locale: 'en-US', colorScheme: 'light' } as const;
@@ -148,9 +148,8 @@ test('a class, from its opening to its records', async ({ page, browser, baseURL
   await expect(player.getByRole('dialog')).toBeVisible();
   await lookAround(player, 'class-question', LOOKS);
   await lookAround(page, 'class-ask', LOOKS);
-  await press(page, /^(End|结束)$/);
-  await press(page, /Yes, end|确定，结束/);
   await press(page, /Show the answers|公布答案/);
+  await endBeforeAnswers(page);
   await expect(player.getByText(/True:|实际/).first()).toBeVisible();
   await lookAround(player, 'class-outcome', LOOKS);
   await page

@@ -58,20 +58,20 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
   await test.step('a red army that captures by hand: the messenger never arrives, and nobody is told', async () => {
     await instructor.button('Pause').click();
     await instructor.button('Go on').click();
-    await instructor.button('Room 1, undecided: open').click();
+    await instructor.opener(1).click();
     await send(student('Ann'), 'prepare', { n: 1, to: ['A2', 'A3'] });
     const messengers = page.getByRole('region', { name: 'In the valley' });
     await messengers.getByRole('button', { name: 'Capture' }).first().click();
     await expect(messengers.getByText(/captur/i).first()).toBeVisible();
     await page.keyboard.press('Escape');
-    await expect(instructor.button('Room 1, undecided: open')).toBeFocused();
+    await expect(instructor.opener(1)).toBeFocused();
   });
 
   await test.step('one drops out: shown as away, a bot keeps the seat, and gives it back', async () => {
     const context = student('Hana').page.context();
     await student('Hana').page.close();
     await expect(instructor.card(1).getByText('general 2: Hana, away')).toBeAttached();
-    await instructor.button('Room 1, undecided: open').click();
+    await instructor.opener(1).click();
     await instructor.button('Let a bot play').click();
     await page.keyboard.press('Escape');
     await expect(instructor.card(1).getByText('general 2: a bot plays for Hana')).toBeAttached();

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { look } from './table/look.ts';
 import { Person } from './table/person.ts';
-import { attend, instructorAt, type Instructor } from './table/class.ts';
+import { attend, endBeforeAnswers, instructorAt, type Instructor } from './table/class.ts';
 
 const PHONE = { viewport: { width: 360, height: 780 }, hasTouch: true } as const;
 
@@ -43,8 +43,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
       .click();
     await sheet.getByRole('button', { name: 'Send my answers' }).click();
     await instructor.next('Show the answers').click();
-    await instructor.button(/^End$/).click();
-    await instructor.button('Yes, end 1 game').click();
+    await endBeforeAnswers(page);
     await expect(ann.page.getByRole('dialog', { name: 'What was true in your room' })).toBeVisible();
     await page.getByRole('region', { name: 'Question 1' }).getByRole('button', { name: 'Close the answers' }).click();
     // Nobody has to close it.

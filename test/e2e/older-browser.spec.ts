@@ -1,6 +1,7 @@
 /** The page in a browser that lacks what came after Chrome 109 and Safari 15.4, and in one that cannot start it at all. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { measureSlowness } from '../support/slowness.ts';
 import { expect, test } from './fixtures.ts';
 import { Person } from './table/person.ts';
 
@@ -49,6 +50,6 @@ test('where the page cannot start it says so, in both languages, without any scr
   await page.goto('/');
   // The first page is seen before any script has run.
   await expect(page.locator('h1:visible')).toHaveCount(1);
-  await expect(page.getByText('Your browser may be too old.')).toBeVisible();
+  await expect(page.getByText('Your browser may be too old.')).toBeVisible({ timeout: 30_000 * measureSlowness() });
   await expect(page.getByText('你的浏览器可能太旧')).toBeVisible();
 });

@@ -36,7 +36,12 @@ function captureEveryone(): void {
   const pressed = new WeakSet<Element>();
   new MutationObserver(() => {
     for (const button of document.querySelectorAll('button')) {
-      if (button.textContent.trim() === 'Capture' && !pressed.has(button)) button.click();
+      if (button.textContent.trim() !== 'Capture' || pressed.has(button)) continue;
+      button.scrollIntoView({ block: 'center' });
+      const { x, y, width, height } = button.getBoundingClientRect();
+      // Only what a finger would hit.
+      if (!button.contains(document.elementFromPoint(x + width / 2, y + height / 2))) continue;
+      button.click();
       pressed.add(button);
     }
   }).observe(document, { childList: true, subtree: true });

@@ -45,7 +45,7 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   await instructor.button('Start').click();
   await page.getByRole('group', { name: 'Speed' }).getByRole('button', { name: '½×' }).click();
   await expect(red.page.getByRole('heading', { name: 'You command the red army' })).toBeVisible();
-  await instructor.button('Room 1, undecided: open').click();
+  await instructor.opener(1).click();
   const valley = page.getByRole('region', { name: 'In the valley' });
 
   const officer = players.find(({ desk }) => desk.place?.seat === 'P1');

@@ -4,7 +4,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { pressIfThere } from './table/changing-page.ts';
 import { heardOn, listen } from './table/listening.ts';
-import { instructorAt } from './table/class.ts';
+import { endBeforeAnswers, instructorAt } from './table/class.ts';
 import { writeLetter } from './table/officer.ts';
 import { Person } from './table/person.ts';
 
@@ -115,8 +115,7 @@ test('a class: a place, a game, time that stands still, a question, what came of
     .click();
   await ear.hears(/Answer/);
   await instructor.next('Show the answers').click();
-  await instructor.button(/^End$/).first().click();
-  await instructor.button(/Yes, end/).click();
+  await endBeforeAnswers(instructor.page);
   await ear.hears(/^The game is over\. The verdict: /, /^What was true in your room$/);
   ann.close();
 });

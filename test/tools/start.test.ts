@@ -3,8 +3,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { PATIENT_SERVER } from '../support/patience.ts';
+import { LIMITS } from '../../server/limits/limits.ts';
 import { readyAt } from '../support/server-process.ts';
+import { measureSlowness } from '../support/slowness.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 
@@ -12,7 +13,14 @@ const start = (env: Readonly<Record<string, string>> = {}) =>
   spawn('npm', ['start'], {
     cwd: ROOT,
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, ...PATIENT_SERVER, HOST: '127.0.0.1', PORT: '0', DATA: ':memory:', ...env },
+    env: {
+      ...process.env,
+      LIMITS: JSON.stringify({ stopMs: LIMITS.stopMs * measureSlowness() }),
+      HOST: '127.0.0.1',
+      PORT: '0',
+      DATA: ':memory:',
+      ...env,
+    },
   });
 
 test.each(['SIGTERM', 'SIGINT'] as const)('%s to npm stops the server, which ends in good order', async (signal) => {

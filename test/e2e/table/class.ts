@@ -1,9 +1,12 @@
 /** A class at real browsers: its instructor, and students who come in by its code. */
+import { setTimeout } from 'node:timers/promises';
 import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
 import { LiveInstructor } from '../../support/live-class.ts';
 import { expect } from '../fixtures.ts';
+import { retry } from './changing-page.ts';
 import { Person } from './person.ts';
 
+const HALF_OF_LAST_ORDERS_MS = 15_000;
 const LONG_WALK_MS = 600_000;
 
 export class Instructor extends Person {
@@ -36,6 +39,11 @@ export class Instructor extends Person {
   async seatWaiting(count: number): Promise<void> {
     await this.tab('Seats');
     await this.button(`Seat everyone who waits (${count})`).click();
+  }
+
+  /** It opens a room, whatever that has come to: a minute without an act makes it stuck. */
+  opener(number: number): Locator {
+    return this.button(new RegExp(`^Room ${number}, .*: open$`));
   }
 
   /** A room's card on the board. */
@@ -77,7 +85,7 @@ export async function setSpeed(desk: Page, speed: 1 | 8): Promise<void> {
   });
 }
 
-/** `call` brings the last orders about. Then all games are paused until `look` is done, however long that takes. */
+/** `call` brings the last orders about. If `look` takes more than half of them, all games are paused until it is done. */
 export async function inLastOrders(desk: Page, call: () => Promise<void>, look: () => Promise<void>): Promise<void> {
   await besideDesk(desk, async (instructor) => {
     const { rooms } = instructor.desk;
@@ -88,12 +96,25 @@ export async function inLastOrders(desk: Page, call: () => Promise<void>, look: 
       for (const answer of await Promise.all(answers)) expect(answer).toMatchObject({ ok: true });
     };
     const dawns = (): number => instructor.frames.filter((frame) => frame.includes('"type":"dawn"')).length;
-    await Promise.all([
-      call(),
-      instructor.until(() => dawns() >= rooms.length, 'the last orders').then(() => inAll('pause')),
-    ]);
-    await look();
+    const looked = call().then(look);
+    const halfGone = instructor
+      .until(() => dawns() >= rooms.length, 'the last orders')
+      .then(() => setTimeout(HALF_OF_LAST_ORDERS_MS, 'late', { ref: false }));
+    if ((await Promise.race([looked, halfGone])) !== 'late') return;
+    await inAll('pause');
+    await looked;
     await inAll('resume');
+  });
+}
+
+/** Ends the one game that the answers wait for. On a slow machine its last orders are over first. */
+export async function endBeforeAnswers(desk: Page): Promise<void> {
+  const button = (name: RegExp): Locator => desk.getByRole('button', { name }).first();
+  const sure = button(/Yes, end 1 game|确定，结束/);
+  await retry(async (within) => {
+    if (await button(/Close the answers|关闭答案/).isVisible()) return;
+    if (!(await sure.isVisible())) await button(/^(End|结束)$/).click(within);
+    await sure.click(within);
   });
 }
 

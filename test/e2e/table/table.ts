@@ -63,7 +63,12 @@ async function settle(host: Person, level: string, walk: string, script: readonl
   await page.getByText('Settings', { exact: true }).click();
   await page.getByRole('group', { name: 'Help' }).getByText(level, { exact: true }).click();
   await page.getByRole('group', { name: 'A messenger walks' }).getByText(walk, { exact: true }).click();
-  if (script.length === 0) return;
+  if (script.length > 0) await useScript(host, script);
+}
+
+/** In the lobby, with its settings open. */
+export async function useScript(host: Person, script: readonly ScriptLine[]): Promise<void> {
+  const { page } = host;
   await page.getByText('Advanced', { exact: true }).click();
   await page.getByLabel(/valley's script/).fill(JSON.stringify(script));
   await host.button('Use this script').click();

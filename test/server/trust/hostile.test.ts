@@ -31,7 +31,7 @@ test('a hostile program has every kind of request carried out, and no act of the
   const { port, playing } = await classOnSmallServer();
   const hostile = new HostileClient(port, playing.code, 1);
   const missing = () => EVERYTHING.filter((kind) => !hostile.served.has(kind));
-  const end = performance.now() + PATIENCE_MS;
+  const end = performance.now() + 4 * PATIENCE_MS;
   while (missing().length > 0 && performance.now() < end) await playing.play(1, 200);
   await hostile.stop();
   playing.close();

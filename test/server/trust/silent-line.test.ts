@@ -8,6 +8,8 @@ import { endAndRead, sentBy } from '../../support/live-record.ts';
 import { comeBack } from '../../support/live-return.ts';
 import { startServer } from '../../support/live-server.ts';
 import { settingsWith } from '../../support/live-table.ts';
+import { PATIENCE_MS } from '../../support/patience.ts';
+import { measureSlowness } from '../../support/slowness.ts';
 
 /** A way to the server that swallows everything once it is `cut`, and lets nobody know. */
 async function silentWay(origin: string) {
@@ -40,7 +42,9 @@ test('both sides are to notice a silently dead line within ten seconds', async (
 });
 
 test('presence says that the player is away, the player notices, and the letter is sent exactly once', async () => {
-  const server = await startServer({ limits: LIMITS });
+  const server = await startServer({
+    limits: { ...LIMITS, pongMs: Math.min(LIMITS.pongMs * measureSlowness(), PATIENCE_MS / 2) },
+  });
   const way = await silentWay(server.origin);
   const host = await new LivePlayer(server.origin, 'host').open(settingsWith());
   const officer = await new LivePlayer(way.origin, 'officer').join(host.code);
