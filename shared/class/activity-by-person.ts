@@ -1,11 +1,10 @@
 /** What each person did in a game: all that a grade asks of its record, and short enough to be kept. */
-import { HIDDEN_CAUSE } from '../game/decide.ts';
 import type { GameEvent } from '../game/events.ts';
 import type { Stage } from '../game/script.ts';
 import type { SessionRecord } from '../game/record.ts';
 import { hasActed } from '../lessons/decisions.ts';
 import type { Violation } from '../paxos/finding.ts';
-import type { RuleId } from '../paxos/rules.ts';
+import { causeOf, type RuleId } from '../paxos/rules.ts';
 import { isRequest } from '../paxos/letters.ts';
 import { isProposer, type Seat } from '../paxos/seats.ts';
 import type { Member } from '../room/events.ts';
@@ -45,7 +44,7 @@ export function activityIn(record: SessionRecord, violations: readonly Violation
     if (bot || person === undefined) continue;
     person.acted = true;
     for (const { rule } of broken) {
-      if (stage?.[seat]?.breaks !== rule && !HIDDEN_CAUSE.has(rule)) person.rules.add(rule);
+      if (stage?.[seat]?.breaks !== rule && causeOf(rule) !== 'hidden') person.rules.add(rule);
     }
   }
   // Who could do nothing but wait is not graded by this game.

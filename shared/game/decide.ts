@@ -8,7 +8,7 @@ import { isAcceptor, isProposer, seatsOf } from '../paxos/seats.ts';
 import { actOf, type Act } from './act.ts';
 import type { Actor, Command, HostCommand } from './commands.ts';
 import { arrivals, departures, divert, releases } from './delivery.ts';
-import type { RuleId } from '../paxos/rules.ts';
+import { causeOf } from '../paxos/rules.ts';
 import type { GameEvent, UnstampedEvent } from './events.ts';
 import type { Refusal } from './refusal.ts';
 import { faultInAct } from './record-validation.ts';
@@ -97,12 +97,9 @@ function reasonAgainst(state: GameState, act: Act): Refusal | null {
     impossible(referee.messages, act) ??
     (most === null ? null : refuse('number-too-high', { most }));
   if (reason !== null || header.level !== 'guided') return reason;
-  const wrong = findings(referee, act).find(({ rule }) => !HIDDEN_CAUSE.has(rule));
+  const wrong = findings(referee, act).find(({ rule }) => causeOf(rule) !== 'hidden');
   return wrong ? refuse('blocked', { rule: wrong.rule }) : null;
 }
-
-/** Whether another officer owns a number is more than the player may know: blocking it would tell. */
-export const HIDDEN_CAUSE: ReadonlySet<RuleId> = new Set(['O6']);
 
 /** Which acts belong to whom; a host may also play the red army. */
 function isActOf(actor: Actor, { type }: Command): boolean {

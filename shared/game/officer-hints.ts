@@ -4,7 +4,7 @@ import type { Pair } from '../paxos/letters.ts';
 import { judgeProposal } from '../paxos/officer-rules.ts';
 import { firstOwnNumbers } from '../paxos/own-numbers.ts';
 import { highestReported } from '../paxos/safe-values.ts';
-import { severityOf, type RuleId } from '../paxos/rules.ts';
+import { causeOf, severityOf, type RuleId } from '../paxos/rules.ts';
 import { armyOf, quorumOf } from '../paxos/seats.ts';
 import { countIn } from '../paxos/tally.ts';
 import type { PlayerCommand } from './commands.ts';
@@ -23,7 +23,7 @@ export function hintsOnProposal(view: PlayerView, command: Proposing): readonly 
     rule,
     severity,
     // The general that named the number may have written what is not so.
-    certain: rule !== 'O6',
+    certain: causeOf(rule) !== 'hidden',
     sentence: sentenceFor(rule, view, n),
     facts: factsOf(view, n, value ?? '', witness ?? 0),
   }));

@@ -1,7 +1,6 @@
 /** What a guided lesson cannot have: a wrong act is blocked there, whoever is to do it. */
-import { HIDDEN_CAUSE } from '../game/decide.ts';
 import type { SeatScript } from '../game/script.ts';
-import type { RuleId } from '../paxos/rules.ts';
+import { causeOf, type RuleId } from '../paxos/rules.ts';
 import type { LessonFault } from './fault.ts';
 import type { Lesson } from './lesson.ts';
 
@@ -17,7 +16,7 @@ export function guidedFaults(
     faults.push({ path, code: 'contradiction', params: { what, and: level } });
   };
   const sayRule = (path: string, rule: RuleId | undefined) => {
-    if (rule !== undefined && !HIDDEN_CAUSE.has(rule)) say(path, rule);
+    if (rule !== undefined && causeOf(rule) !== 'hidden') say(path, rule);
   };
   for (const [seat, script] of there('stage') ? Object.entries<SeatScript>(stage) : []) {
     if (!there(`stage.${seat}`)) continue;

@@ -6,7 +6,7 @@ import type { GameEvent } from '../game/events.ts';
 import type { ChosenPair, Verdict } from '../judge/verdict.ts';
 import type { Violation } from '../paxos/finding.ts';
 import type { SentLetter } from '../paxos/events.ts';
-import type { RuleId } from '../paxos/rules.ts';
+import { causeOf } from '../paxos/rules.ts';
 import type { Acceptor } from '../paxos/seats.ts';
 import type { SessionIndex } from './session-index.ts';
 import { countUpTo } from './value-timeline.ts';
@@ -18,9 +18,6 @@ export interface Chain {
   /** Seqs of acts: a vote for the pair first, the blamed act last. */
   readonly acts: readonly number[];
 }
-
-/** These leave a notebook that says too little: what comes of them are the general's own later acts. */
-const IN_THE_NOTEBOOK: readonly RuleId[] = ['G2', 'G8', 'G9', 'G10'];
 
 /** Of a broken agreement: one chain for each act to blame, in their order. */
 export function chainsOf(index: SessionIndex, { chosen, blame }: Pick<Verdict, 'chosen' | 'blame'>): readonly Chain[] {
@@ -45,7 +42,7 @@ export function chainsOf(index: SessionIndex, { chosen, blame }: Pick<Verdict, '
 
 /** A pair that was written without a letter (G7) counts, too. A second vote under one number does not. */
 function isInNotebook({ seqs, seen }: SessionIndex, { rule, seq }: Violation): boolean {
-  return IN_THE_NOTEBOOK.includes(rule) || (rule === 'G7' && seen[countUpTo(seqs, seq) - 1]?.vote === null);
+  return causeOf(rule) === 'notebook' || (rule === 'G7' && seen[countUpTo(seqs, seq) - 1]?.vote === null);
 }
 
 /** The pair with which each value was chosen first. */

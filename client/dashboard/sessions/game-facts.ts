@@ -1,9 +1,9 @@
 /** What of a game's record makes it worth talking about, beside its verdict. */
 import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
-import { HIDDEN_CAUSE } from '../../../shared/game/decide.ts';
 import type { RecordEvent, SessionRecord } from '../../../shared/game/record.ts';
 import type { Verdict } from '../../../shared/judge/verdict.ts';
 import type { Violation } from '../../../shared/paxos/finding.ts';
+import { causeOf } from '../../../shared/paxos/rules.ts';
 import { isProposer, type Seat } from '../../../shared/paxos/seats.ts';
 import { firstOfEachValue } from '../../../shared/replay/causes.ts';
 import { BEGINNING, type DebriefPlace } from '../../../shared/wire/debrief.ts';
@@ -41,7 +41,8 @@ export function factsOf(record: SessionRecord, { blame, violations, chosen }: Ve
   }
   // Nobody is named for what they could not know.
   const unsafe =
-    blame[0] ?? violations.find(({ severity, root, rule }) => severity === 'unsafe' && root && !HIDDEN_CAUSE.has(rule));
+    blame[0] ??
+    violations.find(({ severity, root, rule }) => severity === 'unsafe' && root && causeOf(rule) !== 'hidden');
   const row = rows.find(({ seq }) => seq === unsafe?.seq);
   const numbers = [...new Set(asks.map(({ n }) => n))];
   const [first, second] = firstOfEachValue(chosen);
