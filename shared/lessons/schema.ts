@@ -108,7 +108,7 @@ const shown = {
   ),
   goals: listOf(goal, 1, 4),
   cards: listOf(v.strictObject({ cites: v.picklist([...RULE_IDS, ...DEFINITIONS]), text: paragraph }), 1, 4),
-};
+} satisfies Record<keyof LessonForPlayers, unknown>;
 
 /** A lesson as a room has it: by its id alone where it comes with the game. */
 export const LESSON_IN_ROOM: v.GenericSchema<unknown, LessonForPlayers | Pick<Lesson, 'id'>> = v.union([

@@ -2,9 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { playerHeader, type PlayerHeader } from '../../shared/game/header.ts';
 import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { gameHeader, ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import { SETTINGS } from '../../shared/wire/schemas.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 
@@ -29,6 +30,21 @@ test('a lesson passes on every setting that a room has by default', () => {
   expect(Object.keys(settingsOf(oneOfficer, false))).toEqual(expect.arrayContaining(Object.keys(ROOM_DEFAULTS)));
 });
 
+test('a player is given every field of PlayerHeader, the optional ones included', () => {
+  const header = gameHeader({ ...ROOM_DEFAULTS, letters: 'announcements' }, 'game', 'seed');
+  const all: Required<PlayerHeader> = {
+    format: header.format,
+    id: 'game',
+    armies: 3,
+    acceptRule: 'textbook',
+    tent: 'separate',
+    letters: 'announcements',
+    level: 'coached',
+    wish: '06:00',
+  };
+  expect(playerHeader(header, 'P1')).toEqual(all);
+});
+
 /** How many settings each version of the wire knows. Add a version; never change one. */
 const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = { 1: 12 };
 
@@ -51,6 +67,10 @@ describe('what players are told of a room', () => {
         .find((part) => part.includes('"watchers":')) ?? '';
     expect(fields).toContain('phase');
     expect(fields.filter((name) => !frame.includes(`"${name}":`))).toEqual([]);
+  });
+
+  test('has no optional field, which the host could forget', () => {
+    expect(view.match(/(?<=^ {2}readonly )\w+(?=\?)/gm)).toBeNull();
   });
 
   test('is read by the page', () => {
