@@ -86,8 +86,9 @@ describe.each(BALANCERS.filter(({ isThere }) => isThere))('three servers behind 
   const at = (home: string): string => `${balancer.origin}?home=${home}`;
 
   /** A game at one of them: its players, as they come back by themselves, and that server. */
-  async function playing(home: string) {
-    const table = await seatTable({ origin: at(home) });
+  async function playing() {
+// Not by the balancer: it takes back a server that had failed, and the room would move while people sit down.
+    const table = await seatTable({ origin: servers[0]?.origin ?? '' });
     const { code } = table.host;
     const back = Promise.resolve(at(code));
     const player = new StubbornPlayer('A1', table.at('A1'), back);
@@ -143,7 +144,7 @@ describe.each(BALANCERS.filter(({ isThere }) => isThere))('three servers behind 
   });
 
   test('a server that cannot write sends its people to the others, and takes nobody until it can', async () => {
-    const { table, player, index, code } = await playing('FIRST1');
+    const { table, player, index, code } = await playing();
     const store = stores[index];
     if (store === undefined) throw new Error('no such server');
     store.down = true;
@@ -160,7 +161,7 @@ describe.each(BALANCERS.filter(({ isThere }) => isThere))('three servers behind 
   });
 
   test('a server that stops hands its games over, and nothing that was acknowledged is lost', async () => {
-    const { table, player, index } = await playing('SECOND');
+    const { table, player, index } = await playing();
     await player.do({ type: 'order', value: '06:00' });
     const stopping = servers[index]?.close();
     await player.do({ type: 'order', value: '07:00' });

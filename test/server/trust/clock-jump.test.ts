@@ -52,7 +52,8 @@ async function playWith(jump: (step: number) => number): Promise<string> {
     vi.setSystemTime(start + jump(step));
   };
   const clock = fakeClock();
-  const server = await startServer({ clock, ids: { seed: () => 'a seed for both' } });
+  // The clients of this test have the same clock, and Socket.IO's client tells by it whether a ping is overdue.
+  const server = await startServer({ clock, limits: { pongMs: 3 * DAY }, ids: { seed: () => 'a seed for both' } });
   const table = await seatTable(server, settingsWith({ walk: [2000, 9000], capture: 0.2 }));
   const { host, at } = table;
   for (const n of [1, 4, 7]) {
