@@ -57,7 +57,7 @@ test.runIf(isPossible)(
     const slowness = measureSlowness();
     await annotate(`timeouts × ${slowness}`);
     const fleet = await startFleet(temporaryFolder(), slowness);
-    const playing = await playingClass(SIZE.students, fleet.at);
+    const playing = await playingClass(SIZE.students, fleet.at, slowness);
     await playing.allActAgain();
     const waits: { readonly after: string; readonly took: number; readonly late: number }[] = [];
     for (let round = 0; round < SIZE.rounds; round += 1) {

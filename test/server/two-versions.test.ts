@@ -18,6 +18,7 @@ import { startBalancer } from '../support/nginx.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { playingClass } from '../support/playing-class.ts';
 import { newDatabase } from '../support/postgres.ts';
+import { measureSlowness } from '../support/slowness.ts';
 import { StubbornPlayer } from '../support/stubborn-player.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -43,7 +44,7 @@ test.runIf(hasNginx && hasPostgres)(
       await nginx.end();
       await Promise.all(servers.map((server) => server.close()));
     });
-    const playing = await playingClass(8, (home) => `${nginx.origin}?home=${home}`);
+    const playing = await playingClass(8, (home) => `${nginx.origin}?home=${home}`, measureSlowness());
     const version = WIRE_VERSION + 1;
     for (const [i, { origin, close }] of servers.entries()) {
       await close();

@@ -14,7 +14,10 @@ import { PATIENCE_MS } from './patience.ts';
 import { StubbornPlayer } from './stubborn-player.ts';
 
 const ARMIES = 3;
-/** Between two acts of a player, in milliseconds. */
+/**
+ * Between two acts of a player, in milliseconds, on a quiet machine. It has to be longer than a server takes to read a room and
+ * write to it: see ADR 27 on a room that two servers have.
+ */
 const PACE = 400;
 /** So often somebody looks who has acted. */
 const LOOK_MS = 20;
@@ -40,11 +43,11 @@ export class PlayingClass {
   #enough = false;
   readonly #over: Promise<unknown>;
 
-  constructor(origin: string, instructor: LiveInstructor, rooms: readonly PlayedRoom[]) {
+  constructor(origin: string, instructor: LiveInstructor, rooms: readonly PlayedRoom[], pace: number) {
     this.#origin = origin;
     this.#instructor = instructor;
     this.#rooms = rooms;
-    this.#over = Promise.all(rooms.flatMap(({ players }) => [...players].map((one) => this.#act(...one))));
+    this.#over = Promise.all(rooms.flatMap(({ players }) => [...players].map((one) => this.#act(...one, pace))));
   }
 
   /** Resolves once each of them has begun and done something from now on. The time counts from `since`. */
@@ -92,7 +95,7 @@ export class PlayingClass {
     fresh.close();
   }
 
-  async #act(seat: Seat, player: StubbornPlayer): Promise<void> {
+  async #act(seat: Seat, player: StubbornPlayer, pace: number): Promise<void> {
     for (let k = 0; !this.#enough; k += 1) {
       const command = isAcceptor(seat)
         ? generalBot(player.line.view)
@@ -102,7 +105,7 @@ export class PlayingClass {
         await player.do(command);
         this.#begun.set(player, begun);
       } else if (!player.line.socket.connected) await player.return();
-      await setTimeout(PACE);
+      await setTimeout(pace);
     }
   }
 }
@@ -110,12 +113,12 @@ export class PlayingClass {
 /** On a busy machine a balancer may take a server for dead at any moment. What always fails still fails. */
 const despiteBrokenLines = <Result>(work: () => Promise<Result>): Promise<Result> => work().catch(work).catch(work);
 
-/** `at`: where those with this home are led. */
-export function playingClass(students: number, at: (home: string) => string): Promise<PlayingClass> {
-  return despiteBrokenLines(() => beginClass(students, at));
+/** `at`: where those with this home are led. People are `slowness` times slower, as their servers are. */
+export function playingClass(students: number, at: (home: string) => string, slowness: number): Promise<PlayingClass> {
+  return despiteBrokenLines(() => beginClass(students, at, slowness));
 }
 
-async function beginClass(students: number, at: (home: string) => string): Promise<PlayingClass> {
+async function beginClass(students: number, at: (home: string) => string, slowness: number): Promise<PlayingClass> {
   const opener = new LiveInstructor(at('opening'), 'opener');
   const code = await opener.openClass();
   const { token } = opener;
@@ -140,5 +143,5 @@ async function beginClass(students: number, at: (home: string) => string): Promi
     for (const player of players.values()) await player.return();
   }
   instructor.close();
-  return new PlayingClass(origin, instructor, [...rooms.values()]);
+  return new PlayingClass(origin, instructor, [...rooms.values()], PACE * slowness);
 }
