@@ -87,7 +87,7 @@ describe.each(BALANCERS.filter(({ isThere }) => isThere))('three servers behind 
 
   /** A game at one of them: its players, as they come back by themselves, and that server. */
   async function playing() {
-// Not by the balancer: it takes back a server that had failed, and the room would move while people sit down.
+    // Not by the balancer: it takes back a server that had failed, and the room would move while people sit down.
     const table = await seatTable({ origin: servers[0]?.origin ?? '' });
     const { code } = table.host;
     const back = Promise.resolve(at(code));

@@ -93,7 +93,8 @@ export async function inLastOrders(desk: Page, call: () => Promise<void>, look: 
       const answers = rooms.map((room) =>
         instructor.request('act', { id: instructor.newId(), room, command: { type } }),
       );
-      for (const answer of await Promise.all(answers)) expect(answer).toMatchObject({ ok: true });
+      // A room at a higher speed is over by now.
+      expect((await Promise.all(answers)).filter((answer) => !answer.ok && answer.code !== 'after-end')).toEqual([]);
     };
     const dawns = (): number => instructor.frames.filter((frame) => frame.includes('"type":"dawn"')).length;
     const looked = call().then(look);
