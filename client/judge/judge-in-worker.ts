@@ -1,40 +1,23 @@
-import type { Judged } from '../../shared/judge/judge.ts';
+import { createBirpc, type BirpcReturn } from 'birpc';
+import { channelTo } from '../browser/worker-channel.ts';
+import type { JudgeWorker } from './judge.worker.ts';
 import type { JudgeElsewhere } from './judged-files.svelte.ts';
-import type { Answer, Question } from './worker-messages.ts';
 
-interface Waiting {
-  readonly resolve: (judged: Judged) => void;
-  readonly reject: (reason: Error) => void;
+function startWorker(): BirpcReturn<JudgeWorker> {
+  const worker = new Worker(new URL('./judge.worker.ts', import.meta.url), { type: 'module' });
+  const calls = createBirpc<JudgeWorker>({}, channelTo(worker));
+  worker.addEventListener('error', () => {
+    worker.terminate();
+    calls.$close();
+  });
+  return calls;
 }
 
-/** A judge that works in a worker of its own; a worker that dies fails what it was asked, and the next gets a new one. */
+/** Judges in a worker. If the worker dies, its open calls fail, and the next call starts a new one. */
 export function judgeInWorker(): JudgeElsewhere {
-  const waiting = new Map<number, Waiting>();
-  let worker: Worker | null = null;
-  let lastId = 0;
-
-  function startWorker(): Worker {
-    const started = new Worker(new URL('./judge.worker.ts', import.meta.url), { type: 'module' });
-    started.addEventListener('message', ({ data }: MessageEvent<Answer>) => {
-      const asker = waiting.get(data.id);
-      waiting.delete(data.id);
-      if (data.judged) asker?.resolve(data.judged);
-      else asker?.reject(new Error('the judge broke down'));
-    });
-    started.addEventListener('error', () => {
-      worker = null;
-      started.terminate();
-      for (const { reject } of waiting.values()) reject(new Error('the worker died'));
-      waiting.clear();
-    });
-    return started;
-  }
-
-  return (content) =>
-    new Promise((resolve, reject) => {
-      lastId += 1;
-      waiting.set(lastId, { resolve, reject });
-      worker ??= startWorker();
-      worker.postMessage({ id: lastId, content } satisfies Question);
-    });
+  let worker: BirpcReturn<JudgeWorker> | null = null;
+  return (content) => {
+    if (worker === null || worker.$closed) worker = startWorker();
+    return worker.judgeFile(content);
+  };
 }

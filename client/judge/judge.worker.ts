@@ -1,24 +1,14 @@
-/** Reads and judges away from the page, which stays alive meanwhile. */
+/** Reads and judges a record in a worker, so that the page stays usable. */
 import '../browser/older-browsers.ts';
+import { createBirpc } from 'birpc';
 import { readRecord } from '../../shared/game/record.ts';
 import { readRecordBytes } from '../../shared/game/record-bytes.ts';
-import { judge } from '../../shared/judge/judge.ts';
-import type { Answer, Question } from './worker-messages.ts';
+import { judge, type Judged } from '../../shared/judge/judge.ts';
+import { channelTo } from '../browser/worker-channel.ts';
 
-self.addEventListener('message', ({ data }: MessageEvent<Question>) => {
-  void answer(data).then((reply) => self.postMessage(reply));
-});
-
-async function answer({ id, content }: Question): Promise<Answer> {
-  try {
-    const read =
-      typeof content === 'string'
-        ? readRecord(content)
-        : readRecordBytes(new Uint8Array(await content.arrayBuffer()), decodeUtf8);
-    return { id, judged: judge(read) };
-  } catch {
-    return { id, judged: null };
-  }
+async function judgeFile(content: Blob | string): Promise<Judged> {
+  if (typeof content === 'string') return judge(readRecord(content));
+  return judge(readRecordBytes(new Uint8Array(await content.arrayBuffer()), decodeUtf8));
 }
 
 function decodeUtf8(bytes: Uint8Array): string | null {
@@ -28,3 +18,8 @@ function decodeUtf8(bytes: Uint8Array): string | null {
     return null;
   }
 }
+
+const FUNCTIONS = { judgeFile };
+export type JudgeWorker = typeof FUNCTIONS;
+
+createBirpc(FUNCTIONS, channelTo(self));

@@ -1,44 +1,25 @@
-/** Judges games in a thread of its own: a long game holds up nobody who plays. */
-import type { JudgeGame, JudgedGame } from '../../shared/host/base/judge-game.ts';
+/** Judges games in a worker thread, so that a long game delays no player. */
 import { Worker } from 'node:worker_threads';
+import { createBirpc, type BirpcReturn } from 'birpc';
+import type { JudgeGame } from '../../shared/host/base/judge-game.ts';
+import { channelTo } from '../system/thread-channel.ts';
+import type { JudgeThread } from './judge-thread.ts';
 
-export interface JudgeQuestion {
-  readonly id: number;
-  readonly text: string;
-}
-
-export interface JudgeAnswer {
-  readonly id: number;
-  readonly judged: JudgedGame;
-}
-
-/** The thread begins with the first game, and again after it has broken down. It ends with the process. */
+/** The thread starts with the first game, and again after a crash. It ends with the process. */
 export function judgeInThread(): JudgeGame {
-  const waiting = new Map<number, (judged: JudgedGame | null) => void>();
-  let worker: Worker | null = null;
-  let last = 0;
+  let thread: BirpcReturn<JudgeThread> | null = null;
 
-  function start(): Worker {
-    const started = new Worker(new URL('./judge-thread.mjs', import.meta.url));
-    started.on('message', ({ id, judged }: JudgeAnswer) => {
-      waiting.get(id)?.(judged);
-      waiting.delete(id);
-    });
-    started.on('error', () => {
-      worker = null;
-      for (const resolve of waiting.values()) resolve(null);
-      waiting.clear();
-    });
+  function start(): BirpcReturn<JudgeThread> {
+    const worker = new Worker(new URL('./judge-thread.mjs', import.meta.url));
+    const calls = createBirpc<JudgeThread>({}, channelTo(worker));
+    worker.on('error', () => calls.$close());
     // A server that stops does not wait for a judge.
-    started.unref();
-    return started;
+    worker.unref();
+    return calls;
   }
 
-  return (text) =>
-    new Promise((resolve) => {
-      last += 1;
-      waiting.set(last, resolve);
-      worker ??= start();
-      worker.postMessage({ id: last, text } satisfies JudgeQuestion);
-    });
+  return (text) => {
+    if (thread === null || thread.$closed) thread = start();
+    return thread.judgeGame(text).catch(() => null);
+  };
 }

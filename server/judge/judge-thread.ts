@@ -1,8 +1,10 @@
-/** The thread that judges, apart from the one that serves everyone. */
-import { judgeGame } from '../../shared/host/base/judge-game.ts';
+/** The worker thread that judges games. judge-in-thread.ts starts and calls it. */
 import { parentPort } from 'node:worker_threads';
-import type { JudgeAnswer, JudgeQuestion } from './judge-in-thread.ts';
+import { createBirpc } from 'birpc';
+import { judgeGame } from '../../shared/host/base/judge-game.ts';
+import { channelTo } from '../system/thread-channel.ts';
 
-parentPort?.on('message', ({ id, text }: JudgeQuestion) => {
-  parentPort?.postMessage({ id, judged: judgeGame(text) } satisfies JudgeAnswer);
-});
+const FUNCTIONS = { judgeGame };
+export type JudgeThread = typeof FUNCTIONS;
+
+if (parentPort !== null) createBirpc(FUNCTIONS, channelTo(parentPort));

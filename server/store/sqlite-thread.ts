@@ -1,48 +1,57 @@
-/** The thread that holds the file: what is asked of it is done in order, and answered. */
+/** The worker thread that holds the SQLite file. store-in-thread.ts starts it. It serves calls in their order. */
 import { parentPort, workerData } from 'node:worker_threads';
-import type { StoreAnswer, StoreQuestion } from './store-in-thread.ts';
-import { failureOf } from './thread-error.ts';
-import type { Store, Stretch } from '../../shared/host/base/store.ts';
+import { createBirpc } from 'birpc';
+import type { Store } from '../../shared/host/base/store.ts';
+import { channelTo } from '../system/thread-channel.ts';
 import { mendFile } from './sqlite-repair.ts';
-import { partsOf, type Part } from './stream-chunks.ts';
 import { sqliteStore } from './sqlite-store.ts';
+import { partsOf, type Part } from './stream-chunks.ts';
+import { packed } from './thread-error.ts';
 
-const { file } = workerData as { readonly file: string };
-const answer = (what: StoreAnswer) => parentPort?.postMessage(what);
-
-/** Parts that nobody has asked for yet, by the question that they answer. */
-const reading = new Map<unknown, Generator<Part, undefined>>();
-
-function nextPart(question: unknown): Part | null {
-  const part = reading.get(question)?.next().value ?? null;
-  if (part?.isLast !== false) reading.delete(question);
-  return part;
+export interface StoreThread extends Omit<Store, 'read'> {
+  /** Where the damaged file is kept, if this one had to be mended. */
+  readonly broken: () => string | null;
+  /** Begins to read. The caller chooses the number `reading`. Null: there are no lines. */
+  readonly firstPart: (stream: string, after: number | undefined, reading: number) => Promise<Part | null>;
+  readonly nextPart: (reading: number) => Part | null;
 }
 
-function serve(store: Store, broken: string | null): void {
-  parentPort?.on('message', ({ id, method, args }: StoreQuestion) => {
-    if (method === 'more') {
-      answer({ id, result: nextPart(args[0]), error: null });
-      return;
+function open(file: string): StoreThread {
+  const broken = mendFile(file);
+  const { read, ...store } = sqliteStore(file);
+  const readings = new Map<number, Generator<Part, undefined>>();
+
+  function nextPart(reading: number): Part | null {
+    const part = readings.get(reading)?.next().value ?? null;
+    if (part?.isLast !== false) readings.delete(reading);
+    return part;
+  }
+
+  return {
+    ...store,
+    broken: () => broken,
+    firstPart: async (stream, after, reading) => {
+      readings.set(reading, partsOf(await read(stream, after)));
+      return nextPart(reading);
+    },
+    nextPart,
+  };
+}
+
+const withPackedErrors =
+  (serve: (...args: unknown[]) => unknown) =>
+  async (...args: unknown[]): Promise<unknown> => {
+    try {
+      return await serve(...args);
+    } catch (error) {
+      throw packed(error, args);
     }
-    const work = store[method] as (...args: readonly unknown[]) => Promise<unknown>;
-    work(...args).then(
-      (result) => {
-        if (method === 'read') reading.set(id, partsOf(result as readonly Stretch[]));
-        answer({ id, result: method === 'read' ? nextPart(id) : result, error: null });
-        if (method === 'close') parentPort?.close();
-      },
-      (error: unknown) => {
-        answer({ id, result: null, error: failureOf(error, args) });
-      },
-    );
-  });
-  answer({ id: 0, result: broken, error: null });
-}
+  };
 
 try {
-  const broken = mendFile(file);
-  serve(sqliteStore(file), broken);
+  const functions = open((workerData as { readonly file: string }).file);
+  if (parentPort !== null)
+    createBirpc(functions, { ...channelTo(parentPort), resolver: (_name, serve) => withPackedErrors(serve) });
 } catch (error) {
-  answer({ id: 0, result: null, error: failureOf(error, []) });
+  throw packed(error, []);
 }

@@ -1,30 +1,35 @@
-/** Errors on their way between threads: there, whatever is no plain Error arrives without its message. */
+/** Errors between threads. Only a plain Error arrives whole, with its message and its cause. */
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 
-export interface Failure {
+interface Details {
   readonly kind: 'damaged' | 'range' | 'other';
-  readonly message: string;
   /** SQLite's own, such as SQLITE_FULL. */
   readonly code: string | undefined;
   /** Where only one stream was asked for. */
   readonly stream: string | undefined;
 }
 
-export function failureOf(error: unknown, asked: readonly unknown[]): Failure {
+/** `asked`: the arguments of the call that failed. */
+export function packed(error: unknown, [stream]: readonly unknown[]): Error {
   const { message, code } = error as { readonly message: string; readonly code?: string };
-  const [stream] = asked;
-  return {
+  const cause: Details = {
     kind: error instanceof DamagedStream ? 'damaged' : error instanceof RangeError ? 'range' : 'other',
-    message,
     code,
     stream: typeof stream === 'string' ? stream : undefined,
   };
+  return new Error(message, { cause });
 }
 
-export function errorOf({ kind, message, code, stream }: Failure): Error {
-  const error =
+const isDetails = (cause: unknown): cause is Details => cause instanceof Object && 'kind' in cause;
+
+/** The error as it was before `packed`. Any other error stays as it is. */
+export function unpacked(error: Error): Error {
+  const { message, cause } = error;
+  if (!isDetails(cause)) return error;
+  const { kind, code, stream } = cause;
+  const original =
     kind === 'damaged'
       ? new DamagedStream(stream ?? '', message)
       : new (kind === 'range' ? RangeError : Error)(message);
-  return Object.assign(error, { code, stream });
+  return Object.assign(original, { code, stream });
 }

@@ -2,10 +2,10 @@
  * What a page reaches beyond itself, played by the test: lines to the server, other addresses, the judge, and what the
  * system asks for. Files of a worker share their modules, and so `newcomer.ts` puts back all of it after each test.
  */
+import { createBirpc } from 'birpc';
 import { prefersReducedMotion } from 'svelte/motion';
 import { beforeEach, vi, type Mock } from 'vitest';
 import * as navigation from '../../../client/browser/navigation.ts';
-import type { Answer, Question } from '../../../client/judge/worker-messages.ts';
 import * as socket from '../../../client/net/socket-interface.ts';
 import { readRecord } from '../../../shared/game/record.ts';
 import { judge } from '../../../shared/judge/judge.ts';
@@ -55,10 +55,19 @@ let judgeAnswers = false;
 
 /** The judge of the page, which keeps the worker that it hired first. */
 class JudgeWorker extends EventTarget {
-  postMessage({ id, content }: Question): void {
-    if (!judgeAnswers || typeof content !== 'string') return;
-    const data: Answer = { id, judged: judge(readRecord(content)) };
-    queueMicrotask(() => this.dispatchEvent(new MessageEvent('message', { data })));
+  postMessage: (message: unknown) => void = () => undefined;
+
+  constructor() {
+    super();
+    const judgeFile = (content: Blob | string) =>
+      judgeAnswers && typeof content === 'string' ? judge(readRecord(content)) : new Promise(() => undefined);
+    createBirpc(
+      { judgeFile },
+      {
+        post: (data: unknown) => this.dispatchEvent(new MessageEvent('message', { data })),
+        on: (listener) => void (this.postMessage = listener),
+      },
+    );
   }
 
   terminate(): void {
