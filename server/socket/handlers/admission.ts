@@ -52,7 +52,7 @@ function claimInClass(classroom: Classroom, { name, token, again }: Claiming): A
   const known = classroom.whoHas(token);
   if (known === INSTRUCTOR) return refused('not-student');
   if (known !== null) return { ok: true, in: true };
-  const student = classroom.studentCalled(name);
+  const student = classroom.names.studentCalled(name);
   return student === null ? refused('unknown-student') : answerTo(classroom.claims.ask(student, token, again));
 }
 

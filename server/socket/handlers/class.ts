@@ -46,7 +46,7 @@ export const CLASS = {
     // Only whoever has come in counts: nobody can keep others out by being refused.
     if (isNew) await arrivals.count(code, guest.address);
     classroom.claims.withdraw(hash);
-    await classroom.rename(student, classroom.names.get(student) ?? name);
+    await classroom.rename(student, classroom.names.of(student) ?? name);
     return { ok: true, code, token };
   }),
 
@@ -101,9 +101,9 @@ export const CLASS = {
 
 function whyNotAdmitted(classroom: Classroom, name: string): Refused | null {
   // Whoever has lost their place can ask for it, though nobody new comes in.
-  if (classroom.studentCalled(name) !== null) return refused('name-taken', { name });
+  if (classroom.names.studentCalled(name) !== null) return refused('name-taken', { name });
   if (classroom.state.locked) return refused('class-locked');
-  const isBarred = classroom.state.listedOnly && entryFinder(classroom.roster, 'names')(name) === null;
+  const isBarred = classroom.state.listedOnly && entryFinder(classroom.names.roster, 'names')(name) === null;
   return isBarred ? refused('not-on-roster', { name }) : null;
 }
 

@@ -21,7 +21,7 @@ export const INSTRUCTOR_ONLY = {
   ),
 
   roster: asInstructor(async (classroom, { students, only }) => {
-    await classroom.setRoster(students.map(tidyEntry).filter((entry) => entry !== null));
+    await classroom.names.setRoster(students.map(tidyEntry).filter((entry) => entry !== null));
     return carriedOut((answer) => {
       classroom.runInternal({ type: 'list', only }, answer);
     });
@@ -88,7 +88,7 @@ async function nameStudent(classroom: Classroom, student: string, raw: string | 
   if (!students.has(student)) return refused('unknown-student');
   const name = raw === null ? null : tidyName(raw);
   if (raw !== null && name === null) return refused('bad-name');
-  const others = [...classroom.names].filter(([other]) => other !== student && students.has(other));
+  const others = [...classroom.names.given].filter(([other]) => other !== student && students.has(other));
   if (name !== null && others.some(([, other]) => sameName(other, name))) return refused('name-taken', { name });
   await classroom.rename(student, name);
   return null;

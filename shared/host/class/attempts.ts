@@ -49,7 +49,7 @@ export class Attempts {
     const classroom = this.#classroom;
     const { rooms, wallTime } = this.#deps;
     if (attemptWith(classroom.state, token) === null) {
-      const wish = { assignment: number, person: classroom.personCalled(name), role, at: wallTime() };
+      const wish = { assignment: number, person: classroom.names.personCalled(name), role, at: wallTime() };
       if (againstAttempt(classroom.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // What is refused anyway opens no room.
       const reason = againstAttempt(classroom.decided, wish);
@@ -101,7 +101,7 @@ export class Attempts {
     room.classControl.rekeyHost(classroom.state.link);
     const [as, seat] = role === 'red' ? (['red', null] as const) : (['player', role] as const);
     const wanted = [{ student: person, token, as, seat }];
-    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: classroom.names.get(person) ?? null })));
+    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: classroom.names.of(person) })));
     this.#rooms.noteMembers(room, wanted);
     return room.classControl.begin('attempt');
   }

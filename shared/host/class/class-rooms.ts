@@ -95,7 +95,7 @@ export class ClassRooms {
       const token = wanted.find((one) => one.student === student)?.token;
       if (token !== undefined) room.classControl.rekey(member, token);
     }
-    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: names.get(one.student) ?? null })));
+    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: names.of(one.student) })));
     this.noteMembers(room, wanted);
     // A question that is decided holds time already; one that is over does until that is durable.
     if (isStill(state, code) || isStill(decided, code)) room.classControl.freeze();

@@ -8,13 +8,13 @@ import { assignmentViews } from './assignment-views.ts';
 import type { Classroom } from './classroom.ts';
 
 export function deskView(classroom: Classroom, atServer: boolean): DeskView {
-  const { code, state, unreadable, names, roster, presence, claims, keeping, stalled } = classroom;
+  const { code, state, unreadable, names, presence, claims, keeping, stalled } = classroom;
   const students = [...state.students].map(([student, { place }]) => ({
     student,
-    name: names.get(student) ?? null,
+    name: names.of(student),
     place,
   }));
-  const listed = new Set(matchRoster(roster, students).values());
+  const listed = new Set(matchRoster(names.roster, students).values());
   return {
     role: 'instructor',
     code,
@@ -46,7 +46,7 @@ export function deskView(classroom: Classroom, atServer: boolean): DeskView {
       truths: ask.truths,
     })),
     plan: planView(state, classroom.now()),
-    roster,
+    roster: names.roster,
     rosterOnly: state.listedOnly,
     recoverable: state.passphrase !== '',
     lan: atServer ? classroom.lan : [],
@@ -78,13 +78,13 @@ export function studentView({ code, state, names, stalled }: Classroom, student:
     role: 'student',
     code,
     student,
-    name: names.get(student) ?? null,
+    name: names.of(student),
     round: state.round,
     more: state.plan.steps.slice(state.plan.at + 1).some(({ kind }) => kind === 'play'),
     place,
     roomNumber: place === null ? null : rooms.indexOf(place.room) + 1,
     waiting: [...state.students.values()].filter(({ place: theirs }) => theirs === null).length,
-    partners: partners.flatMap(([other]) => names.get(other) ?? []),
+    partners: partners.flatMap(([other]) => names.of(other) ?? []),
     ask: askOf(state, student),
     stalled,
   };

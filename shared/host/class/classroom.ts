@@ -2,10 +2,10 @@
  * A class: its log, who has it open, and its rooms. What the class decides is durable first; then its rooms follow. They
  * follow once more whenever the class or a room is read from the store, so nothing between the two logs is lost.
  */
-import { classStream, rosterStream, sessionStream } from '../base/stream-names.ts';
+import { classStream, sessionStream } from '../base/stream-names.ts';
 import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/commands.ts';
 import { peopleIn, type Attempting, type Person } from '../../class/assignments.ts';
-import { entryFinder, rosterRows, type RosterEntry } from '../../class/roster.ts';
+import type { RosterEntry } from '../../class/roster.ts';
 import { decideClass, decideClassInternal, decideStudent, newRoomsFor } from '../../class/decide.ts';
 import type { ClassEvent, Student } from '../../class/events.ts';
 import { endsGames } from '../../class/plan.ts';
@@ -15,7 +15,6 @@ import type { ClassView, Keeping } from '../../wire/class-view.ts';
 import type { Payer } from '../base/log-budget.ts';
 import type { Running } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
-import { sameName } from '../../room/names.ts';
 import type { Append } from '../base/store.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
@@ -23,6 +22,7 @@ import { Attempts } from './attempts.ts';
 import { AdmissionRequests } from '../base/admission-requests.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type Who } from './class-presence.ts';
 import { roomsSnapshot, withoutBarred, type Decision } from './rooms-snapshot.ts';
+import { ClassNames } from './class-names.ts';
 import { ClassRooms } from './class-rooms.ts';
 import { retentionOf } from './retention-policy.ts';
 import type { ClassDeps } from './deps.ts';
@@ -44,13 +44,12 @@ export class Classroom implements Running, StreamOwner {
   readonly code: string;
   readonly presence: ClassPresence;
   readonly attempts: Attempts;
+  readonly names: ClassNames;
   readonly claims: AdmissionRequests<Student>;
   readonly #deps: ClassDeps;
   readonly #rooms: ClassRooms;
   readonly #stream: EventStream<ClassState, ClassEvent>;
   readonly #writer: StreamWriter;
-  readonly #names: Map<Student, string>;
-  #roster: readonly RosterEntry[];
   readonly held = (): readonly HeldStream[] => [this.#stream.held];
   readonly size = (): number => this.#writer.size;
   readonly settled = (): Promise<void> => this.#writer.settled();
@@ -62,8 +61,7 @@ export class Classroom implements Running, StreamOwner {
   constructor(code: string, deps: ClassDeps, { state, length, size, commands, names, roster }: ClassPast) {
     this.code = code;
     this.#deps = deps;
-    this.#names = new Map(names);
-    this.#roster = roster;
+    this.names = new ClassNames(this, deps, { names, roster });
     this.#stream = new EventStream({ name: classStream(code), state, length, evolve: evolveClass, show: (now) => now });
     const budget = budgetOf(deps, size, () => this.decided.students);
     this.#writer = new StreamWriter(this, deps, budget, commands);
@@ -88,14 +86,6 @@ export class Classroom implements Running, StreamOwner {
   /** It has left the memory. */
   get gone(): boolean {
     return this.#writer.closed;
-  }
-
-  get names(): ReadonlyMap<Student, string> {
-    return this.#names;
-  }
-
-  get roster(): readonly RosterEntry[] {
-    return this.#roster;
   }
 
   /** Rooms that could not be read when they were last looked for. */
@@ -145,15 +135,6 @@ export class Classroom implements Running, StreamOwner {
     );
   }
 
-  /** The student of this name, who is here or is about to be. A strict roster has one for each line, however it is spelled. */
-  studentCalled(name: string): Student | null {
-    const here = [...this.#names].filter(([student]) => this.decided.students.has(student));
-    const entryOf = entryFinder(this.state.listedOnly ? this.#roster : [], 'names');
-    const entry = entryOf(name);
-    const same = here.find(([, other]) => sameName(other, name));
-    return (same ?? here.find(([, other]) => entry !== null && entryOf(other) === entry))?.[0] ?? null;
-  }
-
   /** Whoever waits with this claim is let in to the place that they say is theirs, or is turned down. */
   answerClaim(number: number, admit: boolean, answer: Answer): void {
     const claim = this.claims.find(number);
@@ -171,10 +152,10 @@ export class Classroom implements Running, StreamOwner {
     if (known === null) {
       const student = `s${this.decided.arrived + 1}`;
       this.runInternal({ type: 'arrive', token: tokenHash }, (refusal) => {
-        if (refusal !== null) this.#names.delete(student);
+        if (refusal !== null) this.names.given.delete(student);
         answer(refusal ?? student);
       });
-      if (this.decided.students.has(student)) this.#names.set(student, name);
+      if (this.decided.students.has(student)) this.names.given.set(student, name);
       return;
     }
     this.#writer.wait((refusal) => {
@@ -182,24 +163,18 @@ export class Classroom implements Running, StreamOwner {
     });
   }
 
-  /** Whoever has this name, or the next one. */
-  personCalled(name: string): Person {
-    const known = [...this.#names].find(([who, other]) => who.startsWith('p') && sameName(other, name));
-    return known?.[0] ?? `p${this.decided.people + 1}`;
-  }
-
   /** An attempt under this name is begun. */
   async attempt(
     name: string,
     attempt: Omit<Attempting, 'person'> & { readonly token: string; readonly room: string },
   ): Promise<Refused | null> {
-    const person = this.personCalled(name);
-    const isNew = !this.#names.has(person);
+    const person = this.names.personCalled(name);
+    const isNew = !this.names.given.has(person);
     const refusal = await new Promise<Refused | null>((resolve) => {
       this.runInternal({ type: 'attempt', ...attempt, person }, resolve);
-      if (this.decided.attempts.has(attempt.room)) this.#names.set(person, this.#names.get(person) ?? name);
+      if (this.decided.attempts.has(attempt.room)) this.names.given.set(person, this.names.of(person) ?? name);
     });
-    if (refusal !== null && isNew) this.#names.delete(person);
+    if (refusal !== null && isNew) this.names.given.delete(person);
     if (refusal === null && isNew) await this.#deps.store.setName(classStream(this.code), person, name);
     return refusal;
   }
@@ -255,13 +230,7 @@ export class Classroom implements Running, StreamOwner {
 
   /** Null forgets the name, here and in every room. */
   async rename(student: Student, name: string | null): Promise<void> {
-    const { store } = this.#deps;
-    const stream = classStream(this.code);
-    await (name === null ? store.forgetName(stream, student) : store.setName(stream, student, name));
-    const before = this.#names.get(student);
-    if (name === null) this.#names.delete(student);
-    else this.#names.set(student, name);
-    if (name === null) await this.#strikeOff(before);
+    await this.names.set(student, name);
     const token = this.state.students.get(student)?.token;
     if (token !== undefined) for (const room of await this.#rooms.all()) room.classControl.rename(token, name);
     this.presence.changed();
@@ -269,22 +238,8 @@ export class Classroom implements Running, StreamOwner {
 
   /** Somebody who plays assignments is forgotten, and their line in the list with them. */
   async forgetByName(person: Person): Promise<void> {
-    await this.#strikeOff(this.#names.get(person));
+    await this.names.removeFromRoster(this.names.of(person));
     this.forgetPerson(person);
-  }
-
-  async #strikeOff(name: string | undefined): Promise<void> {
-    if (name === undefined) return;
-    const entry = entryFinder(this.#roster, 'ids')(name);
-    // A line that only resembles the name may be another student's.
-    if (entry === null || (!sameName(entry.name, name) && this.studentCalled(entry.name) !== null)) return;
-    await this.setRoster(this.#roster.filter((other) => !sameName(other.name, entry.name)));
-  }
-
-  async setRoster(roster: readonly RosterEntry[]): Promise<void> {
-    await this.#deps.store.setNames(rosterStream(this.code), rosterRows(roster));
-    this.#roster = roster;
-    this.presence.changed();
   }
 
   /** The record of a game of this class that is over is deleted; refused where there is none, or the game is on. */
@@ -359,7 +314,7 @@ export class Classroom implements Running, StreamOwner {
   /** The class has changed for good: names go with their bearers, and the rooms follow. */
   #changedFrom(before: ClassState): void {
     const { state } = this;
-    for (const student of before.students.keys()) if (!state.students.has(student)) this.#forget(student);
+    for (const student of before.students.keys()) if (!state.students.has(student)) this.names.forget(student);
     for (const [student, { token }] of before.students) {
       const now = state.students.get(student)?.token;
       if (now !== token) this.claims.drop(student);
@@ -386,17 +341,8 @@ export class Classroom implements Running, StreamOwner {
   /** The name of somebody who plays assignments, here and in every room. */
   forgetPerson(person: Person): void {
     this.attempts.forget(person);
-    this.#forget(person);
+    this.names.forget(person);
     this.presence.changed();
-  }
-
-  /** Whoever has left leaves no name behind. */
-  #forget(student: Student): void {
-    const { store, log } = this.#deps;
-    this.#names.delete(student);
-    store.forgetName(classStream(this.code), student).catch((error: unknown) => {
-      log.error({ error, class: this.code }, 'a name could not be forgotten');
-    });
   }
 
   #run(id: string | null, payer: Payer | null, decide: () => Decision, answer: Answer): void {
