@@ -14,7 +14,7 @@ import { createApp } from './http/app.ts';
 import { serveUnder } from './http/base-path.ts';
 import { linkKeyIn } from './http/link-signing-key.ts';
 import { createRoutes } from './http/routes.ts';
-import { oneOfMany } from './cluster-readiness.ts';
+import { clusterReadiness } from './cluster-readiness.ts';
 import type { JudgeGame } from '../shared/host/base/judge-game.ts';
 import { clientsBehind } from './system/client-address.ts';
 import { newMetrics } from './system/metrics.ts';
@@ -23,7 +23,7 @@ import { randomIds } from './system/random-ids.ts';
 import { withDamageLog } from './store/log-damaged-streams.ts';
 import { pacingReads } from './store/paced-reads.ts';
 import { HANDLERS } from './socket/handlers/all.ts';
-import type { CountTogether } from './limits/shared-guess-counter.ts';
+import type { SharedGuessCounter } from './limits/shared-guess-counter.ts';
 import { newRateLimits } from './limits/rate-limiters.ts';
 import { createSockets } from './socket/socket-server.ts';
 import { systemClock, wallTime as systemWallTime } from './system/system-clock.ts';
@@ -35,7 +35,7 @@ export interface ApplicationOptions {
   /** Other servers may have the same store. */
   readonly shared?: boolean;
   /** They count guesses with this one. */
-  readonly together?: CountTogether | null;
+  readonly together?: SharedGuessCounter | null;
   /** The newest that it speaks. A test has servers of two versions. */
   readonly wireVersion?: number;
   readonly store: Store;
@@ -129,7 +129,7 @@ export function createApplication(options: ApplicationOptions): Application {
     tokenHash: randomIds.tokenHash,
     keepName: (code, member, name) => store.setName(roomStream(code), member, name),
   });
-  const many = shared ? oneOfMany(host, sockets, log, { elsewhere, wireVersion }) : null;
+  const many = shared ? clusterReadiness(host, sockets, log, { elsewhere, wireVersion }) : null;
   serveUnder(base, http);
   const deleteOld = (): void => {
     host.deleteOld().then(
@@ -152,7 +152,7 @@ export function createApplication(options: ApplicationOptions): Application {
   }, SWEEP_MS);
   sweeping.unref();
   const shedding = setInterval(() => {
-    host.shed(memory, getHeapStatistics().used_heap_size > 2 * memory);
+    host.evict(memory, getHeapStatistics().used_heap_size > 2 * memory);
   }, SHED_MS);
   shedding.unref();
 

@@ -7,7 +7,7 @@ import type { Log } from '../shared/host/base/deps.ts';
 import type { Host } from '../shared/host/host.ts';
 import type { Sockets, SocketsOptions } from './socket/socket-server.ts';
 
-export interface OneOfMany {
+export interface ClusterReadiness {
   /** Whoever comes may stay here. */
   readonly ready: () => boolean;
   /** Everybody goes to the other servers, a few at a time. */
@@ -22,12 +22,12 @@ const PATIENCE_MS = 500;
 const BETWEEN_MS = 100;
 
 /** `elsewhere`: homes of which only a newer server can read everything. */
-export function oneOfMany(
+export function clusterReadiness(
   host: Host,
   sockets: Sockets,
   log: Log,
   { elsewhere, wireVersion }: Pick<SocketsOptions, 'elsewhere' | 'wireVersion'>,
-): OneOfMany {
+): ClusterReadiness {
   let leaving = false;
   /** The store did not answer when it was asked last. */
   let silent = false;

@@ -6,7 +6,7 @@
   import type { Reply } from '../net/response.ts';
   import { attendClass, joinRoom, lookAt } from '../net/join-requests.ts';
   import type WayBack from '../room/WayBack.svelte';
-  import { ComingIn } from '../net/join-backoff.svelte.ts';
+  import { JoinBackoff } from '../net/join-backoff.svelte.ts';
   import Later from '../parts/Later.svelte';
   import ManyComing from '../parts/ManyComing.svelte';
   import TextField from '../parts/TextField.svelte';
@@ -33,7 +33,7 @@
   let waiting = $state(false);
   const atDoor = $derived(name === door?.name && codeFrom(code) === door.code);
   const asked = $derived(waiting && atDoor);
-  const coming = new ComingIn();
+  const coming = new JoinBackoff();
   onDestroy(() => coming.close());
 
   const codeError = $derived(codeMissing ? m.join_code_missing() : wordsIf(OF_CODES));

@@ -9,7 +9,7 @@ import { createHost } from '../../shared/host/host.ts';
 import { newToken } from './new-token.ts';
 import { browserStore } from './indexeddb-store.ts';
 import { newAloneCode } from './alone-room-code.ts';
-import type { Hello } from './alone-worker-messages.ts';
+import type { WorkerConnect } from './alone-worker-messages.ts';
 import { AloneSession, type AloneDeps } from './alone-request-handlers.ts';
 
 const SWEEP_MS = 60_000;
@@ -63,6 +63,6 @@ async function start(): Promise<AloneDeps> {
 
 const started = start();
 
-self.addEventListener('message', ({ data }: MessageEvent<Hello>) => {
+self.addEventListener('message', ({ data }: MessageEvent<WorkerConnect>) => {
   void started.then((deps) => new AloneSession(data.port, deps));
 });

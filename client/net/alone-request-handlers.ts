@@ -12,7 +12,7 @@ import { refused } from '../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import { newToken } from './new-token.ts';
 import type { Fork } from '../../shared/host/room/fork.ts';
-import type { Asked, Said } from './alone-worker-messages.ts';
+import type { WorkerRequest, WorkerMessage } from './alone-worker-messages.ts';
 
 export interface AloneDeps extends JoinDeps {
   readonly host: Host;
@@ -46,14 +46,14 @@ export class AloneSession implements RoomSession {
     this.#port = port;
     this.#host = host;
     this.#join = join;
-    port.onmessage = ({ data }: MessageEvent<Asked | null>) => {
+    port.onmessage = ({ data }: MessageEvent<WorkerRequest | null>) => {
       if (data === null) this.#leave();
       else this.#serve(data);
     };
   }
 
   subscribe(code: string, member: Member): RoomSubscriber {
-    const tell = (frame: Extract<Said, { frame: unknown }>['frame'], ...args: readonly unknown[]): void => {
+    const tell = (frame: Extract<WorkerMessage, { frame: unknown }>['frame'], ...args: readonly unknown[]): void => {
       this.#say({ frame, args });
     };
     const subscriber: RoomSubscriber = {
@@ -78,7 +78,7 @@ export class AloneSession implements RoomSession {
     this.#port.close();
   }
 
-  #serve({ id, name, payload }: Asked): void {
+  #serve({ id, name, payload }: WorkerRequest): void {
     const respond = (answer: Reply<RequestName>): void => {
       this.#say({ id, answer: answer instanceof Json ? (JSON.parse(answer.text) as unknown) : answer });
     };
@@ -120,7 +120,7 @@ export class AloneSession implements RoomSession {
     return 'ok' in opened ? opened : { ok: true, ...opened };
   }
 
-  #say(said: Said): void {
+  #say(said: WorkerMessage): void {
     if (this.connected) this.#port.postMessage(said);
   }
 }

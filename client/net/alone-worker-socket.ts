@@ -3,7 +3,7 @@ import type { Fork, Opened } from '../../shared/host/room/fork.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { ClientSocket, SocketEvents } from './socket-interface.ts';
 import { OFFLINE, type Offline } from './response.ts';
-import type { Asked, Said } from './alone-worker-messages.ts';
+import type { WorkerRequest, WorkerMessage } from './alone-worker-messages.ts';
 
 let worker: Worker | null = null;
 
@@ -27,7 +27,7 @@ type Listener = (...args: readonly unknown[]) => void;
 /** A game of this browser that goes on from a moment of another one. */
 export function forkAlone(fork: Fork): Promise<({ readonly ok: true } & Opened) | Refused | Offline> {
   return new Promise((resolve) => {
-    const line = aloneLine();
+    const line = aloneSocket();
     line.on('disconnect', () => resolve(OFFLINE));
     line.ask('fork', fork, (reply) => {
       resolve(reply as Awaited<ReturnType<typeof forkAlone>>);
@@ -36,12 +36,12 @@ export function forkAlone(fork: Fork): Promise<({ readonly ok: true } & Opened) 
   });
 }
 
-interface AloneLine extends ClientSocket {
+interface AloneSocket extends ClientSocket {
   /** For what no socket is asked. */
   readonly ask: (name: string, payload: unknown, answer: (reply: unknown) => void) => void;
 }
 
-export function aloneLine(): AloneLine {
+export function aloneSocket(): AloneSocket {
   const listeners = new Map<string, Listener[]>();
   const waiting = new Map<number, (answer: unknown) => void>();
   let port: MessagePort | null = null;
@@ -61,7 +61,7 @@ export function aloneLine(): AloneLine {
     mine.addEventListener('error', () => {
       if (port === port1) disconnect();
     });
-    port1.onmessage = ({ data }: MessageEvent<Said>) => {
+    port1.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
       if ('frame' in data) tell(data.frame, ...data.args);
       else {
         waiting.get(data.id)?.(data.answer);
@@ -90,7 +90,7 @@ export function aloneLine(): AloneLine {
   function ask(name: string, payload: unknown, answer: (answer: unknown) => void): void {
     lastId += 1;
     waiting.set(lastId, answer);
-    port?.postMessage({ id: lastId, name, payload } satisfies Asked);
+    port?.postMessage({ id: lastId, name, payload } satisfies WorkerRequest);
   }
 
   connect();

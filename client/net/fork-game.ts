@@ -11,7 +11,7 @@ import { HERE } from './balancer-key.ts';
 import { post } from './http.ts';
 import type { Offline } from './response.ts';
 
-export interface ForkWish {
+export interface ForkRequest {
   readonly name: string;
   /** Null to watch. */
   readonly seat: Seat | null;
@@ -25,7 +25,7 @@ let unanswered: { readonly wish: string; readonly token: string } | null = null;
 export type ForkReply = ({ readonly ok: true } & Credential) | Refused | Offline;
 
 /** Whoever opens the room has the host's place in it from then on, in this browser. */
-export async function openFork(wish: ForkWish, withOthers = false): Promise<ForkReply> {
+export async function openFork(wish: ForkRequest, withOthers = false): Promise<ForkReply> {
   const asked = JSON.stringify(wish);
   if (unanswered?.wish !== asked) unanswered = { wish: asked, token: newToken() };
   const fork = { ...wish, token: unanswered.token };

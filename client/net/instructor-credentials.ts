@@ -4,7 +4,7 @@ import { newToken } from './new-token.ts';
 import type { Credential } from './credentials.ts';
 import type { Reply } from './response.ts';
 import { once } from './join-requests.ts';
-import { lineTo } from './open-socket.ts';
+import { openSocket } from './open-socket.ts';
 import { forget, recall, remember } from '../browser/storage.ts';
 
 /** Tokens of this page, by code, and those it has asked for: where nothing may be stored, they last until it is closed. */
@@ -81,7 +81,7 @@ export async function recoverDesk(code: string, passphrase: string): Promise<Rep
   const token = nextToken(code);
   const reply = await once(
     (connection) => connection.request('recover', { code, passphrase, token }),
-    lineTo(code, true),
+    openSocket(code, true),
   );
   if (reply.ok) takeNext(code);
   return reply;

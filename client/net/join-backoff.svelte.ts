@@ -11,7 +11,7 @@ const LONGEST_S = 60;
 /** Before asking again, where the connection was gone. */
 const OFFLINE_S = 3;
 
-export class ComingIn {
+export class JoinBackoff {
   /** Asked, and not answered yet, or waiting to be asked again. */
   busy = $state(false);
   /** When it is asked again, by performance.now(); null while nothing has to wait. */

@@ -5,9 +5,9 @@ import type { Requests } from '../../shared/wire/schemas.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
 import { classCredentials } from './student-credentials.ts';
 import { Connection } from './connection.svelte.ts';
-import { aloneLine } from './alone-worker-socket.ts';
+import { aloneSocket } from './alone-worker-socket.ts';
 import { HERE, rememberHome } from './balancer-key.ts';
-import { lineTo } from './open-socket.ts';
+import { openSocket } from './open-socket.ts';
 import { connectSocket } from './socket-interface.ts';
 import { newId } from './new-id.ts';
 import { newToken } from './new-token.ts';
@@ -41,7 +41,7 @@ export async function once<Result>(
 export type Found = Extract<Reply<'look'>, { ok: true }>;
 
 export async function lookAt(code: string): Promise<Reply<'look'>> {
-  const reply = await once((connection) => connection.request('look', { code }), lineTo(code, true));
+  const reply = await once((connection) => connection.request('look', { code }), openSocket(code, true));
   if (reply.ok) rememberHome(code, reply.home);
   return reply;
 }
@@ -88,10 +88,12 @@ async function comeIn(
     }
     return null;
   };
-  const own = places.length === 0 ? null : await once(findOwn, lineTo(code, true));
+  const own = places.length === 0 ? null : await once(findOwn, openSocket(code, true));
   const reply =
     own ??
-    (await asking(code, (token) => once((line) => line.request(request, { code, name, token }), lineTo(code, true))));
+    (await asking(code, (token) =>
+      once((line) => line.request(request, { code, name, token }), openSocket(code, true)),
+    ));
   if (!reply.ok) return reply;
   credentials.remember({ code: reply.code, token: reply.token }, name.trim());
   rememberName(name);
@@ -134,7 +136,7 @@ export async function claimPlace(
   remember(`claim/${code}`, token);
   const reply = await once(
     (connection) => connection.request('claim', { code, name, token, again }),
-    lineTo(code, true),
+    openSocket(code, true),
   );
   if (reply.ok && reply.in) {
     (of === 'class' ? classCredentials : roomCredentials).remember({ code, token }, name.trim());
@@ -146,13 +148,13 @@ export async function claimPlace(
 
 /** What whoever has the link of an assignment sees of it. */
 export function lookAtAssignment(code: string, assignment: number): Promise<Reply<'assignment'>> {
-  return once((connection) => connection.request('assignment', { code, assignment }), lineTo(code, true));
+  return once((connection) => connection.request('assignment', { code, assignment }), openSocket(code, true));
 }
 
 /** Whoever begins an attempt has a place in its room, where the game is on. */
 export async function beginAttempt(wish: Omit<Requests['attempt'], 'token'>): Promise<Reply<'attempt'>> {
   const reply = await asking(`${wish.code}/${wish.assignment}`, (token) =>
-    once((connection) => connection.request('attempt', { ...wish, token }), lineTo(wish.code, true)),
+    once((connection) => connection.request('attempt', { ...wish, token }), openSocket(wish.code, true)),
   );
   if (!reply.ok) return reply;
   keep(reply, wish.name);
@@ -189,7 +191,7 @@ export function playWithBots(name: string, seat: Seat | null, settings = ALONE):
     // They are carried out in this order.
     if (entered.ok) await Promise.all(steps.map((command) => connection.request('arrange', { id: newId(), command })));
     return reply;
-  }, aloneLine());
+  }, aloneSocket());
 }
 
 function keep({ code, token }: Credential, name: string): void {

@@ -3,7 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
-  import { lineTo } from '../net/open-socket.ts';
+  import { openSocket } from '../net/open-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import Page from '../parts/Page.svelte';
@@ -15,7 +15,7 @@
   let { place, onlost }: { place: Credential; onlost: () => void } = $props();
 
   // Another place makes another component.
-  const model = untrack(() => new ClassModel(new Connection(lineTo(place.code)), place));
+  const model = untrack(() => new ClassModel(new Connection(openSocket(place.code)), place));
   onDestroy(() => model.close());
 
   const code = $derived(formatCode(place.code));

@@ -5,7 +5,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
-  import { lineTo } from '../net/open-socket.ts';
+  import { openSocket } from '../net/open-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import CodeAndLine from '../parts/CodeAndLine.svelte';
@@ -36,7 +36,7 @@
   const uid = $props.id();
 
   // Another place makes another component.
-  const model = untrack(() => new ClassModel(new Connection(lineTo(place.code)), place));
+  const model = untrack(() => new ClassModel(new Connection(openSocket(place.code)), place));
   const requests = new DashboardRequests(model);
   const where = new DashboardAddress(untrack(() => place.code));
   const look = new BoardView();

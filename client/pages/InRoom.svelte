@@ -4,7 +4,7 @@
   import Later from '../parts/Later.svelte';
   import { isAlone } from '../net/alone-room-code.ts';
   import { Connection } from '../net/connection.svelte.ts';
-  import { lineTo } from '../net/open-socket.ts';
+  import { openSocket } from '../net/open-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import Page from '../parts/Page.svelte';
@@ -18,7 +18,7 @@
   let { place, onlost }: { place: Credential; onlost: () => void } = $props();
 
   // Another place makes another component.
-  const model = untrack(() => new RoomModel(new Connection(lineTo(place.code)), place));
+  const model = untrack(() => new RoomModel(new Connection(openSocket(place.code)), place));
   onDestroy(() => model.close());
 
   const title = $derived(m.room_title({ code: formatCode(place.code) }));

@@ -5,7 +5,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
-  import { lineTo } from '../net/open-socket.ts';
+  import { openSocket } from '../net/open-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import { refusalWords } from '../words/refusals.ts';
@@ -26,7 +26,7 @@
   let { place }: { place: Credential } = $props();
 
   // Another place makes another component.
-  const model = untrack(() => new ClassModel(new Connection(lineTo(place.code)), place));
+  const model = untrack(() => new ClassModel(new Connection(openSocket(place.code)), place));
   onDestroy(() => model.close());
 
   let seenAt = $state(0);

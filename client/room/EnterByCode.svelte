@@ -5,7 +5,7 @@
   import { refusalWords } from '../words/refusals.ts';
   import type { Reply } from '../net/response.ts';
   import { lookAt, type Found } from '../net/join-requests.ts';
-  import { ComingIn } from '../net/join-backoff.svelte.ts';
+  import { JoinBackoff } from '../net/join-backoff.svelte.ts';
   import ManyComing from '../parts/ManyComing.svelte';
   import Page from '../parts/Page.svelte';
   import TextField from '../parts/TextField.svelte';
@@ -53,7 +53,7 @@
   const asked = $derived(waiting && atDoor);
   /** There is one way in: to ask. */
   const mustAsk = $derived(door?.why === 'ask-host' && atDoor);
-  const coming = new ComingIn();
+  const coming = new JoinBackoff();
   onDestroy(() => coming.close());
 
   const shown = $derived({ code: formatCode(code) });

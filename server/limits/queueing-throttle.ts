@@ -5,10 +5,10 @@
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import { consume, TEN_MINUTES } from './consume-quota.ts';
-import type { CountTogether } from './shared-guess-counter.ts';
-import { Turns, type Counts, type Guest } from './throttle-queue.ts';
+import type { SharedGuessCounter } from './shared-guess-counter.ts';
+import { ThrottleQueue, type Counts, type Guest } from './throttle-queue.ts';
 
-export interface TurnLimitOptions {
+export interface ThrottleOptions {
   /** What counts within ten minutes and needs no turn: of one address, and of all. */
   readonly perAddress: number;
   readonly inAll: number;
@@ -17,17 +17,17 @@ export interface TurnLimitOptions {
   /** After what has had a turn and counts. */
   readonly pauseMs: number;
   /** Null: nobody else counts. */
-  readonly together: CountTogether | null;
+  readonly together: SharedGuessCounter | null;
 }
 
 export class QueueingThrottle {
-  readonly #options: TurnLimitOptions;
+  readonly #options: ThrottleOptions;
   readonly #clock: Clock;
   readonly #byAddress: RateLimiterMemory;
   readonly #inAll: RateLimiterMemory;
-  readonly #turns = new Map<string, Turns>();
+  readonly #turns = new Map<string, ThrottleQueue>();
 
-  constructor(options: TurnLimitOptions, clock: Clock) {
+  constructor(options: ThrottleOptions, clock: Clock) {
     this.#options = options;
     this.#clock = clock;
     this.#byAddress = new RateLimiterMemory({ points: options.perAddress, duration: TEN_MINUTES });
@@ -72,8 +72,8 @@ export class QueueingThrottle {
     if (all > own) await limiter.penalty(key, all - own);
   }
 
-  #turnsFor(kind: string): Turns {
-    const turns = this.#turns.get(kind) ?? new Turns(this.#clock, this.#options.pauseMs);
+  #turnsFor(kind: string): ThrottleQueue {
+    const turns = this.#turns.get(kind) ?? new ThrottleQueue(this.#clock, this.#options.pauseMs);
     this.#turns.set(kind, turns);
     return turns;
   }

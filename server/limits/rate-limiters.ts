@@ -2,8 +2,8 @@
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import { blocked, consume, TEN_MINUTES } from './consume-quota.ts';
-import type { CountTogether } from './shared-guess-counter.ts';
-import { KnownCodes } from './codes-in-use-by-address.ts';
+import type { SharedGuessCounter } from './shared-guess-counter.ts';
+import { GuessLimitExemptions } from './guess-limit-exemptions.ts';
 import type { Limits } from './limits.ts';
 import { QueueingThrottle } from './queueing-throttle.ts';
 import { WriteAllowance } from './write-allowance.ts';
@@ -16,7 +16,7 @@ const UNLIMITED = Number.MAX_SAFE_INTEGER;
 
 export interface RateLimits {
   readonly codes: QueueingThrottle;
-  readonly known: KnownCodes;
+  readonly known: GuessLimitExemptions;
   /** Of classes, and the password of the server. People choose them, so they are tried out more slowly. */
   readonly passphrases: QueueingThrottle;
   /** Of rooms, of classes, and of attempts at assignments. */
@@ -42,7 +42,7 @@ export interface Tally {
 }
 
 /** `together`: guesses are counted with other servers. */
-export function newRateLimits(limits: Limits, clock: Clock, together: CountTogether | null = null): RateLimits {
+export function newRateLimits(limits: Limits, clock: Clock, together: SharedGuessCounter | null = null): RateLimits {
   const countedAs = (name: string) => together && ((key: string) => together(`${name} ${key}`));
   const sent = new RateLimiterMemory({ points: FORKS_AT_ONCE * limits.forkBytes, duration: FORKS_SECONDS });
   const codes = {
@@ -68,7 +68,7 @@ export function newRateLimits(limits: Limits, clock: Clock, together: CountToget
   };
   return {
     codes: new QueueingThrottle(codes, clock),
-    known: new KnownCodes(clock),
+    known: new GuessLimitExemptions(clock),
     passphrases: new QueueingThrottle(passphrases, clock),
     openings: new QueueingThrottle(openings, clock),
     writes: new WriteAllowance(limits, clock),

@@ -9,9 +9,9 @@ import { TEN_MINUTES } from './consume-quota.ts';
 import type { Limits } from './limits.ts';
 
 /** Adds one. Resolves to what all servers have counted, or 0 where nobody knows. */
-export type CountTogether = (key: string) => Promise<number>;
+export type SharedGuessCounter = (key: string) => Promise<number>;
 
-export function sharedGuessCounter(database: string, { databaseMs }: Pick<Limits, 'databaseMs'>): CountTogether {
+export function sharedGuessCounter(database: string, { databaseMs }: Pick<Limits, 'databaseMs'>): SharedGuessCounter {
   const pool = new Pool({
     connectionString: database,
     max: 1,

@@ -21,7 +21,7 @@ interface Waiting {
   readonly go: (hasTurn: boolean) => void;
 }
 
-export class Turns {
+export class ThrottleQueue {
   readonly #clock: Clock;
   readonly #pauseMs: number;
   /** Who waits, by address. The first address has the next turn. */

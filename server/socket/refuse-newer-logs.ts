@@ -5,7 +5,11 @@ import type { SocketDeps } from './deps.ts';
 const MOST_HOMES = 10_000;
 
 /** This request has met a newer log. Anybody may name any home: it counts only where that log is of it. */
-export async function leaveToNewer(home: string, request: object, { classes, elsewhere }: SocketDeps): Promise<void> {
+export async function refuseNewerLogs(
+  home: string,
+  request: object,
+  { classes, elsewhere }: SocketDeps,
+): Promise<void> {
   const code = 'code' in request ? String(request.code) : null;
   if (code !== home && !(await isNewerClass(home, code, classes))) return;
   if (elsewhere.size >= MOST_HOMES) elsewhere.clear();

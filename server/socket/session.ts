@@ -12,7 +12,7 @@ import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
 import { canTakeMore } from './disconnect-slow-clients.ts';
 import type { SocketDeps } from './deps.ts';
-import { leaveToNewer } from './refuse-newer-logs.ts';
+import { refuseNewerLogs } from './refuse-newer-logs.ts';
 import { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
 import { classSubscriber, RoomSocket, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
@@ -179,7 +179,7 @@ export class Session implements RoomReader {
   #fail(name: RequestName, payload: object, respond: Acknowledge, error: unknown): void {
     if (error instanceof DamagedStream) respond(refused('damaged'));
     else if (error instanceof NewerStream) {
-      void leaveToNewer(String(this.#socket.handshake.query['home']), payload, this.deps).then(() => {
+      void refuseNewerLogs(String(this.#socket.handshake.query['home']), payload, this.deps).then(() => {
         respond(refused('moved'));
         this.#socket.conn.close();
       });

@@ -6,7 +6,7 @@ import { LOG_VERSION, NewerStream } from '../../shared/host/base/log-version.ts'
 import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
 import { groupsOf } from '../../shared/host/base/atomic-appends.ts';
 import { wallTime } from '../system/system-clock.ts';
-import { isSound, sumOf } from './row-checksum.ts';
+import { isSound, rowChecksum } from './row-checksum.ts';
 
 /**
  * Each stream once. The length in its head is the only lock: whoever comes second waits for the first, and finds another
@@ -137,7 +137,7 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
     const columns = columnsOf(sorted);
     const [, , , commands, lines] = columns;
     const sums = sorted.map(({ stream, after }, i) =>
-      sumOf({ stream, after, commands: commands[i] ?? '', lines: lines[i] ?? '' }),
+      rowChecksum({ stream, after, commands: commands[i] ?? '', lines: lines[i] ?? '' }),
     );
     const quiet = sorted.map((one) => one.quiet === true);
     const values = [...columns, sums, quiet, wallTime(), version];

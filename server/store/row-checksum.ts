@@ -10,13 +10,13 @@ export interface Row {
   readonly sum: number | null;
 }
 
-export function sumOf({ stream, after, commands, lines }: Omit<Row, 'sum'>): number {
+export function rowChecksum({ stream, after, commands, lines }: Omit<Row, 'sum'>): number {
   return crc32(`${stream}\n${after}\n${commands}\n${lines}`);
 }
 
 /** Where damage has made bytes of a text, they are read as that text. A row without a check is believed as long as its lines are JSON. */
 export function isSound(row: Row): boolean {
-  return row.sum === null ? String(row.lines).split('\n').every(isJson) : row.sum === sumOf(row);
+  return row.sum === null ? String(row.lines).split('\n').every(isJson) : row.sum === rowChecksum(row);
 }
 
 function isJson(line: string): boolean {
@@ -45,12 +45,13 @@ export interface Name {
   readonly sum?: number | null;
 }
 
-export const sumOfHead = ({ stream, length, last, at }: Head): number => crc32(`${stream}\n${length}\n${last}\n${at}`);
-export const sumOfName = ({ stream, member, name }: Name): number => crc32(`${stream}\n${member}\n${name}`);
+export const headChecksum = ({ stream, length, last, at }: Head): number =>
+  crc32(`${stream}\n${length}\n${last}\n${at}`);
+export const nameChecksum = ({ stream, member, name }: Name): number => crc32(`${stream}\n${member}\n${name}`);
 
-export const isSoundHead = (head: Head): boolean => fits(head.sum, sumOfHead(head), [head.stream]);
+export const isSoundHead = (head: Head): boolean => fits(head.sum, headChecksum(head), [head.stream]);
 export const isSoundName = (name: Name): boolean =>
-  fits(name.sum, sumOfName(name), [name.stream, name.member, name.name]);
+  fits(name.sum, nameChecksum(name), [name.stream, name.member, name.name]);
 
 /** Damage can make bytes of a text. They have the same sum. */
 function fits(kept: number | null | undefined, sum: number, texts: readonly unknown[]): boolean {

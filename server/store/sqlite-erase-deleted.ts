@@ -5,7 +5,7 @@
 import type Database from 'better-sqlite3';
 import { WAITING_MS } from './sqlite-file.ts';
 
-export interface Sweeper {
+export interface Eraser {
   /** Something was deleted or replaced: within a minute no byte of it is left. */
   readonly soon: () => void;
   readonly stop: () => void;
@@ -19,7 +19,7 @@ const STEP_MS = 5;
 const ROWS = 150;
 const PAGES = 50;
 
-export function sweeperOf(db: Database.Database): Sweeper {
+export function eraserOf(db: Database.Database): Eraser {
   const dropped = db.prepare<[], { id: number; stream: string }>('SELECT id, stream FROM dropped');
   const row = db.prepare<[number, string], { prev: number | null }>('SELECT prev FROM log WHERE id = ? AND stream = ?');
   const dropRow = db.prepare<[number]>('DELETE FROM log WHERE id = ?');

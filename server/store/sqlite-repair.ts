@@ -6,7 +6,7 @@ import { existsSync, renameSync, rmSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import { rowsInPages } from './sqlite-salvage-rows.ts';
 import { openSqliteFile, VERSION } from './sqlite-file.ts';
-import { isSoundHead, isSoundName, sumOfHead, type Head, type Name, type Row } from './row-checksum.ts';
+import { isSoundHead, isSoundName, headChecksum, type Head, type Name, type Row } from './row-checksum.ts';
 import { wallDate, wallTime } from '../system/system-clock.ts';
 
 interface Place {
@@ -18,7 +18,7 @@ const linesIn = ({ lines }: Row): number => lines.split('\n').length;
 const keyOf = (stream: string, after: number, end: number): string => `${after} ${end} ${stream}`;
 
 /** Where the broken file is kept; null where the file is in order. To look takes about two seconds for a gigabyte. */
-export function mendFile(file: string): string | null {
+export function repairFile(file: string): string | null {
   if (!existsSync(file)) return null;
   const broken = new Database(file);
   let heads: ReturnType<typeof allOf<Head>>;
@@ -125,7 +125,7 @@ function write(
         places.set(keyOf(stream, after, end), { id, prev: i === 0 ? null : id - 1 });
       });
       const last = parts.length === 0 ? 0 : id;
-      addHead.run(stream, length, last, at, sumOfHead({ stream, length, last, at }));
+      addHead.run(stream, length, last, at, headChecksum({ stream, length, last, at }));
     }
     for (const row of rowsInPages(broken)) {
       const key = keyOf(row.stream, row.after, row.after + linesIn(row));

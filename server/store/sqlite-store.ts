@@ -6,15 +6,15 @@ import {
   isSound,
   isSoundHead,
   isSoundName,
-  sumOf,
-  sumOfHead,
-  sumOfName,
+  rowChecksum,
+  headChecksum,
+  nameChecksum,
   type Head,
   type Name,
   type Row,
 } from './row-checksum.ts';
 import { openSqliteFile } from './sqlite-file.ts';
-import { sweeperOf } from './sqlite-erase-deleted.ts';
+import { eraserOf } from './sqlite-erase-deleted.ts';
 import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
 import { appendInGroups } from '../../shared/host/base/atomic-appends.ts';
 
@@ -29,7 +29,7 @@ const damaged = (stream: string, what: string) => new DamagedStream(stream, `str
 
 export function sqliteStore(file: string, now: () => number = wallTime): Store {
   const db = openSqliteFile(file);
-  const sweeper = sweeperOf(db);
+  const sweeper = eraserOf(db);
   const head = db.prepare<[string], Required<Head>>('SELECT * FROM heads WHERE stream = ?');
   const setHead = db.prepare<[string, number, number, number, number]>(
     `INSERT INTO heads (stream, length, last, at, sum) VALUES (?, ?, ?, ?, ?)
@@ -43,7 +43,7 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
   const names = db.prepare<[string], Name>('SELECT * FROM names WHERE stream = ?');
   const addName = db.prepare<[string, string, string, number]>('INSERT OR REPLACE INTO names VALUES (?, ?, ?, ?)');
   const setName = (stream: string, member: string, name: string) =>
-    addName.run(stream, member, name, sumOfName({ stream, member, name }));
+    addName.run(stream, member, name, nameChecksum({ stream, member, name }));
   const forgetName = db.prepare<[string, string]>('DELETE FROM names WHERE stream = ? AND member = ?');
 
   const drop = db.prepare<[number, string]>('INSERT OR REPLACE INTO dropped VALUES (?, ?)');
@@ -57,9 +57,16 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
     const found = head.get(stream);
     if ((found?.length ?? 0) !== after) return 'stale';
     const said = { stream, after, commands: commands.join(' '), lines: lines.join('\n') };
-    const { lastInsertRowid } = addRow.run(stream, after, found?.last ?? null, said.commands, said.lines, sumOf(said));
+    const { lastInsertRowid } = addRow.run(
+      stream,
+      after,
+      found?.last ?? null,
+      said.commands,
+      said.lines,
+      rowChecksum(said),
+    );
     const [length, last, at] = [after + lines.length, Number(lastInsertRowid), quiet && found ? usedAt(found) : now()];
-    setHead.run(stream, length, last, at, sumOfHead({ stream, length, last, at }));
+    setHead.run(stream, length, last, at, headChecksum({ stream, length, last, at }));
     return 'kept';
   }
 

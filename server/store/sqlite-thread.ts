@@ -3,38 +3,38 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { Store } from '../../shared/host/base/store.ts';
 import { channelTo } from '../system/thread-channel.ts';
-import { mendFile } from './sqlite-repair.ts';
+import { repairFile } from './sqlite-repair.ts';
 import { sqliteStore } from './sqlite-store.ts';
-import { partsOf, type Part } from './stream-chunks.ts';
+import { chunksOf, type Chunk } from './stream-chunks.ts';
 import { packed } from './thread-error.ts';
 
 export interface StoreThread extends Omit<Store, 'read'> {
   /** Where the damaged file is kept, if this one had to be mended. */
   readonly broken: () => string | null;
   /** Begins to read. The caller chooses the number `reading`. Null: there are no lines. */
-  readonly firstPart: (stream: string, after: number | undefined, reading: number) => Promise<Part | null>;
-  readonly nextPart: (reading: number) => Part | null;
+  readonly firstChunk: (stream: string, after: number | undefined, reading: number) => Promise<Chunk | null>;
+  readonly nextChunk: (reading: number) => Chunk | null;
 }
 
 function open(file: string): StoreThread {
-  const broken = mendFile(file);
+  const broken = repairFile(file);
   const { read, ...store } = sqliteStore(file);
-  const readings = new Map<number, Generator<Part, undefined>>();
+  const readings = new Map<number, Generator<Chunk, undefined>>();
 
-  function nextPart(reading: number): Part | null {
-    const part = readings.get(reading)?.next().value ?? null;
-    if (part?.isLast !== false) readings.delete(reading);
-    return part;
+  function nextChunk(reading: number): Chunk | null {
+    const chunk = readings.get(reading)?.next().value ?? null;
+    if (chunk?.isLast !== false) readings.delete(reading);
+    return chunk;
   }
 
   return {
     ...store,
     broken: () => broken,
-    firstPart: async (stream, after, reading) => {
-      readings.set(reading, partsOf(await read(stream, after)));
-      return nextPart(reading);
+    firstChunk: async (stream, after, reading) => {
+      readings.set(reading, chunksOf(await read(stream, after)));
+      return nextChunk(reading);
     },
-    nextPart,
+    nextChunk,
   };
 }
 

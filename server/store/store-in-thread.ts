@@ -33,12 +33,13 @@ export async function storeInThread(
   worker.on('exit', () => end(new Error('the thread of the store is gone')));
 
   let readings = 0;
-  /** Asks for one part after another, so that the server goes on between them. */
+  /** Asks for one chunk after another, so that the server goes on between them. */
   async function read(stream: string, after?: number): Promise<readonly Stretch[]> {
     const reading = (readings += 1);
     const stretches: Stretch[] = [];
-    let part = await thread.firstPart(stream, after, reading);
-    for (; part !== null; part = part.isLast ? null : await thread.nextPart(reading)) stretches.push(stretchOf(part));
+    let chunk = await thread.firstChunk(stream, after, reading);
+    for (; chunk !== null; chunk = chunk.isLast ? null : await thread.nextChunk(reading))
+      stretches.push(stretchOf(chunk));
     return stretches;
   }
 

@@ -2,7 +2,7 @@
 import type { Stretch } from '../../shared/host/base/store.ts';
 
 /** Many stretches in one. */
-export interface Part {
+export interface Chunk {
   readonly after: number;
   readonly lines: string;
   readonly commands: string;
@@ -10,14 +10,14 @@ export interface Part {
 }
 
 /** Characters. */
-const PART = 512 * 1024;
+const CHUNK_SIZE = 512 * 1024;
 
-export function* partsOf(stretches: readonly Stretch[]): Generator<Part, undefined> {
+export function* chunksOf(stretches: readonly Stretch[]): Generator<Chunk, undefined> {
   for (let i = 0; i < stretches.length;) {
     const after = stretches[i]?.after ?? 0;
     const lines: string[] = [];
     const commands: string[] = [];
-    for (let size = 0; size < PART && i < stretches.length; i += 1) {
+    for (let size = 0; size < CHUNK_SIZE && i < stretches.length; i += 1) {
       const stretch = stretches[i];
       const text = stretch?.lines.join('\n') ?? '';
       lines.push(text);
@@ -28,6 +28,6 @@ export function* partsOf(stretches: readonly Stretch[]): Generator<Part, undefin
   }
 }
 
-export function stretchOf({ after, lines, commands }: Part): Stretch {
+export function stretchOf({ after, lines, commands }: Chunk): Stretch {
   return { after, lines: lines.split('\n'), commands: commands === '' ? [] : commands.split(' ') };
 }

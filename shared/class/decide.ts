@@ -19,22 +19,22 @@ const refuse = (code: ClassRefusal): ClassDecision => ({ ok: false, code });
 export const MOST_LESSONS = 20;
 
 /** How many new rooms a command needs: as many codes must come with it. */
-export function newRoomsFor(state: ClassState, command: ClassCommand, around: Around): number {
+export function newRoomsFor(state: ClassState, command: ClassCommand, context: DecisionContext): number {
   if (command.type === 'step') {
     if (state.plan.at !== command.from) return 0;
-    const commands = commandsFor(state, command.to, around.playing.size > 0);
+    const commands = commandsFor(state, command.to, context.playing.size > 0);
     const seating = commands.findIndex(({ type }) => type === 'seat');
     const [seat] = commands.slice(seating);
     // As the class is once all is done that comes before it.
-    const { now } = carriedOut(state, commands.slice(0, seating), around);
-    return seating === -1 || seat === undefined ? 0 : newRoomsFor(now, seat, around);
+    const { now } = carriedOut(state, commands.slice(0, seating), context);
+    return seating === -1 || seat === undefined ? 0 : newRoomsFor(now, seat, context);
   }
   if (command.type !== 'seat') return 0;
   return newRooms(toSeat(state, command.all).length, boardsOf(state, command.all), seatingRules(state));
 }
 
 /** What a class is decided with: how its rooms stand. */
-export interface Around {
+export interface DecisionContext {
   /** The codes of rooms that were opened for this command, `newRoomsFor` of them. */
   readonly fresh: readonly string[];
   /** Rooms where a game is on. */
@@ -47,8 +47,8 @@ export interface Around {
   readonly now: number;
 }
 
-export function decideClass(state: ClassState, command: ClassCommand, around: Around): ClassDecision {
-  const { playing } = around;
+export function decideClass(state: ClassState, command: ClassCommand, context: DecisionContext): ClassDecision {
+  const { playing } = context;
   switch (command.type) {
     case 'settle':
       return playing.size > 0 ? refuse('game-on') : done({ type: 'settled', settings: command.settings });
@@ -57,7 +57,7 @@ export function decideClass(state: ClassState, command: ClassCommand, around: Ar
     case 'keep':
       return done(...(state.keepDays === command.days ? [] : [{ type: 'kept', days: command.days } as const]));
     case 'seat':
-      return seat(state, command.all, around);
+      return seat(state, command.all, context);
     case 'move':
       return move(state, command.student, command.place);
     case 'swap':
@@ -72,7 +72,7 @@ export function decideClass(state: ClassState, command: ClassCommand, around: Ar
     case 'next-round':
       return playing.size > 0 ? refuse('game-on') : nextRound(state, command.rotate);
     case 'freeze':
-      return freeze(state, command.rooms, around);
+      return freeze(state, command.rooms, context);
     case 'keep-lesson': {
       const { lesson } = command;
       const full = state.lessons.size >= MOST_LESSONS && !state.lessons.has(lesson.id);
@@ -98,9 +98,9 @@ export function decideClass(state: ClassState, command: ClassCommand, around: Ar
       );
     }
     case 'show':
-      return show(state, around);
+      return show(state, context);
     case 'thaw':
-      return thaw(state, around);
+      return thaw(state, context);
     case 'plan':
       return state.plan.at < command.steps.length
         ? done({ type: 'planned', steps: command.steps })
@@ -108,7 +108,7 @@ export function decideClass(state: ClassState, command: ClassCommand, around: Ar
     case 'step': {
       // Pressed on two pages at once, or twice, it is one step.
       if (state.plan.at !== command.from) return done();
-      return command.to in state.plan.steps ? takeStep(state, command.to, around) : refuse('unknown-step');
+      return command.to in state.plan.steps ? takeStep(state, command.to, context) : refuse('unknown-step');
     }
     case 'hold-wall':
       return done(...(state.plan.held === command.scene ? [] : [{ type: 'wall-held', scene: command.scene } as const]));
@@ -194,21 +194,21 @@ function arrive(state: ClassState, token: string): ClassDecision {
   return place === undefined ? done(arrived) : done(arrived, { type: 'placed', student, place });
 }
 
-function takeStep(state: ClassState, to: number, around: Around): ClassDecision {
-  const commands = commandsFor(state, to, around.playing.size > 0);
-  const { events, asked } = carriedOut(state, commands, around);
+function takeStep(state: ClassState, to: number, context: DecisionContext): ClassDecision {
+  const commands = commandsFor(state, to, context.playing.size > 0);
+  const { events, asked } = carriedOut(state, commands, context);
   // Nobody can be asked once all games are over: the class goes on to what comes after the question.
   const step = state.plan.steps[to]?.kind === 'ask' && !asked && to + 1 in state.plan.steps ? to + 1 : to;
   // One step alone: it leads on from a question that is open, too.
-  return done(...events.filter(({ type }) => type !== 'stepped'), { type: 'stepped', step, at: around.now });
+  return done(...events.filter(({ type }) => type !== 'stepped'), { type: 'stepped', step, at: context.now });
 }
 
 /** One command after the other. What is refused has nothing to do, and the others go on. */
-function carriedOut(state: ClassState, commands: readonly ClassCommand[], around: Around) {
+function carriedOut(state: ClassState, commands: readonly ClassCommand[], context: DecisionContext) {
   const events: ClassEvent[] = [];
   let now = state;
   for (const command of commands) {
-    const decision = decideClass(now, command, around);
+    const decision = decideClass(now, command, context);
     if (!decision.ok) continue;
     events.push(...decision.events);
     now = decision.events.reduce(evolveClass, now);
@@ -255,7 +255,7 @@ function boardsOf({ rooms, students, settings }: ClassState, all: boolean): read
   }));
 }
 
-function seat(state: ClassState, all: boolean, { fresh, playing }: Around): ClassDecision {
+function seat(state: ClassState, all: boolean, { fresh, playing }: DecisionContext): ClassDecision {
   if (askThatIsOn(state)) return refuse('frozen');
   if (all && playing.size > 0) return refuse('game-on');
   const students = toSeat(state, all);
@@ -346,7 +346,7 @@ function nextRound(state: ClassState, rotate: boolean): ClassDecision {
 }
 
 /** What is true is no secret once the games are over. Until then the last orders are given. */
-function show(state: ClassState, { playing }: Around): ClassDecision {
+function show(state: ClassState, { playing }: DecisionContext): ClassDecision {
   const ask = askThatIsOn(state);
   if (ask === null) return refuse('not-frozen');
   if (ask.rooms.every((room) => !playing.has(room))) return done({ type: 'shown', ask: ask.number });
@@ -354,7 +354,7 @@ function show(state: ClassState, { playing }: Around): ClassDecision {
 }
 
 /** Where the class goes on without the answers, it plays on, and the plan has the question before it again. */
-function thaw(state: ClassState, { now }: Around): ClassDecision {
+function thaw(state: ClassState, { now }: DecisionContext): ClassDecision {
   const ask = askThatIsOn(state);
   if (ask === null) return refuse('not-frozen');
   const { steps, at } = state.plan;
@@ -365,7 +365,7 @@ function thaw(state: ClassState, { now }: Around): ClassDecision {
   );
 }
 
-function freeze(state: ClassState, rooms: readonly string[], { truths, moments }: Around): ClassDecision {
+function freeze(state: ClassState, rooms: readonly string[], { truths, moments }: DecisionContext): ClassDecision {
   if (askThatIsOn(state)) return refuse('frozen');
   if (rooms.some((room) => !state.rooms.includes(room))) return refuse('not-in-class');
   const asked = [...new Set(rooms)].flatMap((room) => {

@@ -29,7 +29,12 @@ function loadOf<Item extends Room | Classroom>(registry: Registry<Item>) {
  * First goes what nobody has had open for longest. Then goes what the fewest have open, the largest first.
  * `isShort`: the memory is really running out. Nobody is disturbed because of an estimate alone.
  */
-export function shed(rooms: Registry<Room>, classes: Registry<Classroom>, bytes: number, isShort: boolean): void {
+export function evictFromMemory(
+  rooms: Registry<Room>,
+  classes: Registry<Classroom>,
+  bytes: number,
+  isShort: boolean,
+): void {
   const all = [...loadOf(rooms), ...loadOf(classes)];
   let over = all.reduce((sum, { weight }) => sum + weight, -bytes);
   if (over <= 0) return;

@@ -6,7 +6,7 @@ import { Classes } from './class/classes.ts';
 import type { HostDeps } from './base/deps.ts';
 import { handOver } from './hand-over.ts';
 import { deleteOld } from './retention.ts';
-import { shed } from './evict-from-memory.ts';
+import { evictFromMemory } from './evict-from-memory.ts';
 import { Forks } from './room/fork.ts';
 import { Rooms } from './room/rooms.ts';
 import { GroupCommit } from './base/group-commit.ts';
@@ -22,7 +22,7 @@ export interface Host {
   /** Takes out of memory what nobody has had open for a while. */
   readonly sweep: () => void;
   /** Takes rooms and classes out of memory until they need about so many bytes. Open ones go only if it `isShort`. */
-  readonly shed: (bytes: number, isShort: boolean) => void;
+  readonly evict: (bytes: number, isShort: boolean) => void;
   /** Drops what another host has written to meanwhile: whoever has it open connects again. */
   readonly dropBehind: () => Promise<void>;
   /** Deletes what is older than the limits say. Resolves to the names of the streams. */
@@ -75,8 +75,8 @@ export function createHost(deps: HostDeps): Host {
       rooms.sweep(limits.idleMinutes);
       classes.sweep(limits.idleMinutes);
     },
-    shed: (bytes, isShort) => {
-      shed(rooms, classes, bytes, isShort);
+    evict: (bytes, isShort) => {
+      evictFromMemory(rooms, classes, bytes, isShort);
     },
     dropBehind: async () => {
       const streams = [...rooms, ...classes].flatMap((one) => one.held().map(({ stream }) => stream));

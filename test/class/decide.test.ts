@@ -6,7 +6,7 @@ import {
   decideStudent,
   MOST_LESSONS,
   newRoomsFor,
-  type Around,
+  type DecisionContext,
   type ClassDecision,
 } from '../../shared/class/decide.ts';
 import type { ClassEvent, Guess, SeatPlace, GroundTruth } from '../../shared/class/events.ts';
@@ -28,7 +28,7 @@ const given = (...events: readonly ClassEvent[]): ClassState => [OPENED, ...even
 const TWO = [...arrived(1, 2, 3), roomed('R1'), placed('s1', at('R1', 'P1')), placed('s2', at('R1', 'A1'))];
 const TRUTH: GroundTruth = { chosen: [], open: true, known: [] };
 const FROZEN: ClassEvent = { type: 'frozen', ask: 1, rooms: ['R1'], truths: { R1: TRUTH } };
-const around = (fresh: readonly string[] = [], ...running: readonly string[]): Around => ({
+const around = (fresh: readonly string[] = [], ...running: readonly string[]): DecisionContext => ({
   fresh,
   playing: new Set(running),
   truths: Object.fromEntries(running.map((room) => [room, TRUTH])),

@@ -1,7 +1,7 @@
 /** The plan of a class: a step brings about what the instructor could do one by one. */
 import { describe, expect, test } from 'vitest';
 import type { ClassCommand } from '../../shared/class/commands.ts';
-import { decideClass, newRoomsFor, type Around } from '../../shared/class/decide.ts';
+import { decideClass, newRoomsFor, type DecisionContext } from '../../shared/class/decide.ts';
 import type { ClassEvent } from '../../shared/class/events.ts';
 import { MOST_STEPS, PLANS, sceneOf } from '../../shared/class/plan.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
@@ -12,7 +12,7 @@ const TRUTH = { chosen: [], open: true, known: [] };
 const HERE = [1, 2, 3].map((n): ClassEvent => ({ type: 'arrived', student: `s${n}`, token: `t${n}` }));
 const given = (...events: readonly ClassEvent[]): ClassState => [OPENED, ...events].reduce(evolveClass, NO_CLASS);
 
-const around = (fresh: readonly string[] = [], ...running: readonly string[]): Around => ({
+const around = (fresh: readonly string[] = [], ...running: readonly string[]): DecisionContext => ({
   fresh,
   playing: new Set(running),
   truths: Object.fromEntries(running.map((room) => [room, TRUTH])),

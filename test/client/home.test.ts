@@ -2,7 +2,7 @@
 import { Manager } from 'socket.io-client';
 import { expect, test, vi } from 'vitest';
 import { lookAt } from '../../client/net/join-requests.ts';
-import { lineTo } from '../../client/net/open-socket.ts';
+import { openSocket } from '../../client/net/open-socket.ts';
 import * as socket from '../../client/net/socket-interface.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { FakeLine } from './support/fake-socket.ts';
@@ -15,7 +15,7 @@ async function queryFor(code: string): Promise<unknown> {
       return this;
     });
   });
-  const line = lineTo(code);
+  const line = openSocket(code);
   return opened.finally(line.disconnect);
 }
 

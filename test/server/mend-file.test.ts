@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { mendFile } from '../../server/store/sqlite-repair.ts';
+import { repairFile } from '../../server/store/sqlite-repair.ts';
 import { openFolder } from '../../server/store/open-data-folder.ts';
 import { openWithConnection } from '../support/sqlite-connection.ts';
 import { append, linesOf } from '../support/store-contract.ts';
@@ -27,7 +27,7 @@ test.each([
     const number = page.pluck().get(...args) ?? 0;
     const size = Number(db.pragma('page_size', { simple: true }));
     await store.close();
-    expect(mendFile(file)).toBeNull();
+    expect(repairFile(file)).toBeNull();
     const bytes = readFileSync(file);
     bytes.fill(0xa5, (number - 1) * size, (number - 1) * size + 12);
     writeFileSync(file, bytes);
@@ -41,7 +41,7 @@ test.each([
     expect([...(await opened.names('long'))]).toEqual([['m1', '王小明']]);
     expect(await opened.commit([append('long', 1000)])).toEqual(['kept']);
     await opened.close();
-    expect(mendFile(file)).toBeNull();
+    expect(repairFile(file)).toBeNull();
     expect(readdirSync(folder).filter((name) => name.includes('damaged'))).toHaveLength(1);
   },
 );

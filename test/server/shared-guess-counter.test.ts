@@ -1,6 +1,6 @@
 /** What is guessed wrong at one server counts at the others that have its database. */
 import { expect, test } from 'vitest';
-import { sharedGuessCounter, type CountTogether } from '../../server/limits/shared-guess-counter.ts';
+import { sharedGuessCounter, type SharedGuessCounter } from '../../server/limits/shared-guess-counter.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { newRateLimits } from '../../server/limits/rate-limiters.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
@@ -26,7 +26,7 @@ function serverAt(address: string) {
   };
   const counting = sharedGuessCounter(address, TEST_LIMITS);
   let counted: readonly Promise<number>[] = [];
-  const together: CountTogether = (key) => {
+  const together: SharedGuessCounter = (key) => {
     const all = counting(key);
     counted = [...counted, all];
     return all;

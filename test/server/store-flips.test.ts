@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { mendFile } from '../../server/store/sqlite-repair.ts';
+import { repairFile } from '../../server/store/sqlite-repair.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import type { Store } from '../../shared/host/base/store.ts';
@@ -64,7 +64,7 @@ test(`seed ${SEED}: a byte is changed, in ${FLIPS} places: no changed word is be
     changed[place] = (changed[place] ?? 0) ^ chance.between(1, 255);
     writeFileSync(file, changed);
 
-    const broken = mendFile(file);
+    const broken = repairFile(file);
     if (broken !== null) rmSync(broken);
     const store = sqliteStore(file);
     const sound: string[] = [];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Turns, type Guest } from '../../server/limits/throttle-queue.ts';
+import { ThrottleQueue, type Guest } from '../../server/limits/throttle-queue.ts';
 import { fakeClock } from '../support/fake-clock.ts';
 
 const PAUSE_MS = 200;
@@ -9,7 +9,7 @@ const settled = () => new Promise<void>((resolve) => setImmediate(resolve));
 
 function guessing() {
   const clock = fakeClock();
-  const turns = new Turns(clock, PAUSE_MS);
+  const turns = new ThrottleQueue(clock, PAUSE_MS);
   const tried: string[] = [];
   const guess = (name: string, isRight: boolean, guest: Partial<Guest> = {}) => {
     const work = () => {
@@ -65,7 +65,7 @@ test('whoever is gone takes no turn', async () => {
 
 test('whoever is gone leaves the line, though others come first', async () => {
   const clock = fakeClock();
-  const turns = new Turns(clock, PAUSE_MS);
+  const turns = new ThrottleQueue(clock, PAUSE_MS);
   const guess = (counted: number, gone: boolean) =>
     turns.take(
       { address: 'school', counted, gone },

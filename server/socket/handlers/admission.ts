@@ -22,7 +22,7 @@ interface Claiming {
   readonly again: boolean;
 }
 
-export const CLAIM = {
+export const ADMISSION = {
   claim: async ({ deps, guest }, { code, name: raw, token, again }) => {
     const find = async () => (await deps.classes.find(code)) ?? openRoom(code, deps);
     const found = await guest.lookUp<Classroom | Room>(code, find, refused('unknown-room', { code }));

@@ -23,7 +23,7 @@ import type { ClassRooms } from './class-rooms.ts';
 import type { Classroom } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 
-export interface Wish {
+export interface AttemptRequest {
   readonly assignment: number;
   /** As it is kept. */
   readonly name: string;
@@ -45,7 +45,7 @@ export class Attempts {
   }
 
   /** Asked again with the same token, the answer lost, it is the same one. */
-  async begin({ assignment: number, name, role, tokenHash: token }: Wish): Promise<Attempt | Refused> {
+  async begin({ assignment: number, name, role, tokenHash: token }: AttemptRequest): Promise<Attempt | Refused> {
     const classroom = this.#classroom;
     const { rooms, wallTime } = this.#deps;
     if (attemptWith(classroom.state, token) === null) {

@@ -21,12 +21,12 @@ import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writ
 import { Attempts } from './attempts.ts';
 import { AdmissionRequests } from '../base/admission-requests.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type Who } from './class-presence.ts';
-import { roomsSnapshot, withoutBarred, type Decision } from './rooms-snapshot.ts';
+import { decisionContext, withoutBarred, type Decision } from './decision-context.ts';
 import { ClassNames } from './class-names.ts';
 import { ClassRooms } from './class-rooms.ts';
 import { retentionOf } from './retention-policy.ts';
 import type { ClassDeps } from './deps.ts';
-import { budgetOf, does, studies, teaches } from './log-budget-payers.ts';
+import { budgetOf, internalPayer, studentPayer, instructorPayer } from './log-budget-payers.ts';
 import { activityByGame } from './student-activity.ts';
 import { deskView, studentView } from './class-views.ts';
 
@@ -129,7 +129,7 @@ export class Classroom implements Running, StreamOwner {
   runInternal(command: InternalClassCommand, answer: Answer): void {
     this.#run(
       null,
-      does(command),
+      internalPayer(command),
       () => decideClassInternal(this.decided, command, this.#deps.limits.students),
       answer,
     );
@@ -181,7 +181,7 @@ export class Classroom implements Running, StreamOwner {
 
   async teach(id: string, command: ClassCommand, answer: Answer): Promise<void> {
     const own = `instructor:${id}`;
-    const payer = teaches(command);
+    const payer = instructorPayer(command);
     if (this.#writer.answerAtOnce(own, payer, answer)) return;
     const rooms = await this.#rooms.all();
     // Others may have been asked meanwhile.
@@ -190,20 +190,20 @@ export class Classroom implements Running, StreamOwner {
       for (const room of rooms) room.classControl.end();
     }
     // What is refused anyway opens no room.
-    const around = roomsSnapshot(rooms, [], this.now());
-    const first = decideClass(this.decided, command, around);
+    const context = decisionContext(rooms, [], this.now());
+    const first = decideClass(this.decided, command, context);
     if (!first.ok) {
       answer(refused(first.code));
       return;
     }
     const fresh: Room[] = [];
-    this.#writer.pay(payer, this.#rooms.sizeOfSettings(newRoomsFor(this.decided, command, around)));
+    this.#writer.pay(payer, this.#rooms.sizeOfSettings(newRoomsFor(this.decided, command, context)));
     // Somebody may arrive while a room is opened.
-    while (fresh.length < newRoomsFor(this.decided, command, around)) fresh.push(await this.#rooms.open());
+    while (fresh.length < newRoomsFor(this.decided, command, context)) fresh.push(await this.#rooms.open());
     const before = this.decided;
     const { gathered } = this;
     const decide = (): Decision => {
-      const decision = decideClass(this.decided, command, roomsSnapshot(rooms, fresh, this.now()));
+      const decision = decideClass(this.decided, command, decisionContext(rooms, fresh, this.now()));
       return withoutBarred(command, decision, this.decided, rooms);
     };
     // It may be asked, as was found above, and rooms are open for it: now it is only paid for.
@@ -225,7 +225,7 @@ export class Classroom implements Running, StreamOwner {
   study(student: Student, id: string, command: StudentCommand, answer: Answer): void {
     const own = `${student}:${id}`;
     const decide = (): Decision => decideStudent(this.decided, command, student);
-    this.#run(own, studies(command, student), decide, answer);
+    this.#run(own, studentPayer(command, student), decide, answer);
   }
 
   /** Null forgets the name, here and in every room. */

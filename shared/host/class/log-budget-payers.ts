@@ -35,15 +35,15 @@ export function budgetOf(
 }
 
 /** Null: nobody has to. */
-export function teaches({ type }: ClassCommand): Payer | null {
+export function instructorPayer({ type }: ClassCommand): Payer | null {
   return ENDS.has(type) ? null : INSTRUCTOR;
 }
 
-export function studies({ type }: StudentCommand, who: Student): Payer | null {
+export function studentPayer({ type }: StudentCommand, who: Student): Payer | null {
   return ENDS.has(type) ? null : { who };
 }
 
 /** What many people bring about, who may not be in the class yet: all of one kind together. */
-export function does({ type }: InternalClassCommand): Payer | null {
+export function internalPayer({ type }: InternalClassCommand): Payer | null {
   return ENDS.has(type) ? null : { who: type };
 }

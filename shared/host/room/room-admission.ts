@@ -7,7 +7,7 @@ import { AdmissionRequests } from '../base/admission-requests.ts';
 import type { Clock } from '../base/clock.ts';
 
 /** What the door needs of its room. */
-export interface DoorOwner {
+export interface AdmissionOwner {
   readonly state: RoomState;
   readonly names: ReadonlyMap<Member, string>;
   readonly presence: { readonly tabsOf: (member: Member) => number; readonly changed: () => void };
@@ -26,11 +26,11 @@ export interface Knock {
 /** Anybody can invent names, so only the latest wait. Whoever has to give way is noted again when they ask again. */
 const MOST_NEWCOMERS = 50;
 
-export class Door {
-  readonly #room: DoorOwner;
+export class RoomAdmission {
+  readonly #room: AdmissionOwner;
   readonly #claims: AdmissionRequests<Place>;
 
-  constructor(room: DoorOwner, clock: Clock) {
+  constructor(room: AdmissionOwner, clock: Clock) {
     this.#room = room;
     this.#claims = new AdmissionRequests(clock, () => {
       room.presence.changed();

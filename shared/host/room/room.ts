@@ -17,7 +17,7 @@ import type { Append } from '../base/store.ts';
 import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
 import { actorFor, toThePlayer } from './authorize.ts';
 import { ClassControl } from './class-control.ts';
-import { Door } from './room-admission.ts';
+import { RoomAdmission } from './room-admission.ts';
 import type { RoomDeps } from './deps.ts';
 import type { Game, ViewerKey } from './game.ts';
 import { UncommittedRoom, type PendingOwner, type RoomPast } from './uncommitted-room.ts';
@@ -42,7 +42,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
   readonly presence: RoomPresence;
   /** What its class does to it. */
   readonly classControl: ClassControl;
-  readonly door: Door;
+  readonly door: RoomAdmission;
   readonly #pending: UncommittedRoom;
   readonly #writer: StreamWriter;
   readonly #names: Map<Member, string>;
@@ -65,7 +65,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     this.#pending = new UncommittedRoom(this, past);
     this.classControl = new ClassControl(this, this.#pending);
     this.presence = new RoomPresence(this);
-    this.door = new Door(this, deps.clock);
+    this.door = new RoomAdmission(this, deps.clock);
     this.#pending.game?.hold();
     this.#pending.fillBots();
     this.#closeIfOver();

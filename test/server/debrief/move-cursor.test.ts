@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Audience } from '../../../server/socket/handlers/debrief-audience.ts';
-import { moveCursor } from '../../../server/socket/handlers/debrief-presenting.ts';
+import type { DebriefAccess } from '../../../server/socket/debrief-access.ts';
+import { moveCursor } from '../../../server/socket/handlers/debrief.ts';
 import { Presenter } from '../../../shared/host/base/debrief-presenter.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { DebriefCursor } from '../../../shared/wire/debrief.ts';
@@ -13,7 +13,7 @@ function leader() {
   const lookups = new Map<string, (reason: Refused | null) => void>();
   const subscriber = { led: () => undefined, followers: () => undefined };
   const presenter = new Presenter(fakeClock(), () => [subscriber]);
-  const audience: Audience = {
+  const audience: DebriefAccess = {
     presenter,
     subscriber,
     who: 'instructor',

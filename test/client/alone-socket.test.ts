@@ -1,7 +1,7 @@
 /** The line to the games of this browser: what the page asks comes to their worker once. */
 import { expect, test, vi } from 'vitest';
-import { aloneLine } from '../../client/net/alone-worker-socket.ts';
-import type { Asked, Hello } from '../../client/net/alone-worker-messages.ts';
+import { aloneSocket } from '../../client/net/alone-worker-socket.ts';
+import type { WorkerRequest, WorkerConnect } from '../../client/net/alone-worker-messages.ts';
 import { Connection } from '../../client/net/connection.svelte.ts';
 
 test('what is asked before the line is there is asked once', async () => {
@@ -10,8 +10,8 @@ test('what is asked before the line is there is asked once', async () => {
   vi.stubGlobal(
     'Worker',
     class extends EventTarget {
-      postMessage({ port }: Hello): void {
-        port.onmessage = ({ data }: MessageEvent<Asked | null>) => {
+      postMessage({ port }: WorkerConnect): void {
+        port.onmessage = ({ data }: MessageEvent<WorkerRequest | null>) => {
           if (data === null) return;
           asked.push(data.name);
           if (data.name === 'record') port.postMessage({ id: data.id, answer });
@@ -19,7 +19,7 @@ test('what is asked before the line is there is asked once', async () => {
       }
     },
   );
-  const connection = new Connection(aloneLine());
+  const connection = new Connection(aloneSocket());
   void connection.request('open', { name: 'Ann' });
   // Messages of a line come in their order.
   await connection.request('record', {});

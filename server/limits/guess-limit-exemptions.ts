@@ -4,7 +4,7 @@ import type { Clock } from '../../shared/host/base/clock.ts';
 /** A page that connects anew still finds its code known. */
 const LINGER_MS = 60_000;
 
-export class KnownCodes {
+export class GuessLimitExemptions {
   readonly #clock: Clock;
   /** By address and code: how many connections use it. */
   readonly #users = new Map<string, number>();

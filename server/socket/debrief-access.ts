@@ -1,16 +1,16 @@
 /** Who is shown a debrief: everyone in a class, or in one room. */
-import { findGame } from '../../../shared/class/state.ts';
-import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import type { DebriefSubscriber, Presenter } from '../../../shared/host/base/debrief-presenter.ts';
-import { questionResults } from '../../../shared/host/class/question-results.ts';
-import type { DebriefAsk } from '../../../shared/wire/debrief.ts';
-import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import type { SocketDeps } from '../deps.ts';
-import type { RoomPlace } from '../../../shared/host/requests/entered-rooms.ts';
-import type { ClassPlace, Session } from '../session.ts';
+import { findGame } from '../../shared/class/state.ts';
+import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
+import type { DebriefSubscriber, Presenter } from '../../shared/host/base/debrief-presenter.ts';
+import { questionResults } from '../../shared/host/class/question-results.ts';
+import type { DebriefAsk } from '../../shared/wire/debrief.ts';
+import { refused, type Refused } from '../../shared/wire/refusal.ts';
+import type { SocketDeps } from './deps.ts';
+import type { RoomPlace } from '../../shared/host/requests/entered-rooms.ts';
+import type { ClassPlace, Session } from './session.ts';
 
 /** The audience, as one of those who are in it has to do with it. */
-export interface Audience {
+export interface DebriefAccess {
   readonly presenter: Presenter;
   readonly subscriber: DebriefSubscriber;
   /** A pseudonym. */
@@ -25,14 +25,14 @@ export interface Audience {
 }
 
 /** Of the class, unless a room is named, or this socket is in no class. Null for whoever has entered neither. */
-export function audienceOf(session: Session, room: string | undefined): Audience | null {
-  if (room === undefined && session.class !== null) return audienceInClass(session.class, session.deps);
+export function debriefAccessOf(session: Session, room: string | undefined): DebriefAccess | null {
+  if (room === undefined && session.class !== null) return accessInClass(session.class, session.deps);
   const place = session.places.in(room);
-  return place && audienceInRoom(place, session.deps);
+  return place && accessInRoom(place, session.deps);
 }
 
 /** The game that was played in it last is shown, by its host. */
-function audienceInRoom({ room, subscriber }: RoomPlace, { classes, verdicts }: SocketDeps): Audience {
+function accessInRoom({ room, subscriber }: RoomPlace, { classes, verdicts }: SocketDeps): DebriefAccess {
   const { member } = subscriber;
   const hosts = member === room.state.host;
   return {
@@ -55,7 +55,7 @@ function audienceInRoom({ room, subscriber }: RoomPlace, { classes, verdicts }: 
 }
 
 /** Any game of the class that is over is shown, by its instructor. */
-function audienceInClass({ classroom, subscriber }: ClassPlace, { verdicts }: SocketDeps): Audience {
+function accessInClass({ classroom, subscriber }: ClassPlace, { verdicts }: SocketDeps): DebriefAccess {
   const { who } = subscriber;
   const teaches = who === INSTRUCTOR;
   return {

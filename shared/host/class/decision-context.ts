@@ -1,6 +1,6 @@
 /** How the rooms of a class stand as it decides: what it needs to know of them, and what they do not let it do. */
 import type { ClassCommand } from '../../class/commands.ts';
-import type { Around, ClassDecision } from '../../class/decide.ts';
+import type { DecisionContext, ClassDecision } from '../../class/decide.ts';
 import type { ClassEvent, Moment, GroundTruth } from '../../class/events.ts';
 import type { ClassState } from '../../class/state.ts';
 import type { Room } from '../room/room.ts';
@@ -8,7 +8,7 @@ import type { Room } from '../room/room.ts';
 export type Decision = ClassDecision | { readonly ok: false; readonly code: 'seen-too-much' };
 
 /** `now`: in milliseconds since 1970. */
-export function roomsSnapshot(rooms: readonly Room[], fresh: readonly Room[], now: number): Around {
+export function decisionContext(rooms: readonly Room[], fresh: readonly Room[], now: number): DecisionContext {
   const truths: Record<string, GroundTruth> = {};
   const moments: Record<string, Moment> = {};
   for (const room of rooms) {

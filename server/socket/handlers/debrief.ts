@@ -3,7 +3,7 @@ import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { Handlers } from '../handler-types.ts';
 import type { Session } from '../session.ts';
-import { audienceOf, type Audience } from './debrief-audience.ts';
+import { debriefAccessOf, type DebriefAccess } from '../debrief-access.ts';
 
 export const DEBRIEF = {
   lead: inAudience(async (audience, { cursor }) => {
@@ -26,17 +26,17 @@ export const DEBRIEF = {
 } satisfies Partial<Handlers>;
 
 function inAudience<Payload extends { readonly room?: string }, Given>(
-  serve: (audience: Audience, payload: Payload) => Given,
+  serve: (audience: DebriefAccess, payload: Payload) => Given,
 ) {
   return (session: Session, payload: Payload): Given | Refused => {
-    const audience = audienceOf(session, payload.room);
+    const audience = debriefAccessOf(session, payload.room);
     return audience === null ? refused('not-entered') : serve(audience, payload);
   };
 }
 
 /** Null ends the debrief. Of two moves the one that was asked for later holds, however long the games are looked up. */
 export async function moveCursor(
-  { presenter, subscriber, mayNotLead, whyNotShown }: Audience,
+  { presenter, subscriber, mayNotLead, whyNotShown }: DebriefAccess,
   cursor: Requests['lead']['cursor'],
 ): Promise<Refused | null> {
   if (mayNotLead !== null) return mayNotLead;
