@@ -1,34 +1,57 @@
 /**
- * Which modules of the page share a file. Each file is a request, and costs a slow phone more than its length. A group takes all
- * that its modules import, unless a group before it has that.
+ * Says which modules of the page share a file. Each file is a request, and requests are slow on a phone.
+ * A group takes all imports of its modules, unless an earlier group has them.
  */
 import path from 'node:path';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { ROOT } from './command.ts';
 
+const HOME = 'pages/HomePage.svelte';
 const GAME = ['pages/RoomPage', 'pages/RoomPages', 'table/PlayerTable'];
 const REPLAY = ['pages/ReplayPage', 'pages/OpenSession'];
 
-/** These components, and all that they cannot do without. */
-function neededBy(components: readonly string[], graph: Rolldown.ChunkingContext): ReadonlySet<string> {
-  const found = new Set(components.map((name) => normalizePath(path.join(ROOT, 'client', `${name}.svelte`))));
+type Graph = Rolldown.ChunkingContext;
+type Modules = ReadonlySet<string>;
+
+const idOf = (file: string): string => normalizePath(path.join(ROOT, 'client', file));
+
+/** These files and their static imports, at any depth. */
+function neededBy(files: readonly string[], graph: Graph): Modules {
+  const found = new Set(files.map(idOf));
   for (const id of found) for (const other of graph.getModuleInfo(id)?.importedIds ?? []) found.add(other);
   return found;
 }
 
-/** A file for what each of these lists of components needs. */
-function group(name: string, ...lists: readonly (readonly string[])[]): Rolldown.CodeSplittingGroup {
-  let needs: readonly ReadonlySet<string>[] | null = null;
-  return {
-    name: (id, graph) => {
-      needs ??= lists.map((components) => neededBy(components, graph));
-      return needs.every((needed) => needed.has(id)) ? name : null;
-    },
-  };
+/** All modules that can be loaded without the home page. */
+function besideHome(graph: Graph): Modules {
+  const found = new Set([idOf('index.html')]);
+  for (const id of found) {
+    const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(id) ?? {};
+    for (const other of [...importedIds, ...dynamicallyImportedIds]) if (other !== idOf(HOME)) found.add(other);
+  }
+  return found;
 }
 
+/** A file for the modules that are in each of these sets. */
+function groupOf(name: string, setsIn: (graph: Graph) => readonly Modules[]): Rolldown.CodeSplittingGroup {
+  let sets: readonly Modules[] | null = null;
+  return { name: (id, graph) => ((sets ??= setsIn(graph)).every((set) => set.has(id)) ? name : null) };
+}
+
+/** A file for the modules that each of these lists of components needs. */
+const group = (name: string, ...lists: readonly (readonly string[])[]): Rolldown.CodeSplittingGroup =>
+  groupOf(name, (graph) =>
+    lists.map((components) =>
+      neededBy(
+        components.map((one) => `${one}.svelte`),
+        graph,
+      ),
+    ),
+  );
+
 export const chunkGroups = (): Rolldown.CodeSplittingGroup[] => [
-  { name: 'first', tags: ['$initial'] },
+  // The first file also has the parts that the home page shares with other pages.
+  groupOf('first', (graph) => [neededBy(['index.html', HOME], graph), besideHome(graph)]),
   // A game needs these four. The first page fetches them while nothing else is to do.
   group('rules', GAME, [...REPLAY, 'replay/why/WhyPanel']),
   group('lessons', GAME, ['pages/LessonPage']),
@@ -43,7 +66,7 @@ export const chunkGroups = (): Rolldown.CodeSplittingGroup[] => [
 
 /** Much of each of these files runs as soon as it has come. */
 const RUNS_AT_ONCE = [
-  ...['index', 'rules', 'room', 'table', 'records', 'diagram'],
+  ...['index', 'HomePage', 'rules', 'room', 'table', 'records', 'diagram'],
   ...['ReplayPage', 'OpenSession', 'ReplayDesk', 'WhyPanel', 'VerdictSheet'],
 ];
 

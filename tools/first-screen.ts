@@ -98,7 +98,10 @@ export async function writeFirstScreens(siteHome: string): Promise<void> {
       const first = await screen(built, server);
       writeFileSync(
         home,
-        page.replace('</head>', `${soon()}</head>`).replace('<div id="app"></div>', (app) => app + first),
+        page
+          .replace('<script', (script) => needed('', ['HomePage']) + script)
+          .replace('</head>', `${soon()}</head>`)
+          .replace('<div id="app"></div>', (app) => app + first),
       );
     }
   } finally {

@@ -5,11 +5,11 @@ import type { PageAddress } from '../../shared/wire/page-addresses.ts';
 import { nextTask } from './frame-queue.ts';
 import { latePage } from './late-page.svelte.ts';
 
-/** Most pages come as a file of their own, when their address is asked for. */
+/** Each page is a file of its own. It is fetched when its address is opened. */
 type LazyPage = () => Promise<{ readonly default: Component }>;
 
 /** `*`: any other address. */
-export type Pages = Record<PageAddress | '*', Component | LazyPage>;
+export type Pages = Record<PageAddress | '*', LazyPage>;
 
 let router: RouterApi<Pages>;
 /** The path of the page that is shown. */

@@ -1,7 +1,6 @@
 /** Which page each address shows. */
 import { comes } from '../browser/late-page.svelte.ts';
 import type { Pages } from '../browser/navigation.ts';
-import HomePage from './HomePage.svelte';
 
 /** On its way while a room is asked, or a class waits. Where it is shown, the page says what has not come. */
 function table(): void {
@@ -9,8 +8,7 @@ function table(): void {
 }
 
 export const PAGES: Pages = {
-  // Most come in here: it waits for nothing more.
-  '/': HomePage,
+  '/': () => comes(() => import('./HomePage.svelte')),
   '/judge': () => comes(() => import('./JudgePage.svelte')),
   '/lessons': () => comes(() => import('./LessonsPage.svelte')),
   '/lessons/:id': () => comes(() => import('./LessonPage.svelte')),

@@ -39,10 +39,10 @@ function whole(file: string, found = new Set<string>()): ReadonlySet<string> {
 const stem = (file: string): string => file.replace(/-[\w-]{8}\.\w+$/, '');
 
 /** The first page, and what a game needs: the first page fetches that while nothing else is to do (client/pages/ahead.ts). */
-const SOON = ['index', 'rules', 'lessons', 'room', 'table'];
+const SOON = ['HomePage', 'rules', 'lessons', 'room', 'table'];
 /** Whose sentences a file has, where that is not its own name. */
 const SAYS: Readonly<Record<string, readonly string[]>> = {
-  index: ['main'],
+  HomePage: ['main', 'HomePage'],
   room: ['RoomPage', 'RoomPages'],
   table: ['PlayerTable'],
 };
@@ -93,4 +93,10 @@ test('the first page, and each part that comes later, is light', () => {
 test('the first script begins with the line that lets Chromium compile it on its way', () => {
   const [, text] = [...texts].find(([name]) => stem(name) === 'index') ?? [];
   expect(text?.split('\n')[0]).toBe('//# allFunctionsCalledOnLoad');
+});
+
+test('each page is fetched by itself: no script needs the home page', () => {
+  const scripts = [...texts.keys()].filter((name) => name.endsWith('.js'));
+  const withHome = scripts.filter((name) => [...whole(name)].some((other) => stem(other) === 'HomePage'));
+  expect(withHome.map(stem)).toEqual(['HomePage']);
 });
