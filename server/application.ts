@@ -1,4 +1,4 @@
-/** The whole server without its process: dependencies go in, something that can be closed comes out. */
+/** Builds the whole server from its dependencies, without the process setup. The result can be closed. */
 import { roomStream } from '../shared/host/base/stream-names.ts';
 import { createServer, type Server as HttpServer } from 'node:http';
 import type { Socket as NetSocket } from 'node:net';
@@ -32,11 +32,11 @@ export interface ApplicationOptions {
   /** The folder of the built client. */
   readonly page: string;
   readonly config: Omit<Config, 'port' | 'data' | 'database' | 'logLevel'>;
-  /** Other servers may have the same store. */
+  /** True if other servers may use the same store. */
   readonly shared?: boolean;
-  /** They count guesses with this one. */
+  /** The guess counter that is shared with those servers. */
   readonly together?: SharedGuessCounter | null;
-  /** The newest that it speaks. A test has servers of two versions. */
+  /** The newest wire version that this server supports. A test runs servers of two versions. */
   readonly wireVersion?: number;
   readonly store: Store;
   readonly judge: JudgeGame;
@@ -46,24 +46,24 @@ export interface ApplicationOptions {
   readonly wallTime?: () => number;
   /** 0 ≤ x < 1, for the pace of bots. */
   readonly chance?: () => number;
-  /** Some of them are a test's own, such as the seed of a game. */
+  /** Overrides for tests, such as the seed of a game. */
   readonly ids?: Partial<Pick<Ids, 'code' | 'session' | 'seed'>>;
 }
 
 export interface Application {
   readonly http: HttpServer;
-  /** Answers what is under way, makes it durable, and stops. */
+  /** Answers pending requests, makes their writes durable, and stops. */
   readonly close: () => Promise<void>;
 }
 
 const SWEEP_MS = 60_000;
 const SHED_MS = 1000;
-/** What a character of a log takes while it is read. */
+/** Bytes of memory per character of a log while it is read. */
 const READING_BYTES = 4;
-/** Whoever comes back after a restart comes first. */
+/** Delays the first deletion, so that clients that reconnect after a restart are served first. */
 const FIRST_DELETE_MS = 3000;
 const DELETE_OLD_MS = 60 * 60_000;
-/** Who has not answered the farewell by then is asleep, or does not want to. */
+/** Time to wait for clients to acknowledge the close. After that, their connections are destroyed. */
 const FAREWELL_MS = 1000;
 
 export function createApplication(options: ApplicationOptions): Application {
@@ -103,7 +103,7 @@ export function createApplication(options: ApplicationOptions): Application {
   const http = createServer(
     createApp({ page, base, log, clientOf, metrics, showMetrics: config.metrics, healthy, ready, routes }),
   );
-  // A connection that has become a websocket is none of those that the server of http would close.
+  // Tracks all connections, because the HTTP server does not close those that were upgraded to WebSocket.
   const connections = new Set<NetSocket>();
   http.on('connection', (connection) => {
     connections.add(connection);
@@ -141,7 +141,7 @@ export function createApplication(options: ApplicationOptions): Application {
       },
     );
   };
-  // A server that is started every morning never runs for long.
+  // Also deletes soon after the start: a server that is started every morning never runs for long.
   const first = setTimeout(deleteOld, FIRST_DELETE_MS);
   first.unref();
   const deleting = setInterval(deleteOld, DELETE_OLD_MS);
@@ -165,7 +165,7 @@ export function createApplication(options: ApplicationOptions): Application {
       clearInterval(shedding);
       clearTimeout(first);
       clearInterval(deleting);
-      // What was asked before this moment is durable, and answered, before anything is cut.
+      // Earlier requests become durable and are answered before any connection is closed.
       await host.stop();
       await Promise.race([sockets.close(), later(FAREWELL_MS)]);
       for (const connection of connections) connection.destroy();

@@ -1,14 +1,14 @@
 #!/usr/bin/env node
-/** The command `three-armies`. Each option is a variable of the environment in another form, and is checked with those. */
+/** The `three-armies` command. Each option sets an environment variable, and is validated with the other variables. */
 import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
-// Not its parts: an old Node lacks some, and is to be told so.
+// No named imports: an old Node lacks some of them, and must still reach the version check.
 import util from 'node:util';
 import { nodeTrouble } from './system/node-version.mjs';
 import { packageRoot } from './system/package-root.ts';
 
-/** Not in the package: npm deletes what is there. */
+/** The data folder is outside the package, because npm deletes files there. */
 const DATA = path.join(homedir(), 'three-armies');
 
 const HELP = `three-armies serves the game to this machine and to its network.

@@ -1,6 +1,6 @@
 /**
- * What a server does whose games others may have as well. No server knows of the others: the log decides between them, and the
- * balancer in front says who goes where.
+ * Readiness and handover for a server that shares its store with other servers. The servers do not know each other. The
+ * log resolves conflicts between them, and the load balancer routes the clients.
  */
 import { ServerResponse, STATUS_CODES, type IncomingMessage } from 'node:http';
 import type { Log } from '../shared/host/base/deps.ts';
@@ -8,20 +8,20 @@ import type { Host } from '../shared/host/host.ts';
 import type { Sockets, SocketsOptions } from './socket/socket-server.ts';
 
 export interface ClusterReadiness {
-  /** Whoever comes may stay here. */
+  /** Whether this server accepts new clients. */
   readonly ready: () => boolean;
-  /** Everybody goes to the other servers, a few at a time. */
+  /** Hands all clients over to the other servers, a few at a time. */
   readonly leave: () => Promise<void>;
   readonly stop: () => void;
 }
 
-/** Who only reads never finds out that others have written: so often somebody looks. */
+/** Interval for checking the store for other servers' writes. A server that only reads would not notice them. */
 const LOOK_MS = 2000;
-/** After so long without the store, whoever is here is better off elsewhere. */
+/** After this long without the store, clients are disconnected so that they move to another server. */
 const PATIENCE_MS = 500;
 const BETWEEN_MS = 100;
 
-/** `elsewhere`: homes of which only a newer server can read everything. */
+/** `elsewhere`: rooms and classes with logs that only a newer server version can read. */
 export function clusterReadiness(
   host: Host,
   sockets: Sockets,
@@ -34,7 +34,7 @@ export function clusterReadiness(
   let troubledSince: number | null = null;
   const ready = (): boolean => !leaving && (troubledSince === null || performance.now() - troubledSince < PATIENCE_MS);
 
-  /** The status for whoever is to be served by another one; null: they may come in. */
+  /** The HTTP status that sends a client to another server. Null if the client is accepted. */
   const refusalOf = (url: string): 404 | 503 | null => {
     const said = new URL(url, 'http://here').searchParams;
     if (said.has('sid')) return null;
@@ -43,7 +43,7 @@ export function clusterReadiness(
     return isNewer || elsewhere.has(said.get('home') ?? '') ? 404 : null;
   };
 
-  // A balancer that hears this asks the next server. After a 503 it leaves this one alone for a while.
+  // After a refusal, the load balancer tries the next server. After a 503, it avoids this one for a while.
   sockets.engine.use((request: IncomingMessage, response: unknown, next: () => void) => {
     const status = refusalOf(request.url ?? '');
     if (status === null) next();
@@ -89,7 +89,7 @@ export function clusterReadiness(
   };
 }
 
-/** Engine.IO would hang up without a word. A balancer takes that for a dead server. */
+/** Engine.IO would close the socket without a response. A load balancer would then consider the server dead. */
 function refuseUpgrade({ socket }: IncomingMessage, status: number): void {
   socket.on('error', () => undefined);
   socket.write(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);

@@ -1,4 +1,4 @@
-/** What whoever starts the server may choose, by environment variables. A wrong one stops the start with a sentence. */
+/** Reads the server's settings from environment variables. An invalid value stops the start with an error message. */
 import path from 'node:path';
 import { basePathFrom } from './http/base-path.ts';
 import { limitsFrom, type Limits } from './limits/limits.ts';
@@ -12,17 +12,17 @@ export interface Config {
   readonly base: string;
   /** The folder of the database; ":memory:" keeps nothing. */
   readonly data: string;
-  /** The address of a PostgreSQL that has the games instead; null for the folder. Other servers may have it, too. */
+  /** The URL of a PostgreSQL database to use instead of the folder, or null. Other servers may share it. */
   readonly database: string | null;
   /** Further origins that pages may come from. */
   readonly origins: readonly string[];
-  /** Which proxies may say for whom they ask. */
+  /** The proxies that are trusted to report the client's address. */
   readonly trustsProxy: TrustsProxy;
   /** Who may read /metrics: nobody, this machine, everybody. */
   readonly metrics: 'off' | 'local' | 'all';
   readonly logLevel: string;
   readonly limits: Limits;
-  /** What whoever opens a class has to know; null where everyone may. */
+  /** The password for opening a class. Null if anyone may open one. */
   readonly classPassword: string | null;
 }
 
@@ -43,7 +43,7 @@ export function configFrom(env: NodeJS.ProcessEnv, root: string): Config {
     throw new Error('DATA is empty. Name a folder, or leave it out.');
   }
   const database = env['DATABASE_URL'] || null;
-  // It is not said: it may have a password in it.
+  // The error message omits the URL, because it may contain a password.
   if (database !== null && !(/^postgres(ql)?:/.test(database) && URL.canParse(database))) {
     throw new Error('DATABASE_URL must be an address such as postgresql://user:password@host:5432/name.');
   }

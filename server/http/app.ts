@@ -15,7 +15,7 @@ import { pageUnder } from './base-path.ts';
 export interface AppOptions {
   /** The folder of the built client. */
   readonly page: string;
-  /** The path under which the server stands. */
+  /** The base path of the server. */
   readonly base: string;
   readonly log: Logger;
   readonly clientOf: ClientOf;
@@ -24,18 +24,18 @@ export interface AppOptions {
   readonly showMetrics: 'off' | 'local' | 'all';
   /** Whether games can go on: false while the store cannot write. */
   readonly healthy: () => boolean;
-  /** Whether this server takes more people: false as well while it leaves them to others. */
+  /** Whether this server accepts new clients. It is also false while the server hands over to other servers. */
   readonly ready: () => boolean;
-  /** What is asked by plain requests beside the page. No log has them: they may carry secrets. */
+  /** The HTTP API routes. Their requests are not logged, because they may carry secrets. */
   readonly routes: Router;
 }
 
-/** Everything the page needs comes from here; nothing inline runs, and nothing else may frame or be fetched. */
+/** The content security policy. The page loads only from this server, runs nothing inline, and cannot be framed. */
 const POLICY = {
   defaultSrc: ["'none'"],
   scriptSrc: ["'self'"],
   styleSrc: ["'self'"],
-  // A picture that the page drew itself becomes an image on its way to a PNG file (client/diagram/png.ts).
+  // The PNG export loads the page's own drawing as a blob image (client/diagram/png.ts).
   imgSrc: ["'self'", 'blob:'],
   fontSrc: ["'self'"],
   connectSrc: ["'self'"],
@@ -92,7 +92,7 @@ export function createApp(options: AppOptions): Express {
   const html = async (file: string) => pageUnder(base, await readFile(path.join(page, file), 'utf8'));
   app.get([...PAGE_ADDRESSES], async (request, response) => {
     response.set('Cache-Control', 'no-cache').type('html');
-    // The home page is there before its script.
+    // The home page has its own HTML, so it shows before its script loads.
     response.send(await html(request.path === '/' ? 'index.html' : 'page.html'));
   });
 

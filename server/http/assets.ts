@@ -1,11 +1,11 @@
-/** The files under assets/. A whole class asks for the same ones at once, so each is compressed once and kept. */
+/** Serves the files under assets/. A whole class requests them at once, so each is compressed once and cached. */
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import type { RequestHandler } from 'express';
 
-/** The best comes first. Brotli's two highest levels would let the first reader wait. */
+/** In order of preference. Brotli's two highest levels would delay the first request. */
 const ENCODERS = {
   br: (content: Buffer) => promisify(brotliCompress)(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
   gzip: (content: Buffer) => promisify(gzip)(content, { level: 9 }),
@@ -16,7 +16,7 @@ const ENCODINGS = Object.keys(ENCODERS) as readonly (keyof typeof ENCODERS)[];
 /** Names carry a hash of the content, so a file never changes. */
 const FOR_A_YEAR = 'public, max-age=31536000, immutable';
 
-/** Only under the name that the folder lists: no path leads out of it, and no file is kept twice. */
+/** Accepts only names that the folder lists. This prevents path traversal and duplicate cache entries. */
 async function read(folder: string, name: string): Promise<Buffer> {
   if (!(await readdir(folder)).includes(name)) throw new Error(`No asset ${name}`);
   return readFile(path.join(folder, name));

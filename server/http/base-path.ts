@@ -1,4 +1,4 @@
-/** A server under a path of another one: https://example.org/paxos/. */
+/** Support for serving under a base path, such as https://example.org/paxos/. */
 import type { Server } from 'node:http';
 
 /** From BASE: "/paxos", or nothing for the root. */
@@ -8,7 +8,7 @@ export function basePathFrom(text: string): string {
   throw new Error(`BASE must be a path such as /paxos, not "${text}".`);
 }
 
-/** All that is asked of this server is asked as if it stood at the root, whether or not a proxy has taken the path away. */
+/** Strips the base path from each request URL. It works whether or not a proxy has already stripped it. */
 export function serveUnder(base: string, http: Server): void {
   if (base === '') return;
   for (const event of ['request', 'upgrade']) {
@@ -21,7 +21,7 @@ export function serveUnder(base: string, http: Server): void {
   }
 }
 
-/** The page's own files are built with addresses that begin with a dot. */
+/** Inserts the base path into the HTML. The build writes URLs that begin with a dot. */
 export function pageUnder(base: string, html: string): string {
   return html.replaceAll('="./', `="${base}/`).replace('<html', `<html data-base="${base}"`);
 }

@@ -1,4 +1,4 @@
-/** The secret that links are signed with: made when the first one is, and kept with all else that is durable. */
+/** The key that signs replay links. It is created on first use, and kept in the durable store. */
 import { randomBytes } from 'node:crypto';
 import type { Store } from '../../shared/host/base/store.ts';
 
@@ -11,7 +11,7 @@ interface Line {
   readonly key: string;
 }
 
-/** Asked again as long as it fails; then it is the same for good. */
+/** Caches the key after the first successful read. After a failure, the next call retries. */
 export function linkKeyIn(store: Pick<Store, 'read' | 'commit'>): () => Promise<LinkKey> {
   let known: Promise<LinkKey> | null = null;
   return () => {
@@ -28,7 +28,7 @@ async function read(store: Pick<Store, 'read' | 'commit'>): Promise<LinkKey> {
     const line = (await store.read(STREAM)).flatMap(({ lines }) => lines)[0];
     if (line !== undefined) return Buffer.from((JSON.parse(line) as Line).key, 'base64url');
     const made: Line = { key: randomBytes(32).toString('base64url') };
-    // Where another process was quicker, its key is the one.
+    // If another process wrote a key first, the next read returns that key.
     await store.commit([{ stream: STREAM, after: 0, lines: [JSON.stringify(made)], commands: [] }]);
   }
 }

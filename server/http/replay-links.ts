@@ -1,4 +1,4 @@
-/** Links to replays: what may be shared, the links themselves, and what they lead to. */
+/** Replay links: checks share rights, creates links and opens them. */
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import type { GameEvent } from '../../shared/game/events.ts';
 import { playerHeader, type GameHeader } from '../../shared/game/header.ts';
@@ -36,14 +36,14 @@ export interface Sharing {
 type Asking = ShareRequests['shares/offer'];
 type Rights = Omit<Offer, 'days'>;
 
-/** What this place may share of the game. */
+/** Returns the views of the game that this member may share. */
 export async function offerTo(asking: Asking, sharing: Sharing): Promise<Offer | Refused> {
   const rights = await rightsOf(asking, sharing);
   if ('ok' in rights) return rights;
   return { ...rights, days: SHARE_DAYS.filter((count) => count <= sharing.limits.linkDays) };
 }
 
-/** A link to that, where it is offered. */
+/** Creates a link, if the offer allows the requested view and duration. */
 export async function makeLink(wish: ShareRequests['shares'], sharing: Sharing): Promise<Link | Refused> {
   const offer = await offerTo(wish, sharing);
   if ('ok' in offer) return offer;
@@ -54,7 +54,7 @@ export async function makeLink(wish: ShareRequests['shares'], sharing: Sharing):
   return { link: linkFor({ session, seat, until }, await sharing.linkKey()), until };
 }
 
-/** What the link leads to, as it is kept now: a game that is deleted meanwhile is gone. */
+/** Reads the linked game from the store. Refuses if the game has been deleted since the link was made. */
 export async function openLink(link: string, { store, wallTime, clock, linkKey }: Sharing): Promise<Shared | Refused> {
   const grant = grantIn(link, await linkKey());
   if (grant === null) return refused('bad-link');
@@ -63,7 +63,7 @@ export async function openLink(link: string, { store, wallTime, clock, linkKey }
   const stretches = await store.read(sessionStream(session));
   const [head, ...lines] = stretches.flatMap((stretch) => stretch.lines);
   if (head === undefined) return refused('session-gone');
-  // Nobody looks through a second pair of eyes while the game is on.
+  // Nobody may see another view while the game is running.
   if (!isEnd(lines.at(-1))) return refused('game-on');
   if (seat === null) {
     let text = `${head}\n`;
@@ -87,7 +87,10 @@ async function rightsOf({ code, token, session }: Asking, sharing: Sharing): Pro
   return mayShare({ tokenHash, host: place.host }, room, (JSON.parse(head) as GameHeader).armies);
 }
 
-/** `room`: where the game was played; null where this class has no such game. Null for whoever has no place there. */
+/**
+ * Returns null if the token has no membership there. `room`: the room where the game was played, or null if this class
+ * has no such game.
+ */
 async function placeOf(
   code: string,
   tokenHash: string,
@@ -109,7 +112,7 @@ function isEnd(line = '{}'): boolean {
   return (JSON.parse(line) as Partial<GameEvent>).type === 'ended';
 }
 
-/** Whoever sat there is called as the seat is: a pseudonym of the room leads those who were in it to a name. */
+/** Replaces the player's pseudonym with the seat. Members of the room could map the pseudonym to a name. */
 function seatsOnly(line: string): string {
   const event = JSON.parse(line) as GameEvent;
   return event.type === 'seated' && event.player !== null ? JSON.stringify({ ...event, player: event.seat }) : line;

@@ -1,4 +1,4 @@
-/** Who may share what of a game: nobody more than they may see of it themselves, now that it is over. */
+/** Decides which views of a finished game a person may share. People may share only the views that they may see. */
 import { memberWith, type RoomState } from '../../shared/room/state.ts';
 import { seatsOf, type Seat } from '../../shared/paxos/seats.ts';
 import type { Offer } from '../../shared/wire/shares.ts';
@@ -9,10 +9,10 @@ export interface Asker {
   readonly host: boolean;
 }
 
-/** `room`: as it was last while this was its game. */
+/** `room`: the last state of the room while this game was its current game. */
 export function mayShare({ tokenHash, host }: Asker, room: RoomState, armies: number): Omit<Offer, 'days'> {
   const sight = room.held.get(tokenHash) ?? null;
-  // Who has played belongs to it, also after having gone on to the next room.
+  // A player still belongs to the room after moving on to the next room.
   const belongs = sight !== null || memberWith(room, tokenHash) !== null;
   if (room.phase === 'over' && (host || (room.released && belongs)))
     return { everything: true, seats: seatsOf(armies) };

@@ -1,4 +1,4 @@
-/** What a browser asks by a plain request, because it is too large for a socket or needs none. */
+/** HTTP routes for requests that are too large for a socket or need no socket. */
 import express, { Router, type ErrorRequestHandler, type Response } from 'express';
 import type { Logger } from 'pino';
 import * as v from 'valibot';
@@ -29,19 +29,19 @@ export interface RoutesOptions {
 
 interface Route<Payload, Data> {
   readonly schema: v.GenericSchema<unknown, Payload>;
-  /** The most that a request may have. */
+  /** The maximum size of a request. */
   readonly bytes: number;
-  /** Seconds until this address may ask for something so large; 0 when it may. */
+  /** Seconds until this address may send a request of this size. 0 if it may now. */
   readonly waitFor: (address: string, bytes: number) => Promise<number>;
-  /** It was served, where that is what counts. */
+  /** Counts a successful request, if the route's limit counts those. */
   readonly count?: (address: string) => Promise<unknown>;
   readonly serve: (payload: Payload, address: string) => Promise<Data | Refused>;
 }
 
-/** By name, so that whatever has passed one is known to be that request's payload. */
+/** Typed by request name, so that a validated payload has that request's type. */
 const SHARE_SCHEMAS: { readonly [Name in keyof ShareRequests]: v.GenericSchema<unknown, ShareRequests[Name]> } = SHARES;
 
-/** Characters of some 250 letters. Such a game is soon read, and never waits because others send large ones. */
+/** Characters in a game of about 250 letters. Such a game is quick to read, so the size rate limit skips it. */
 const USUAL_GAME = 128 * 1024;
 
 /** By refusal code; what is not listed is 400. */
@@ -68,7 +68,7 @@ export function createRoutes({ forks, share, rateLimits, limits, log, clientOf, 
     const { schema, bytes, waitFor, count, serve } = route;
     router.post(
       path,
-      // Both before a byte of it is read.
+      // Both checks run before the body is read.
       (request, response, next) => {
         if (isSameOrigin(request, origins)) next();
         else answer(response, refused('foreign-page'));
@@ -95,7 +95,7 @@ export function createRoutes({ forks, share, rateLimits, limits, log, clientOf, 
     schema: FORK,
     bytes: limits.forkBytes,
     count: rateLimits.forks.count,
-    // What a request says of its size costs nothing. As JSON a game is up to twice as long.
+    // The declared size consumes no quota. A game is up to twice as long when encoded as JSON.
     waitFor: async (address, size) =>
       (await rateLimits.forks.waitFor(address)) || (size > 2 * USUAL_GAME ? rateLimits.sendFork(address, 0) : 0),
     serve: async (payload, address) => {
@@ -135,7 +135,7 @@ export function createRoutes({ forks, share, rateLimits, limits, log, clientOf, 
     if (response.headersSent) next(error);
     else if (error.type === 'entity.too.large') answer(response, refused('too-large', { bytes: error.limit ?? bytes }));
     else if (error instanceof DamagedStream) answer(response, refused('damaged'));
-    // The balancer asks the next server. After a 503 it would take this one for dead.
+    // After a 404, the load balancer tries the next server. After a 503, it would consider this one dead.
     else if (error instanceof NewerStream) response.status(404).json(refused('store-down'));
     else if (error.status === undefined || error.status >= 500) {
       log.error({ error, request: request.path }, 'a request could not be served');

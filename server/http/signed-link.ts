@@ -1,16 +1,13 @@
-/**
- * A link to a replay: what it opens, and a signature without which it opens nothing. Nobody is named in it, and nothing
- * is looked up to see whether it is right.
- */
+/** A replay link holds a grant and its signature. It names no person. Verifying it needs no lookup. */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { Seat } from '../../shared/paxos/seats.ts';
 import type { LinkKey } from './link-signing-key.ts';
 
 export interface Grant {
   readonly session: string;
-  /** Whose view; null for everything. */
+  /** The seat whose view is shared. Null for the full view. */
   readonly seat: Seat | null;
-  /** When it ends, in milliseconds since 1970. */
+  /** The expiry time, in milliseconds since 1970. */
   readonly until: number;
 }
 
@@ -19,11 +16,11 @@ export function linkFor({ session, seat, until }: Grant, key: LinkKey): string {
   return `${payload}.${signatureOf(payload, key)}`;
 }
 
-/** Null where this key has not signed it. Nothing that it says is read before that is known. */
+/** Returns null if this key did not sign the link. The payload is parsed only after the signature check. */
 export function grantIn(link: string, key: LinkKey): Grant | null {
   const dot = link.indexOf('.');
   const payload = link.slice(0, Math.max(0, dot));
-  // As text: several texts may stand for the same bytes, and only one of them was given out.
+  // Compares the encoded text. Several encodings can give the same bytes, but only one was issued.
   const [right, given] = [Buffer.from(signatureOf(payload, key)), Buffer.from(link.slice(dot + 1))];
   if (dot < 0 || right.length !== given.length || !timingSafeEqual(right, given)) return null;
   return JSON.parse(Buffer.from(payload, 'base64url').toString('utf8')) as Grant;

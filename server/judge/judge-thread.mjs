@@ -1,4 +1,4 @@
-/** From source, a thread has to be told first how to read TypeScript. The build puts the thread itself in this place. */
+/** Registers the TypeScript loader when running from source. The build replaces this file with the thread's code. */
 import { register } from 'tsx/esm/api';
 
 register();

@@ -1,12 +1,13 @@
 /**
- * What one connection does that is limited. It tries out secrets that are short enough to be guessed: codes, passphrases, the
- * password of the server. A right one is never refused, whatever others have guessed. And it opens rooms and classes.
+ * Rate limits for one connection: on guessing short secrets, and on opening rooms and classes. Short secrets are codes,
+ * passphrases and the server password. Wrong guesses by others never cause a correct secret to be refused.
  *
- * What that leaves to whoever guesses codes: `missesInAll` in ten minutes, and five a second in turns. That is some 8 a second,
- * from all addresses together. There are 30⁶ codes. One certain code takes more than a year. Any of a thousand takes a day,
- * and shows no more than that it is there. Tokens have 192 random bits: nobody guesses them, so nobody counts them.
+ * An attacker can try `missesInAll` codes in ten minutes, plus five a second through the queue. That is about 8 a
+ * second, from all addresses together. There are 30⁶ codes. Finding one specific code takes more than a year. Finding
+ * any of a thousand takes a day, and reveals only that it exists. Tokens have 192 random bits and cannot be guessed, so
+ * token attempts are not counted.
  *
- * Codes in use at the guesser's own address are answered at once. Each two tries at those cost a new connection.
+ * Codes in use at the attacker's own address are answered at once. Every two tries at those cost a new connection.
  */
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import type { Limits } from './limits.ts';
@@ -18,7 +19,7 @@ interface Connection {
   readonly connected: boolean;
 }
 
-/** Of one connection: how much it has done that counts, and what it waits for. */
+/** Tracks one connection's counted operations and pending operations. */
 class Counter implements Guest {
   readonly address: string;
   readonly #connection: Connection;
@@ -50,7 +51,7 @@ class Counter implements Guest {
     work: () => Promise<Done>,
     counts: Counts<Done | null>,
   ): Promise<Done | Refused | null> {
-    // Whoever asks for more than all that may be asked at once has to hear some answers first.
+    // A connection with the maximum number of pending requests must wait for some responses first.
     if (this.#waiting >= this.#most) return refused('too-fast', { seconds: 1 });
     this.#waiting += 1;
     try {
@@ -82,7 +83,7 @@ export class GuessAndOpenLimits {
     this.#openings = new Counter(address, connection, deps.limits.requestsAtOnce);
   }
 
-  /** The code that it has shown to know last. Null: it has left. */
+  /** Records the last valid code that this connection used. Null: the connection has closed. */
   uses(code: string | null): void {
     const { known } = this.#deps.rateLimits;
     const before = this.#code;
@@ -91,28 +92,28 @@ export class GuessAndOpenLimits {
     if (before !== null) known.release(this.address, before);
   }
 
-  /** What a code stands for, or `unknown`. */
+  /** Returns the result of `find` for a code, or `unknown`. */
   async lookUp<Found extends object>(
     code: string,
     find: () => Promise<Found | null>,
     unknown: Refused,
   ): Promise<Found | Refused> {
     const { codes, known } = this.#deps.rateLimits;
-    // One mistyped code may still wait. With more, a program would see which of them is answered first.
+    // Allows one pending guess, such as a typo. With more, a program could see which one is answered first.
     const isKnown = this.#guesses.waiting <= 1 && known.has(this.address, code);
     const found = isKnown ? ((await find()) ?? unknown) : await this.#guess(codes, '', find, unknown);
     if (!('ok' in found)) this.uses(code);
     return found;
   }
 
-  /** Null for the right passphrase of this class; `''`: for the password of the server. */
+  /** Returns null if the passphrase of this class is correct. The code `''` stands for the server password. */
   async unlock(code: string, isRight: () => Promise<boolean>, wrong: Refused): Promise<Refused | null> {
     const find = async () => ((await isRight()) ? {} : null);
     const found = await this.#guess(this.#deps.rateLimits.passphrases, code, find, wrong);
     return 'ok' in found ? found : null;
   }
 
-  /** Each kind is counted apart: nobody who opens rooms keeps an instructor from opening a class. */
+  /** Each kind is counted separately, so opening rooms cannot stop an instructor from opening a class. */
   async open<Opened extends { readonly ok: boolean }>(
     kind: 'room' | 'class' | 'attempt',
     work: () => Promise<Opened>,

@@ -1,7 +1,7 @@
-/** Codes that somebody at an address uses. Whoever names one of them there is hardly guessing, and waits for no turn. */
+/** Tracks the codes in use at each address. Such a code is unlikely to be a guess there, so it skips the queue. */
 import type { Clock } from '../../shared/host/base/clock.ts';
 
-/** A page that connects anew still finds its code known. */
+/** A code stays known this long after its last use, so that a page can reconnect. */
 const LINGER_MS = 60_000;
 
 export class GuessLimitExemptions {

@@ -1,29 +1,33 @@
-/** How much anyone may ask of the server. Sane for a classroom; LIMITS='{"actsPerSecond":50}' changes some of them. */
+/** The server's limits. The defaults suit a classroom. LIMITS='{"requestsPerSecond":50}' overrides single values. */
 export const LIMITS = {
-  /** Requests of one socket, on average and at once; beyond, it is told to wait. */
+  /** Requests per socket: average rate and burst. Above these, the socket is told to wait. */
   requestsPerSecond: 20,
   requestsAtOnce: 60,
-  /** Refused for haste this many times in a row, a socket is cut off. */
+  /** A socket is disconnected after this many `too-fast` refusals in a row. */
   hastyRequests: 400,
   /** Sockets of all players together. */
   sockets: 10_000,
-  /** Those of one address: some are left for others. Beyond either, whoever is in no room and no class makes room. */
+  /**
+   * Sockets per address, so that some are left for others. At either limit, a socket in no room and no class is closed
+   * to make space.
+   */
   socketsPerAddress: 8000,
-  /** A socket that answers no ping within this time is dead. On a bad line a ping waits behind what is long. */
+  /** A socket is dead if it answers no ping within this time. On a slow link, pings wait behind long messages. */
   pongMs: 7000,
-  /** A line to PostgreSQL is dead when a write takes longer. Connecting may take twice as long, and reading twenty times. */
+  /** Timeout for a write to PostgreSQL. Connecting may take twice as long, and reading twenty times as long. */
   databaseMs: 1500,
-  /** A server that is told to stop has so long to finish its writes. Then it exits with code 1. */
+  /** Time for a stopping server to finish its writes. After that, it exits with code 1. */
   stopMs: 5000,
   /** Bytes of one message; anything larger closes the socket that sent it. A roster of the longest names and ids fits in. */
   messageBytes: 192 * 1024,
-  /** Bytes of a record that somebody wants to go on with in a new room: to read so much takes less than 50 ms. */
+  /** Bytes of a record that is forked into a new room. Reading this much takes less than 50 ms. */
   forkBytes: 1024 * 1024,
-  /** Bytes that may wait for one slow reader before it is cut off; it resumes where it was. */
+  /** Bytes that may be buffered for a slow client before it is disconnected. It later resumes where it was. */
   waitingBytes: 1024 * 1024,
   /**
-   * Wrong codes that are answered at once, within ten minutes: of one socket, of one address (a school shares one), of all.
-   * Beyond, codes are looked up in turns: after each wrong one, the next waits so many milliseconds. Right codes always open.
+   * Wrong codes that are answered without delay: per socket, and within ten minutes per address and in total. A school
+   * shares one address. Above these limits, lookups are queued, and each wrong code delays the next by `missMs`.
+   * Correct codes always work.
    */
   missesPerSocket: 10,
   missesPerAddress: 200,
@@ -33,60 +37,60 @@ export const LIMITS = {
   passphrasesPerAddress: 5,
   passphraseMs: 6000,
   /**
-   * Rooms that are opened at once: by one connection, and from one address within ten minutes. A school shares one, and who plays a
-   * lesson alone opens a room. Beyond, rooms are opened in turns: after each, the next waits so many milliseconds. Classes and
-   * attempts at assignments have the same numbers, and are counted apart.
+   * Rooms that open without delay: per connection, and per address within ten minutes. A school shares one address, and
+   * each solo lesson opens a room. Above these limits, requests are queued, and each room delays the next by `roomMs`.
+   * Classes and assignment attempts have the same limits, and are counted separately.
    */
   roomsPerConnection: 30,
   roomsPerAddress: 1500,
   roomMs: 300,
-  /** Links to replays that are made at one address within ten minutes, and those that are opened. Wrong ones do not count. */
+  /** Replay links that one address may create, and open, within ten minutes. Invalid links do not count. */
   linksPerAddress: 1000,
   linksOpenedPerAddress: 3000,
   /** The longest that a link to a replay may last, in days. */
   linkDays: 30,
   /**
-   * Students who come into one class from one address within a minute: all that it holds, and some who leave and come again.
-   * Neither those who are in it count, nor those who are refused.
+   * Students who may join one class from one address within a minute: a full class, plus some who rejoin. Existing
+   * members and refused requests do not count.
    */
   arrivalsPerClass: 500,
   /** People who join one room from one address within a minute. They count in the same way. */
   joinsPerRoom: 120,
   /**
-   * Characters in the logs of one room, with all its games, and in the log of one class. A full room ends its game. Then it
-   * takes no more changes, nor does a full class: whoever wants to go on opens another one.
+   * Maximum characters in the logs of one room (with all its games), and in the log of one class. A full room ends its
+   * game. A full room or class accepts no more changes, so users must open a new one.
    */
   roomLog: 16 * 1024 * 1024,
   classLog: 32 * 1024 * 1024,
-  /** Characters that one person may add to them at once, and then in each second. An instructor may add eight times as much. */
+  /** Characters that one person may add to these logs: burst, and per second. An instructor may add 8 times as much. */
   logAtOnce: 2 * 1024 * 1024,
   logPerSecond: 4 * 1024,
-  /** The same for one address, in all rooms and classes together. Beyond, each connection still adds so many a second. */
+  /** The same per address, across all rooms and classes. Above that, each connection keeps its own rate. */
   addressLogAtOnce: 64 * 1024 * 1024,
   addressLogPerSecond: 128 * 1024,
   connectionLogPerSecond: 2 * 1024,
   /** People in one room, watchers included. */
   members: 80,
-  /** Days after which a game is deleted that nobody has gone on with: one that is not over, and one that is. */
+  /** Days without activity until a game is deleted: for an unfinished game, and for a finished game. */
   unfinishedDays: 7,
   finishedDays: 30,
-  /** The most that an instructor may choose instead of the latter. */
+  /** The highest value that an instructor may choose instead of `finishedDays`. */
   longestDays: 365,
   /** Students of one class. */
   students: 400,
   /** Rooms that one socket may have entered at once: an instructor watches a whole class. */
   roomsPerSocket: 200,
-  /** Events of each viewer's log that stay in memory for those who come back soon; older ones are read again. */
+  /** Events of each viewer's log that are cached for quick reconnects. Older events are read from the store. */
   tailEvents: 128,
-  /** A room in which nobody is leaves the memory after this time, with its game standing still. */
+  /** An empty room is evicted from memory after this time. Its game is paused. */
   idleMinutes: 15,
-  /** Beyond this part of Node's heap, idle rooms and classes leave the memory. Open ones follow once twice as much is in use. */
+  /** Above this share of Node's heap, idle rooms and classes are evicted. Above twice this share, open ones are too. */
   heapShare: 0.25,
 };
 
 export type Limits = Readonly<typeof LIMITS>;
 
-/** Throws a sentence for whoever started the server. */
+/** Throws an error with a message for the operator if the text is invalid. */
 export function limitsFrom(text: string | undefined): Limits {
   if (text === undefined || text === '') return LIMITS;
   let given: unknown;

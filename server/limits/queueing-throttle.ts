@@ -1,6 +1,6 @@
 /**
- * Some things may be done so often at once, and after that in turns. Whoever does them too often is slowed, and all others are
- * not: nobody is refused for what somebody else has done.
+ * Allows a number of operations without delay, and queues the rest. It slows down clients that do too many. No client
+ * is refused because of another client's operations.
  */
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
@@ -9,14 +9,14 @@ import type { SharedGuessCounter } from './shared-guess-counter.ts';
 import { ThrottleQueue, type Counts, type Guest } from './throttle-queue.ts';
 
 export interface ThrottleOptions {
-  /** What counts within ten minutes and needs no turn: of one address, and of all. */
+  /** Counted operations that skip the queue within ten minutes: per address, and in total. */
   readonly perAddress: number;
   readonly inAll: number;
-  /** The same of one connection, for as long as it lasts. */
+  /** The same per connection, over its whole lifetime. */
   readonly perConnection: number;
-  /** After what has had a turn and counts. */
+  /** The pause after each queued operation that counts. */
   readonly pauseMs: number;
-  /** Null: nobody else counts. */
+  /** Null if no other server shares the counts. */
   readonly together: SharedGuessCounter | null;
 }
 
@@ -34,7 +34,7 @@ export class QueueingThrottle {
     this.#inAll = new RateLimiterMemory({ points: options.inAll, duration: TEN_MINUTES });
   }
 
-  /** What `work` gives; null where the guest has left. `kind`: each has its own counts and turns. */
+  /** Returns the result of `work`, or null if the guest has left. Each `kind` has its own counts and queue. */
   async run<Done>(
     guest: Guest,
     kind: string,
@@ -42,9 +42,9 @@ export class QueueingThrottle {
     counts: Counts<Done | null>,
   ): Promise<Done | null> {
     const here = `${kind} ${guest.address}`;
-    // Counted before it is done: many at once are not one.
+    // Counts before the work runs, so that concurrent requests each count.
     const few = (await consume(this.#byAddress, here)) === 0;
-    // An address that has done too much uses up nothing that others have.
+    // An address over its own limit does not consume the total quota.
     const free = few && (await consume(this.#inAll, kind)) === 0;
     let isCounted = false;
     try {
@@ -65,7 +65,7 @@ export class QueueingThrottle {
     }
   }
 
-  /** What other servers have counted is as good as counted here. */
+  /** Adds to the shared count, and raises the local count to the total of all servers. */
   async #learn(limiter: RateLimiterMemory, key: string): Promise<void> {
     const all = (await this.#options.together?.(key)) ?? 0;
     const own = (await limiter.get(key))?.consumedPoints ?? 0;

@@ -1,4 +1,4 @@
-/** Against guessing and flooding: counts of what was guessed wrong, or was opened. */
+/** Rate limiters against guessing and flooding. They count wrong guesses and opened rooms, among other things. */
 import { RateLimiterMemory } from 'rate-limiter-flexible';
 import type { Clock } from '../../shared/host/base/clock.ts';
 import { blocked, consume, TEN_MINUTES } from './consume-quota.ts';
@@ -9,7 +9,7 @@ import { QueueingThrottle } from './queueing-throttle.ts';
 import { WriteAllowance } from './write-allowance.ts';
 
 const MINUTE = 60;
-/** So many of the largest games may be sent from one address within so many seconds. */
+/** One address may send this many games of the maximum size within this many seconds. */
 const FORKS_AT_ONCE = 4;
 const FORKS_SECONDS = 10;
 const UNLIMITED = Number.MAX_SAFE_INTEGER;
@@ -17,24 +17,27 @@ const UNLIMITED = Number.MAX_SAFE_INTEGER;
 export interface RateLimits {
   readonly codes: QueueingThrottle;
   readonly known: GuessLimitExemptions;
-  /** Of classes, and the password of the server. People choose them, so they are tried out more slowly. */
+  /** For class passphrases and the server password. People choose these, so the limit is stricter. */
   readonly passphrases: QueueingThrottle;
-  /** Of rooms, of classes, and of attempts at assignments. */
+  /** For opening rooms, classes and assignment attempts. */
   readonly openings: QueueingThrottle;
   readonly writes: WriteAllowance;
-  /** Games that somebody goes on with in a new room. */
+  /** Games that are forked into a new room. */
   readonly forks: Tally;
-  /** Seconds until this address may send so many bytes of such games; 0 counts them. To read a large one stops everybody else. */
+  /**
+   * Seconds until this address may send this many bytes of forks. A result of 0 means that the bytes were counted.
+   * Reading a large fork blocks all other clients.
+   */
   readonly sendFork: (address: string, bytes: number) => Promise<number>;
-  /** Links to replays that are asked for at this address, and those that are opened. */
+  /** Replay links that an address requests, and replay links that it opens. */
   readonly linksMade: Tally;
   readonly linksOpened: Tally;
-  /** Who has joined this room, or come into this class, from this address. */
+  /** Joins per room and address, and arrivals per class and address. */
   readonly joins: Tally;
   readonly arrivals: Tally;
 }
 
-/** Only what was done counts. Nobody uses up what others have by being refused. */
+/** Counts only successful operations. A refused request does not consume the quota of others. */
 export interface Tally {
   /** Seconds until one more may be done; 0 when it may. */
   readonly waitFor: (...where: readonly string[]) => Promise<number>;

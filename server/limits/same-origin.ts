@@ -1,7 +1,7 @@
-/** Whose pages may ask this server for anything. */
+/** Checks which origins may send requests to this server. */
 import type { IncomingMessage } from 'node:http';
 
-/** Programs send no origin. A browser always does, and it must be that of the page which this server served. */
+/** Non-browser clients send no origin. A browser always does, and it must match this host or one of `origins`. */
 export function isSameOrigin({ headers }: Pick<IncomingMessage, 'headers'>, origins: readonly string[]): boolean {
   const { origin, host } = headers;
   if (origin === undefined || origins.includes(origin)) return true;

@@ -1,6 +1,6 @@
 /**
- * Each server counts guesses for itself, so nobody waits for the database. Where several servers share one, each also adds there what
- * was guessed wrong, and learns what all of them have counted. While the database is away, each counts alone.
+ * Shares the counts of wrong guesses between servers that use one database. Each server also counts locally, so no
+ * request waits for the database. While the database is down, each server uses only its local count.
  */
 import { Pool, type QueryConfig } from 'pg';
 import { RateLimiterPostgres } from 'rate-limiter-flexible';
@@ -8,7 +8,7 @@ import { hashOf } from '../system/random-ids.ts';
 import { TEN_MINUTES } from './consume-quota.ts';
 import type { Limits } from './limits.ts';
 
-/** Adds one. Resolves to what all servers have counted, or 0 where nobody knows. */
+/** Adds one. Resolves to the total of all servers, or to 0 if the total is unknown. */
 export type SharedGuessCounter = (key: string) => Promise<number>;
 
 export function sharedGuessCounter(database: string, { databaseMs }: Pick<Limits, 'databaseMs'>): SharedGuessCounter {
@@ -22,7 +22,7 @@ export function sharedGuessCounter(database: string, { databaseMs }: Pick<Limits
   });
   pool.on('error', () => undefined);
   const limiter = new RateLimiterPostgres({
-    // Without the names that it gives its statements: not every pooler between here and the database keeps them.
+    // Drops the library's prepared statement names, because some connection poolers do not support them.
     storeClient: { query: ({ text, values }: QueryConfig) => pool.query(text, values) },
     storeType: 'pool',
     schemaName: 'three_armies',
@@ -32,7 +32,7 @@ export function sharedGuessCounter(database: string, { databaseMs }: Pick<Limits
     duration: TEN_MINUTES,
   });
   return (key) =>
-    // It has an address in it. The hash hides that from a glance, not from a search: see SECURITY.md.
+    // The key contains an address. The hash hides it from casual view, but not from brute force: see SECURITY.md.
     limiter.penalty(hashOf(key)).then(
       ({ consumedPoints }) => consumedPoints,
       () => 0,

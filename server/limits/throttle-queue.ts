@@ -1,19 +1,20 @@
 /**
- * One after another, for what was done too often. What does not count costs no time: a right guess, for one. After what counts all
- * others wait. So that is slow, however many ask, and the rest soon have their turn.
+ * Runs operations one at a time once they exceed a limit. The queue pauses after each operation that counts. Other
+ * operations, such as a correct guess, add no pause. So counted operations stay slow however many clients ask, and the
+ * others soon get their turn.
  */
 import type { Clock } from '../../shared/host/base/clock.ts';
 
-/** Whoever has a connection. */
+/** A connected client. */
 export interface Guest {
-  /** What counts as one address. */
+  /** The client's address, as the rate limits group it. */
   readonly address: string;
-  /** What this connection has done that counts, or may count once it is answered. */
+  /** The number of this connection's counted operations, including pending ones that may count. */
   readonly counted: number;
   readonly gone: boolean;
 }
 
-/** Whether what was done counts: a guess that was wrong, a room that was opened. */
+/** Whether a result counts against the limit, such as a wrong guess or an opened room. */
 export type Counts<Done> = (done: Done) => boolean;
 
 interface Waiting {
@@ -24,7 +25,7 @@ interface Waiting {
 export class ThrottleQueue {
   readonly #clock: Clock;
   readonly #pauseMs: number;
-  /** Who waits, by address. The first address has the next turn. */
+  /** Waiting guests, by address. The first address has the next turn. */
   readonly #lines = new Map<string, Waiting[]>();
   #taken = false;
 
@@ -33,7 +34,7 @@ export class ThrottleQueue {
     this.#pauseMs = pauseMs;
   }
 
-  /** What `work` gives, once it is this guest's turn. */
+  /** Runs `work` when it is this guest's turn, and returns the result. */
   async take<Done>(guest: Guest, work: () => Promise<Done>, counts: Counts<Done>): Promise<Done | null> {
     if (this.#taken && !(await this.#wait(guest))) return null;
     this.#taken = true;
@@ -58,7 +59,7 @@ export class ThrottleQueue {
     });
   }
 
-  /** Then other addresses come first. */
+  /** Pauses the queue, and moves this address to the back. */
   #pause(address: string): void {
     const line = this.#lines.get(address);
     if (line !== undefined) {
@@ -70,14 +71,14 @@ export class ThrottleQueue {
     });
   }
 
-  /** Of one address, the connection that has done the least comes first. */
+  /** Within one address, the connection with the lowest count goes first. */
   #next(): void {
     const [first] = this.#lines;
     this.#taken = first !== undefined;
     if (first === undefined) return;
     const [address, line] = first;
     const next = line.reduce((best, one) => (one.guest.counted < best.guest.counted ? one : best));
-    // Whoever has left would else stay in line for as long as others come first.
+    // Removes disconnected guests. Otherwise they would stay queued as long as others go first.
     const others = line.filter((one) => one !== next);
     for (const { guest, go } of others) if (guest.gone) go(false);
     const rest = others.filter(({ guest }) => !guest.gone);

@@ -1,12 +1,12 @@
 /**
- * What one address may write, in all its rooms and classes together. A new room brings no more of it.
- * Once it is used up, each connection still has what a person needs: nobody is stopped by what others write.
+ * The write quota of one address, across all its rooms and classes. Opening a new room does not add quota. When it is
+ * used up, each connection still has enough for one person. So writes by others block nobody.
  */
 import type { Clock } from '../../shared/host/base/clock.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
 import type { Limits } from './limits.ts';
 
-/** For so many seconds a connection saves what it does not use. */
+/** A connection can save up unused quota for this many seconds. */
 const SAVED_SECONDS = 30;
 
 export class WriteAllowance {
@@ -19,12 +19,12 @@ export class WriteAllowance {
     this.#clock = clock;
   }
 
-  /** A connection's own. It owes its first second, so that connecting anew takes time. */
+  /** Creates a connection's own bucket. It starts one second in debt, so that reconnecting costs time. */
   newBucket(): TokenBucket {
     return { tokens: -this.#limits.connectionLogPerSecond, at: this.#clock.now(), refusedInARow: 0 };
   }
 
-  /** What pays for the next request; null where both are used up. An instructor saves so many `times` as much. */
+  /** The bucket to charge for the next request, or null if both are empty. An instructor saves `times` as much. */
   bucketFor(address: string, own: TokenBucket, times: number): TokenBucket | null {
     const { addressLogAtOnce, connectionLogPerSecond: pace } = this.#limits;
     const now = this.#clock.now();
@@ -34,7 +34,7 @@ export class WriteAllowance {
     return takeTokens(own, 0, now, pace, pace * SAVED_SECONDS * times) ? own : null;
   }
 
-  /** Forgets the addresses that have everything again. */
+  /** Deletes the buckets that are full again. */
   sweep(): void {
     for (const [address, bucket] of this.#byAddress) {
       this.#refill(bucket, this.#clock.now());
@@ -42,7 +42,7 @@ export class WriteAllowance {
     }
   }
 
-  /** Whether it has something left. */
+  /** Refills the bucket, and returns whether it has quota left. */
   #refill(bucket: TokenBucket, now: number): boolean {
     return takeTokens(bucket, 0, now, this.#limits.addressLogPerSecond, this.#limits.addressLogAtOnce);
   }

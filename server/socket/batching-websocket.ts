@@ -1,24 +1,24 @@
 /**
- * A WebSocket that sends in one write whatever it is given in one turn of the event loop. A system call costs more than
- * a frame, and whoever acts in a lively game is answered several times a turn.
+ * A WebSocket that sends all frames from one turn of the event loop in one write. A system call costs more than a
+ * frame. In a busy game, an active player gets several frames per turn.
  */
 import type { Duplex } from 'node:stream';
 import { WebSocket, WebSocketServer, type ServerOptions } from 'ws';
 
 type Callback = (error?: Error) => void;
 
-/** Characters. `bufferedAmount` counts only what is written, so that no more than this waits uncounted. */
+/** In characters. `bufferedAmount` does not include the batch, so this limits the uncounted data. */
 const LONGEST_BATCH = 16 * 1024;
 
 class BatchingWebSocket extends WebSocket {
   /** Frames of this turn, one character a byte. */
   #batch = '';
-  /** Of the frames that are not written yet. */
+  /** Callbacks of the frames that are not written yet. */
   #callbacks: Callback[] = [];
 
   /**
-   * Calls back before anything is written: what waits to be written shows in `bufferedAmount`, and a socket that fails
-   * says so itself. Engine.IO holds all further frames back until then, and hands them over together.
+   * Calls the callback before the write. Pending data shows in `bufferedAmount`, and the socket reports its own errors.
+   * Engine.IO holds back further frames until the callback, and then passes them all together.
    */
   override send(data: unknown, options?: unknown, done?: Callback): void {
     const callback = typeof options === 'function' ? (options as Callback) : done;

@@ -1,6 +1,6 @@
-/** All connections, by address. One address has only so many; then whoever is in no room and no class makes room for others. */
+/** Tracks connections by address. At a limit, a connection in no room and no class is closed to make space. */
 
-/** As Engine.IO has it, below Socket.IO. */
+/** An Engine.IO connection, the layer below Socket.IO. */
 export interface Connection {
   readonly close: () => unknown;
   readonly on: (event: 'close', closed: () => void) => unknown;
@@ -12,14 +12,14 @@ interface Place {
 
 export class Connections {
   readonly #most: number;
-  /** The oldest first. Null: it has not said anything yet. */
+  /** Oldest first. Null: the connection has no session yet. */
   readonly #byAddress = new Map<string, Map<Connection, Place | null>>();
 
   constructor(most: number) {
     this.#most = most;
   }
 
-  /** Whether this address may have one more. On a full server, addresses that have the most give way first. */
+  /** Whether this address may open another connection. On a full server, the busiest addresses lose one first. */
   makeRoom(address: string, isFull: boolean): boolean {
     const here = this.#byAddress.get(address) ?? new Map<Connection, Place | null>();
     if (here.size >= this.#most) return closeIdle(here);
@@ -35,14 +35,14 @@ export class Connections {
     });
   }
 
-  /** Where it is from now on. */
+  /** Attaches the session, which tells whether the connection is in a room or a class. */
   place(address: string, connection: Connection, place: Place): void {
     const here = this.#byAddress.get(address);
     if (here?.has(connection) === true) here.set(connection, place);
   }
 }
 
-/** Closes the oldest that is in no room and no class. False where there is none. */
+/** Closes the oldest connection that is in no room and no class. Returns false if there is none. */
 function closeIdle(connections: Map<Connection, Place | null>): boolean {
   for (const [connection, place] of connections) {
     if (place?.isNowhere === false) continue;

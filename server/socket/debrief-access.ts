@@ -1,4 +1,4 @@
-/** Who is shown a debrief: everyone in a class, or in one room. */
+/** Access to a debrief. The audience is everyone in a class, or everyone in one room. */
 import { findGame } from '../../shared/class/state.ts';
 import { INSTRUCTOR } from '../../shared/host/class/class-presence.ts';
 import type { DebriefSubscriber, Presenter } from '../../shared/host/base/debrief-presenter.ts';
@@ -9,29 +9,29 @@ import type { SocketDeps } from './deps.ts';
 import type { RoomPlace } from '../../shared/host/requests/entered-rooms.ts';
 import type { ClassPlace, Session } from './session.ts';
 
-/** The audience, as one of those who are in it has to do with it. */
+/** One audience member's access to the debrief. */
 export interface DebriefAccess {
   readonly presenter: Presenter;
   readonly subscriber: DebriefSubscriber;
   /** A pseudonym. */
   readonly who: string;
-  /** Null for whoever may lead. */
+  /** Null if this member may lead. */
   readonly mayNotLead: Refused | null;
   /** Why this game cannot be shown, or null. */
   readonly whyNotShown: (session: string) => Promise<Refused | null>;
   readonly readRecord: (session: string) => Promise<string>;
-  /** What was asked in it, as far as this one may see. */
+  /** The questions asked in the game, as far as this member may see them. */
   readonly questions: (session: string) => Promise<readonly DebriefAsk[]>;
 }
 
-/** Of the class, unless a room is named, or this socket is in no class. Null for whoever has entered neither. */
+/** Uses the class, unless a room is named or the socket is in no class. Null if the socket has entered neither. */
 export function debriefAccessOf(session: Session, room: string | undefined): DebriefAccess | null {
   if (room === undefined && session.class !== null) return accessInClass(session.class, session.deps);
   const place = session.places.in(room);
   return place && accessInRoom(place, session.deps);
 }
 
-/** The game that was played in it last is shown, by its host. */
+/** In a room, the host can present the last game. */
 function accessInRoom({ room, subscriber }: RoomPlace, { classes, verdicts }: SocketDeps): DebriefAccess {
   const { member } = subscriber;
   const hosts = member === room.state.host;
@@ -54,7 +54,7 @@ function accessInRoom({ room, subscriber }: RoomPlace, { classes, verdicts }: So
   };
 }
 
-/** Any game of the class that is over is shown, by its instructor. */
+/** In a class, the instructor can present any finished game. */
 function accessInClass({ classroom, subscriber }: ClassPlace, { verdicts }: SocketDeps): DebriefAccess {
   const { who } = subscriber;
   const teaches = who === INSTRUCTOR;

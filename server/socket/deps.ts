@@ -1,4 +1,4 @@
-/** What all sockets share. */
+/** Dependencies that all sockets share. */
 import type { Logger } from 'pino';
 import type { Classes } from '../../shared/host/class/classes.ts';
 import type { Rooms } from '../../shared/host/room/rooms.ts';
@@ -15,7 +15,7 @@ export interface SocketDeps extends JoinDeps {
   readonly handlers: Handlers;
   readonly rooms: Rooms;
   readonly classes: Classes;
-  /** What whoever opens a class has to know; null where everyone may. */
+  /** The password for opening a class. Null if anyone may open one. */
   readonly classPassword: string | null;
   readonly verdicts: VerdictCache;
   readonly rateLimits: RateLimits;
@@ -24,6 +24,6 @@ export interface SocketDeps extends JoinDeps {
   readonly clock: Clock;
   readonly metrics: Metrics;
   readonly log: Logger;
-  /** Homes of which only a newer server can read everything. */
+  /** Rooms and classes with logs that only a newer server version can read. */
   readonly elsewhere: Set<string>;
 }

@@ -1,7 +1,7 @@
-/** A client that has stopped reading is cut off before what waits for it fills the memory. It resumes where it was. */
+/** Disconnects a client that has stopped reading, before its buffer fills the memory. It later resumes where it was. */
 import type { Socket } from './subscriber.ts';
 
-/** Whether more may be sent to this socket. One for which too much waits is disconnected. */
+/** Whether more may be sent to this socket. Disconnects the socket if too much is buffered. */
 export function canTakeMore(socket: Socket, mostWaiting: number): boolean {
   if (waitingBytes(socket) <= mostWaiting) return true;
   socket.disconnect(true);

@@ -1,9 +1,12 @@
-/** The one table of all requests: the compiler holds that each is served, with its own payload and its own answer. */
+/**
+ * Types for the handler table. The compiler checks that each request has a handler, with the right payload and
+ * response.
+ */
 import type { Result } from '../../shared/host/requests/result.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { Session } from './session.ts';
 
-/** Commands are decided in the order in which they come: their handlers promise nothing, and wait for nothing. */
+/** Commands are decided in arrival order, so their handlers return no promise and await nothing. */
 export type Handler<Name extends RequestName> = (
   session: Session,
   payload: Requests[Name],

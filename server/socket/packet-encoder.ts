@@ -1,6 +1,6 @@
 /**
- * Socket.IO's own format, written with less work: nothing here is binary, so nobody looks through every object for it;
- * and what is JSON already is put in as it is.
+ * A faster encoder for Socket.IO's format. It skips the search for binary data, because no packet has any. It inserts
+ * already serialized JSON unchanged.
  */
 import { Decoder, type Packet } from 'socket.io-parser';
 import { jsonOf } from '../../shared/host/base/json-text.ts';

@@ -1,10 +1,10 @@
-/** Homes that this server leaves to newer ones. The balancer asks another server as soon as this one refuses them. */
+/** Refuses rooms and classes whose logs a newer server version wrote. The load balancer then tries another server. */
 import { NewerStream } from '../../shared/host/base/log-version.ts';
 import type { SocketDeps } from './deps.ts';
 
 const MOST_HOMES = 10_000;
 
-/** This request has met a newer log. Anybody may name any home: it counts only where that log is of it. */
+/** Called when a request hits a newer log. A client can name any `home`, so the log must belong to that home. */
 export async function refuseNewerLogs(
   home: string,
   request: object,
@@ -16,7 +16,7 @@ export async function refuseNewerLogs(
   elsewhere.add(home);
 }
 
-/** Its own log is newer, or it has this room, which is. */
+/** Whether the class's own log is newer, or the class owns the room with the newer log. */
 async function isNewerClass(home: string, room: string | null, classes: SocketDeps['classes']): Promise<boolean> {
   try {
     const state = (await classes.find(home))?.state;

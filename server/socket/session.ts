@@ -1,4 +1,4 @@
-/** One socket: how much it may ask, what serves it, and the places in rooms and in a class that it has entered. */
+/** The session of one socket. It rate-limits and dispatches requests, and tracks the entered rooms and class. */
 import * as v from 'valibot';
 import { INSTRUCTOR, type ClassSubscriber, type Who } from '../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../shared/host/class/classroom.ts';
@@ -17,10 +17,10 @@ import { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
 import { classSubscriber, RoomSocket, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
 
-/** By name, so that whatever has passed one is known to be that request's payload. */
+/** Typed by request name, so that a validated payload has that request's type. */
 const SCHEMAS: { readonly [Name in RequestName]: v.GenericSchema<unknown, Requests[Name]> } = REQUESTS;
 
-/** Requests for which a whole game, or every name of a class, may have to be read weigh more than others. */
+/** Rate limit costs. A request costs more if it may read a whole game, or all names of a class. */
 const COSTS: Readonly<Record<string, number>> = {
   attend: 4,
   claim: 4,
@@ -31,10 +31,10 @@ const COSTS: Readonly<Record<string, number>> = {
   deleteSession: 10,
 };
 
-/** Requests that can write much. They count against what an address may write. */
+/** Requests that can write a lot. They count against the write quota of the address. */
 const WRITES: ReadonlySet<RequestName> = new Set(['act', 'arrange', 'teach', 'study', 'roster'] as const);
 
-/** An instructor enters all rooms of a class at once, and acts in all of them: so much more may they ask. */
+/** Multiplies an instructor's rate limit. An instructor enters all rooms of a class at once, and acts in all. */
 const INSTRUCTOR_FACTOR = 10;
 
 type Acknowledge = (answer: Reply<RequestName>) => void;
@@ -61,7 +61,7 @@ export class Session implements RoomReader {
     this.#socket = socket;
     this.#bucket = { tokens: deps.limits.requestsAtOnce, at: deps.clock.now(), refusedInARow: 0 };
     this.#writes = deps.rateLimits.writes.newBucket();
-    // One listener for everything: what nobody has thought of is refused as well, and nothing reaches code unchecked.
+    // One listener handles all events. So unknown requests are refused too, and no payload skips validation.
     socket.onAny((name: unknown, ...args: unknown[]) => {
       this.#receive(name, args);
     });
@@ -82,7 +82,7 @@ export class Session implements RoomReader {
     return this.places.none && this.#class === null;
   }
 
-  /** Null for the many who have entered none. */
+  /** Null if the socket has entered no class, which is common. */
   get class(): ClassPlace | null {
     return this.#class;
   }
@@ -101,7 +101,7 @@ export class Session implements RoomReader {
     this.#class = { classroom, subscriber };
     this.guest.uses(classroom.code);
     classroom.presence.enter(subscriber);
-    // There are many rooms to enter now.
+    // Fills the bucket, because the instructor is about to enter many rooms.
     if (who === INSTRUCTOR && !this.#hasTaught) this.#bucket.tokens = requestsAtOnce * INSTRUCTOR_FACTOR;
     this.#hasTaught ||= who === INSTRUCTOR;
     return subscriber;
@@ -128,7 +128,10 @@ export class Session implements RoomReader {
     return this.#class?.subscriber.who === INSTRUCTOR ? INSTRUCTOR_FACTOR : 1;
   }
 
-  /** It is paid for. A room says what it has gained; a class decides later, so there the request counts. */
+  /**
+   * Handles a request and charges the write quota. A room reports how much its log grew. A class decides later, so the
+   * size of the request is charged instead.
+   */
   #write<Name extends RequestName>(name: Name, payload: Requests[Name], respond: Acknowledge): void {
     const bucket = this.deps.rateLimits.writes.bucketFor(this.guest.address, this.#writes, this.#factor);
     if (bucket === null) {
@@ -159,7 +162,7 @@ export class Session implements RoomReader {
     }
     const payload = parsed.output;
     const respond = this.#answer.bind(this, name, acknowledge);
-    // A mistake that one request finds must not end the server for everyone.
+    // A bug that one request triggers must not crash the server.
     try {
       if (WRITES.has(name)) this.#write(name, payload, respond);
       else this.#handle(name, payload, respond);

@@ -1,4 +1,4 @@
-/** Socket.IO on the page's own server: who may connect at all. */
+/** Sets up Socket.IO on the page's HTTP server, and decides which clients may connect. */
 import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import { Server } from 'socket.io';
 import { OLDEST_WIRE_VERSION, type ClientToServer, type ServerToClient } from '../../shared/wire/wire.ts';
@@ -13,13 +13,13 @@ import { Session } from './session.ts';
 export interface SocketsOptions extends SocketDeps {
   /** Further origins that pages may come from, where a proxy changes the host: "https://play.example.org". */
   readonly origins: readonly string[];
-  /** Other servers have the same store. */
+  /** True if other servers use the same store. */
   readonly shared: boolean;
-  /** The newest that this server speaks. */
+  /** The newest wire version that this server supports. */
   readonly wireVersion: number;
 }
 
-/** As Engine.IO has it, below Socket.IO. */
+/** An Engine.IO connection, the layer below Socket.IO. */
 interface Handshake extends Connection {
   readonly readyState: string;
   readonly transport: {
@@ -30,11 +30,11 @@ interface Handshake extends Connection {
   readonly request: IncomingMessage;
 }
 
-/** A line may die without a word. Both sides notice that within this time and `pongMs`: a browser is told both. */
+/** A connection can die silently. Both sides notice within this time plus `pongMs`. The browser is told both values. */
 const PING_MS = 2500;
 /**
- * A balancer has to find out sooner that a server is dead. So each socket has a sign of life this often, however slow its line is.
- * The page ignores it.
+ * A load balancer must detect a dead server sooner. So each socket gets a heartbeat at this interval, however slow its
+ * connection is. The page ignores it.
  */
 const SIGN_OF_LIFE_MS = 700;
 
@@ -82,7 +82,7 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
 function showLife(connection: Handshake): void {
   const timer = setInterval(() => {
     const { transport, readyState } = connection;
-    // One that is being closed is dead: the balancer ends it, should its other end not hear of that.
+    // A closing connection gets no heartbeat. The load balancer then ends it, even if the client misses the close.
     if (readyState === 'open' && transport.writable) transport.send([{ type: 'noop' }]);
   }, SIGN_OF_LIFE_MS);
   connection.on('close', () => {

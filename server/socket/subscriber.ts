@@ -1,4 +1,4 @@
-/** What rooms and classes send to one socket, as long as it reads what it is sent. */
+/** Sends the frames of rooms and classes to one socket, as long as the client keeps reading. */
 import type { Socket as BareSocket } from 'socket.io';
 import type { Member } from '../../shared/room/events.ts';
 import type { Followers, DebriefCursor } from '../../shared/wire/debrief.ts';
@@ -12,17 +12,17 @@ import { canTakeMore } from './disconnect-slow-clients.ts';
 
 export type Socket = BareSocket<ClientToServer, ServerToClient>;
 
-/** It connects again by itself. Where there are many servers, that is how it finds the one where the others are. */
+/** Closes the connection, and the client reconnects. In a cluster, it then reaches the same server as the others. */
 function goElsewhere({ conn }: Socket): void {
   conn.close();
 }
 
 interface Owner {
-  /** The room has taken this place away. */
+  /** Called when the room has removed this subscriber. */
   lose(subscriber: RoomSubscriber): void;
 }
 
-/** In a room. A server may have thousands of them: a class, so that none has functions of its own. */
+/** A room subscriber. A server may have thousands, so this is a class whose instances share their methods. */
 export class RoomSocket implements RoomSubscriber {
   readonly member: Member;
   readonly atServer: boolean;
@@ -45,7 +45,7 @@ export class RoomSocket implements RoomSubscriber {
   }
 
   log(frame: Json): void {
-    // The frame's type is that of what it says; it is on its way as text.
+    // The frame is already JSON text. The cast gives it the type of its content.
     if (this.#reads()) this.#socket.emit('log', frame as unknown as LogFrame);
   }
 
@@ -72,7 +72,7 @@ export class RoomSocket implements RoomSubscriber {
   }
 }
 
-/** In a class. `onOut`: the class has taken this place away. */
+/** A class subscriber. `onOut` is called when the class has removed it. */
 export function classSubscriber(socket: Socket, who: Who, mostWaiting: number, onOut: () => void): ClassSubscriber {
   const reads = (): boolean => canTakeMore(socket, mostWaiting);
   return {

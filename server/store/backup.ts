@@ -1,4 +1,4 @@
-/** All games of a folder as one file, and back. What goes wrong is said in a sentence; null: it is done. */
+/** Backs up all games of a folder to one file, and restores them. Failures are returned as error messages. */
 import { copyFileSync, existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
@@ -7,10 +7,10 @@ import { fileIn } from './open-data-folder.ts';
 import { VERSION } from './sqlite-file.ts';
 import { wallDate } from '../system/system-clock.ts';
 
-/** In one step: a server that writes meanwhile would make it begin anew after each. */
+/** Copies all pages in one step. Otherwise, a running server's writes would restart the backup after each step. */
 const ALL_PAGES = 0x7fffffff;
 
-/** A server may run there, and go on. */
+/** Returns null on success. A server may keep running in the folder. */
 export async function backUp(folder: string, file: string): Promise<string | null> {
   const source = fileIn(folder);
   if (existsSync(file)) return `${file} exists already. Choose another name, or delete it first.`;
@@ -23,7 +23,7 @@ export async function backUp(folder: string, file: string): Promise<string | nul
     } finally {
       db.close();
     }
-    // Whoever opens it needs no second file beside it.
+    // Turns off WAL mode, so that opening the backup needs no second file.
     const copy = new Database(part);
     copy.pragma('journal_mode = DELETE');
     copy.close();
@@ -36,7 +36,7 @@ export async function backUp(folder: string, file: string): Promise<string | nul
 }
 
 export interface Restored {
-  /** The games that were there before; null where there were none. */
+  /** The path of the file with the previous games. Null if there were none. */
   readonly before: string | null;
 }
 
@@ -56,7 +56,7 @@ export function restore(folder: string, file: string): Restored | string {
   }
 }
 
-/** Nothing is lost: the games from before keep a file of their own. */
+/** Keeps the previous games in a separate file, so nothing is lost. */
 function replace(target: string, file: string): string | null {
   const copy = `${target}.part`;
   copyFileSync(file, copy);
@@ -64,7 +64,7 @@ function replace(target: string, file: string): string | null {
   const before = path.join(dir, `${name}-before-${wallDate().replaceAll(/[ :]/g, '-')}${ext}`);
   const had = existsSync(target);
   if (had) renameSync(target, before);
-  // What a killed server has not yet put into the file itself.
+  // The write-ahead log may hold data that a killed server had not yet moved into the main file.
   if (existsSync(`${target}-wal`)) renameSync(`${target}-wal`, `${before}-wal`);
   rmSync(`${target}-shm`, { force: true });
   renameSync(copy, target);

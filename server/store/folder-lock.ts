@@ -1,13 +1,13 @@
 /**
- * One server for one folder. The lock is one of the system's, through SQLite: it ends with its process, however that
- * ends, so none is ever stale. Beside it stands who has it.
+ * Allows only one server per folder. It uses an operating system lock, through SQLite. The lock ends with its process,
+ * so it is never stale. A second file names the holder.
  */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { wallDate } from '../system/system-clock.ts';
 
-/** A server that is just stopping is about to let go. */
+/** Time to wait for a stopping server to release the lock. */
 const STOPPING_MS = 2000;
 
 export type FolderLock =
@@ -15,7 +15,7 @@ export type FolderLock =
   /** Another process has the folder; `holder` says which, and since when. */
   | { readonly ok: false; readonly holder: string };
 
-/** Throws where nobody could write there. */
+/** Throws if the folder is not writable. */
 export function lockFolder(folder: string): FolderLock {
   const holder = path.join(folder, 'server.pid');
   mkdirSync(folder, { recursive: true });

@@ -1,4 +1,4 @@
-/** Damaged streams are named in the log, each once. Whoever asks for one is refused, and leaves no further line. */
+/** Logs each damaged stream once. Later reads of it also fail, but are not logged. */
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import type { Log } from '../../shared/host/base/deps.ts';
 import type { Store } from '../../shared/host/base/store.ts';

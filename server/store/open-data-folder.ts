@@ -1,4 +1,4 @@
-/** The store in a folder that is this server's alone. Where that cannot be, a sentence says why, and what to do. */
+/** Opens the store in a folder that only this server uses. On failure, returns a message with the cause and a fix. */
 import path from 'node:path';
 import type { Log } from '../../shared/host/base/deps.ts';
 import type { Store } from '../../shared/host/base/store.ts';
@@ -9,7 +9,7 @@ export const fileIn = (folder: string): string => path.join(folder, 'three-armie
 
 const ELSEWHERE = 'choose another folder: --data /some/folder, or DATA=/some/folder npm start';
 
-/** By the codes of Node and of SQLite. */
+/** Causes and advice, by the error codes of Node and SQLite. */
 const TROUBLES: readonly (readonly [RegExp, why: string, advice: string])[] = [
   [/^(ENOSPC|EDQUOT|SQLITE_(FULL|IOERR_(SHM|WRITE)))/, 'the disk is full', 'Make room on it'],
   [
@@ -20,7 +20,7 @@ const TROUBLES: readonly (readonly [RegExp, why: string, advice: string])[] = [
   [/^(ENOTDIR|EEXIST)/, 'that is a file, and no folder', 'Move it away'],
 ];
 
-/** In words, for whoever started the server. */
+/** Builds the error message for the operator. */
 export function troubleWith(folder: string, error: unknown): string {
   const { code = '', message } = error as { readonly code?: string; readonly message: string };
   const known = TROUBLES.find(([codes]) => codes.test(code));

@@ -1,4 +1,4 @@
-/** The store in PostgreSQL. Where that cannot be, a sentence says why, and what to do. */
+/** Opens the store in PostgreSQL. On failure, returns a message with the cause and a fix. */
 import { Pool, type PoolConfig } from 'pg';
 import type { Log } from '../../shared/host/base/deps.ts';
 import { LOG_VERSION } from '../../shared/host/base/log-version.ts';
@@ -8,7 +8,7 @@ import { postgresStore, TYPES } from './postgres-store.ts';
 
 const READERS = 4;
 
-/** By the codes of Node and of PostgreSQL, or by the words of what has no code. */
+/** Advice, by the error codes of Node and PostgreSQL, or by the message of an error without a code. */
 const TROUBLES: readonly (readonly [RegExp, sentence: string])[] = [
   [/^(ENOTFOUND|EAI_AGAIN)/, 'No machine has this name. Look for a mistake in DATABASE_URL.'],
   [
@@ -28,14 +28,14 @@ const TROUBLES: readonly (readonly [RegExp, sentence: string])[] = [
   ],
 ];
 
-/** Without the password. */
+/** Describes the database without revealing the password. */
 export function nameOf(address: string): string {
   const { hostname, port, pathname, searchParams } = new URL(address);
   const host = hostname || searchParams.get('host') || 'localhost';
   return `the database ${pathname.slice(1) || 'of this user'} at ${host}${port && `:${port}`}`;
 }
 
-/** In words, for whoever started the server. */
+/** Builds the error message for the operator. */
 function troubleWith(address: string, error: unknown): string {
   const { code = '', message } = error as { readonly code?: string; readonly message: string };
   const known = TROUBLES.find(([signs]) => signs.test(code || message) || signs.test(message));
@@ -43,9 +43,9 @@ function troubleWith(address: string, error: unknown): string {
 }
 
 export interface DatabaseOptions {
-  /** Of the logs that this server can read. */
+  /** The newest log version that this server can read. */
   readonly version?: number;
-  /** The limit of this name. A dead line says nothing: who waits for it gives up, and tries another. */
+  /** See `databaseMs` in the limits. A dead connection is silent, so the caller times out and tries another one. */
   readonly databaseMs: number;
 }
 
@@ -62,18 +62,18 @@ export async function openDatabase(
       keepAlive: true,
       application_name: 'three-armies',
     });
-    // Of a connection that nobody uses just now. Whoever asks next gets another one.
+    // Handles errors of idle connections. The next query gets another connection.
     pool.on('error', (error) => {
       log.warn({ error }, 'a connection to the database is gone');
     });
-    // Of one that is in use. Its query is rejected as well. An error without a listener would end the process.
+    // Handles errors of connections in use, whose queries also reject. An unhandled error would end the process.
     pool.on('connect', (client) => client.on('error', () => undefined));
     return pool;
   };
   const writing = poolOf(1, databaseMs);
   const reading = poolOf(READERS, 20 * databaseMs);
   try {
-    // This may take longer than a commit, and waits for others who do the same.
+    // Uses the read pool: a migration may take longer than a commit, and waits for other servers' migrations.
     const client = await reading.connect();
     try {
       await prepareTables(client);

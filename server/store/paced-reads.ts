@@ -1,11 +1,11 @@
-/** However many logs are asked for at once, few are fetched at a time. No commit waits behind all of them. */
+/** Limits the number of concurrent log reads, so that a commit does not wait behind all of them. */
 import type { Clock } from '../../shared/host/base/clock.ts';
 import { heldInSteps } from '../../shared/host/base/time-slicing.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 
 const AT_ONCE = 4;
 
-/** `most`: while so many characters are still being worked through, no more are fetched. */
+/** `most`: no new read starts while more than this many characters are still being processed. */
 export function pacingReads(store: Store, clock: Pick<Clock, 'soon'>, most: number): Store {
   const waiting: (() => void)[] = [];
   let free = AT_ONCE;

@@ -1,10 +1,10 @@
 /**
- * The tables in PostgreSQL. They have a schema of their own, so that a database may hold other things as well. Texts are
- * compared byte for byte: an index then outlasts a new version of the system's languages.
+ * The PostgreSQL tables. They have their own schema, so the database may hold other data too. Text is compared byte by
+ * byte, so indexes stay valid when the system's locales are updated.
  */
 import type { ClientBase } from 'pg';
 
-/** What brings the tables from each version to the next. Only ever add one: an older server may still run beside. */
+/** Migrations, each from one version to the next. Only ever append: an older server may still be running. */
 const STEPS: readonly string[] = [
   `
   CREATE TABLE three_armies.version (number integer NOT NULL);
@@ -31,15 +31,15 @@ const STEPS: readonly string[] = [
     PRIMARY KEY (stream, member)
   );
   `,
-  // Of whoever wrote there last: see shared/host/base/log-version.ts.
+  // The log version of the last writer: see shared/host/base/log-version.ts.
   'ALTER TABLE three_armies.heads ADD COLUMN version integer NOT NULL DEFAULT 1',
-  // As rate-limiter-flexible wants it. It may be lost.
+  // The layout that rate-limiter-flexible requires. Losing this data is acceptable.
   `CREATE UNLOGGED TABLE three_armies.guesses (
     key text COLLATE "C" PRIMARY KEY, points integer NOT NULL, expire bigint
   )`,
 ];
 
-/** Of all who bring up the tables at once, one has this lock, until its transaction ends. */
+/** The advisory lock that lets one server migrate at a time. It is held until the transaction ends. */
 const LOCK = 7_240_316;
 
 interface Found {
@@ -48,7 +48,7 @@ interface Found {
   readonly version: boolean;
 }
 
-/** Makes the tables, or brings them up. Throws a sentence where this server cannot use them. */
+/** Creates or migrates the tables. Throws an error for the operator if this server cannot use them. */
 export async function prepareTables(client: ClientBase): Promise<void> {
   await client.query('BEGIN');
   await client.query(`SELECT pg_advisory_xact_lock(${LOCK})`);

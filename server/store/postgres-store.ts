@@ -1,4 +1,4 @@
-/** Streams in PostgreSQL, where many servers may have them. How they lie there is in `postgres-schema.ts`. */
+/** Stores streams in PostgreSQL, which many servers may share. `postgres-schema.ts` has the layout. */
 import { types, type CustomTypesConfig, type Pool, type PoolClient } from 'pg';
 import { checkAppends } from '../../shared/host/base/check-appends.ts';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
@@ -9,8 +9,8 @@ import { wallTime } from '../system/system-clock.ts';
 import { isSound, rowChecksum } from './row-checksum.ts';
 
 /**
- * Each stream once. The length in its head is the only lock: whoever comes second waits for the first, and finds another
- * length. What does not come back is stale.
+ * Each stream may appear only once. The length in its head is the only lock. A second writer waits for the first, and
+ * then finds a different length. An append is stale if its stream is not returned.
  */
 const KEEP_NEW = `
   begun AS (
@@ -37,9 +37,9 @@ const NAMES = 'stream, after, count, commands, lines, sum, quiet';
 const APPEND = `WITH new AS (SELECT * FROM unnest(${COLUMNS}) AS new (${NAMES})), ${KEEP_NEW}`;
 
 /**
- * Locks the heads first, and leaves out each group that has a stale append. It is one statement, too: a server that hangs
- * holds no lock. A new stream has no head to lock, but its name is drawn by chance.
- * `seen` is a head as the update will find it, `locked` as it is by now: both must fit.
+ * Locks the heads first, and skips each group that has a stale append. This is also a single statement, so a hung
+ * server holds no lock. A new stream has no head to lock, but its name is random. `seen` is the head as the update will
+ * see it, and `locked` is the current head. Both must match.
  */
 const APPEND_TIED = `
   WITH said AS (
@@ -53,7 +53,10 @@ const APPEND_TIED = `
     ))
   ), ${KEEP_NEW}`;
 
-/** From the row that has the line after the first `$2`; below 0, so many before the end. Head and rows are of one moment. */
+/**
+ * Reads from the row that holds line `$2` + 1. A negative `$2` counts from the end. The head and the rows come from one
+ * snapshot.
+ */
 const READ = `
   WITH head AS (
     SELECT stream, length, version, CASE WHEN $2::integer < 0 THEN greatest(0, length + $2) ELSE $2 END AS wanted
@@ -69,7 +72,7 @@ const SET_NAMES = `
   INSERT INTO three_armies.names (stream, member, name) SELECT $1, * FROM unnest($2::text[], $3::text[])
     ON CONFLICT (stream, member) DO UPDATE SET name = excluded.name`;
 
-/** Those of them that are there already, letter for letter, at the end of their streams. */
+/** Finds the appends that are already stored, with identical content, at the end of their streams. */
 const THERE = `
   SELECT stream FROM unnest($1::text[], $2::integer[], $3::integer[], $4::text[], $5::text[])
       AS said (stream, after, count, commands, lines)
@@ -87,19 +90,19 @@ interface FoundRow {
   readonly sum: number;
 }
 
-/** PostgreSQL finds that what it has makes no sense, or that what it is given does not. Two who wait for each other. */
+/** PostgreSQL error codes for corrupt data, invalid input and deadlock. */
 const SENSELESS = /^XX00[12]$/;
 const IMPOSSIBLE = /^(22|23|54)/;
 const DEADLOCK = '40P01';
 
-/** Its numbers of 64 bits are texts by default. Ours are moments and checks: a number holds them. */
+/** Parses 64-bit integers as numbers instead of strings. Ours are timestamps and checksums, which fit in a number. */
 export const TYPES: CustomTypesConfig = {
   getTypeParser: (type, format) => (type === types.builtins.INT8 ? Number : types.getTypeParser(type, format)) as never,
 };
 
 const codeOf = (error: unknown): string => (error as { readonly code?: string }).code ?? '';
 
-/** A text there cannot hold NUL. No JSON has one, but a store promises to hold any line. */
+/** The escape character for NUL, which PostgreSQL text cannot hold. JSON has no NUL, but a store must hold any line. */
 const MARK = '\u001a';
 const written = (text: string): string =>
   text.includes('\0') || text.includes(MARK) ? text.replaceAll(MARK, `${MARK}m`).replaceAll('\0', `${MARK}0`) : text;
@@ -108,14 +111,14 @@ const read = (text: string): string => text.replaceAll(`${MARK}0`, '\0').replace
 const damaged = (stream: string, what: string) => new DamagedStream(stream, `stream ${stream} cannot be read: ${what}`);
 
 export interface Pools {
-  /** Of one connection: nobody who reads for long keeps others from writing. */
+  /** A separate pool with one connection, so that long reads do not block writes. */
   readonly writing: Pool;
   readonly reading: Pool;
 }
 
-/** `version`: of the logs that this server can read. */
+/** `version`: the newest log version that this server can read. */
 export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION): Store {
-  /** All of it or nothing. A connection on which something went wrong is not used again. */
+  /** Runs `work` atomically. After an error, the connection is not reused. */
   async function inTransaction<Result>(work: (client: PoolClient) => Promise<Result>): Promise<Result> {
     const client = await writing.connect();
     try {
@@ -130,9 +133,9 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
     }
   }
 
-  /** Resolves to the streams of those that are kept. */
+  /** Resolves to the streams whose appends were stored. */
   async function append(to: Pick<Pool, 'query'>, appends: readonly Append[]): Promise<readonly string[]> {
-    // In one order everywhere: two servers that wait for each other's streams would wait for long.
+    // All servers use the same order. Otherwise, two servers could deadlock on each other's streams.
     const sorted = [...appends].sort((a, b) => (a.stream < b.stream ? -1 : 1));
     const columns = columnsOf(sorted);
     const [, , , commands, lines] = columns;
@@ -147,7 +150,7 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
     return rows.map(({ stream }) => stream);
   }
 
-  /** The last commit may have been kept, though its line broke before anybody heard of it. */
+  /** True if the last commit failed but may have been stored. Its connection may have broken before the response. */
   let unsure = false;
 
   async function commitOnce(appends: readonly Append[]): Promise<readonly Kept[]> {
@@ -159,7 +162,7 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
     return appends.map(({ stream }) => (streams.has(stream) ? 'kept' : 'stale'));
   }
 
-  /** One statement takes each stream once. */
+  /** Commits group by group, because one statement can append to each stream only once. */
   async function commitInTurn(appends: readonly Append[]): Promise<readonly Kept[]> {
     return inTransaction(async (client) => {
       const kept: Kept[] = [];
@@ -226,7 +229,7 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
       ]);
       return rows.map(({ stream }) => stream);
     },
-    // It tells as well whether the database is there: nobody waits for that as long as for a long log.
+    // This is also the database health check, so it uses the write pool with its shorter timeout.
     lengths: async (streams) => {
       const { rows } = await writing.query<{ stream: string; length: number }>(
         'SELECT stream, length FROM three_armies.heads WHERE stream = ANY($1)',
@@ -240,7 +243,7 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
       ]);
       return rows[0]?.at ?? null;
     },
-    // The head first: whoever appends meanwhile waits for it, and finds no stream.
+    // Deletes the head first. A concurrent append waits for it, and then finds no stream.
     remove: (stream) =>
       inTransaction(async (client) => {
         for (const table of ['heads', 'log', 'names']) {
@@ -271,7 +274,7 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
   };
 }
 
-/** As they are written: streams, lengths before, numbers of lines, commands, lines. */
+/** The columns as they are stored: streams, previous lengths, line counts, commands, lines. */
 function columnsOf(appends: readonly Append[]) {
   return [
     appends.map(({ stream }) => stream),
@@ -282,7 +285,7 @@ function columnsOf(appends: readonly Append[]) {
   ] as const;
 }
 
-/** The number of each one's group, in the order of `sorted`. */
+/** The group number of each append, in the order of `sorted`. */
 function tiesOf(appends: readonly Append[], sorted: readonly Append[]): readonly (number | undefined)[] {
   const ties = new Map(groupsOf(appends).flatMap((group, i) => group.map((one) => [one, i] as const)));
   return sorted.map((one) => ties.get(one));

@@ -1,4 +1,4 @@
-/** The check of a row in the file: one changed letter in it, and the row is not believed. */
+/** Checksums for stored rows. A row with even one changed character is rejected. */
 import { crc32 } from 'node:zlib';
 
 export interface Row {
@@ -6,7 +6,7 @@ export interface Row {
   readonly after: number;
   readonly commands: string;
   readonly lines: string;
-  /** Null in rows that were written before there were checks. */
+  /** Null in rows that were written before checksums existed. */
   readonly sum: number | null;
 }
 
@@ -14,7 +14,9 @@ export function rowChecksum({ stream, after, commands, lines }: Omit<Row, 'sum'>
   return crc32(`${stream}\n${after}\n${commands}\n${lines}`);
 }
 
-/** Where damage has made bytes of a text, they are read as that text. A row without a check is believed as long as its lines are JSON. */
+/**
+ * A text that damage turned into a blob is read as text. A row without a checksum is accepted if its lines are JSON.
+ */
 export function isSound(row: Row): boolean {
   return row.sum === null ? String(row.lines).split('\n').every(isJson) : row.sum === rowChecksum(row);
 }
@@ -32,9 +34,9 @@ export interface Head {
   readonly stream: string;
   readonly length: number;
   readonly last: number;
-  /** Files of version 1 do not say. */
+  /** Missing in files of version 1. */
   readonly at?: number;
-  /** Older heads and names have none, and are believed. */
+  /** Older heads and names have no checksum, and are accepted. */
   readonly sum?: number | null;
 }
 
@@ -53,7 +55,7 @@ export const isSoundHead = (head: Head): boolean => fits(head.sum, headChecksum(
 export const isSoundName = (name: Name): boolean =>
   fits(name.sum, nameChecksum(name), [name.stream, name.member, name.name]);
 
-/** Damage can make bytes of a text. They have the same sum. */
+/** Damage can turn a text into a blob with the same checksum, so the types are checked too. */
 function fits(kept: number | null | undefined, sum: number, texts: readonly unknown[]): boolean {
   return (kept ?? sum) === sum && texts.every((text) => typeof text === 'string');
 }

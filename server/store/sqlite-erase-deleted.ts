@@ -1,20 +1,20 @@
 /**
- * Takes out of the file what was deleted: the rows, their space, and what the write-ahead log still says of them. It does
- * so in small steps, and everyone else is served in between.
+ * Erases deleted data from the file: the rows, their space, and their copies in the write-ahead log. It works in small
+ * steps, so that other calls are served in between.
  */
 import type Database from 'better-sqlite3';
 import { WAITING_MS } from './sqlite-file.ts';
 
 export interface Eraser {
-  /** Something was deleted or replaced: within a minute no byte of it is left. */
+  /** Call this after a delete or a replace. The old data is fully erased within a minute. */
   readonly soon: () => void;
   readonly stop: () => void;
 }
 
-/** What is deleted meanwhile goes with it. */
+/** The delay before erasing. Data that is deleted during the delay is erased in the same pass. */
 const DELAY_MS = 10_000;
 const PAUSE_MS = 5;
-/** For looking; to write so many takes about as long. */
+/** The time for one scan step. Writing `ROWS` rows or `PAGES` pages takes about as long. */
 const STEP_MS = 5;
 const ROWS = 150;
 const PAGES = 50;
@@ -27,7 +27,7 @@ export function eraserOf(db: Database.Database): Eraser {
   const dropLostEnds = db.prepare<[]>('DELETE FROM dropped WHERE id NOT IN (SELECT id FROM log)');
   const number = (pragma: string) => Number(db.pragma(pragma, { simple: true }));
 
-  /** From the end of each deleted stream to its beginning, or to where damage ends the way back. */
+  /** Walks each deleted stream back from its end, until its beginning or a damaged link. */
   function* rowsToDrop(): Generator<number> {
     for (const { id: end, stream } of dropped.all()) {
       for (let id: number | null = end; id !== null;) {
@@ -46,9 +46,9 @@ export function eraserOf(db: Database.Database): Eraser {
     }
   });
 
-  /** Others are served at each `yield`. */
+  /** Other calls are served at each `yield`. */
   function* sweep(): Generator<void> {
-    // Streams that are deleted together lay side by side, so neighbours go together.
+    // Streams that are deleted together have neighbouring rows, so rows are grouped by id range.
     const found = new Map<number, number[]>();
     let since = performance.now();
     for (const id of rowsToDrop()) {
@@ -60,7 +60,7 @@ export function eraserOf(db: Database.Database): Eraser {
       yield;
       since = performance.now();
     }
-    // The oldest go first: the way back to the others stays.
+    // Deletes the oldest rows first, so that the remaining rows stay reachable from the end.
     let ids: number[] = [];
     for (const place of [...found.keys()].sort((a, b) => a - b)) {
       ids.push(...(found.get(place) ?? []));
@@ -79,7 +79,7 @@ export function eraserOf(db: Database.Database): Eraser {
     while (!emptyLog()) yield;
   }
 
-  /** False where somebody reads the file just now. It does not wait for them. */
+  /** Truncates the write-ahead log. Returns false without waiting if a reader is using the file. */
   function emptyLog(): boolean {
     db.pragma('busy_timeout = 0');
     const busy = number('wal_checkpoint(TRUNCATE)');
@@ -97,7 +97,7 @@ export function eraserOf(db: Database.Database): Eraser {
         if (steps.next().done !== true) run(steps, PAUSE_MS);
         else if (asked) soon();
       } catch {
-        // A disk that is full, or a file that somebody holds: it begins anew.
+        // The disk may be full, or the file locked. Starts again later.
         soon();
       }
     }, milliseconds);
@@ -109,7 +109,7 @@ export function eraserOf(db: Database.Database): Eraser {
     if (!asked) run(sweep(), DELAY_MS);
   }
 
-  // What a server did not come to before it ended.
+  // Erases the data that the previous server run left behind.
   soon();
   return {
     soon,

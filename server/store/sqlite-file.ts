@@ -1,22 +1,23 @@
 /**
  * The SQLite file of a store: its tables, their version, and how it is opened.
  *
- * Lines are kept in the order in which they arrive, whatever their stream: an append goes to the end of `log` and names
- * the row before it in its stream (`prev`); one small row of `heads` says how long a stream is and where it ends. A
- * table keyed by (stream, seq) would be simpler to read, but each stream of a commit would dirty a page of its own
- * there, to be written to the disk twice: 20 to 30 µs an append instead of 4 to 6, with a thousand rooms.
+ * Lines of all streams are stored in arrival order. An append goes to the end of `log`, and points to the previous row
+ * of its stream (`prev`). One small row in `heads` holds a stream's length and last row.
+ *
+ * A table keyed by (stream, seq) would be simpler to read. But each stream in a commit would dirty its own page, which
+ * is written to disk twice. With a thousand rooms, an append would take 20 to 30 µs instead of 4 to 6.
  */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 
 /**
- * Of the tables below; the file carries it. Whoever changes them raises it, and says how an older file is brought up. It is
- * raised with LOG_VERSION as well: an older server then leaves the file alone.
+ * The schema version, which is stored in the file. When you change the tables, raise it and add a migration. Also raise
+ * it with LOG_VERSION, so that an older server refuses the file.
  */
 export const VERSION = 5;
 
-/** `commands` are joined by spaces, `lines` by line breaks. `sum` is the check of its row (`row-checksum.ts`). */
+/** `commands` are joined by spaces, `lines` by line breaks. `sum` is the row's checksum (`row-checksum.ts`). */
 const TABLES = `
   CREATE TABLE IF NOT EXISTS log (
     id INTEGER PRIMARY KEY,
@@ -51,36 +52,38 @@ const TABLES = `
   PRAGMA user_version = ${VERSION};
 `;
 
-/** What brings a file up to the version after each of these. */
+/** Migrations. Each one upgrades a file from the version in its key to the next version. */
 const STEPS: Readonly<Record<number, string>> = {
-  // It did not say when; all of it counts from now on.
+  // Version 1 had no timestamps. All streams get the current time.
   1: `
     ALTER TABLE heads ADD COLUMN at INTEGER NOT NULL DEFAULT 0;
     UPDATE heads SET at = unixepoch() * 1000;
   `,
-  // Its rows have no check, and are read without one.
+  // Version 2 rows have no checksum, and are read without one.
   2: 'ALTER TABLE log ADD COLUMN sum INTEGER',
-  // It only lacks a table.
+  // Version 3 only lacks a table.
   3: '',
-  // Its heads and names have no check, and are read without one.
+  // Version 4 heads and names have no checksum, and are read without one.
   4: 'ALTER TABLE heads ADD COLUMN sum INTEGER; ALTER TABLE names ADD COLUMN sum INTEGER',
 };
 
 /** A server that is just stopping may still hold the file. */
 const OPENING_MS = 5000;
-/** Waiting for a lock stops the whole process, so it is short: who is refused tries again without holding anyone up. */
+/** Waiting for a lock blocks the caller's thread, so the wait is short. A refused caller retries without blocking. */
 export const WAITING_MS = 250;
 
-/** As SQLite says it. */
+/** SQLite's number for `auto_vacuum = INCREMENTAL`. */
 const INCREMENTAL = 2;
 
-/** An older file has to be written anew for that, once. It is done whole or not at all: then the next start tries again. */
+/**
+ * Rewrites an older file once to enable incremental vacuum. This is atomic. After a failure, the next start retries.
+ */
 function rewrite(db: Database.Database): void {
   try {
     db.pragma('auto_vacuum = INCREMENTAL');
     db.exec('VACUUM');
   } catch {
-    // No room for a second copy, or somebody else has the file open: it only stays as large as it is.
+    // There is no space for a copy, or another process has the file open. The file just keeps its size.
   }
 }
 
@@ -92,12 +95,12 @@ export function openSqliteFile(file: string): Database.Database {
     if (version > VERSION) {
       throw new Error(`it was written by a newer Three Armies (it has version ${version}, this one knows ${VERSION})`);
     }
-    // A new file can give back the space of what is deleted.
+    // Lets a new file release the space of deleted data.
     db.pragma('auto_vacuum = INCREMENTAL');
     db.pragma('journal_mode = WAL');
     // A commit that resolved survives a power cut; better-sqlite3's own default for WAL does not promise that.
     db.pragma('synchronous = FULL');
-    // Nothing that somebody else may have put into the file is run, and no other table is looked at.
+    // Does not run code that someone else may have put into the file, and does not consult other tables.
     db.pragma('trusted_schema = OFF');
     db.pragma('foreign_keys = OFF');
     // A name that was forgotten leaves no trace in the pages of the file.

@@ -1,6 +1,6 @@
 /**
- * A file whose tree is broken hides games that are whole, and what is written there may be lost. So all that is sound goes
- * into a new file. The broken one is kept beside it. The same is done where a head or a name has changed.
+ * Repairs a damaged SQLite file. A broken B-tree hides intact games, and may lose new writes. So all intact data is
+ * copied to a new file, and the damaged file is kept beside it. A corrupt head or name triggers the same repair.
  */
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import Database from 'better-sqlite3';
@@ -17,7 +17,7 @@ interface Place {
 const linesIn = ({ lines }: Row): number => lines.split('\n').length;
 const keyOf = (stream: string, after: number, end: number): string => `${after} ${end} ${stream}`;
 
-/** Where the broken file is kept; null where the file is in order. To look takes about two seconds for a gigabyte. */
+/** Returns the path of the kept damaged file, or null if the file is intact. The check takes about 2 s per gigabyte. */
 export function repairFile(file: string): string | null {
   if (!existsSync(file)) return null;
   const broken = new Database(file);
@@ -41,7 +41,7 @@ export function repairFile(file: string): string | null {
   return kept;
 }
 
-/** What is no database, or none of ours, is for others to refuse. */
+/** Also returns true for a file that is not a database, or not ours. Other code refuses such a file. */
 function isInOrder(db: Database.Database): boolean {
   try {
     const version = Number(db.pragma('user_version', { simple: true }));
@@ -61,7 +61,7 @@ function areSound(db: Database.Database, table: string, isSound: (row: never) =>
   return true;
 }
 
-/** Read from both ends: between them, damage may hide some. */
+/** Reads the table from both ends. Damage may hide some rows in the middle. */
 function allOf<T>(
   db: Database.Database,
   table: string,
@@ -90,7 +90,7 @@ function write(
   { rows, whole }: { readonly rows: readonly Head[]; readonly whole: boolean },
   names: readonly Name[],
 ): void {
-  /** By stream and by where they end: where rows begin. */
+  /** The start position of each row, by stream and end position. */
   const starts = new Map<string, Map<number, number>>();
   for (const row of rowsInPages(broken)) {
     const ends = starts.get(row.stream) ?? new Map<number, number>();
@@ -112,7 +112,7 @@ function write(
     const places = new Map<string, Place>();
     let id = 0;
     for (const { stream, length, at = wallTime() } of heads.values()) {
-      // Back from the end, as it is read. Where a part is missing, reading will end there, too.
+      // Walks back from the end, as a read does. If a part is missing, a read will also stop there.
       const parts: (readonly [number, number])[] = [];
       for (let end = length; end > 0;) {
         const after = starts.get(stream)?.get(end);

@@ -1,11 +1,11 @@
 /**
- * Rows of `log`, found in the very pages of a file whose tree is broken. Their check tells them from anything else that may
- * lie there. How SQLite writes them: https://sqlite.org/fileformat2.html, 1.6 and 2.1.
+ * Recovers rows of `log` from the raw pages of a file with a broken B-tree. The checksum distinguishes rows from other
+ * data. File format: https://sqlite.org/fileformat2.html, 1.6 and 2.1.
  */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { isSound, type Row } from './row-checksum.ts';
 
-/** The kind of a page that holds rows of a table. */
+/** The page type of a table leaf, which holds rows. */
 const TABLE_LEAF = 0x0d;
 const INTEGER_BYTES = [0, 1, 2, 3, 4, 6, 8];
 
@@ -23,14 +23,14 @@ export function* rowsInPages(file: string): Generator<Row> {
     const size = said === 1 ? 65_536 : said;
     const page: Page = (number) => bytes(size, (number - 1) * size);
     const pages = Math.floor(fstatSync(handle).size / size);
-    // The first one holds the names of the tables.
+    // Skips the first page, which holds the names of the tables.
     for (let number = 2; number <= pages; number += 1) yield* rowsOn(page(number), page);
   } finally {
     closeSync(handle);
   }
 }
 
-/** The list of where they begin ends where the first of them does. How many there are is not believed. */
+/** The list of row offsets ends where the first row begins. The page's own row count is not trusted. */
 function* rowsOn(page: Buffer, pageAt: Page): Generator<Row> {
   let first = page.length;
   for (let at = 8; at + 2 <= first; at += 2) {
@@ -53,13 +53,13 @@ function rowFrom(page: Buffer, start: number, pageAt: Page): Row | null {
     if (typeof after !== 'number' || typeof sum === 'string') return null;
     return { stream, after, commands, lines, sum };
   } catch (error) {
-    // It leads out of the page: no row begins here.
+    // The read went outside the page, so no row begins here.
     if (error instanceof RangeError) return null;
     throw error;
   }
 }
 
-/** What does not fit on the page goes on elsewhere. */
+/** Reads a row's payload, including the part on overflow pages. */
 function payload(page: Buffer, start: number, length: number, pageAt: Page): Buffer {
   const size = page.length;
   const [most, least] = [size - 35, Math.floor(((size - 12) * 32) / 255) - 23];
@@ -96,7 +96,7 @@ function valuesIn(record: Buffer): readonly (string | number | null)[] {
   return values;
 }
 
-/** A number, and where the next thing begins. */
+/** Returns the value and the offset after it. */
 function varint(bytes: Buffer, start: number): readonly [number, number] {
   let value = 0;
   for (let at = start; ; at += 1) {

@@ -1,4 +1,4 @@
-/** Streams in one SQLite file, durable at every commit. How they lie in it, and why, is in `sqlite-file.ts`. */
+/** Stores streams in one SQLite file. Every commit is durable. `sqlite-file.ts` explains the layout. */
 import { wallTime } from '../system/system-clock.ts';
 import { checkAppends } from '../../shared/host/base/check-appends.ts';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
@@ -22,7 +22,7 @@ interface LinkedRow extends Row {
   readonly prev: number | null;
 }
 
-/** SQLite finds that the file makes no sense there. */
+/** SQLite error codes that indicate corrupt data. */
 const SENSELESS = /^SQLITE_(CORRUPT|TOOBIG|NOMEM)/;
 
 const damaged = (stream: string, what: string) => new DamagedStream(stream, `stream ${stream} cannot be read: ${what}`);
@@ -50,7 +50,7 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
   const dropHead = db.prepare<[string]>('DELETE FROM heads WHERE stream = ?');
   const dropNames = db.prepare<[string]>('DELETE FROM names WHERE stream = ?');
 
-  /** Nothing is deleted because of a changed date. */
+  /** A corrupt head counts as used just now, so that a corrupt date causes no deletion. */
   const usedAt = (found: Required<Head>): number => (isSoundHead(found) ? found.at : now());
 
   function append({ stream, after, lines, commands, quiet = false }: Append): Kept {
@@ -70,12 +70,13 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
     return 'kept';
   }
 
-  // Immediate: nobody else writes between reading a head and setting it. Whatever is thrown rolls everything back.
+  // Runs as an immediate transaction: no other write comes between reading and setting a head. Any error rolls
+  // everything back.
   const commit = db.transaction((appends: readonly Append[]) =>
     appendInGroups(appends, (stream) => head.get(stream)?.length ?? 0, append),
   );
 
-  /** Walks back from the end. Rows that do not join up are damage; each step is shorter, so no damage leads in circles. */
+  /** Walks back from the end. Rows that do not join up are damaged. The position always falls, so it cannot loop. */
   function read(stream: string, after: number): readonly Stretch[] {
     const stretches: Stretch[] = [];
     const top = head.get(stream);
@@ -96,7 +97,7 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
     return stretches.reverse();
   }
 
-  /** Damaged or not, the stream is gone, and may begin anew. Its rows follow, a few at a time. */
+  /** Removes the stream, even a damaged one, so that it can start again. Its rows are erased later, in batches. */
   const remove = db.transaction((stream: string) => {
     const found = head.get(stream);
     if (found !== undefined) drop.run(found.last, stream);
@@ -115,7 +116,7 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
       resolve(work());
     });
 
-  /** Of what leaves something behind that is to be forgotten. */
+  /** Runs a write that leaves old data in the file, and schedules the erasure of that data. */
   const forgetting = (work: () => unknown): Promise<void> =>
     later(() => {
       work();

@@ -9,7 +9,7 @@ import { chunksOf, type Chunk } from './stream-chunks.ts';
 import { packed } from './thread-error.ts';
 
 export interface StoreThread extends Omit<Store, 'read'> {
-  /** Where the damaged file is kept, if this one had to be mended. */
+  /** The path of the kept damaged file, if a repair was needed. */
   readonly broken: () => string | null;
   /** Begins to read. The caller chooses the number `reading`. Null: there are no lines. */
   readonly firstChunk: (stream: string, after: number | undefined, reading: number) => Promise<Chunk | null>;

@@ -7,7 +7,7 @@ import type { StoreThread } from './sqlite-thread.ts';
 import { stretchOf } from './stream-chunks.ts';
 import { unpacked } from './thread-error.ts';
 
-/** Rejects where the file cannot be opened. `onMended` is told where a broken one is kept. */
+/** Rejects if the file cannot be opened. After a repair, `onMended` gets the path of the kept damaged file. */
 export async function storeInThread(
   file: string,
   onMended: (broken: string) => void = () => undefined,

@@ -1,4 +1,4 @@
-/** A long stream on its way between threads: in parts of a few long texts, which take no time to unpack. */
+/** Splits a long stream into chunks for transfer between threads. A chunk is a few long strings, so it unpacks fast. */
 import type { Stretch } from '../../shared/host/base/store.ts';
 
 /** Many stretches in one. */

@@ -1,15 +1,15 @@
-/** Errors between threads. Only a plain Error arrives whole, with its message and its cause. */
+/** Passes errors between threads. Only a plain Error arrives intact, with its message and its cause. */
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 
 interface Details {
   readonly kind: 'damaged' | 'range' | 'other';
   /** SQLite's own, such as SQLITE_FULL. */
   readonly code: string | undefined;
-  /** Where only one stream was asked for. */
+  /** Set if the call was about a single stream. */
   readonly stream: string | undefined;
 }
 
-/** `asked`: the arguments of the call that failed. */
+/** The second parameter holds the arguments of the call that failed. */
 export function packed(error: unknown, [stream]: readonly unknown[]): Error {
   const { message, code } = error as { readonly message: string; readonly code?: string };
   const cause: Details = {

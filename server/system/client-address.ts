@@ -1,25 +1,25 @@
 /**
- * Whose request it is. A proxy speaks for others, and says for whom in a header that anybody can write. So it is believed
- * only where it comes from a proxy that the server was told of, and no further back than to the first stranger.
+ * Finds the client address of a request. A proxy reports it in a header that anyone can forge. So the header is trusted
+ * only from configured proxies, and only back to the first untrusted address.
  */
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { Logger } from 'pino';
 import proxyAddr from 'proxy-addr';
 
-/** What a connection tells of whoever asks. */
+/** The address and headers of a connection. */
 export interface Asker {
-  /** Undefined where the line is cut by now, whatever Socket.IO's types say. */
+  /** Undefined if the connection has already closed, although Socket.IO's types say otherwise. */
   readonly address: string | undefined;
   readonly headers: IncomingHttpHeaders;
 }
 
-/** Whether a proxy at this address is believed. `hop`: how many stand between it and the server. */
+/** Whether a proxy at this address is trusted. `hop`: the number of proxies between it and the server. */
 export type TrustsProxy = (address: string, hop: number) => boolean;
 
-/** What counts as one address in every limit. */
+/** Returns the client address that all rate limits use as their key. */
 export type ClientOf = (asker: Asker) => string;
 
-/** As Express writes it: addresses, networks and their names with commas between, or the number of proxies in a row. */
+/** Parses Express's format: a comma-separated list of addresses, networks and their names, or a number of proxies. */
 export function trustedProxies(text: string): TrustsProxy {
   const wish = text.trim();
   if (wish === 'off') return () => false;
@@ -37,7 +37,7 @@ export function askerOf({ socket, headers }: Pick<IncomingMessage, 'socket' | 'h
   return { address: socket.remoteAddress, headers };
 }
 
-/** The log is told once where somebody speaks for others who is not believed. */
+/** Logs one warning when an untrusted address first sends X-Forwarded-For. */
 export function clientsBehind(trusts: TrustsProxy, log: Pick<Logger, 'warn'>): ClientOf {
   let told = false;
   return ({ address = '', headers }) => {
@@ -53,7 +53,7 @@ export function clientsBehind(trusts: TrustsProxy, log: Pick<Logger, 'warn'>): C
   };
 }
 
-/** An address of version 6 belongs to a network of 2^64 addresses, all of one customer: they count as one. */
+/** One IPv6 customer has a network of 2^64 addresses, so that network counts as one address. */
 export function networkOf(address: string): string {
   if (!address.includes(':') || address.includes('.')) return address.replace(/^::ffff:/i, '');
   const [front = '', back] = address.split('::');

@@ -1,7 +1,7 @@
-/** The server's own log: one line of JSON for each thing that somebody who runs it should know. */
+/** The server's own log: one line of JSON for each event that the operator should know about. */
 import { pino, stdSerializers, type DestinationStream, type Logger } from 'pino';
 
-/** Every error stands there with its message, and with the stream that it is about, where it says so. */
+/** Logs each error with its message, and with its stream if the error names one. */
 export function newLog(level: string, to?: DestinationStream): Logger {
   const options = {
     level,

@@ -1,9 +1,9 @@
-/** What /metrics tells. Nothing in it names a room, a player or a letter. */
+/** The metrics served at /metrics. They name no room, player or letter. */
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
 
 export type Metrics = ReturnType<typeof newMetrics>;
 
-/** How often, by name. Plain numbers until somebody asks: it is counted for every letter. */
+/** Counts by name. They are updated for every letter, so they stay plain numbers until metrics are requested. */
 interface Counts {
   readonly add: (name: string) => void;
 }
@@ -25,7 +25,9 @@ function countsIn(registry: Registry, name: string, help: string, label: string)
 
 const SECONDS = [0.0005, 0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.25, 0.5, 1, 2, 4];
 
-/** Once for a process, however many servers it has: these start a timer and an observer that nothing can stop. */
+/**
+ * Registered once per process, even with several servers. They start a timer and an observer that cannot be stopped.
+ */
 const OF_PROCESS = new Registry();
 collectDefaultMetrics({ register: OF_PROCESS });
 

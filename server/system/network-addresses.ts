@@ -10,15 +10,15 @@ export function listensEverywhere(host: string | undefined): boolean {
   return host === undefined || WILDCARDS.includes(host);
 }
 
-/** Adapters that lead to programs of this machine, or far away: nobody in the room can use them. */
+/** Names of virtual and VPN adapters. People in the classroom cannot reach the server through them. */
 const VIRTUAL_NAME =
   /docker|veth|virbr|vbox|virtualbox|vmnet|vmware|vethernet|hyper-v|wsl|bridge|^br-|podman|lxc|^(utun|tun|tap|ppp|wg|zt)|tailscale|zerotier|vpn|loopback/i;
-/** Addresses of network cards as such programs give them. */
+/** MAC address prefixes of virtual adapters. */
 const VIRTUAL_CARD = /^(02:42|08:00:27|0a:00:27|00:15:5d|00:50:56|00:0c:29|00:1c:42)/i;
-/** What a machine calls itself where no network has given it an address. */
+/** Link-local addresses. A machine uses one when no network has assigned it an address. */
 const UNASSIGNED = /^169\.254\./;
 
-/** Where other machines of the same network reach a server that listens there: the likeliest address first. */
+/** The addresses at which other machines on the local network can reach the server, most likely first. */
 export function lanAddresses(host: string | undefined, networks = networkInterfaces()): readonly string[] {
   if (host !== undefined && !listensEverywhere(host)) return OWN_MACHINE.test(host) ? [] : [host];
   const found = Object.entries(networks).flatMap(([name, addresses]) =>
@@ -34,7 +34,7 @@ export function lanAddresses(host: string | undefined, networks = networkInterfa
 
 const AGAIN_MS = 60_000;
 
-/** The same, looked up once a minute: everyone who is shown a room would ask the machine. */
+/** Caches `lanAddresses` for a minute. Otherwise, every room view would query the operating system. */
 export function lanOf(host: string | undefined, clock: Clock, look = lanAddresses): () => readonly string[] {
   let known: { readonly at: number; readonly addresses: readonly string[] } | null = null;
   return () => {
@@ -44,7 +44,7 @@ export function lanOf(host: string | undefined, clock: Clock, look = lanAddresse
   };
 }
 
-/** Somebody who opened the page at the server's own machine, and not through a proxy that runs there. */
+/** Whether the client opened the page on the server's own machine, and not through a local proxy. */
 export function isAtServer({ address = '', headers }: Asker): boolean {
   if (headers['x-forwarded-for'] !== undefined || headers.forwarded !== undefined) return false;
   const named = (headers.host ?? '').replace(/:\d+$/, '').replace(/^\[|\]$/g, '');

@@ -1,7 +1,8 @@
 /** Plain JavaScript that any Node can read. */
 
 /**
- * In words, where this Node will not do; null where it will. From 22.0 to 22.13 the driver of the database crashes.
+ * Returns an error message if this Node version is unsupported, otherwise null.
+ * The database driver crashes on 22.0 to 22.13.
  * @param {string} version
  * @returns {string | null}
  */

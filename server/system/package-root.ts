@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 
-/** Where the package is, from its source as from its build. */
+/** Finds the package's root folder, both from the source and from the build. */
 export function packageRoot(folder: string = import.meta.dirname): string {
   return existsSync(path.join(folder, 'package.json')) ? folder : packageRoot(path.dirname(folder));
 }

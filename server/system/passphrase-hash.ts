@@ -1,11 +1,11 @@
-/** A passphrase is kept as scrypt's hash of it, with a salt of its own. */
+/** A passphrase is stored as a scrypt hash, with its own salt. */
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import { tidyPassphrase } from '../../shared/class/passphrase-rules.ts';
 import { oneAtATime } from '../../shared/host/base/one-at-a-time.ts';
 
 const BYTES = 32;
 
-/** Several at once would take all cores, and the threads that read the page's files. */
+/** Hashes one at a time. Parallel hashing would occupy all cores, and the threads that read the page's files. */
 const inTurn = oneAtATime();
 const derive = (words: string, salt: Buffer): Promise<Buffer> => inTurn(() => deriveNow(words, salt));
 
@@ -18,14 +18,14 @@ function deriveNow(words: string, salt: Buffer): Promise<Buffer> {
   });
 }
 
-/** Empty where there is none. */
+/** Returns an empty string if there is no passphrase. */
 export async function hashPassphrase(words: string | null): Promise<string> {
   if (words === null) return '';
   const salt = randomBytes(16);
   return `${salt.toString('base64url')}.${(await derive(words, salt)).toString('base64url')}`;
 }
 
-/** Takes as long for a class that has none. */
+/** Takes the same time for a class without a passphrase. */
 export async function isPassphrase(words: string, kept: string): Promise<boolean> {
   const [salt = '', key = ''] = kept.split('.');
   const expected = Buffer.from(key, 'base64url');

@@ -11,7 +11,7 @@ export function newToken(): string {
   return randomBytes(24).toString('base64url');
 }
 
-/** What is kept of a token: comparing hashes tells nothing about the token, however long it takes. */
+/** Only this hash of a token is stored. The timing of a hash comparison reveals nothing about the token. */
 export function hashOf(token: string): string {
   return createHash('sha256').update(token).digest('base64url');
 }

@@ -2,10 +2,10 @@
 import { performance } from 'node:perf_hooks';
 import type { Clock } from '../../shared/host/base/clock.ts';
 
-/** setTimeout takes no more. */
+/** The longest delay that setTimeout accepts. */
 const LONGEST = 2 ** 31 - 1;
 
-/** Monotonic, so that a clock that somebody sets never moves a messenger. */
+/** Monotonic, so that changing the system time never moves a messenger. */
 export const systemClock: Clock = {
   now: () => performance.now(),
   after: (milliseconds, ring) => {
@@ -18,14 +18,14 @@ export const systemClock: Clock = {
 };
 
 /**
- * Milliseconds since 1970, by the clock on the wall, which anybody may set. It says when a game was played, how old what is
- * kept is and when a link to a replay ends. It decides nothing else.
+ * Wall-clock time in milliseconds since 1970. Anyone may change this clock. It is used only for the dates of games, the
+ * age of stored data, and the expiry of replay links.
  */
 export function wallTime(): number {
   return Date.now();
 }
 
-/** The same for people and in names of files: `2026-01-31 23:59:59`, in the server's own zone. */
+/** Wall-clock time for people and file names: `2026-01-31 23:59:59`, in the server's time zone. */
 export function wallDate(): string {
   return new Date(wallTime()).toLocaleString('sv');
 }

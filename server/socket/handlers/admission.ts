@@ -1,6 +1,6 @@
 /**
- * The way in that somebody else grants: to a place whose secret is lost, or past the door of a room. Nothing is told before
- * that; that somebody has this name, `join` and `attend` say as well.
+ * Handlers for admission that another person grants: to recover a membership after a lost token, or to enter a room.
+ * Before admission, they reveal only whether a name is in use. `join` and `attend` reveal that too.
  */
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { Classroom } from '../../../shared/host/class/classroom.ts';
@@ -17,7 +17,7 @@ import { asInstructor } from './preconditions.ts';
 
 interface Claiming {
   readonly name: string;
-  /** The hash of the secret. */
+  /** The hash of the token. */
   readonly token: string;
   readonly again: boolean;
 }

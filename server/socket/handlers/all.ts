@@ -1,4 +1,4 @@
-/** Every request of the wire, and what serves it. */
+/** The table of handlers for all requests of the wire protocol. */
 import type { Handlers } from '../handler-types.ts';
 import { ASSIGNMENT } from './assignment.ts';
 import { ADMISSION } from './admission.ts';

@@ -1,4 +1,4 @@
-/** What is asked of assignments: by whoever has the link of one, and by the instructor who has handed it out. */
+/** Handlers for assignments: for anyone with an assignment's link, and for its instructor. */
 import { assignmentIn, attemptWith } from '../../../shared/class/assignments.ts';
 import { assignmentCard, attemptViews } from '../../../shared/host/class/assignment-views.ts';
 import { hashOf } from '../../system/random-ids.ts';
@@ -23,7 +23,7 @@ export const ASSIGNMENT = {
       const begun = await classroom.attempts.begin({ assignment, name, role, tokenHash });
       return 'ok' in begun ? begun : { ok: true, code: begun.room, token, number: begun.number };
     };
-    // Asked for again, the answer lost, it is no further one.
+    // A retry after a lost response does not count as a new attempt.
     return attemptWith(classroom.state, tokenHash) === null ? guest.open('attempt', begin) : begin();
   }),
 

@@ -1,4 +1,4 @@
-/** The way into a class, as its instructor or as a student, and what students ask there. */
+/** Handlers for entering a class as instructor or student, and for students' requests in a class. */
 import { timingSafeEqual } from 'node:crypto';
 import { isLongPassphrase, LEAST_PASSPHRASE } from '../../../shared/class/passphrase-rules.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
@@ -43,7 +43,7 @@ export const CLASS = {
       classroom.arrive(name, hash, resolve);
     });
     if (typeof student !== 'string') return student;
-    // Only whoever has come in counts: nobody can keep others out by being refused.
+    // Only admitted students count, so refused requests cannot lock others out.
     if (isNew) await arrivals.count(code, guest.address);
     classroom.claims.withdraw(hash);
     await classroom.rename(student, classroom.names.of(student) ?? name);
@@ -55,7 +55,7 @@ export const CLASS = {
     const who = classroom?.whoHas(hashOf(token)) ?? null;
     if (classroom === null || who === null) return refused('bad-token');
     return async (respond) => {
-      // Whoever has left meanwhile must not be counted as here for good.
+      // A client that has disconnected meanwhile must not stay marked as present forever.
       if (!session.connected || classroom.gone) {
         respond(refused('moved'));
         return;
@@ -64,7 +64,7 @@ export const CLASS = {
       const view = classroom.viewFor(subscriber);
       const { cursor } = classroom.presence.presenter;
       respond(view === null ? refused('bad-token') : { ok: true, class: view, ...(cursor && { led: cursor }) });
-      // Whoever teaches enters them all anyway.
+      // Loads all rooms for an instructor, who enters them all anyway.
       if (who !== INSTRUCTOR) return;
       await classroom.readRooms();
       await classroom.attempts.scoreOld();
@@ -100,14 +100,14 @@ export const CLASS = {
 } satisfies Partial<Handlers>;
 
 function whyNotAdmitted(classroom: Classroom, name: string): Refused | null {
-  // Whoever has lost their place can ask for it, though nobody new comes in.
+  // Checked first, so that a student who lost their token can claim their membership even in a locked class.
   if (classroom.names.studentCalled(name) !== null) return refused('name-taken', { name });
   if (classroom.state.locked) return refused('class-locked');
   const isBarred = classroom.state.listedOnly && entryFinder(classroom.names.roster, 'names')(name) === null;
   return isBarred ? refused('not-on-roster', { name }) : null;
 }
 
-/** Takes as long for every wrong one. */
+/** Compares in constant time. */
 function isSame(given: string, secret: string): boolean {
   return timingSafeEqual(Buffer.from(hashOf(given)), Buffer.from(hashOf(secret)));
 }

@@ -1,4 +1,4 @@
-/** What is asked of a debrief that somebody leads, by whoever is in the class or in the room. */
+/** Handlers for a debrief that a presenter leads. Members of the class or room send these requests. */
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { Handlers } from '../handler-types.ts';
@@ -34,7 +34,7 @@ function inAudience<Payload extends { readonly room?: string }, Given>(
   };
 }
 
-/** Null ends the debrief. Of two moves the one that was asked for later holds, however long the games are looked up. */
+/** A null cursor ends the debrief. Of two moves, the later request wins, however long the game lookups take. */
 export async function moveCursor(
   { presenter, subscriber, mayNotLead, whyNotShown }: DebriefAccess,
   cursor: Requests['lead']['cursor'],
@@ -45,7 +45,7 @@ export async function moveCursor(
     presenter.stop(turn);
     return null;
   }
-  // A game that is shown is over, and stays so.
+  // The game already being shown is over and stays over, so it needs no new check.
   const refusal = cursor.session === presenter.cursor?.session ? null : await whyNotShown(cursor.session);
   if (refusal === null) presenter.move(cursor, subscriber, turn);
   return refusal;

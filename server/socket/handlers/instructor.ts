@@ -1,4 +1,4 @@
-/** What only the instructor of a class may ask. */
+/** Handlers for requests that only the instructor of a class may send. */
 import { peopleIn } from '../../../shared/class/assignments.ts';
 import { tidyEntry } from '../../../shared/class/roster.ts';
 import { findGame } from '../../../shared/class/state.ts';
@@ -57,7 +57,7 @@ export const INSTRUCTOR_ONLY = {
     const games: Record<string, readonly RuleBreak[]> = {};
     for (const { session, room, gone } of state.played) {
       if (gone || !sessions.includes(session)) continue;
-      // One that cannot be read is as good as none.
+      // Skips a game that cannot be read.
       const found = (await verdicts.summary(session).catch(() => null))?.ruleBreaks;
       const students = state.members.get(room);
       const studentOf = (member: string | null) => (member === null ? null : (students?.get(member) ?? null));
@@ -76,7 +76,7 @@ export const INSTRUCTOR_ONLY = {
   deleteSession: asInstructor((classroom, { session }) => carriedOut((answer) => classroom.erase(session, answer))),
 } satisfies Partial<Handlers>;
 
-/** Whoever plays assignments has chosen their name themselves; it can be forgotten. */
+/** People who play assignments choose their own names. The instructor can delete such a name, but not change it. */
 async function namePerson(classroom: Classroom, person: string, name: string | null): Promise<Refused | null> {
   if (name !== null) return refused('unknown-student');
   await classroom.forgetByName(person);

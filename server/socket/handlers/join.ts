@@ -1,4 +1,4 @@
-/** The way into a room: it is opened, looked at by its code, or joined. Whoever is in has a token, and enters with it. */
+/** Handlers for opening a room, looking it up by code, and joining it. A member gets a token, and enters with it. */
 import { isTaken, joinRoom } from '../../../shared/host/requests/join-room.ts';
 import type { Room } from '../../../shared/host/room/room.ts';
 import { newToken } from '../../system/random-ids.ts';
@@ -34,7 +34,7 @@ export const JOIN = {
     const { joins } = deps.rateLimits;
     const own = token ?? newToken();
     const wait = await joins.waitFor(code, guest.address);
-    // Whoever asks again, the answer lost, is in already.
+    // A client that retries after a lost response is already a member.
     const isNew = room.memberToBe(deps.tokenHash(own)) === null;
     if (isNew && isTaken(room, tidy)) return refused('name-taken', { name: tidy });
     if (isNew && !room.isOpen) return refused('ask-host');
@@ -45,7 +45,7 @@ export const JOIN = {
   },
 } satisfies Partial<Handlers>;
 
-/** Null as well for a room whose first member is still on the way in. */
+/** Also returns null for a room whose first member is still joining. */
 export async function openRoom(code: string, { rooms }: SocketDeps): Promise<Room | null> {
   const room = await rooms.find(code);
   return room !== null && room.state.host !== null ? room : null;

@@ -1,4 +1,4 @@
-/** What many requests need before they are served: the instructor's place in a class, a code that exists. */
+/** Preconditions that many handlers share: the sender is the instructor, or the class code exists. */
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
@@ -6,7 +6,7 @@ import type { Session } from '../session.ts';
 
 type Serve<Subject, Payload, Given> = (subject: Subject, payload: Payload, session: Session) => Given;
 
-/** Of whoever has entered a class as its instructor. */
+/** Wraps a handler that requires the socket to have entered a class as its instructor. */
 export function asInstructor<Payload, Given>(serve: Serve<Classroom, Payload, Given>) {
   return (session: Session, payload: Payload): Given | Refused => {
     const place = session.class;
@@ -15,7 +15,7 @@ export function asInstructor<Payload, Given>(serve: Serve<Classroom, Payload, Gi
   };
 }
 
-/** Of whoever knows the code of a class. */
+/** Wraps a handler that requires a valid class code. */
 export function withClassCode<Payload extends { readonly code: string }, Given>(
   serve: Serve<Classroom, Payload, Given | Promise<Given>>,
 ) {
