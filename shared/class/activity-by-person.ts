@@ -1,4 +1,4 @@
-/** What each person did in a game: all that a grade asks of its record, and short enough to be kept. */
+/** Summarizes each person's activity in a game. The summary has all that grading needs and is small enough to keep. */
 import type { GameEvent } from '../game/events.ts';
 import type { Stage } from '../game/script.ts';
 import type { SessionRecord } from '../game/record.ts';
@@ -13,9 +13,9 @@ import { actRows, isSeating } from './acts-spreadsheet.ts';
 import type { Student } from './events.ts';
 
 export interface Activity {
-  /** Anything at all; a bot that stands in acts for nobody. */
+  /** The person acted at least once. The acts of a substitute bot do not count. */
   readonly acted: boolean;
-  /** How many rules they broke that endanger agreement. One that only follows from an earlier slip is none. */
+  /** The number of safety rules they broke. Violations that only follow from an earlier mistake do not count. */
   readonly broken: number;
 }
 
@@ -23,11 +23,11 @@ export interface GameActivity {
   /** Milliseconds of game time. */
   readonly lasted: number;
   readonly seats: readonly (Activity & { readonly seat: Seat; readonly player: Member })[];
-  /** Of whoever commanded the red army. */
+  /** The activity of the red army's commander. */
   readonly red: Activity;
 }
 
-/** `violations`: what the judge says of this record. */
+/** `violations`: the judge's findings for this record. */
 export function activityIn(record: SessionRecord, violations: readonly Violation[]): GameActivity {
   const { header, events } = record;
   const people = new Map<string, { seat: Seat; player: Member; acted: boolean; rules: Set<RuleId> }>();
@@ -37,7 +37,7 @@ export function activityIn(record: SessionRecord, violations: readonly Violation
     if (!people.has(key)) people.set(key, { seat: event.seat, player: event.player, acted: false, rules: new Set() });
   }
   const unsafe = violations.filter(({ severity, root }) => root && severity === 'unsafe');
-  // A saboteur does what the lesson asks, and nobody answers for what they could not know.
+  // Skip violations that the lesson asks of a saboteur, and those that the player could not know about.
   const stage = header['stage'] as Stage | undefined;
   for (const { seat, player, bot, broken } of actRows(record, unsafe)) {
     const person = people.get(`${seat} ${player}`);
@@ -47,7 +47,7 @@ export function activityIn(record: SessionRecord, violations: readonly Violation
       if (stage?.[seat]?.breaks !== rule && causeOf(rule) !== 'hidden') person.rules.add(rule);
     }
   }
-  // Who could do nothing but wait is not graded by this game.
+  // A player who could only wait is not graded for this game.
   const graded = [...people.values()].filter(({ seat, acted }) => acted || hadTask(record, stage, seat));
   return {
     lasted: events.at(-1)?.at ?? 0,
@@ -56,7 +56,7 @@ export function activityIn(record: SessionRecord, violations: readonly Violation
   };
 }
 
-/** A general has one once a request has come; an officer, unless the lesson lets that seat only wait at first. */
+/** A general has a task once a request arrives. An officer has one unless the lesson makes it only wait at first. */
 function hadTask({ events }: SessionRecord, stage: Stage | undefined, seat: Seat): boolean {
   if (isProposer(seat)) {
     const part = stage?.[seat];
@@ -78,8 +78,8 @@ export interface StudentActivity extends Activity {
 }
 
 /**
- * By students of the class. `beside`: who had a place that the record does not name, such as a partner, who shares what
- * was done on the seat.
+ * The activity of each student. `beside`: members that the record does not name, such as partners. A partner shares the
+ * activity of the seat.
  */
 export function activityByStudent(
   { lasted, seats, red }: GameActivity,

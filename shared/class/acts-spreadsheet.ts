@@ -18,25 +18,25 @@ export interface ActRow {
   /** Game time, in milliseconds. */
   readonly at: number;
   readonly seat: Seat;
-  /** The pseudonym of whoever sits there, in this room; null for nobody. */
+  /** The room pseudonym of the seat's player. Null if the seat has no player. */
   readonly player: string | null;
   /** A bot acted. */
   readonly bot: boolean;
   readonly act: 'sent' | 'answered' | 'wrote' | 'claimed' | 'ordered';
-  /** The letter that left with it, or null; a general may answer with none. */
+  /** The letter sent with this act, or null. A general may answer without a letter. */
   readonly letter: Letter | null;
   /** The letter that it answers. */
   readonly re: string | null;
-  /** Of a letter, or a claim. */
+  /** The ballot number of a letter or a claim. */
   readonly n: number | null;
-  /** Of a letter, a claim or an order. */
+  /** The value of a letter, a claim or an order. */
   readonly value: string | null;
-  /** A general's, after the act. */
+  /** The general's notebook after the act. */
   readonly notebook: Notebook | null;
   readonly broken: readonly Broken[];
 }
 
-/** `violations`: what the judge says of this record. */
+/** `violations`: the judge's findings for this record. */
 export function actRows({ events }: SessionRecord, violations: readonly Violation[]): readonly ActRow[] {
   const said = new Map<number, Broken[]>();
   for (const { seq, rule, root } of violations) {
@@ -94,7 +94,7 @@ interface Seating extends RecordEvent {
   readonly bot: boolean;
 }
 
-/** The reader looks only at events of the protocol: others may have any form. */
+/** The record reader validates only protocol events, so other events may have any shape. */
 export function isSeating(event: RecordEvent): event is Seating {
   const { type, seat, player, bot } = event as Partial<Record<keyof Seating, unknown>>;
   return (

@@ -5,31 +5,31 @@ import type { Result } from '../lessons/result.ts';
 
 /** Each keeps a lesson of up to 12 KiB, and the class is held in memory. */
 export const MOST_ASSIGNMENTS = 20;
-/** Of one assignment. A name has no limit of its own: anybody could use it up. */
+/** The limit per assignment. There is no limit per name, because anybody could use up another person's attempts. */
 export const MOST_ATTEMPTS = 1000;
 
-/** A pseudonym, `p1`, `p2` …: whoever plays assignments need not be a student of the class. */
+/** A pseudonym, `p1`, `p2` … A person who plays assignments need not be a student of the class. */
 export type Person = string;
 
 export interface Assignment {
-  /** As it was handed out, whatever becomes of the class's own; it is played as an examination. */
+  /** A copy of the lesson when it was assigned, unaffected by later edits. It is played as an examination. */
   readonly lesson: Lesson;
-  /** It does not come with the game. */
+  /** The lesson is the class's own, not a built-in one. */
   readonly own: boolean;
   readonly title: string | null;
-  /** Milliseconds since 1970: from then on nobody begins another attempt. */
+  /** The deadline for starting an attempt, in milliseconds since 1970. */
   readonly until: number | null;
   readonly open: boolean;
-  /** Taken away: nobody sees it, or what came of it. */
+  /** The assignment was removed. It and its results are hidden. */
   readonly gone: boolean;
 }
 
 export interface Attempt {
   readonly assignment: number;
   readonly person: Person;
-  /** Which one of this person's, counted from 1. */
+  /** The number of this attempt among the person's attempts, from 1. */
   readonly number: number;
-  /** The hash of the token that enters its room. */
+  /** The hash of the token for the attempt's room. */
   readonly token: string;
   readonly room: string;
   readonly role: Role;
@@ -37,7 +37,7 @@ export interface Attempt {
   readonly at: number;
   /** Null until its game has begun. */
   readonly session: string | null;
-  /** Null while it is not over: for ever, where it was abandoned. */
+  /** Null until the attempt is over. An abandoned attempt never gets a result. */
   readonly result: Result | null;
 }
 
@@ -48,7 +48,7 @@ interface Assigning {
   readonly attempts: ReadonlyMap<string, Attempt>;
 }
 
-/** Null where it was taken away as well. */
+/** Null if the assignment does not exist or was removed. */
 export function assignmentIn({ assignments }: Assigning, number: number): Assignment | null {
   const found = assignments[number - 1];
   return found === undefined || found.gone ? null : found;
@@ -58,13 +58,13 @@ export function attemptsAt({ attempts }: Assigning, assignment: number): readonl
   return [...attempts.values()].filter((attempt) => attempt.assignment === assignment);
 }
 
-/** Whoever has attempts that somebody may still see. */
+/** The people with attempts at assignments that were not removed. */
 export function peopleIn(state: Assigning): ReadonlySet<Person> {
   const seen = [...state.attempts.values()].filter(({ assignment }) => assignmentIn(state, assignment) !== null);
   return new Set(seen.map(({ person }) => person));
 }
 
-/** Whose token has this hash. */
+/** The attempt whose token has this hash. */
 export function attemptWith({ attempts }: Assigning, tokenHash: string): Attempt | null {
   for (const attempt of attempts.values()) if (attempt.token === tokenHash) return attempt;
   return null;
@@ -82,7 +82,7 @@ export interface Attempting {
   readonly at: number;
 }
 
-/** Why there is no such attempt, or null. */
+/** The reason to refuse this attempt, or null. */
 export function againstAttempt(
   state: Assigning,
   { assignment: number, role, at }: Attempting,
@@ -95,8 +95,8 @@ export function againstAttempt(
 }
 
 /**
- * The attempt that gives way in a full assignment: it is not over, or nothing was done in it. Of those it was left first.
- * `leftFor`: for how long nobody has been in this room.
+ * Picks the attempt to evict from a full assignment. Candidates are unfinished, or their player did nothing. The one
+ * whose room has been empty longest is picked. `leftFor`: how long a room has been empty.
  */
 export function spareAttempt(state: Assigning, assignment: number, leftFor: (room: string) => number): Attempt | null {
   let spare: Attempt | null = null;

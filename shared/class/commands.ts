@@ -1,4 +1,4 @@
-/** What may be asked of a class. Who asks is an argument of its own, never part of the command. */
+/** The commands of a class. The sender is a separate argument, never part of the command. */
 import type { Member } from '../room/events.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Result } from '../lessons/result.ts';
@@ -6,11 +6,11 @@ import type { Attempting } from './assignments.ts';
 import type { ClassSettings, Guess, SeatPlace, Student } from './events.ts';
 import type { PlanStep, WallScene } from './plan.ts';
 
-/** The instructor's. */
+/** Commands from the instructor. */
 export type ClassCommand =
   | { readonly type: 'settle'; readonly settings: ClassSettings }
   | { readonly type: 'lock'; readonly on: boolean }
-  /** For how many days finished games are kept. Null: as long as the server's own setting says. */
+  /** Days to keep finished games. Null: the server's setting applies. */
   | { readonly type: 'keep'; readonly days: number | null }
   /** Seats every waiting student, in new rooms where none is free. With `all`, everyone moves to new rooms. */
   | { readonly type: 'seat'; readonly all: boolean }
@@ -22,7 +22,7 @@ export type ClassCommand =
   | { readonly type: 'next-round'; readonly rotate: boolean }
   /** Pauses the games of these rooms, and asks everyone in them. */
   | { readonly type: 'freeze'; readonly rooms: readonly string[] }
-  /** The class has this lesson from now on, in place of one with the same id. */
+  /** Saves this lesson in the class. It replaces any lesson with the same id. */
   | { readonly type: 'keep-lesson'; readonly lesson: Lesson }
   | { readonly type: 'drop-lesson'; readonly lesson: string }
   /** Assigns a lesson, which is then played without help. `own`: it is one of the class's lessons. */
@@ -33,27 +33,27 @@ export type ClassCommand =
       readonly title: string | null;
       readonly until: number | null;
     }
-  /** Whether attempts at it may be begun, and until when, in milliseconds since 1970. */
+  /** Sets whether attempts may start, and the deadline in milliseconds since 1970. */
   | {
       readonly type: 'set-assignment';
       readonly assignment: number;
       readonly open: boolean;
       readonly until: number | null;
     }
-  /** Takes it away, with what came of it. */
+  /** Removes the assignment and its results. */
   | { readonly type: 'drop-assignment'; readonly assignment: number }
   | { readonly type: 'show' }
   | { readonly type: 'thaw' }
   | { readonly type: 'plan'; readonly steps: readonly PlanStep[] }
-  /** To a step of the plan, and all that belongs to it. Nothing happens where the class has left `from` already. */
+  /** Goes to a step of the plan and runs its commands. Does nothing if the class is no longer at `from`. */
   | { readonly type: 'step'; readonly from: number; readonly to: number }
   /** Null: the wall follows the plan again. */
   | { readonly type: 'hold-wall'; readonly scene: WallScene | null };
 
-/** A student's. */
+/** Commands from a student. */
 export type StudentCommand = { readonly type: 'guess'; readonly guess: Guess } | { readonly type: 'leave' };
 
-/** What the server does by itself. */
+/** Commands that the server issues itself. */
 export type InternalClassCommand =
   | {
       readonly type: 'open';
@@ -64,7 +64,7 @@ export type InternalClassCommand =
     }
   | { readonly type: 'relink'; readonly link: string }
   | { readonly type: 'arrive'; readonly token: string }
-  /** Another secret opens this student's place from now on. */
+  /** Replaces this student's token. */
   | { readonly type: 'rekey'; readonly student: Student; readonly token: string }
   | { readonly type: 'list'; readonly only: boolean }
   /** These students have become these members of a room. */
@@ -80,15 +80,15 @@ export type InternalClassCommand =
       readonly at: number;
       readonly lesson?: string;
     }
-  /** `due`: not by hand, it was as old as games get. */
+  /** `due`: the game's retention period ended, so it is not deleted by hand. */
   | { readonly type: 'erase'; readonly session: string; readonly due: boolean };
 
 export type ClassRefusal =
-  /** Nobody new comes in while the class is locked. */
+  /** The class is locked and admits no new students. */
   | 'class-locked'
-  /** As many as a class holds are in it. */
+  /** The class has the maximum number of students. */
   | 'class-full'
-  /** Nobody waits any more to be let back in with this claim. */
+  /** This claim to rejoin is no longer pending. */
   | 'claim-over'
   /** Not in this class. */
   | 'unknown-student'
@@ -96,19 +96,19 @@ export type ClassRefusal =
   | 'not-in-class'
   /** Somebody else sits there. */
   | 'place-taken'
-  /** A second one sits only where a first one does. */
+  /** A partner can only join a seat that has a player. */
   | 'nobody-to-pair'
   /** These rooms have no such seat. */
   | 'no-such-seat'
   /** Nobody waits for a seat. */
   | 'nobody-waits'
-  /** Not while a game is on in one of the rooms that it is about. */
+  /** A game is running in one of the affected rooms. */
   | 'game-on'
   /** No game is on in these rooms. */
   | 'nothing-runs'
-  /** Not while time stands still for a question. */
+  /** The class is paused for a question. */
   | 'frozen'
-  /** Nothing is asked. */
+  /** No question is active. */
   | 'not-frozen'
   /** This student's room was not asked. */
   | 'not-asked'
@@ -116,13 +116,13 @@ export type ClassRefusal =
   | 'unknown-step'
   /** The class has no such lesson. */
   | 'unknown-lesson'
-  /** As many lessons as a class keeps are in it. */
+  /** The class has the maximum number of lessons. */
   | 'too-many-lessons'
-  /** The class has no such assignment, or has it no more. */
+  /** The assignment does not exist or was removed. */
   | 'unknown-assignment'
-  /** Nobody begins another attempt any more. */
+  /** The assignment accepts no new attempts. */
   | 'assignment-closed'
-  /** As many assignments as a class keeps are in it. */
+  /** The class has the maximum number of assignments. */
   | 'too-many-assignments'
-  /** As many attempts as one person, or all together, may have were begun. */
+  /** The limit on attempts is reached. */
   | 'attempts-used';

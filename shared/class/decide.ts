@@ -18,14 +18,14 @@ const refuse = (code: ClassRefusal): ClassDecision => ({ ok: false, code });
 /** Each is up to 12 KiB, and the class is held in memory. */
 export const MOST_LESSONS = 20;
 
-/** How many new rooms a command needs: as many codes must come with it. */
+/** The number of new rooms that a command needs. The caller must supply that many room codes. */
 export function newRoomsFor(state: ClassState, command: ClassCommand, context: DecisionContext): number {
   if (command.type === 'step') {
     if (state.plan.at !== command.from) return 0;
     const commands = commandsFor(state, command.to, context.playing.size > 0);
     const seating = commands.findIndex(({ type }) => type === 'seat');
     const [seat] = commands.slice(seating);
-    // As the class is once all is done that comes before it.
+    // The class state after the commands that precede the seat command.
     const { now } = carriedOut(state, commands.slice(0, seating), context);
     return seating === -1 || seat === undefined ? 0 : newRoomsFor(now, seat, context);
   }
@@ -33,15 +33,15 @@ export function newRoomsFor(state: ClassState, command: ClassCommand, context: D
   return newRooms(toSeat(state, command.all).length, boardsOf(state, command.all), seatingRules(state));
 }
 
-/** What a class is decided with: how its rooms stand. */
+/** The context of a decision: the current state of the class's rooms. */
 export interface DecisionContext {
   /** The codes of rooms that were opened for this command, `newRoomsFor` of them. */
   readonly fresh: readonly string[];
   /** Rooms where a game is on. */
   readonly playing: ReadonlySet<string>;
-  /** What is true in each of them. */
+  /** The ground truth of each of these rooms. */
   readonly truths: Readonly<Record<string, GroundTruth>>;
-  /** Where each of these games stands. */
+  /** The current position of each of these games. */
   readonly moments: Readonly<Record<string, Moment>>;
   /** Milliseconds since 1970. */
   readonly now: number;
@@ -106,7 +106,7 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
         ? done({ type: 'planned', steps: command.steps })
         : refuse('unknown-step');
     case 'step': {
-      // Pressed on two pages at once, or twice, it is one step.
+      // A duplicate request (a double press, or two pages at once) takes only one step.
       if (state.plan.at !== command.from) return done();
       return command.to in state.plan.steps ? takeStep(state, command.to, context) : refuse('unknown-step');
     }
@@ -166,7 +166,7 @@ export function decideClassInternal(
         ? done({ ...command, type: 'played' })
         : refuse('not-in-class');
     case 'attempt': {
-      // Asked for again, the answer lost, it is the same one.
+      // A retry after a lost response refers to the same attempt.
       if (attemptWith(state, command.token) !== null) return done();
       const reason = againstAttempt(state, command);
       return reason === null ? done({ ...command, type: 'attempted' }) : refuse(reason);
@@ -184,7 +184,7 @@ export function decideClassInternal(
   }
 }
 
-/** Who comes while the class plays takes the seat of a bot. A further room is for the instructor to open. */
+/** A student who arrives during a play step takes a bot's seat. Only the instructor opens another room. */
 function arrive(state: ClassState, token: string): ClassDecision {
   const student = `s${state.arrived + 1}`;
   const arrived: ClassEvent = { type: 'arrived', student, token };
@@ -197,13 +197,13 @@ function arrive(state: ClassState, token: string): ClassDecision {
 function takeStep(state: ClassState, to: number, context: DecisionContext): ClassDecision {
   const commands = commandsFor(state, to, context.playing.size > 0);
   const { events, asked } = carriedOut(state, commands, context);
-  // Nobody can be asked once all games are over: the class goes on to what comes after the question.
+  // If all games are over, nobody can be asked. The class skips to the step after the question.
   const step = state.plan.steps[to]?.kind === 'ask' && !asked && to + 1 in state.plan.steps ? to + 1 : to;
-  // One step alone: it leads on from a question that is open, too.
+  // Emit only one `stepped` event, even if the commands ended an open question and emitted their own.
   return done(...events.filter(({ type }) => type !== 'stepped'), { type: 'stepped', step, at: context.now });
 }
 
-/** One command after the other. What is refused has nothing to do, and the others go on. */
+/** Runs the commands in order. A refused command is skipped, and the others still run. */
 function carriedOut(state: ClassState, commands: readonly ClassCommand[], context: DecisionContext) {
   const events: ClassEvent[] = [];
   let now = state;
@@ -216,7 +216,7 @@ function carriedOut(state: ClassState, commands: readonly ClassCommand[], contex
   return { events, now, asked: events.some(({ type }) => type === 'frozen') };
 }
 
-/** A secret opens one place alone: whoever has another one by now, or teaches the class, does not need this one. */
+/** Replaces a student's token. Refuses a token that already belongs to another student or to the instructor. */
 function rekey(state: ClassState, student: Student, token: string): ClassDecision {
   const enrolled = state.students.get(student);
   if (!enrolled) return refuse('unknown-student');
@@ -243,7 +243,7 @@ function toSeat({ students }: ClassState, all: boolean): readonly Student[] {
   return [...students].filter(([, { place }]) => all || place === null).map(([student]) => student);
 }
 
-/** The rooms that are there to be filled; none where everyone is seated anew. */
+/** The existing rooms with their free seats. Empty if all students are seated again. */
 function boardsOf({ rooms, students, settings }: ClassState, all: boolean): readonly Board[] {
   if (all) return [];
   const taken = [...students.values()].flatMap(({ place }) => (place?.role === 'player' ? [place] : []));
@@ -271,7 +271,7 @@ function seat(state: ClassState, all: boolean, { fresh, playing }: DecisionConte
   );
 }
 
-/** Why nobody can be put there, or null. */
+/** The reason why the student cannot be moved there, or null. */
 function against({ rooms, students, settings }: ClassState, student: Student, place: SeatPlace): ClassRefusal | null {
   if (!rooms.includes(place.room)) return 'not-in-class';
   if (place.seat === null) return againstSeatless(students, student, place);
@@ -317,7 +317,7 @@ function leaving(state: ClassState, student: Student): readonly ClassEvent[] {
   return [...promoted(state, student, null), { type: 'left', student }];
 }
 
-/** Where the first of a pair goes elsewhere, the second one plays. */
+/** When the player of a pair leaves the seat, the partner becomes the player. */
 function promoted({ students }: ClassState, student: Student, to: SeatPlace | null): readonly ClassEvent[] {
   const from = students.get(student)?.place ?? null;
   if (from?.role !== 'player' || isSameSeat(from, to)) return [];
@@ -345,7 +345,7 @@ function nextRound(state: ClassState, rotate: boolean): ClassDecision {
   return done({ type: 'round', round: state.round + 1 }, ...moves);
 }
 
-/** What is true is no secret once the games are over. Until then the last orders are given. */
+/** Shows the ground truth if the games are over. Otherwise closes the question, so the last orders can be given. */
 function show(state: ClassState, { playing }: DecisionContext): ClassDecision {
   const ask = askThatIsOn(state);
   if (ask === null) return refuse('not-frozen');
@@ -353,7 +353,7 @@ function show(state: ClassState, { playing }: DecisionContext): ClassDecision {
   return done(...(ask.closed ? [] : [{ type: 'closed', ask: ask.number } as const]));
 }
 
-/** Where the class goes on without the answers, it plays on, and the plan has the question before it again. */
+/** Ends the question. If it was still open, the plan returns to the play step before it. */
 function thaw(state: ClassState, { now }: DecisionContext): ClassDecision {
   const ask = askThatIsOn(state);
   if (ask === null) return refuse('not-frozen');

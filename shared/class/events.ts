@@ -13,7 +13,7 @@ import type { Leftovers } from './seating.ts';
 export type Student = string;
 
 export interface ClassSettings {
-  /** What every room of the class plays, unless it is told otherwise. */
+  /** The default settings for every room of the class. */
   readonly room: RoomSettings;
   readonly leftovers: Leftovers;
 }
@@ -27,21 +27,21 @@ export interface SeatPlace {
   readonly role: 'player' | 'partner' | 'watcher' | 'red';
 }
 
-/** Asked of everyone while time stands still; each is answered from what one knows. */
+/** A student's answers to the questions asked during a pause. Students answer from their own knowledge. */
 export interface Guess {
   /** Whether a time is chosen by now; null: this player cannot tell. */
   readonly chosen: boolean | null;
-  /** Which one; null where none is, or one cannot say. */
+  /** The chosen time. Null if none is chosen, or the player cannot tell. */
   readonly value: string | null;
   /** Whether another time could still be chosen; null: this player cannot tell. */
   readonly open: boolean | null;
   /** The seats whose players know what is chosen. */
   readonly known: readonly Seat[];
-  /** Letters lay unopened on the table: what stands in them cannot be held against this player. */
+  /** The player had unopened letters. Their content does not count against the player. */
   readonly unopened?: true;
 }
 
-/** What is true in a room, as time stands still: the right answer to what a guess answers. */
+/** The true state of a paused room: the correct answers to the questions of a `Guess`. */
 export interface GroundTruth {
   /** The times that are chosen, in that order; two only where agreement is broken. */
   readonly chosen: readonly string[];
@@ -55,14 +55,14 @@ export interface GroundTruth {
   readonly told?: readonly Seat[];
 }
 
-/** Where in which game: after this event. */
+/** A position in a game: just after event `seq`. */
 export interface Moment {
   readonly session: string;
   readonly seq: number;
 }
 
 export type ClassEvent =
-  /** `link` and `passphrase` are hashes of what opens the instructor's dashboard. */
+  /** `link` and `passphrase` are hashes of the credentials for the instructor's dashboard. */
   | {
       readonly type: 'opened';
       readonly code: string;
@@ -70,27 +70,27 @@ export type ClassEvent =
       readonly passphrase: string;
       readonly settings: ClassSettings;
     }
-  /** The instructor's link is another one; the old one opens nothing any more. */
+  /** The instructor's link is replaced. The old link stops working. */
   | { readonly type: 'relinked'; readonly link: string }
   | { readonly type: 'settled'; readonly settings: ClassSettings }
-  /** Whether only those come in who are on the roster, which is kept with the names. */
+  /** Whether only students on the roster are admitted. The roster is stored with the names. */
   | { readonly type: 'listed'; readonly only: boolean }
-  /** While it is locked nobody new comes in. */
+  /** A locked class admits no new students. */
   | { readonly type: 'locked'; readonly on: boolean }
-  /** `token` is the SHA-256 of the secret that this browser holds. */
+  /** `token` is the SHA-256 of the token that the student's browser holds. */
   | { readonly type: 'arrived'; readonly student: Student; readonly token: string }
-  /** The same student, with another secret: the old one opens nothing any more. */
+  /** The student's token is replaced. The old token stops working. */
   | { readonly type: 'rekeyed'; readonly student: Student; readonly token: string }
   | { readonly type: 'left'; readonly student: Student }
   | { readonly type: 'roomed'; readonly room: string }
   | { readonly type: 'unroomed'; readonly room: string }
   /** Null: back in the waiting room. */
   | { readonly type: 'placed'; readonly student: Student; readonly place: SeatPlace | null }
-  /** Who these members of a room are, by whose pseudonyms its games are played. */
+  /** Maps the members of a room to students. The room's games use the member pseudonyms. */
   | { readonly type: 'enrolled'; readonly room: string; readonly members: Readonly<Record<Member, Student>> }
-  /** The next round begins, the second one or later: what is played from now on belongs to it. */
+  /** The next round (2 or higher) begins. Games played from now on belong to it. */
   | { readonly type: 'round'; readonly round: number }
-  /** `at`: when it was begun, in milliseconds since 1970; older logs do not say. `lesson`: the id of the one it was played for. */
+  /** `at`: the start time in milliseconds since 1970, missing in older logs. `lesson`: the id of the game's lesson. */
   | {
       readonly type: 'played';
       readonly room: string;
@@ -98,9 +98,9 @@ export type ClassEvent =
       readonly at?: number;
       readonly lesson?: string;
     }
-  /** The record of this game is deleted; `due`: not by hand, it was as old as games get. */
+  /** The record of this game is deleted. `due`: its retention period ended, so it was not deleted by hand. */
   | { readonly type: 'erased'; readonly session: string; readonly due?: true }
-  /** In place of one with the same id. */
+  /** Replaces any lesson with the same id. */
   | { readonly type: 'lesson-kept'; readonly lesson: Lesson }
   | { readonly type: 'lesson-dropped'; readonly lesson: string }
   /** Assignments are counted from 1. */
@@ -119,7 +119,7 @@ export type ClassEvent =
       readonly until: number | null;
     }
   | { readonly type: 'assignment-dropped'; readonly assignment: number }
-  /** `token` is the SHA-256 of the secret that enters the room of this attempt. */
+  /** `token` is the SHA-256 of the token for this attempt's room. */
   | {
       readonly type: 'attempted';
       readonly assignment: number;
@@ -132,27 +132,27 @@ export type ClassEvent =
   | { readonly type: 'scored'; readonly room: string; readonly result: Result }
   /** Only in older logs, and without effect: students handed in their progress. */
   | { readonly type: 'collecting' | 'handed-in' | 'sheets-dropped' }
-  /** For how many days finished games are kept. Null: as long as the server's own setting says. */
+  /** Days to keep finished games. Null: the server's setting applies. */
   | { readonly type: 'kept'; readonly days: number | null }
-  /** Time stands still in these rooms, and everyone in them is asked; asks are counted from 1. */
+  /** These rooms are paused, and everyone in them is asked. Asks are counted from 1. */
   | {
       readonly type: 'frozen';
       readonly ask: number;
       readonly rooms: readonly string[];
       /** By room. */
       readonly truths: Readonly<Record<string, GroundTruth>>;
-      /** When each of them was stopped, by room. Older logs do not say. */
+      /** The position at which each game was paused, by room. Missing in older logs. */
       readonly moments?: Readonly<Record<string, Moment>>;
     }
   | { readonly type: 'guessed'; readonly ask: number; readonly student: Student; readonly guess: Guess }
-  /** Nobody answers any more. What was true is shown once these games are over. */
+  /** No more answers are accepted. The ground truth is shown once these games are over. */
   | { readonly type: 'closed'; readonly ask: number }
-  /** The class sees the answers, and what was true. */
+  /** The class sees the answers and the ground truth. */
   | { readonly type: 'shown'; readonly ask: number }
   | { readonly type: 'thawed'; readonly ask: number }
-  /** What the class has before it, from its first step on. */
+  /** The whole plan of the class, from its first step. */
   | { readonly type: 'planned'; readonly steps: readonly PlanStep[] }
   /** The class goes to this step of its plan. `at`: when, in milliseconds since 1970. */
   | { readonly type: 'stepped'; readonly step: number; readonly at: number }
-  /** What the wall shows until the next step; null: what belongs to the step. */
+  /** The wall's scene until the next step. Null: the step's default scene. */
   | { readonly type: 'wall-held'; readonly scene: WallScene | null };

@@ -1,4 +1,4 @@
-/** Grades the answers that were given to a lesson's questions during the game, by what the player had read by then. */
+/** Grades the answers to a lesson's in-game questions. Each grade depends on what the player had read by then. */
 import { isProtocolType } from '../game/record-validation.ts';
 import type { GameEvent } from '../game/events.ts';
 import { playerHeader, type GameHeader } from '../game/header.ts';

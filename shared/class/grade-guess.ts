@@ -1,4 +1,4 @@
-/** Grades a student's guess during a pause: by what was true in the room, and by what this student could know of it. */
+/** Grades a student's guess during a pause, against the room's ground truth and what the student could know. */
 import type { Seat } from '../paxos/seats.ts';
 import type { Guess, GroundTruth } from './events.ts';
 
@@ -6,24 +6,24 @@ export const QUESTIONS = ['chosen', 'value', 'open', 'known'] as const;
 export type Question = (typeof QUESTIONS)[number];
 
 /**
- * `right`: what this student could know. `lucky`: true, but they could not know it. `missed`: they cannot tell, and their
- * letters do. Null: not asked, or left empty.
+ * `right`: it matches what the student could know. `lucky`: it is true, but the student could not know it. `missed`:
+ * the student answered "cannot tell", but their letters prove the answer. Null: not asked, or left empty.
  */
 export type GuessGrade = 'right' | 'lucky' | 'missed' | 'wrong' | null;
 export type GuessGrades = Readonly<Record<Question, GuessGrade>>;
 
 /**
- * What a student's letters say of it. `proof`: they prove it. `hint`: they prove it, but some lay unopened; or somebody
- * announced it. Then it is as right to believe it as to say that one cannot tell.
+ * The evidence in a student's letters. `proof`: the letters prove the answer. `hint`: they prove it but some were
+ * unopened, or somebody announced it. With a hint, both the true answer and "cannot tell" are right.
  */
 type Insight = 'proof' | 'hint' | 'none';
 
-/** `seat`: whose letters this student had; null for whoever reads none. */
+/** `seat`: the seat whose letters this student had. Null for a student who reads no letters. */
 export function gradeGuess(guess: Guess, truth: GroundTruth, seat: Seat | null): GuessGrades {
   const { chosen, value, open, known } = guess;
   const isChosen = truth.chosen.length > 0;
   const insight = insightOf(guess, truth, seat);
-  // Which time it is, and who knows it, is asked of those alone who say that one is chosen.
+  // Only students who say that a time is chosen are asked which time, and who knows it.
   const more = chosen === true;
   return {
     chosen: gradeOf(chosen, isChosen, insight),
@@ -39,12 +39,12 @@ function insightOf({ unopened }: Guess, { chosen, known, ruledOut, told }: Groun
   return isChosen && isAmong(told, seat) ? 'hint' : 'none';
 }
 
-/** Each answer that was given is what its student could know. */
+/** Whether every given answer is graded `right`. */
 export function isAllRight(grades: GuessGrades): boolean {
   return QUESTIONS.every((question) => grades[question] === null || grades[question] === 'right');
 }
 
-/** By question: how many have answered it, how many of them were right, and how many only guessed what was true. */
+/** Counts per question: answers given, right answers, and lucky guesses. */
 export interface GradeCounts {
   readonly given: Readonly<Record<Question, number>>;
   readonly right: Readonly<Record<Question, number>>;
@@ -70,7 +70,7 @@ function gradeOf(answer: boolean | null, truth: boolean, insight: Insight): Gues
   return insight === 'none' ? 'lucky' : 'right';
 }
 
-/** Everybody can tell whether they know it themselves. What others have read is theirs to know. */
+/** Students can tell whether they know the chosen time themselves. They cannot know what others have read. */
 function gradeKnown(said: readonly Seat[], known: readonly Seat[], seat: Seat | null, insight: Insight): GuessGrade {
   const others = said.filter((one) => one !== seat);
   const misjudged = isAmong(said, seat) ? insight === 'none' : insight === 'proof';

@@ -1,4 +1,4 @@
-/** One grade for a student, from 0 to 100, and how it came about. docs/lessons.md tells the rule to whoever teaches. */
+/** A student's grade from 0 to 100, with its breakdown. docs/lessons.md explains the rule to instructors. */
 import type { Result } from '../lessons/result.ts';
 import type { StudentActivity } from './activity-by-person.ts';
 import type { Guess, GroundTruth, Student } from './events.ts';
@@ -7,7 +7,7 @@ import { gradeGuess, QUESTIONS } from './grade-guess.ts';
 
 /** What each part of a class's grade is worth. */
 export const WEIGHTS = { part: 40, answers: 40, rules: 20 } as const;
-/** After so many broken rules, nothing is left for keeping them. */
+/** With this many broken rules, the `rules` part earns no points. */
 const MOST_BROKEN = 4;
 
 /**
@@ -16,7 +16,7 @@ const MOST_BROKEN = 4;
  */
 export type Standing = 'absent' | 'unseated' | 'open' | 'idle' | 'active';
 
-/** So many of so many, and what they are worth; of `rules`, how many were broken. */
+/** One part of a grade: `count` out of `all`, and the points earned. For `rules`, `count` is the broken rules. */
 export interface Part {
   readonly what: 'part' | 'answers' | 'rules' | 'goals';
   readonly count: number;
@@ -38,7 +38,7 @@ export interface GradedGame {
   readonly activity: readonly StudentActivity[];
 }
 
-/** A question that was asked while time stood still. */
+/** A question that was asked during a pause. */
 export interface Asked {
   readonly on: boolean;
   readonly asked: readonly { readonly student: Student; readonly room: string; readonly seat: Seat | null }[];
@@ -56,7 +56,7 @@ export function classGrade(student: Student | null, games: readonly GradedGame[]
   const broken = sum(own.map((one) => one.broken));
   const answers = answersOf(student, asks);
   const standing = student === null ? 'absent' : rounds === 0 ? 'unseated' : acted === 0 ? 'idle' : 'active';
-  // Where nothing was asked, the other parts are worth as much more.
+  // If nothing was asked, the other parts are scaled up to total 100.
   const scale = answers.all === 0 ? 100 / (WEIGHTS.part + WEIGHTS.rules) : 1;
   const worth = (weight: number, share: number) => (standing === 'active' ? Math.round(weight * share) : 0);
   return graded(standing, sum(own.map(({ lasted }) => lasted)), [
@@ -75,12 +75,12 @@ export function classGrade(student: Student | null, games: readonly GradedGame[]
   ]);
 }
 
-/** A question counts once time goes on, unless nobody had answered it by then. */
+/** A question counts once it has ended, if at least one student answered it. */
 export function isCounted({ on, guesses }: Pick<Asked, 'on' | 'guesses'>): boolean {
   return !on && guesses.length > 0;
 }
 
-/** Only what was asked counts. Everybody is asked the same two questions at least: who gives no answer has both wrong. */
+/** Only asked questions count. Everybody gets at least the same two questions. No answer counts as both wrong. */
 const AT_LEAST = 2;
 
 export function answersOf(student: Student | null, asks: readonly Asked[]): Pick<Part, 'count' | 'all'> {
@@ -97,12 +97,12 @@ export function answersOf(student: Student | null, asks: readonly Asked[]): Pick
   return { count: sum(parts.map(({ count }) => count)), all: sum(parts.map(({ all }) => all)) };
 }
 
-/** `best`: what came of the best attempt; null where none is over. `lasted`: of all attempts. */
+/** `best`: the result of the best attempt, or null if none is finished. `lasted`: the total of all attempts. */
 export function assignmentGrade(attempts: number, best: Result | null, questions: number, lasted: number): Grade {
   const goals = best?.goals ?? [];
   const reached = goals.filter(Boolean).length;
   const right = best?.answers.filter((mark) => mark === 'right').length ?? 0;
-  // Older results do not say whether somebody acted; whoever did nothing has reached no goal.
+  // Older results have no `acted`. For them, a reached goal shows that the player acted.
   const acted = best?.acted ?? reached > 0;
   const standing = attempts === 0 ? 'absent' : best === null ? 'open' : acted ? 'active' : 'idle';
   const total = standing === 'active' ? Math.round((100 * (reached + right)) / (goals.length + questions)) : 0;

@@ -1,11 +1,11 @@
-/** What is true of a game by now, and who can know it. It answers what a guess answers. */
+/** Computes the true state of a game and who can know it. It gives the correct answers for a `Guess`. */
 import type { Stage } from '../game/script.ts';
 import { acceptorOf, armyOf, isProposer, proposersOf, seatsOf, type Proposer, type Seat } from '../paxos/seats.ts';
 import { choosable } from '../paxos/choosable.ts';
 import { generalIn, knowledgeOf, officerIn, roundsIn, type Referee } from '../paxos/referee.ts';
 import type { GroundTruth } from './events.ts';
 
-/** `stage`: what the lesson wants of the seats. */
+/** `stage`: the lesson's scripts for the seats. */
 export function groundTruthOf(referee: Referee, stage: Stage): GroundTruth {
   const chosen = [...referee.chosenValues];
   const acceptors = referee.generals.map(({ acceptor }) => acceptor);
@@ -21,8 +21,8 @@ export function groundTruthOf(referee: Referee, stage: Stage): GroundTruth {
 }
 
 /**
- * Whether this player can know that no time is chosen. Letters tell what others did, never what they have done since. So
- * it takes a player without whose army no time can be chosen, and who sees that it has not done its part.
+ * Whether this player can know that no time is chosen. Letters show what others did earlier, never what they did since.
+ * So the player's army must be necessary for any choice. The player must also see that this army has not done its part.
  */
 function canRuleOut(referee: Referee, stage: Stage, seat: Seat): boolean {
   const { settings, quorum } = referee;
@@ -33,7 +33,7 @@ function canRuleOut(referee: Referee, stage: Stage, seat: Seat): boolean {
   return generalIn(referee, acceptorOf(armyOf(seat))).acceptor.votes.size === 0;
 }
 
-/** The lesson lets all other officers only wait. */
+/** Whether the lesson makes all other officers only wait. */
 function isAlone(officer: Proposer, stage: Stage, armies: number): boolean {
   return proposersOf(armies).every(
     (other) => other === officer || (stage[other]?.then === 'rest' && (stage[other].cues ?? []).length === 0),

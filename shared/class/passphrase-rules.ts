@@ -1,9 +1,9 @@
-/** What a class's passphrase must be, so that it is not guessed by trying. */
+/** Rules that protect a class's passphrase against guessing. */
 
 /** Characters. */
 export const LEAST_PASSPHRASE = 8;
 
-/** The form in which it counts: however it is typed, it is the same. */
+/** Normalizes a passphrase, so that equivalent ways to type it compare equal. */
 export function tidyPassphrase(words: string): string {
   return words.normalize('NFKC').trim();
 }

@@ -1,4 +1,4 @@
-/** What belongs to a step of the plan, as commands that the instructor could give one by one. */
+/** Expands a step of the plan into commands that the instructor could also give one by one. */
 import { lessonWith } from '../lessons/ladder.ts';
 import { settingsOf } from '../lessons/settings-of.ts';
 import { ROOM_DEFAULTS } from '../room/settings.ts';
@@ -6,7 +6,7 @@ import type { ClassCommand } from './commands.ts';
 import { nextGame } from './plan.ts';
 import { askThatIsOn, type ClassState } from './state.ts';
 
-/** In this order. One that is refused has nothing to do, and the others go on. `playing`: a game is on in some room. */
+/** The commands run in this order, and a refused one is skipped. `playing`: a game is running in some room. */
 export function commandsFor(state: ClassState, to: number, playing: boolean): readonly ClassCommand[] {
   const asked: readonly ClassCommand[] = askThatIsOn(state) === null ? [] : [{ type: 'thaw' }];
   const seat: ClassCommand = { type: 'seat', all: false };
@@ -25,7 +25,7 @@ export function commandsFor(state: ClassState, to: number, playing: boolean): re
   }
 }
 
-/** Everybody plays something else than in the round before. */
+/** Starts the next round with rotated seats, if the current round has been played. */
 function newRound({ played, round }: ClassState): readonly ClassCommand[] {
   const isPlayed = played.some((one) => one.round === round && one.assignment === undefined);
   return isPlayed ? [{ type: 'next-round', rotate: true }] : [];

@@ -4,32 +4,32 @@ export type StepKind = 'arrive' | 'sit' | 'play' | 'ask' | 'look-back' | 'end';
 
 export interface PlanStep {
   readonly kind: StepKind;
-  /** Null: as long as it takes. */
+  /** Null: no time limit. */
   readonly minutes: number | null;
   /**
-   * What is played: the id of a lesson of the class, or of the game. Null: no story, everybody plays from the first moment
-   * and is guided. Left out: what the rooms are set to.
+   * The id of the lesson to play, either the class's own or built-in. Null: a guided game without a story, in which
+   * everybody plays from the start. Omitted: the rooms keep their settings.
    */
   readonly lesson?: string | null;
 }
 
-/** What a projector shows. `result`: what was answered, and what was true; `rooms`: all games with their outcomes. */
+/** The projector's scenes. `result`: the answers and the ground truth. `rooms`: all games with their outcomes. */
 export const WALL_SCENES = ['code', 'seats', 'game', 'question', 'result', 'replay', 'end', 'rooms'] as const;
 export type WallScene = (typeof WALL_SCENES)[number];
 
 export interface Plan {
   readonly steps: readonly PlanStep[];
-  /** Where the class is: a place in `steps`. */
+  /** The index of the current step in `steps`. */
   readonly at: number;
-  /** Since when, in milliseconds since 1970; null until the first step is taken. */
+  /** When the current step began, in milliseconds since 1970. Null until the first step is taken. */
   readonly since: number | null;
   /** The round that is played at this step. */
   readonly round: number;
-  /** What the instructor holds on the wall until the next step; null: what belongs to the step. */
+  /** The scene that the instructor holds on the wall until the next step. Null: the step's default scene. */
   readonly held: WallScene | null;
 }
 
-/** More steps, or longer ones, are no plan for a class. */
+/** The limits on the number of steps and on the length of one step. */
 export const MOST_STEPS = 40;
 export const MOST_MINUTES = 180;
 
@@ -37,8 +37,8 @@ const step = (kind: StepKind, minutes: number | null, lesson?: string | null): P
   lesson === undefined ? { kind, minutes } : { kind, minutes, lesson };
 
 /**
- * By how long the class lasts, in minutes; `free`: nobody looks at the clock, and the rooms play what they are set to. In
- * each game all six of a room have something to do from the beginning.
+ * Plans by class length in minutes. `free` has no time limits, and the rooms keep their settings. In each game, all six
+ * players of a room have something to do from the start.
  */
 export const PLANS = {
   20: [step('arrive', 3), step('sit', 1), step('play', 8, null), step('ask', 2), step('look-back', 4), step('end', 2)],
@@ -88,14 +88,14 @@ const SCENES: Readonly<Record<StepKind, WallScene>> = {
   end: 'end',
 };
 
-/** How far the class is with its last question. */
+/** The state of the class's last question. */
 interface AskStage {
   readonly on: boolean;
   readonly closed: boolean;
   readonly shown: boolean;
 }
 
-/** What the wall shows. Nothing on it answers the last question before the class is shown what was true. */
+/** The wall's scene. It never reveals the answer to the last question before the ground truth is shown. */
 export function sceneOf({ steps, at, held }: Plan, ask: AskStage | null): WallScene {
   if (ask?.on === true) return ask.shown ? 'result' : ask.closed ? 'game' : 'question';
   const kind = steps[at]?.kind;
@@ -103,18 +103,18 @@ export function sceneOf({ steps, at, held }: Plan, ask: AskStage | null): WallSc
   return scene === 'result' && ask?.shown !== true ? 'game' : scene;
 }
 
-/** A game that is led goes before all but a question. */
+/** A presented replay overrides every scene except a question. */
 export function sceneShown(planned: WallScene, isPresented: boolean): WallScene {
   return isPresented && planned !== 'question' ? 'replay' : planned;
 }
 
-/** From looking back to the next game: nobody waits for last orders any more. */
+/** Whether this step goes from a look-back or the end to a game. Running games then end without last orders. */
 export function endsGames({ steps, at }: Plan, from: number, to: number): boolean {
   const kind = steps[at]?.kind;
   return at === from && steps[to]?.kind === 'play' && (kind === 'look-back' || kind === 'end');
 }
 
-/** The step that is played next, this one included; null where no game follows. */
+/** The first play step at or after `from`. Null if no game follows. */
 export function nextGame({ steps }: Plan, from: number): PlanStep | null {
   return steps.slice(from).find(({ kind }) => kind === 'play') ?? null;
 }

@@ -1,18 +1,18 @@
-/** The roster of a class: who is to come, and how the school's own system knows them. It is kept with the names. */
+/** The roster of a class: the expected students and their ids in the school's system. It is stored with the names. */
 import { nameKey, plainKey, sameName, tidyName, tidyText } from '../room/names.ts';
 
 export interface RosterEntry {
   readonly name: string;
-  /** As the list has it, such as a student's number; null where it has none. */
+  /** The id from the list, such as a student number. Null if the list has none. */
   readonly id: string | null;
   readonly email: string | null;
 }
 
-/** Characters of an id, and of an e-mail. */
+/** The maximum lengths of an id and an e-mail address, in characters. */
 export const LONGEST_ID = 40;
 export const LONGEST_EMAIL = 100;
 
-/** Null where nobody can be called so. What is no id, or too long for one, is left out. */
+/** Null if the name is invalid. An id or e-mail that is unreadable or too long becomes null. */
 export function tidyEntry({ name: raw, id, email }: RosterEntry): RosterEntry | null {
   const name = tidyName(raw);
   return name === null
@@ -20,15 +20,15 @@ export function tidyEntry({ name: raw, id, email }: RosterEntry): RosterEntry | 
     : { name, id: tidyText(id ?? '', LONGEST_ID), email: tidyText(email ?? '', LONGEST_EMAIL) };
 }
 
-/** Without accents and spaces: as it is written, and with its words in the order of the alphabet. */
+/** Two keys without accents: the words joined as written, and the words in alphabetical order. */
 function looseKeys(text: string): readonly string[] {
   const words = plainKey(text).split(/[\s,]+/);
   return [words.join(''), words.toSorted().join(' ')];
 }
 
 /**
- * Finds the line that a typed name means: the same name, or else the only line that fits loosely. `ids`: an id or an
- * e-mail fits, too. That is for the instructor alone: a student must not be able to try ids out.
+ * Finds the entry for a typed name: the exact match, or else the only loose match. With `ids`, an id or an e-mail also
+ * matches. That mode is only for the instructor, because students must not be able to probe ids.
  */
 export function entryFinder(
   roster: readonly RosterEntry[],
@@ -48,7 +48,7 @@ export function entryFinder(
   return (name) => (name === null || roster.length === 0 ? null : (exact.get(nameKey(name)) ?? nearTo(name) ?? null));
 }
 
-/** Who has come for each line. Of two who fit, it is the one with its very name, or else the first. */
+/** Maps roster entries to the people who came. If two people match, the exact name wins, or else the first person. */
 export function matchRoster<One extends { readonly name: string | null }>(
   roster: readonly RosterEntry[],
   people: readonly One[],
@@ -64,7 +64,7 @@ export function matchRoster<One extends { readonly name: string | null }>(
 
 const ROW = /^r\d+$/;
 
-/** As the store keeps it: `r1` is a name, `r1.id` and `r1.email` are what belongs to it. */
+/** The roster as stored: `r1` is a name, and `r1.id` and `r1.email` belong to that name. */
 export function rosterRows(roster: readonly RosterEntry[]): ReadonlyMap<string, string> {
   return new Map(
     roster.flatMap(({ name, id, email }, i) => {
@@ -75,7 +75,7 @@ export function rosterRows(roster: readonly RosterEntry[]): ReadonlyMap<string, 
   );
 }
 
-/** Older ones have names alone. */
+/** Older rosters have only names. */
 export function rosterIn(rows: ReadonlyMap<string, string>): readonly RosterEntry[] {
   return [...rows].flatMap(([row, name]) =>
     ROW.test(row) ? [{ name, id: rows.get(`${row}.id`) ?? null, email: rows.get(`${row}.email`) ?? null }] : [],

@@ -13,7 +13,7 @@ import type { SeatPlace, Student } from './events.ts';
 
 export interface SeatingRules {
   readonly armies: number;
-  /** What becomes of students where their number is no multiple of a room's seats. */
+  /** How to handle the extra students when their number is not a multiple of a room's seats. */
   readonly leftovers: Leftovers;
 }
 
@@ -26,20 +26,20 @@ export interface Board {
   readonly free: readonly Seat[];
 }
 
-/** How many further rooms so many students need, where `boards` have seats to fill first. */
+/** The number of new rooms that the students need after the free seats in `boards` are filled. */
 export function newRooms(students: number, boards: readonly Board[], { armies, leftovers }: SeatingRules): number {
   const seats = 2 * armies;
   const over = students - boards.reduce((sum, { free }) => sum + free.length, 0);
   if (over <= 0) return 0;
-  // With bots every student gets a seat alone. Without, no seat may stay empty unless there is only one room.
+  // With bots, each student gets a seat alone. Without bots, no seat may stay empty unless there is only one room.
   if (leftovers === 'bots') return Math.ceil(over / seats);
   return Math.max(Math.floor(over / seats), boards.length === 0 ? 1 : 0);
 }
 
 /**
  * Seats each student in the room with the most free seats. When no seat is free, students join a player on a seat, room
- * by room, or watch. Students are taken in the given order, so a caller who wants chance shuffles them. There must be
- * at least one room.
+ * by room, or watch. Students are taken in the given order, so shuffle them for random seating. There must be at least
+ * one room.
  */
 export function spread(
   students: readonly Student[],
@@ -69,8 +69,9 @@ export function spread(
 }
 
 /**
- * Where whoever sits on these seats of a room sits in the next round. Generals become officers, and officers the generals of
- * their own armies. But bots answer rather than propose: where they have seats, officers go on to the next army instead.
+ * Maps each player's seat in a room to their seat in the next round. Generals become officers, and officers become the
+ * generals of their own armies. Bots should answer rather than propose. So if bots have seats, some officers move to
+ * the next army instead.
  */
 export function nextSeats(seats: readonly Seat[], armies: number): ReadonlyMap<Seat, Seat> {
   const after = (seat: Seat): Proposer => proposerOf((armyOf(seat) % armies) + 1);

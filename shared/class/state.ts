@@ -1,4 +1,4 @@
-/** A class: a fold of its log. */
+/** The state of a class, computed by folding its event log. */
 import { seatsOf } from '../paxos/seats.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Member } from '../room/events.ts';
@@ -16,19 +16,19 @@ export interface Enrolled {
   readonly place: SeatPlace | null;
 }
 
-/** A question to everyone while time stands still. */
+/** A question to all students during a pause. */
 export interface Ask {
   readonly rooms: readonly string[];
   readonly truths: Readonly<Record<string, GroundTruth>>;
-  /** Where in its game each room stood still; rooms are missing where that was not written down. */
+  /** The position at which each room's game was paused. A room is missing if that was not recorded. */
   readonly moments: Readonly<Record<string, Moment>>;
-  /** Who was asked, and at which place: answers count there, wherever whoever gave them sits afterwards. */
+  /** The students asked, with their room and seat. An answer counts for that seat, even if the student moves later. */
   readonly asked: ReadonlyMap<Student, SeatPlace>;
   readonly guesses: ReadonlyMap<Student, Guess>;
-  /** Nobody answers any more, and time goes on: the last orders are given. */
+  /** No more answers are accepted. The games resume for the last orders. */
   readonly closed: boolean;
   readonly shown: boolean;
-  /** The class has it before it. */
+  /** The question is active. */
   readonly on: boolean;
 }
 
@@ -36,11 +36,11 @@ export interface Played {
   readonly round: number;
   readonly room: string;
   readonly session: string;
-  /** When it was begun, in milliseconds since 1970; null where that was not written down. */
+  /** The start time in milliseconds since 1970. Null if it was not recorded. */
   readonly at: number | null;
-  /** The id of the lesson that it was played for. */
+  /** The id of the game's lesson. */
   readonly lesson: string | null;
-  /** It was as old as games get, and is deleted. */
+  /** The game was deleted because its retention period ended. */
   readonly gone: boolean;
   /** The number of the assignment, for games that were attempts at one. */
   readonly assignment?: number;
@@ -52,28 +52,28 @@ export interface ClassState {
   readonly passphrase: string;
   readonly settings: ClassSettings;
   readonly locked: boolean;
-  /** Only those on the roster come in. */
+  /** Only students on the roster are admitted. */
   readonly listedOnly: boolean;
   /** Everyone here, in order of arrival. */
   readonly students: ReadonlyMap<Student, Enrolled>;
-  /** How many ever arrived: the next pseudonym. */
+  /** The number of students who ever arrived. It determines the next pseudonym. */
   readonly arrived: number;
   /** Codes, in order of opening. */
   readonly rooms: readonly string[];
-  /** By room, also those that are given up: who each of its members is, or was. */
+  /** Maps each room's current and former members to students. Closed rooms are included. */
   readonly members: ReadonlyMap<string, ReadonlyMap<Member, Student>>;
-  /** What is played belongs to it; the first one is 1. */
+  /** The current round, counted from 1. New games belong to it. */
   readonly round: number;
   readonly played: readonly Played[];
-  /** Lessons of its own, by id. */
+  /** The class's own lessons, by id. */
   readonly lessons: ReadonlyMap<string, Lesson>;
   /** The first one is number 1. */
   readonly assignments: readonly Assignment[];
   /** By the code of the room that each is played in. */
   readonly attempts: ReadonlyMap<string, Attempt>;
-  /** How many people ever began an attempt: the next pseudonym. */
+  /** The number of people who ever began an attempt. It determines the next pseudonym. */
   readonly people: number;
-  /** For how many days finished games are kept. Null: as long as the server's own setting says. */
+  /** Days to keep finished games. Null: the server's setting applies. */
   readonly keepDays: number | null;
   /** The first one is number 1. */
   readonly asks: readonly Ask[];
@@ -102,24 +102,24 @@ export const NO_CLASS: ClassState = {
   plan: FIRST_PLAN,
 };
 
-/** The question that the class has before it, with its number; null while there is none. */
+/** The active question with its number, or null. */
 export function askThatIsOn({ asks }: ClassState): (Ask & { readonly number: number }) | null {
   const last = asks.at(-1);
   return last?.on ? { ...last, number: asks.length } : null;
 }
 
-/** Whether time stands still in this room for a question. */
+/** Whether this room is paused for a question. */
 export function isStill(state: ClassState, room: string): boolean {
   const ask = askThatIsOn(state);
   return ask !== null && !ask.closed && ask.rooms.includes(room);
 }
 
-/** A game of this class; null where it has none of that name, or has it no more. */
+/** Finds a game of this class by session id. Null if it is unknown or deleted. */
 export function findGame({ played }: ClassState, session: string): Played | null {
   return played.find((one) => one.session === session && !one.gone) ?? null;
 }
 
-/** Whose token has this hash. */
+/** The student whose token has this hash. */
 export function studentWith({ students }: ClassState, tokenHash: string): Student | null {
   for (const [student, { token }] of students) if (token === tokenHash) return student;
   return null;
@@ -188,7 +188,7 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       const played = due
         ? state.played.map((one) => (one.session === session ? { ...one, gone: true } : one))
         : state.played.filter((one) => one.session !== session);
-      // With a record that is deleted by hand goes what came of it.
+      // Deleting a record by hand also deletes its attempt and result.
       const attempts = due
         ? state.attempts
         : new Map([...state.attempts].filter(([, attempt]) => attempt.session !== session));
@@ -251,7 +251,7 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
   }
 }
 
-/** Seats of armies that are gone are gone; who sat there waits again. */
+/** Students on the seats of removed armies go back to waiting. */
 function seatedIn(students: ClassState['students'], armies: number): ClassState['students'] {
   const seats = seatsOf(armies);
   return new Map(

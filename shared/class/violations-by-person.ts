@@ -1,4 +1,4 @@
-/** Who broke which rule in a game: what is counted of a whole class, round by round. Bots are left out. */
+/** Lists the players who broke each rule in a game, for a class's counts per round. Bots are left out. */
 import type { SessionRecord } from '../game/record.ts';
 import type { Violation } from '../paxos/finding.ts';
 import { RULES, type RuleId } from '../paxos/rules.ts';
@@ -13,7 +13,7 @@ export interface RuleBreak {
   readonly by: readonly (string | null)[];
 }
 
-/** `violations`: what the judge says of this record. In the order of the rules; without those that nobody broke. */
+/** `violations`: the judge's findings for this record. The result is in rule order and omits unbroken rules. */
 export function ruleBreaksOf(record: SessionRecord, violations: readonly Violation[]): readonly RuleBreak[] {
   const byRule = new Map<RuleId, Map<string, string | null>>();
   for (const { seat, player, bot, broken } of actRows(record, violations)) {

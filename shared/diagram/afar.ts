@@ -1,28 +1,28 @@
-/** The space-time diagram for the last row of a class: what led to a moment, on few lanes close together. */
+/** The space-time diagram, readable from the back of a classroom. It shows the events before a moment on few lanes. */
 import { lanesOf, type Lane, type Spacing } from './lanes.ts';
 import { spansIn, type SpaceTime } from './space-time.ts';
 import { timeOf } from './time-scale.ts';
 import type { Viewport } from './viewport.ts';
 
-/** A name has this much room before time starts. */
+/** The width reserved for seat names, before the time axis starts. */
 export const AFAR_EDGE = 122;
 
-/** Words on letters and marks are so many times as large as near by. diagram.css has the same. */
+/** The scale factor of labels on letters and marks, relative to the normal view. diagram.css has the same value. */
 export const AFAR_WORDS = 1.15;
 
-/** As close as words and stamps allow. */
+/** The tightest lane spacing that labels and stamps allow. */
 export const AFAR: Spacing = { start: 58, gap: 56, silentGap: 56 };
 
-/** Units along time for which the following holds. */
+/** The length of the time axis, in units, that the following limits assume. */
 const USUAL = 800;
-/** Drawn milliseconds in one picture, and letters in it: more could not be read. */
+/** Limits on the drawn milliseconds and the letters in one picture. More would be unreadable. */
 const LONGEST = 45_000;
 const SHORTEST = 12_000;
 const MOST = 12;
-/** Of it the part after the moment: room for the words of the last letters. */
+/** The fraction of the picture after the moment. It leaves room for the labels of the last letters. */
 const AFTER = 0.14;
 
-/** The moment stands near its end. */
+/** Returns a viewport with the moment near its end. */
 export function viewportBefore(state: SpaceTime, moment: number, units = USUAL): Viewport {
   const part = units / USUAL;
   const until = timeOf(state, moment);
@@ -33,7 +33,9 @@ export function viewportBefore(state: SpaceTime, moment: number, units = USUAL):
   return { start: Math.max(0, until - length), length: length / (1 - AFTER) };
 }
 
-/** All generals, and the officers to whom something happens in view: a letter that never comes gives them no lane. */
+/**
+ * Lanes for all generals, and for officers who are active in the viewport. A letter that never arrives adds no lane.
+ */
 export function lanesAfar(state: SpaceTime, { start, length }: Viewport): readonly Lane[] {
   const late = start + length / 2;
   const writing = new Set(

@@ -1,4 +1,4 @@
-/** The first place in a list from which on something holds: before it, it holds nowhere. */
+/** The first index at which `holds` is true. It must be false before that index and true from there on. */
 export function binarySearch<T>(list: readonly T[], holds: (each: T) => boolean): number {
   let [low, high] = [0, list.length];
   while (low < high) {

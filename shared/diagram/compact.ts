@@ -28,7 +28,7 @@ export interface SmallLetters {
   readonly crosses: string;
 }
 
-/** All that one army wrote in one kind of line. */
+/** One path with all of one army's letters in one kind of line. */
 export interface Stroke {
   readonly army: number;
   readonly kind: LineStyle | 'head' | 'open' | 'waiting' | 'walker';
@@ -50,7 +50,7 @@ export interface SmallMarks {
 export interface SmallView extends Pick<View, 'frame' | 'lanes' | 'gap' | 'moment' | 'until'> {
   /** 1, or less where there are many lanes. */
   readonly size: number;
-  /** What the rule of a chosen time runs through. */
+  /** The start and end, across the lanes, of the line that marks a chosen time. */
   readonly across: readonly [number, number];
 }
 
@@ -98,7 +98,7 @@ function scaled(size: number): typeof HEAD {
   return { length: length * size, half: half * size, gap: gap * size, eyeGap: eyeGap * size };
 }
 
-/** What lies behind comes first. */
+/** The drawing order, from back to front. */
 const KINDS = ['waiting', 'dotted', 'thin', 'thick', 'dashed', 'head', 'open', 'walker'] as const;
 
 function inOrder(strokes: ReadonlyMap<string, readonly string[]>, armies: number): readonly Stroke[] {
@@ -154,7 +154,7 @@ function drawMark(view: SmallView, mark: Mark, drawn: Drawn): void {
     case 'claim':
     case 'announcement':
     case 'knows':
-      // Too small to be told apart here; who knows is a double line.
+      // These marks would be too small to tell apart. A double line shows that a seat knows a time.
       return;
   }
 }
@@ -163,7 +163,7 @@ function before({ frame }: SmallView, { x, y }: Point, by: number): Point {
   return frame.turned ? { x, y: y - by } : { x: x - by, y };
 }
 
-/** A stamp ends where the act is. */
+/** A stamp ends at the position of its act. */
 function stampAt(view: SmallView, point: Point): Point {
   return before(view, point, 4.5 * view.size);
 }

@@ -1,4 +1,4 @@
-/** What somebody wants to follow: one number, one seat, or one number at one seat. */
+/** The diagram's filter: one ballot number, one seat, or one ballot number at one seat. */
 import type { Letter } from '../paxos/letters.ts';
 import type { Seat } from '../paxos/seats.ts';
 import type { Mark, SpaceTime } from './space-time.ts';
@@ -20,7 +20,7 @@ export function wantsMark({ n, seat }: Filter, mark: Mark): boolean {
   return (n === null || ('n' in mark && mark.n === n)) && (seat === null || mark.seat === seat);
 }
 
-/** Every number that a letter bears, from the lowest. */
+/** All ballot numbers in the letters, in ascending order. */
 export function numbersIn({ posted }: Pick<SpaceTime, 'posted'>): readonly number[] {
   const numbers = new Set<number>();
   for (const { letter } of posted.values()) if ('n' in letter) numbers.add(letter.n);

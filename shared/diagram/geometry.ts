@@ -1,4 +1,4 @@
-/** Points, lines and heads: what a letter looks like once lanes and time have their places. */
+/** The points, lines and arrowheads that draw a letter, given the positions of lanes and time. */
 import type { LetterKind } from '../paxos/letters.ts';
 import { progressOf, CAPTURED_AT } from './messenger-progress.ts';
 import type { Flight } from './space-time.ts';
@@ -24,12 +24,12 @@ export interface HeadSize {
   readonly length: number;
   /** Half its width. */
   readonly half: number;
-  /** How far before the lane it ends, and before an eye. */
+  /** The gap between the tip and the lane, and between the tip and an eye mark. */
   readonly gap: number;
   readonly eyeGap: number;
 }
 
-/** Time along, lanes across; turned, time runs down. */
+/** Maps time to one axis and lanes to the other. If `turned`, time runs down. */
 export interface Frame {
   readonly turned: boolean;
   /** Drawn time at the start of the picture, and how many units a millisecond takes. */
@@ -52,12 +52,12 @@ export function reachOf(flight: Flight, lanesCrossed: number, now: number): numb
   const { fate, walker } = flight;
   if (fate === 'arrived') return 1;
   if (fate === 'captured') return takenAt(lanesCrossed);
-  // Where the record names no messengers, nobody knows how far it has come.
+  // If the record has no messengers, the letter's progress is unknown.
   const gone = walker === null ? 0.5 : progressOf(walker, now);
   return walker?.messenger.fate === 'capture' ? (gone / CAPTURED_AT) * takenAt(lanesCrossed) : gone;
 }
 
-/** At 80 % of the way. If the way crosses other lanes, the place is before the last lane. */
+/** A letter is captured at 80 % of its way. If it crosses other lanes, it is captured just before the last lane. */
 function takenAt(lanesCrossed: number): number {
   return Math.max(CAPTURED_AT, 1 - 0.6 / Math.max(1, lanesCrossed));
 }
@@ -68,7 +68,7 @@ export interface Line {
 }
 
 export interface Arrow extends Line {
-  /** Its tip first. */
+  /** The corners of the arrowhead, tip first. */
   readonly head: readonly [Point, Point, Point];
 }
 
@@ -82,13 +82,13 @@ export function arrowOf(start: Point, goal: Point, turned: boolean, size: HeadSi
   const long = Math.min(size.length, (length - back) * 0.6);
   const base = { x: tip.x - u.x * long, y: tip.y - u.y * long };
   const side = { x: -u.y * size.half, y: u.x * size.half };
-  // The shaft reaches a little into the head, so that no light falls between them.
+  // The shaft reaches a little into the head, so that no gap shows between them.
   const end = { x: base.x + u.x * long * 0.2, y: base.y + u.y * long * 0.2 };
   const wing = (by: number) => ({ x: base.x + side.x * by, y: base.y + side.y * by });
   return { start, end, head: [tip, wing(1), wing(-1)] };
 }
 
-/** To a tenth: paths stay short. */
+/** Rounds to a tenth, to keep paths short. */
 export const near = (value: number): number => Math.round(value * 10) / 10;
 
 const placed = ({ x, y }: Point) => `${near(x)} ${near(y)}`;
@@ -97,7 +97,7 @@ export const lineTo = ({ start, end }: Line): string => `M${placed(start)}L${pla
 export const chain = (points: readonly Point[]): string => `M${points.map(placed).join('L')}`;
 export const closed = (points: readonly Point[]): string => `${chain(points)}Z`;
 
-/** A cross, a disc, a lozenge and the like around a point, by how far they reach. */
+/** Paths of a cross, a disc, a lozenge and similar shapes, given a point and a size. */
 export function cross({ x, y }: Point, r: number): string {
   return `M${placed({ x: x - r, y: y - r })}l${2 * r} ${2 * r}M${placed({ x: x + r, y: y - r })}l${-2 * r} ${2 * r}`;
 }
@@ -119,7 +119,7 @@ export function lozenge({ x, y }: Point, r: number, tall: number): string {
   ]);
 }
 
-/** Open to the side where the number stands. */
+/** A bracket that opens towards the number. */
 export function bracket({ x, y }: Point, wide: number, high: number): string {
   return `M${placed({ x, y: y - high / 2 })}h${-wide}v${high}h${wide}`;
 }

@@ -16,7 +16,7 @@ export interface JudgedEvent {
   readonly chosen: boolean;
   /** The vote that a general cast with it. */
   readonly vote: Pair | null;
-  /** Who knows what from now on that it did not know before. */
+  /** The values that seats learned from this event and did not know before. */
   readonly learned: readonly Learned[];
 }
 
@@ -27,7 +27,7 @@ export interface Learned {
 
 const NOTHING = { broken: [], chosen: false, vote: null, learned: [] } as const;
 
-/** Carries an event out, and says what it meant. */
+/** Applies an event to the referee, and returns it with the findings. */
 export function judgeEvent(referee: Referee, event: GameEvent): JudgedEvent {
   if (!isOfProtocol(event)) return { event, ...NOTHING };
   const broken = findings(referee, event).map(({ rule }) => rule);
@@ -44,7 +44,7 @@ export function judgeEvent(referee: Referee, event: GameEvent): JudgedEvent {
   return { event, broken, chosen: referee.chosen.length > chosen, vote, learned };
 }
 
-/** Who may learn something from an event. */
+/** The seats that may learn something from an event. */
 function taught({ messages, settings: { tent } }: Referee, event: ProtocolEvent): readonly Seat[] {
   if (event.type === 'answered') return tent === 'shared' ? [event.by, proposerOf(armyOf(event.by))] : [event.by];
   const letter = event.type === 'delivered' ? letterOf(messages, event.letter) : null;

@@ -12,7 +12,7 @@ export interface Box {
 }
 
 export interface Place {
-  /** Where the first line of words starts or ends, on its base line. */
+  /** The start or end of the first text line, on its baseline. */
   readonly at: Point;
   readonly anchor: 'start' | 'end';
 }
@@ -20,11 +20,11 @@ export interface Place {
 export interface Wanted {
   readonly key: string;
   readonly lines: readonly string[];
-  /** Where it is wider than its words. */
+  /** The minimum width, for a label that is wider than its text. */
   readonly width?: number;
-  /** It has a ground of its own, and may lie on letters. */
+  /** The label has its own background and may cover letters. */
   readonly opaque?: boolean;
-  /** It rather lies on letters than nowhere. */
+  /** If no place is free, the label may cover letters. */
   readonly needed?: boolean;
   readonly places: readonly Place[];
 }
@@ -36,13 +36,13 @@ export interface Label extends Place {
 }
 
 export const LINE_HEIGHT = 16;
-/** Of the letters above the base line, and below it. */
+/** The height of the text above the baseline, and below it. */
 const RISE = 11;
 const FALL = 4;
-/** Fonts differ: words get this much more than they should need. */
+/** A safety factor for text width, because fonts differ. */
 const SLACK = 1.15;
 
-/** About how wide words are at 14 units: Chinese characters are square. */
+/** Estimates the width of a text at a font size of 14 units. Chinese characters are square. */
 export function widthOf(words: string): number {
   let width = 0;
   for (const sign of words) width += sign.charCodeAt(0) > 0x2e7f ? 14 : 7.6;
@@ -56,13 +56,13 @@ function boxOf(lines: readonly string[], least: number, { at, anchor }: Place, s
 }
 
 export interface Obstacles {
-  /** Words that would reach out of here are not written. */
+  /** Labels must fit inside this box. */
   readonly within: Box;
   readonly lines: readonly Line[];
   readonly boxes: readonly Box[];
 }
 
-/** `size`: how many times as large as usual the letters are. */
+/** `size` is the scale factor of the text. */
 export function placeLabels(
   wanted: readonly Wanted[],
   { within, lines, boxes }: Obstacles,
@@ -83,14 +83,12 @@ export function placeLabels(
   });
 }
 
-/** Words one after the other would read as one. */
+/** Pads a box on both sides, so that adjacent labels do not read as one. */
 const aired = ({ x, width, ...rest }: Box): Box => ({ ...rest, x: x - 3, width: width + 6 });
 
 const SQUARE = 96;
 
-/**
- * A grid of what is occupied. Only near squares are searched, so the cost of a label does not grow with the picture.
- */
+/** A grid of obstacles. Only nearby squares are searched, so the cost of a label does not grow with the picture. */
 class Squares<T> {
   readonly #squares = new Map<number, T[]>();
   readonly #boxOf: (each: T) => Box;
@@ -115,7 +113,7 @@ class Squares<T> {
   }
 }
 
-/** Squares in a column have consecutive names. */
+/** Squares in a column have consecutive keys. */
 const COLUMN = 4096;
 
 function squaresOf({ x, y, width, height }: Box): readonly number[] {
@@ -139,7 +137,7 @@ function contains(outer: Box, { x, y, width, height }: Box): boolean {
   return x >= outer.x && y >= outer.y && x + width <= outer.x + outer.width && y + height <= outer.y + outer.height;
 }
 
-/** Cuts the line to the box, side by side (Liang and Barsky); something is left where they meet. */
+/** Whether the line meets the box. Clips the line against each side (Liang and Barsky) and checks for a remainder. */
 export function crosses({ start, end }: Line, { x, y, width, height }: Box): boolean {
   const [dx, dy] = [end.x - start.x, end.y - start.y];
   let [from, to] = [0, 1];

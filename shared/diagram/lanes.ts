@@ -1,13 +1,15 @@
-/** Whose line of time runs where. Officers outside, the first writer above and the others below; generals between. */
+/**
+ * The order and position of the lanes. The first officer to write is on top, then the generals, then other officers.
+ */
 import { acceptorsOf, proposersOf, type Seat } from '../paxos/seats.ts';
 import type { SpaceTime } from './space-time.ts';
 
 export interface Lane {
   readonly seat: Seat;
   readonly kind: 'officer' | 'general';
-  /** No letter went to it or from it: a thin lane, close to its neighbour. */
+  /** The seat has sent no letter and was sent none. Its lane is thin and close to its neighbour. */
   readonly silent: boolean;
-  /** Across time. */
+  /** The position on the axis across time. */
   readonly at: number;
 }
 
@@ -32,7 +34,7 @@ function rowsOf({ armies, first, active }: SpaceTime): readonly Row[] {
 export interface Spacing {
   readonly start: number;
   readonly gap: number;
-  /** Before the lane of an officer who neither wrote nor was written to. */
+  /** The gap before the lane of a silent officer. */
   readonly silentGap: number;
 }
 

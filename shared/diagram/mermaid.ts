@@ -20,7 +20,7 @@ export function mermaidText(state: SpaceTime, words: MermaidWords): string {
   const lanes = lanesOf(state, { start: 0, gap: 1, silentGap: 1 }).map(({ seat }) => seat);
   const ends = [lanes[0], lanes.at(-1)].filter((seat) => seat !== undefined);
   const { done, open } = state.flights;
-  // With one event a letter arrives first, and then comes what it means.
+  // Within one event, the letter's arrival comes first and its marks follow.
   const landed = done.map((flight) => ({ seq: flight.ended ?? 0, lines: [letterLine(flight, words)] }));
   const meant = state.marks.map((mark) => ({ seq: mark.seq, lines: noteLines(mark, ends, words) }));
   return [
@@ -39,7 +39,7 @@ function letterLine({ letter, fate }: Flight, words: MermaidWords): string {
   return `  ${letter.from}${ARROWS[fate]}${letter.to}: ${escaped(more)}`;
 }
 
-/** What is chosen concerns everybody; an announcement is said by its letters. */
+/** The note for a chosen value spans all lanes. An announcement gets no note, because its letters show it. */
 function noteLines(mark: Mark, ends: readonly Seat[], words: MermaidWords): readonly string[] {
   if (mark.type === 'announcement') return [];
   const over = mark.type === 'chosen' ? ends.join(',') : mark.seat;
@@ -52,7 +52,7 @@ function escaped(text: string): string {
   return flat.replaceAll(/[#;<>&%"]/g, (sign) => `#${sign.charCodeAt(0)};`);
 }
 
-/** Names of participants cannot escape everything. */
+/** Removes special characters, because participant names do not support every escape. */
 function aliasOf(text: string): string {
   return text.replaceAll(/[^\p{L}\p{N} ]+/gu, ' ').trim();
 }

@@ -1,16 +1,16 @@
-/** How a messenger comes along: evenly until it is due, unless it is held up on its way. */
+/** A messenger's progress. It moves at constant speed until it is due, unless it is held. */
 import type { Messenger } from '../game/network.ts';
 import type { Letter } from '../paxos/letters.ts';
 
 export interface MessengerProgress {
   readonly messenger: Messenger;
   readonly letter: Letter;
-  /** How much of its way it had covered at this game time, from 0 to 1. From then on it walks evenly, unless held. */
+  /** At game time `since`, it had covered `gone` of its way (0 to 1). Then it moves at constant speed, unless held. */
   readonly since: number;
   readonly gone: number;
 }
 
-/** A messenger that sets out, or that is diverted where it has come to. */
+/** The progress of a messenger that departs, or that is diverted at its current position. */
 export function walkOn(
   before: MessengerProgress | null,
   messenger: Messenger,

@@ -1,4 +1,4 @@
-/** Which words a picture wants to carry, and where each of them might stand. */
+/** Lists the labels of a picture, and the candidate positions of each. */
 import type { Letter, Pair } from '../paxos/letters.ts';
 import { armyOf, isProposer, type Seat } from '../paxos/seats.ts';
 import { AFAR_WORDS } from './afar.ts';
@@ -12,11 +12,11 @@ type LabelKind = 'letter' | 'captured' | 'knows' | 'order' | 'chosen' | 'step';
 export interface PictureLabel extends Label {
   readonly army: number | null;
   readonly kind: LabelKind;
-  /** It belongs to this event: earlier it is still to come. */
+  /** The event that the label belongs to. Before that event, the label is in the future. */
   readonly seq: number;
 }
 
-/** What is written on letters and marks, in the reader's language. */
+/** The texts for letters and marks, in the reader's language. */
 export interface Words {
   readonly letter: (letter: Letter) => readonly string[];
   readonly captured: string;
@@ -25,7 +25,7 @@ export interface Words {
   readonly order: (value: string | null) => string;
 }
 
-/** Steps of the story that is told, by the event that each begins with: "1", "2a". */
+/** The story's step labels, such as "1" or "2a", keyed by the first event of each step. */
 export type Steps = ReadonlyMap<number, string>;
 
 interface Wish extends Wanted {
@@ -41,10 +41,10 @@ interface PlacedMark {
   readonly centre: Point;
 }
 
-/** An officer's letters that leave one after the other go with one label. */
+/** An officer's equal letters share one label if they leave within this time of each other. */
 const FAN_MS = 4000;
 
-/** `flights` and `marks` are all that lies in the way; words are only for what is not `pale`. */
+/** All `flights` and `marks` are obstacles. Only those that are not `pale` get labels. */
 export function labelsIn(
   view: View,
   flights: readonly (Drawn & { readonly pale: boolean })[],
@@ -64,7 +64,7 @@ export function labelsIn(
   const least = view.detail === 'least';
   const obstacles = {
     within: view.within,
-    // Where there are only squares, words lie on them, in a halo.
+    // At the least detail, labels have a halo and may cover the marks.
     lines: least ? [] : flights.map(({ line }) => line),
     boxes: least
       ? []
@@ -76,7 +76,7 @@ export function labelsIn(
   });
 }
 
-/** In small, a time that is chosen over and over says so once. */
+/** At the least detail, a time that is chosen repeatedly gets only one label. */
 function newlyChosen<T extends PlacedMark>({ detail, state: { chosen } }: View, marks: readonly T[]): readonly T[] {
   if (detail !== 'least') return marks;
   const firsts = new Map<string, number>();
@@ -87,7 +87,7 @@ function newlyChosen<T extends PlacedMark>({ detail, state: { chosen } }: View, 
 function chosenWish(view: View, { key, mark, point }: PlacedMark, words: Words): readonly Wish[] {
   if (mark.type !== 'chosen') return [];
   const line = words.chosen(mark);
-  // In larger letters than the rest.
+  // This label has a larger font than the others.
   const width = widthOf(line) * 1.2;
   return [{ key, lines: [line], width, places: rulePlaces(view, point), kind: 'chosen', army: null, seq: mark.seq }];
 }
@@ -119,7 +119,7 @@ function letterWishes(view: View, flights: readonly Drawn[], words: Words, steps
         : [];
     const shared = { key, lines, kind: 'letter', army: armyOf(letter.from), seq } as const;
     if (!isProposer(letter.from)) {
-      // What a promise reports binds the officer. Said once, it need not lie on letters again.
+      // A promise's report binds the officer. Only its first label may cover letters.
       const report = `${letter.to} ${lines.join(' ')}`;
       const needed = view.afar && letter.kind === 'promise' && letter.accepted !== null && !reports.has(report);
       if (needed) reports.add(report);
@@ -138,7 +138,7 @@ function letterWishes(view: View, flights: readonly Drawn[], words: Words, steps
 /** A pill is wider than its words. */
 const pillWidth = (step: string): number => Math.max(22, widthOf(step) + 6);
 
-/** Above a mark, below for the lowest general, beyond a cross, before a fan's label. */
+/** Step labels go above a mark (below for the lowest general), beyond a cross, or before a fan's label. */
 function stepWishes(
   view: View,
   flights: readonly Drawn[],
@@ -203,7 +203,7 @@ function boxAround(view: View, { mark, centre }: PlacedMark): Box {
   return { x: centre.x - width / 2, y: centre.y - height / 2, width, height };
 }
 
-/** Whoever still walks shows the letter. */
+/** The box of the letter icon that a walking messenger shows. */
 function slipBox({ flight, line: { end } }: Drawn): readonly Box[] {
   return flight.fate === 'walking' ? [{ x: end.x - 10, y: end.y - 7.5, width: 20, height: 15 }] : [];
 }
@@ -221,7 +221,7 @@ function fanPlaces({ frame, lanes }: View, seat: Seat, { x, y }: Point, shift: n
   return rows.map((dy) => ({ at: { x: x - 6 + shift, y: y + dy }, anchor: 'start' }));
 }
 
-/** Beside its line, 9 away: right where that is free, else left, near the middle first. */
+/** Positions 9 units beside the line. Those near the middle come first, and right comes before left. */
 function besidePlaces(view: View, line: Line): readonly Place[] {
   const { start, end } = line;
   return partsOf(view, line).flatMap((part): Place[] => {
@@ -249,7 +249,7 @@ function partsOf({ frame, lanes, afar }: View, { start, end }: Line): readonly n
   return parts.filter((part) => part > 0 && part < 1).sort((a, b) => Math.abs(a - 0.5) - Math.abs(b - 0.5));
 }
 
-/** At the end of the rule through all lanes. */
+/** Positions at the end of the line that crosses all lanes. */
 function rulePlaces({ frame, lanes, within }: View, { x, y }: Point): readonly Place[] {
   if (frame.turned) {
     const side = { x: within.x + within.width - 4, y: y + 16 };
@@ -267,7 +267,7 @@ function rulePlaces({ frame, lanes, within }: View, { x, y }: Point): readonly P
   ];
 }
 
-/** Words on a lane would be struck through. */
+/** Lanes are obstacles, because a lane would strike through a label. */
 function laneBoxes({ frame, lanes, within }: View): readonly Box[] {
   if (frame.turned) return [];
   return lanes.map(({ kind, at: y }) => {

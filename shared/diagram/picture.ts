@@ -24,13 +24,13 @@ export interface PictureLetter extends Paled {
   readonly army: number;
   readonly style: LineStyle;
   readonly fate: Flight['fate'];
-  /** The events that it left and ended with. */
+  /** The sequence numbers of the events that sent the letter and ended its flight. */
   readonly sent: number;
   readonly ended: number | null;
   readonly shaft: string;
   readonly head: string;
   readonly start: Point;
-  /** Where the line ends: a cross, or whoever walks. */
+  /** The end of the line, where a cross or a walking messenger is drawn. */
   readonly end: Point;
 }
 
@@ -38,7 +38,7 @@ export interface PictureMark extends Paled {
   readonly key: string;
   readonly mark: Mark;
   readonly point: Point;
-  /** Towards the past: marks end where the act is. */
+  /** The mark's centre. It is shifted towards the past, so that the mark ends at its act. */
   readonly centre: Point;
 }
 
@@ -51,7 +51,7 @@ interface Since {
 export interface Picture {
   readonly detail: Detail;
   readonly turned: boolean;
-  /** Seats have their whole names. */
+  /** If true, seats are shown with their full names. */
   readonly afar: boolean;
   readonly width: number;
   readonly height: number;
@@ -70,9 +70,9 @@ export interface Picture {
     readonly points: readonly Point[];
     readonly rule: number;
   })[];
-  /** Instead of letters and marks one by one, where there are too many; the pale ones apart. */
+  /** Merged paths that replace single letters and marks when there are too many. Pale ones have a separate entry. */
   readonly small: readonly (Paled & SmallLetters & SmallMarks)[];
-  /** Waits that are drawn shorter. `room`: to the next one. */
+  /** Waits that are drawn shortened. `room` is the distance to the next one. */
   readonly folds: readonly { readonly place: number; readonly skipped: number; readonly room: number }[];
   readonly labels: readonly PictureLabel[];
   readonly frame: Frame;
@@ -83,14 +83,14 @@ export interface Look {
   readonly moment: number;
   readonly viewport: Viewport;
   readonly turned: boolean;
-  /** How many units time runs along, and how many there are across. */
+  /** The size in units along the time axis, and across it. */
   readonly units?: number;
   readonly breadth?: number;
   readonly filter?: Filter;
   readonly steps?: Steps | undefined;
-  /** For a glance: the least detail, however few letters there are. */
+  /** Forces the least detail, even if there are few letters. */
   readonly rough?: boolean;
-  /** To be read from the last row, in a place that is so many times as wide as it is high. */
+  /** Selects the view for the back of a classroom. The value is the ratio of width to height. */
   readonly afar?: number;
 }
 
@@ -102,25 +102,25 @@ export function unitsFor(width: number): number {
   return width === 0 ? UNITS : Math.min(1300, Math.max(TURNED_BELOW, width) - EDGE - AFTER);
 }
 
-/** As many as there are along a picture in which time runs down, and which is so high. */
+/** The units on the time axis of a picture of this height, when time runs down. */
 export const unitsIn = (height: number): number => Math.max(MARGIN * 2, height - TURNED_EDGE - AFTER);
 
-/** Which parts of the picture's length lie before the first event and after the last one. */
+/** The fractions of the picture's length before the first event and after the last one. */
 export function marginsFor(width: number): { readonly before: number; readonly after: number } {
   const length = EDGE + unitsFor(width) + AFTER;
   return { before: (EDGE + MARGIN) / length, after: AFTER / length };
 }
 
-/** As many as a stretch takes at somewhat more than the usual scale: on paper there is room. */
+/** The units that a viewport needs on paper. The scale is somewhat larger than usual, because paper has room. */
 export function unitsOf({ length }: Viewport): number {
   return MARGIN + Math.ceil((Math.max(IN_VIEW / 2, length) * UNITS * 1.25) / IN_VIEW);
 }
 
-/** Units of the picture that time runs along, where nothing else is asked for. */
+/** The default length of the time axis, in units. */
 const UNITS = 938;
 const EDGE = 106;
 const TURNED_EDGE = 64;
-/** Beyond the last moment. */
+/** The space after the last moment. */
 const AFTER = 16;
 /** Between the edge and the first moment: room for its marks. */
 const MARGIN = 56;
@@ -128,7 +128,7 @@ const SPACING: Spacing = { start: 78, gap: 84, silentGap: 48 };
 const TURNED: Spacing = { start: 44, gap: 66, silentGap: 44 };
 const HEAD = { length: 10, half: 4.2, gap: 2, eyeGap: 15 };
 const SMALL_HEAD = { length: 7, half: 3, gap: 2, eyeGap: 9 };
-/** Milliseconds. Less is not worth a word. */
+/** Milliseconds. A shorter skipped time gets no label. */
 const LEAST_SKIPPED = 1000;
 const NO_STEPS: Steps = new Map();
 
@@ -166,7 +166,7 @@ export function pictureOf(state: SpaceTime, look: Look, words: Words): Picture {
     ...{ turned, width, height, edge, lanes, frame, across, detail: view.detail, afar },
     bound: since(state.bound),
     knows: since(state.knowing),
-    // Nobody asks a wall for the time between two letters.
+    // The wall does not need to show the skipped time between letters.
     folds: afar ? [] : foldsIn(view, to),
     ...contents(view, to, filter, words, look.steps ?? NO_STEPS, across),
   };
@@ -204,7 +204,7 @@ function layoutOf(state: SpaceTime, { turned, units = UNITS, breadth = 0, afar, 
 
 const heightOf = (lanes: readonly Lane[], { start }: Spacing): number => (lanes.at(-1)?.at ?? start) + start * 0.6;
 
-/** Lanes side by side, as far apart as they can be and no closer than stamps are wide. */
+/** The spacing of vertical lanes: as wide as possible, and at least the width of a stamp. */
 function turnedSpacing(state: SpaceTime, breadth: number): Spacing {
   const last = lanesOf(state, TURNED).at(-1)?.at ?? TURNED.start;
   const factor = Math.min(1.5, Math.max(0.85, (breadth - TURNED.start - 56) / Math.max(1, last - TURNED.start)));
@@ -266,7 +266,7 @@ function contents(
     letters: flights.map(({ flight, line, arrow, pale }) => ({
       ...{ key: flight.nth, letter: flight.letter, army: armyOf(flight.letter.from), pale },
       ...{ style: LINE_STYLES[flight.letter.kind], fate: flight.fate, sent: flight.sent, ended: flight.ended },
-      // In small they are drawn all at once, and only their places are asked for.
+      // At the least detail, letters are drawn as merged paths. Only their positions are needed here.
       shaft: least ? '' : lineTo(arrow ?? line),
       head: least || arrow === null ? '' : closed(arrow.head),
       ...line,

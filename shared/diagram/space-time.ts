@@ -14,23 +14,23 @@ import type { JudgedEvent } from './judged-event.ts';
 
 /** One messenger with one copy of a letter: a line from its writer's lane to its addressee's. */
 export interface Flight {
-  /** Its place among all that ever set out. */
+  /** Its index among all flights, in order of departure. */
   readonly nth: number;
   readonly letter: Letter;
-  /** The event that it was written with, and the one that it ended with. */
+  /** The sequence numbers of the events that sent the letter and ended the flight. */
   readonly sent: number;
   ended: number | null;
-  /** When it set out and when it arrived or was taken, in drawn time; null while it walks. */
+  /** The departure and the arrival or capture, in drawn time. `end` is null while the messenger walks. */
   readonly start: number;
   end: number | null;
   fate: 'walking' | 'arrived' | 'captured';
-  /** How it comes along; null where the record does not say. */
+  /** The messenger's progress. Null if the record does not have it. */
   walker: MessengerProgress | null;
-  /** Its addressee knew a time by it. */
+  /** True if the addressee learned a chosen time from this letter. */
   eye: boolean;
 }
 
-/** A letter that lies before a general, unanswered. */
+/** The period in which a general has received a letter but has not answered it. */
 export interface Wait {
   readonly letter: Letter;
   readonly start: number;
@@ -66,7 +66,7 @@ export type Mark =
   | ChosenMark
   | (MarkAt & { readonly type: 'knows'; readonly value: string });
 
-/** What has an end or will have one. What ended stands in the order in which it did. */
+/** Spans that are still open, and spans that have ended. `done` is sorted by end. */
 export interface Spans<T> {
   readonly open: Set<T>;
   readonly done: T[];
@@ -76,22 +76,22 @@ interface Posted {
   readonly letter: Letter;
   readonly seq: number;
   readonly start: number;
-  /** Those under way, by copy; 0 until a messenger is named. */
+  /** The flights under way, by copy number. The key is 0 until an event names the messenger. */
   readonly flights: Map<number, Flight>;
   wait: Wait | null;
   answered: boolean;
 }
 
-/** Advanced in place by its one owner. */
+/** Mutated in place by its single owner. */
 export interface SpaceTime extends TimeScale {
   readonly armies: number;
   /** The officer who wrote first has the lane above. */
   first: Proposer | null;
-  /** Those to whom or from whom a letter went. */
+  /** The seats that are the sender or addressee of a letter. */
   readonly active: Set<Seat>;
-  /** Since when a general is bound to something. */
+  /** The drawn time of each general's first promise or vote. */
   readonly bound: Map<Acceptor, number>;
-  /** Since when a seat knows a time. */
+  /** The drawn time at which each seat first knew a chosen time. */
   readonly knowing: Map<Seat, number>;
   readonly flights: Spans<Flight>;
   readonly waits: Spans<Wait>;
@@ -102,7 +102,7 @@ export interface SpaceTime extends TimeScale {
   /** The first votes for each number and time. */
   readonly votes: Map<string, VoteMark[]>;
   readonly announced: Set<string>;
-  /** Of each seat: when a letter last arrived, and when it last answered one. */
+  /** For each seat: when a letter last arrived, and when the seat last answered one. */
   readonly arrived: Map<Seat, number>;
   readonly replied: Map<Seat, number>;
 }
@@ -117,17 +117,17 @@ export function newSpaceTime(armies: number): SpaceTime {
   };
 }
 
-/** The least distance between two events that follow from each other, in drawn milliseconds. */
+/** The minimum distance between an event and its cause, in drawn milliseconds. */
 const ROOM = {
   /** A letter's way through the valley, and within a camp. */
   walk: 1500,
   camp: 300,
-  /** From what arrives to what its reader does, and from one answer to the next. */
+  /** From a letter's arrival to its reader's act, and from one answer to the next. */
   act: 500,
   answers: 900,
 };
 
-/** Before this an event cannot be drawn, after all that it follows from. */
+/** The earliest drawn time of an event, given the events that caused it. */
 function earliest(state: SpaceTime, event: GameEvent): number {
   if (event.type === 'delivered' || event.type === 'captured') {
     const posted = state.posted.get(event.letter);
@@ -192,7 +192,7 @@ function happen(state: SpaceTime, event: GameEvent): void {
     case 'ordered':
       return mark(state, { ...here(state, event.seq, event.by), type: 'order', value: event.value });
     default:
-      // What else there is has no place in the picture.
+      // Other events are not drawn.
       return;
   }
 }
@@ -251,7 +251,7 @@ function setOut(state: SpaceTime, messenger: Messenger, at: number): void {
 
 type Landing = Extract<GameEvent, { type: 'delivered' | 'captured' }>;
 
-/** A record that names no messengers names no copies either: any that is under way. */
+/** Finds the flight of this copy, or else any flight under way. A record without messengers has no copy numbers. */
 function underWay({ flights }: Posted, copy: number): readonly [number, Flight] | undefined {
   const named = flights.get(copy);
   return named === undefined ? [...flights][0] : [copy, named];
@@ -261,7 +261,7 @@ function land(state: SpaceTime, { seq, letter, copy }: Landing, fate: 'arrived' 
   const posted = state.posted.get(letter);
   if (posted === undefined) return null;
   const { flights, start } = posted;
-  // If none is, one that nobody saw leave.
+  // If no flight is under way, create one. Its departure was not recorded.
   const [under, flight] = underWay(posted, copy) ?? [copy, fly(state, posted, copy, start)];
   flights.delete(under);
   flight.end = state.time;

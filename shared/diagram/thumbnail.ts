@@ -24,10 +24,12 @@ const FIRST = 13;
 const LAST = 147;
 const START = 7;
 
-/** No more than this is shown, in drawn milliseconds; and no fewer, or the first letter would race. */
+/**
+ * The longest and shortest span shown, in drawn milliseconds. In a shorter span the first letter would move too fast.
+ */
 const LONGEST = 60_000;
 const SHORTEST = 15_000;
-/** Of messengers: more would be a blot. */
+/** The maximum number of messengers. More would be unreadable. */
 const MOST = 60;
 
 export function thumbnailOf(state: SpaceTime, moment: number): Thumbnail {
@@ -48,7 +50,7 @@ export function thumbnailOf(state: SpaceTime, moment: number): Thumbnail {
   };
 }
 
-/** As far back as the picture goes. */
+/** The drawn time at which the picture starts. */
 function startOf({ flights: { done, open } }: SpaceTime, now: number): number {
   const oldest = done.at(-Math.max(1, MOST - open.size));
   const crowded = done.length + open.size > MOST ? (oldest?.start ?? 0) : 0;

@@ -4,18 +4,18 @@
  */
 import { binarySearch } from './binary-search.ts';
 
-/** From here on time is drawn anew. */
+/** A point where the mapping from game time to drawn time jumps. */
 interface Fold {
   /** From game time `at` on, drawn time goes on from `time`. */
   readonly at: number;
   readonly time: number;
-  /** Milliseconds that are not drawn; 0 where room was made instead. */
+  /** Milliseconds that are not drawn. 0 if the fold adds drawn time instead. */
   readonly skipped: number;
 }
 
-/** Advanced in place by its one owner. */
+/** Mutated in place by its single owner. */
 export interface TimeScale {
-  /** Of the last event: game time, and drawn time. */
+  /** The game time and drawn time of the last event. */
   at: number;
   time: number;
   readonly folds: Fold[];
@@ -27,17 +27,17 @@ export function newTimeScale(): TimeScale {
   return { at: 0, time: 0, folds: [], moments: [] };
 }
 
-/** Waits longer than a long walk are drawn no longer than one, in milliseconds. */
+/** Longer waits are shortened to this many milliseconds, the length of a long walk. */
 export const LONGEST_WAIT = 8000;
 
-/** Where a moment is drawn, in drawn time: after all that happened then. */
+/** The drawn time of a moment, after all events of that moment. */
 export function timeOf({ at, time, folds }: TimeScale, moment: number): number {
   if (moment >= at) return time + Math.min(moment - at, LONGEST_WAIT);
   const fold = folds[binarySearch(folds, (each) => each.at > moment) - 1];
   return fold === undefined ? moment : fold.time + Math.max(0, moment - fold.at - fold.skipped);
 }
 
-/** Where an event is drawn; one that never was, where the one before it is. */
+/** The drawn time of an event. An unknown event gets the time of the event before it. */
 export function timeOfSeq({ moments }: TimeScale, seq: number): number {
   return moments[binarySearch(moments, (each) => each.seq > seq) - 1]?.time ?? 0;
 }
@@ -49,7 +49,7 @@ export function timeAfter({ moments }: TimeScale, seq: number, moment: number): 
   return Math.min(moments[count]?.time ?? Infinity, time + Math.min(LONGEST_WAIT, Math.max(0, moment - at)));
 }
 
-/** On to an event, which is drawn at `earliest` or later. */
+/** Advances the scale to an event, which is drawn at `earliest` or later. */
 export function passTime(state: TimeScale, seq: number, at: number, earliest: number): void {
   const gone = at - state.at;
   if (gone > LONGEST_WAIT) {

@@ -1,11 +1,11 @@
-/** How a game is looked at: the part in view, the scale, and where a moment on a lane is drawn. */
+/** A view of a game: the visible part, the scale, and the position of a moment on a lane. */
 import type { Seat } from '../paxos/seats.ts';
 import { arrowOf, pointAt, reachOf, type Frame, type HeadSize, type Line, type Point } from './geometry.ts';
 import type { Box } from './labels.ts';
 import type { Lane } from './lanes.ts';
 import type { Flight, Mark, SpaceTime } from './space-time.ts';
 
-/** From stamps that can be read, through small ones, to squares as in the thumbnail. */
+/** The level of detail: readable stamps, small stamps, or squares as in the thumbnail. */
 export type Detail = 'full' | 'less' | 'least';
 
 export interface View {
@@ -24,7 +24,7 @@ export interface View {
   readonly within: Box;
 }
 
-/** Afar, officers who write no letter have none. */
+/** In the `afar` view, officers who write no letter have no lane. */
 export const hasLane = ({ lanes }: Pick<View, 'lanes'>, seat: Seat): boolean =>
   lanes.some((lane) => lane.seat === seat);
 
@@ -39,7 +39,7 @@ export function at(view: Pick<View, 'lanes' | 'frame'>, time: number, seat: Seat
 
 type Ways = Pick<View, 'lanes' | 'frame' | 'gap' | 'moment' | 'until'>;
 
-/** From its writer to wherever it came. */
+/** A letter's line, from its sender to the point that it has reached. */
 export function wayOf(view: Ways, flight: Flight): Line {
   const { letter, start, end } = flight;
   const [a, b] = [laneOf(view, letter.from), laneOf(view, letter.to)];
@@ -61,7 +61,7 @@ export function drawnOf(view: Ways, flight: Flight, head: HeadSize): Drawn {
 }
 
 export interface MarkSize {
-  /** How far before its act the middle of a mark stands. */
+  /** The distance from the mark's centre to its act. */
   readonly before: number;
   readonly width: number;
   readonly height: number;
@@ -92,7 +92,7 @@ export function sizeOf({ detail }: Pick<View, 'detail'>, type: Mark['type']): Ma
   return detail === 'full' ? FULL[type] : LESS[type];
 }
 
-/** The middle of a mark: it ends where the act is. */
+/** The centre of a mark. The mark ends at its act. */
 export function centreOf(view: Pick<View, 'frame' | 'detail'>, type: Mark['type'], { x, y }: Point): Point {
   const { before, width, height } = sizeOf(view, type);
   if (!view.frame.turned) return { x: x - before, y };

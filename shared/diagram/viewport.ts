@@ -5,32 +5,32 @@ export interface Viewport {
   readonly length: number;
 }
 
-/** Milliseconds of drawn time in one picture, unless somebody looks closer or from farther away. */
+/** Milliseconds of drawn time in one picture, at the default zoom. */
 export const IN_VIEW = 60_000;
 
-/** No closer than this: a few acts. */
+/** The shortest viewport. It shows a few acts. */
 const CLOSEST = 4000;
 
-/** A game that is over and shorter than this is not drawn larger. */
+/** The minimum viewport length for the whole of a finished game. */
 const SHORTEST = 20_000;
 
-/** All of a game that is over. */
+/** The viewport for the whole of a finished game. */
 export function wholeOf(total: number): Viewport {
   return { start: 0, length: Math.max(SHORTEST, total) };
 }
 
-/** All of a game that goes on: at first it leaves room, or its first letters would race. */
+/** The viewport for a running game. It starts with spare room, so that the first letters do not move too fast. */
 export function wholeSoFar(total: number): Viewport {
   return { start: 0, length: Math.max(IN_VIEW, total) };
 }
 
-/** What comes nearest to the wanted stretch. */
+/** Clamps the wanted viewport to the whole game and to the zoom limit. */
 export function within({ start, length }: Viewport, whole: Viewport): Viewport {
   const fitting = Math.min(whole.length, Math.max(CLOSEST, length));
   return { start: Math.min(whole.length - fitting, Math.max(0, start)), length: fitting };
 }
 
-/** Longer by a factor, or shorter, while `around` stays where it is in the picture. */
+/** Scales the length by `factor`. The time `around` keeps its position in the picture. */
 export function zoomed({ start, length }: Viewport, factor: number, around: number, whole: Viewport): Viewport {
   const { length: fitting } = within({ start, length: length * factor }, whole);
   return within({ start: around - ((around - start) * fitting) / length, length: fitting }, whole);

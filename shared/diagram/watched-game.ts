@@ -7,7 +7,7 @@ import { newReferee, type Referee } from '../paxos/referee.ts';
 import type { RuleSettings } from '../paxos/settings.ts';
 import { letterOf } from '../paxos/message-log.ts';
 
-/** Advanced in place by its one owner. */
+/** Mutated in place by its single owner. */
 export interface WatchedGame {
   readonly referee: Referee;
   /** In order, oldest first. */

@@ -1,4 +1,4 @@
-/** The acts that a player's command means: letters with addresses and ids, and changes merged into the notebook. */
+/** Turns a player's command into acts. Letters get addresses and ids, and changes are merged into the notebook. */
 import { fits, toReply } from '../paxos/answer.ts';
 import type { Answered, Claimed, Ordered, Sent, SentLetter, Unstamped, Wrote } from '../paxos/events.ts';
 import { generalIn } from '../paxos/referee.ts';
@@ -63,7 +63,7 @@ function answer(
   if (reply === null) return [{ type: 'answered', by, re, notebook, reply: null }];
   if (letter === null) return { code: 'letter-unknown', params: { id: re } };
   if (letter.to !== by) return { code: 'not-addressee', params: { id: re, to: letter.to, by } };
-  // Before what fits it: else the refusal would tell that there is such a letter under way.
+  // Check delivery before `fits`. Otherwise the refusal would reveal that such a letter is under way.
   if (!isDelivered(state.referee.messages, re)) return { code: 'not-delivered', params: { id: re } };
   if (!fits(reply, letter)) {
     return { code: 'reply-unfit', params: { kind: reply.kind, answers: letter.kind } };

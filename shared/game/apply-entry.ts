@@ -2,7 +2,7 @@ import { pairOf } from '../paxos/letters.ts';
 import type { Notebook } from '../paxos/notebook.ts';
 import type { NotebookChange } from './commands.ts';
 
-/** The notebook after an entry. Field by field, so that nothing else that a command may carry gets into the log. */
+/** The notebook after an entry. Fields are copied by name, so that a command's extra fields never reach the log. */
 export function enter(before: Notebook, { promised, accepted }: NotebookChange): Notebook {
   return {
     promised: promised ?? before.promised,

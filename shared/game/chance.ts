@@ -6,9 +6,9 @@ import { sha256 as hash } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 
 export interface Chance {
-  /** A text that tells nothing: 60 bits, in letters and digits. */
+  /** An opaque id: 60 bits, in letters and digits. */
   readonly id: string;
-  /** The next number, 0 ≤ x < 1; at most five in all. */
+  /** The next number, 0 ≤ x < 1. At most five can be drawn. */
   readonly draw: () => number;
 }
 
@@ -16,7 +16,7 @@ const ID_LENGTH = 12;
 const ALPHABET = '0123456789abcdefghjkmnpqrstvwxyz';
 const PLACES = Array.from({ length: ID_LENGTH }, (_, i) => i);
 
-/** SHA-256 of a text's UTF-8 bytes, as a text in which each character is a byte. Whoever has a faster one may bring it. */
+/** SHA-256 of a text's UTF-8 bytes, as a string with one character per byte. Callers may supply a faster version. */
 export type Sha256 = (text: string) => string;
 
 export const sha256: Sha256 = (text) => String.fromCharCode(...hash(utf8ToBytes(text)));
@@ -26,7 +26,7 @@ export function chanceOf(seed: string, name: string, digest: Sha256): Chance {
   return new Draws(blockOf(seed, name, digest));
 }
 
-/** Draws what the id leaves of a block. */
+/** Draws numbers from the bytes of a block that the id does not use. */
 class Draws implements Chance {
   readonly id: string;
   readonly #bytes: string;
@@ -54,7 +54,7 @@ interface Block {
 /** The last result is cached, because each letter asks twice: for its id and for its fate. */
 let last: { readonly seed: string; readonly name: string; readonly block: Block } | null = null;
 
-/** One block of SHA-256 keyed by the seed. Nobody who sees an id can find the seed, and with it the fates, from it. */
+/** One block of SHA-256 keyed by the seed. An id reveals neither the seed nor the fates of messengers. */
 function blockOf(seed: string, name: string, digest: Sha256): Block {
   if (last?.seed === seed && last.name === name) return last.block;
   const bytes = digest(`${seed}\n${name}`);

@@ -1,6 +1,6 @@
 /**
- * Schemas of what games are made of, field by field. Strict: an unknown key, a number that is none, a text that is too
- * long is refused. A schema's message names what was wanted; only those who list faults read it.
+ * Strict schemas for the fields of a game. They reject unknown keys, invalid numbers and texts that are too long. A
+ * schema's message names the expected value. Only code that lists faults reads it.
  */
 import * as v from 'valibot';
 import { MAX_ARMIES, MIN_ARMIES, type Acceptor, type Seat } from '../paxos/seats.ts';

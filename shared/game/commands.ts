@@ -1,4 +1,4 @@
-/** What may be asked of a game, and by whom. Who asks is an argument of its own, never part of the command. */
+/** The commands of a game, and the actors that send them. The actor is a separate argument, never part of a command. */
 import type { ReplyDraft } from '../paxos/answer.ts';
 import type { Notebook } from '../paxos/notebook.ts';
 import type { Acceptor, Seat } from '../paxos/seats.ts';
@@ -25,7 +25,7 @@ export type HostCommand =
   /** Last orders: the game ends `within` milliseconds of game time. */
   | { readonly type: 'dawn'; readonly within: number };
 
-/** The room that the game is played in says who acts for a seat. */
+/** The game's room sends this command to say who plays a seat. */
 export interface SeatingCommand {
   readonly type: 'seat';
   readonly seat: Seat;
@@ -33,14 +33,14 @@ export interface SeatingCommand {
   readonly bot: boolean;
 }
 
-/** The clock: whoever is due arrives, and the game ends when dawn has come. */
+/** The clock's command. It makes due messengers arrive, and ends the game at dawn. */
 export type ClockCommand = { readonly type: 'arrive' };
 
 export type Command = PlayerCommand | RedCommand | HostCommand | SeatingCommand | ClockCommand;
 
 export type Actor =
   | { readonly role: 'player'; readonly seat: Seat }
-  /** Holds the game, and may play the red army. */
+  /** The host runs the game, and may play the red army. */
   | { readonly role: 'host' }
   | { readonly role: 'red' }
   | { readonly role: 'room' }

@@ -1,6 +1,6 @@
 /**
- * decide: a command becomes events, or a refusal. Pure: it reads the state, takes the time as an argument, and draws
- * chance from the session's seed. What merely breaks the rules passes; what is impossible does not.
+ * `decide` turns a command into events or a refusal. It is pure: the time is an argument, and randomness comes from the
+ * session's seed. An act that only breaks the rules passes. An impossible act is refused.
  */
 import { impossible } from '../paxos/possible.ts';
 import { findings } from '../paxos/referee.ts';
@@ -79,7 +79,7 @@ function decideForHost({ ends }: GameState, command: HostCommand, at: number): O
   }
 }
 
-/** A game with a set night calls dawn at its end, unless the host has called it before. */
+/** If the header sets `night`, dawn is called when the night ends, unless the host has already called it. */
 function nightfall({ ends, header: { night } }: GameState, at: number): readonly UnstampedEvent[] {
   return night !== undefined && ends === null && night.at <= at ? [{ type: 'dawn', ends: at + night.within }] : [];
 }
@@ -101,7 +101,7 @@ function reasonAgainst(state: GameState, act: Act): Refusal | null {
   return wrong ? refuse('blocked', { rule: wrong.rule }) : null;
 }
 
-/** Which acts belong to whom; a host may also play the red army. */
+/** Whether this actor may send this command. A host may also play the red army. */
 function isActOf(actor: Actor, { type }: Command): boolean {
   switch (type) {
     case 'prepare':
@@ -132,7 +132,7 @@ function isActOf(actor: Actor, { type }: Command): boolean {
   }
 }
 
-/** Where there are announcements alone, nobody proposes. */
+/** A game with only announcements allows no proposals or claims. */
 function isWritten({ header }: GameState, { type }: Command): boolean {
   return header.letters !== 'announcements' || !['prepare', 'accept', 'claim'].includes(type);
 }
@@ -145,7 +145,7 @@ function refusalFor(state: GameState, command: Command, actor: Actor): Refusal |
   if (!isActOf(actor, command) || !isWritten(state, command)) return refuse('not-your-act', { act: command.type });
   if (hasEnded(state)) return refuse('after-end', {});
   if (command.type === 'resume') return state.paused ? null : refuse('not-paused', {});
-  // While time stands still only the host acts: it may end the game, or arrange the valley.
+  // During a pause only the host and the room act. The host may end the game or control the messengers.
   const waits = (actor.role !== 'host' && actor.role !== 'room') || command.type === 'pause';
   return state.paused && waits ? refuse('paused', {}) : null;
 }

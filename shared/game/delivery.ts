@@ -16,7 +16,7 @@ import {
 } from './state.ts';
 import { matches, messengersFor, staysInCamp, type Messenger, type ScriptProgress } from './network.ts';
 
-/** Letters that one decision seals leave together; those within a camp are there at once. */
+/** The letters of one decision leave together. Letters within a camp arrive at once. */
 export function departures(state: GameState, acts: readonly UnstampedEvent[], at: number): readonly UnstampedEvent[] {
   const { valley } = state.header;
   const letters = lettersSealed(acts);
@@ -52,13 +52,13 @@ function scriptAfter(
   }));
 }
 
-/** What happens to letters in one decision, those that it seals included. */
+/** The letter events of one decision, including those of the letters that it sends. */
 function movedBy({ referee }: GameState, happened: readonly UnstampedEvent[]): readonly LetterMoved[] {
   const leaving = new Map(lettersSealed(happened).map((letter) => [letter.id, letter]));
   return happened.flatMap((event) => lettersMoved(event, (id) => leaving.get(id) ?? letterOf(referee.messages, id)));
 }
 
-/** Everyone whose walk is over by now, in the order in which they are. */
+/** The events for all messengers that are due by now, in order of due time. */
 export function arrivals({ messengers }: GameState, at: number): readonly UnstampedEvent[] {
   const there: Messenger[] = [];
   for (const messenger of messengers.values()) if (messenger.due !== null && messenger.due <= at) there.push(messenger);
@@ -73,7 +73,7 @@ export function nextRing({ messengers, ends, header }: GameState): number | null
   return next;
 }
 
-/** Messengers that were held until something that has just happened; they are there at once. */
+/** Releases the held messengers whose awaited event has just happened. They arrive at once. */
 export function releases(state: GameState, happened: readonly UnstampedEvent[], at: number): readonly UnstampedEvent[] {
   if (state.messengers.size === 0) return [];
   const waiting: Messenger[] = [];
@@ -94,7 +94,7 @@ function lettersSealed(happened: readonly UnstampedEvent[]): readonly Letter[] {
   return letters;
 }
 
-/** What the red army does by hand to one messenger under way. */
+/** Turns the red army's manual command for one messenger under way into events. */
 export function divert(state: GameState, command: RedCommand, at: number): readonly UnstampedEvent[] | Refusal {
   const { letter, copy } = command;
   const messenger = state.messengers.get(messengerKey(command));

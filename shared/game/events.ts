@@ -8,12 +8,12 @@ interface Stamp {
   readonly at: number;
 }
 
-/** A messenger sets out, its fate drawn. */
+/** A messenger departs. Its fate is already decided. */
 export interface Departed extends Stamp, Messenger {
   readonly type: 'departed';
 }
 
-/** Script or red army change what becomes of a messenger that still walks. */
+/** The script or the red army changes the fate or due time of a messenger under way. */
 export interface Diverted extends Stamp, Messenger {
   readonly type: 'diverted';
 }
@@ -40,7 +40,9 @@ export interface Seated extends Stamp {
   readonly bot: boolean;
 }
 
-/** Which messenger it was; the judge does not ask. A letter within a camp has none, and is always delivered as copy 0. */
+/**
+ * Identifies the messenger. The judge ignores it. A letter within a camp has no messenger and always arrives as copy 0.
+ */
 interface ByMessenger {
   readonly copy: number;
 }
@@ -56,5 +58,5 @@ export type GameEvent =
   | Dawned
   | Seated;
 
-/** An event before the log has numbered and timed it; `stamp.ts` does. */
+/** An event without a sequence number and time. `stamp.ts` adds them. */
 export type UnstampedEvent = Unstamped<GameEvent>;

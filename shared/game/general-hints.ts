@@ -1,4 +1,4 @@
-/** Hints on a general's act, judged by its own state, as the referee judges it. */
+/** Hints on a general's act. They judge the act by the general's own state, as the referee does. */
 import { fits, toReply } from '../paxos/answer.ts';
 import { hasVotedOther, type AcceptorState } from '../paxos/acceptor-state.ts';
 import { judgeGeneral, voteOf, type GeneralAct } from '../paxos/general-rules.ts';
@@ -25,14 +25,14 @@ export function hintsForGeneral(view: PlayerView, command: GeneralCommand): read
   }));
 }
 
-/** Null where nothing can be judged: the letter is not there, or cannot be answered like that. */
+/** Null if nothing can be judged: the letter was not received, or the reply does not fit it. */
 function actOf({ received, notebook }: PlayerView, command: GeneralCommand): GeneralAct | null {
   const act = { letter: null, before: notebook, after: enter(notebook, command.entry), reply: null };
   if (command.type === 'write') return act;
   const letter = received.get(command.re)?.letter;
   if (letter === undefined) return null;
   if (command.reply === null) return { ...act, letter };
-  // The id is only drawn when the reply leaves; no rule asks for it.
+  // The reply gets its id only when it is sent. No rule needs the id.
   return fits(command.reply, letter) ? { ...act, letter, reply: toReply(command.reply, letter, '') } : null;
 }
 

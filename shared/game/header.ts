@@ -8,15 +8,15 @@ export const RECORD_FORMAT = 'three-armies.record/1';
 /** Line 1 of a record: everything that a replay needs to know before the first event. */
 export interface Header extends RuleSettings {
   readonly format: typeof RECORD_FORMAT;
-  /** Opaque; unique for each session. */
+  /** An opaque id, unique for each session. */
   readonly id: string;
-  /** What surrounds the protocol: scenario, help level and the like. The judge reads none of it. */
+  /** Fields outside the protocol, such as scenario and help level. The judge reads none of them. */
   readonly [further: string]: unknown;
 }
 
 /**
- * What happens on a wrong act. guided: it is blocked, and the right one is shown. coached: the player is warned, from
- * what this player knows, and may go on. exam: nothing is said before the verdict.
+ * The response to a wrong act. guided: the act is blocked, and the right one is shown. coached: the player gets a
+ * warning, based on their own knowledge, and may continue. exam: nothing is said before the verdict.
  */
 export const HELP_LEVELS = ['guided', 'coached', 'exam'] as const;
 export type HelpLevel = (typeof HELP_LEVELS)[number];
@@ -33,14 +33,14 @@ export interface GameHeader extends Header {
   readonly seed: string;
   readonly valley: NetworkSettings;
   readonly level: HelpLevel;
-  /** The time that each officer is dealt to wish for; only that officer sees it. */
+  /** Each officer's assigned preferred time. Only that officer sees it. */
   readonly wishes: Readonly<Record<Proposer, string>>;
-  /** The lesson that it is played for. */
+  /** The lesson that this game belongs to. */
   readonly lesson?: string;
   readonly stage?: Stage;
   /** When dawn is called automatically, and how long after it the game ends. Both in milliseconds of game time. */
   readonly night?: { readonly at: number; readonly within: number };
-  /** Of a game that was forked from another one. */
+  /** Set if this game was forked from another one. */
   readonly parent?: Parent;
 }
 

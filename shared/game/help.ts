@@ -15,7 +15,7 @@ import { hintsOnClaim, hintsOnProposal } from './officer-hints.ts';
 import { isRefused, patienceOf } from './patience.ts';
 import type { PlayerView } from './view.ts';
 
-/** In the referee's order. An act that is impossible draws none: it will be refused. */
+/** The hints on a command, in the referee's order. An impossible act gets none, because it will be refused. */
 export function hintsOn(view: PlayerView, command: PlayerCommand): readonly Hint[] {
   switch (command.type) {
     case 'answer':
@@ -34,21 +34,21 @@ export function hintsOn(view: PlayerView, command: PlayerCommand): readonly Hint
 }
 
 function hintsOnAnnouncement({ header, knowledge, sent }: PlayerView, value: string): readonly Hint[] {
-  // It is said once, whoever the further letters go to.
+  // An announcement gets this hint only once, even if more letters go to other seats.
   const said = sent.some((letter) => letter.kind === 'announce' && letter.value === value);
   if (said || mayAnnounce(header, knowledge, value)) return [];
   const facts = { time: value };
   return [{ rule: 'O8', severity: severityOf('O8'), certain: true, sentence: 'O8', facts }];
 }
 
-/** The other player of the army may know more, and a later order may take this one's place. */
+/** The hint is uncertain: the army's other player may know more, and a later order may replace this one. */
 function hintsOnOrder({ knowledge }: PlayerView, value: string | null): readonly Hint[] {
   if (value === null || knowsOrWasTold(knowledge, value)) return [];
   const facts = { time: value };
   return [{ rule: 'X1', severity: severityOf('X1'), certain: false, sentence: 'X1', facts }];
 }
 
-/** The answer of an obliging general. A letter that is not a request needs none. */
+/** The answer of a correct, cooperative general. A letter that is not a request needs none. */
 export function adviceOn(view: PlayerView, letterId: string): { entry: NotebookChange; reply: ReplyDraft | null } {
   const letter = view.received.get(letterId)?.letter;
   if (letter === undefined || !isRequest(letter)) return { entry: {}, reply: null };
@@ -60,12 +60,12 @@ export function adviceOn(view: PlayerView, letterId: string): { entry: NotebookC
 
 /** Milliseconds of game time after which an officer without answers may try again. */
 const PATIENCE = 20_000;
-/** Where neither the officer's wish nor a promise names a time. */
+/** The default if neither the officer's wish nor a promise names a time. */
 const ANY_TIME = '06:00';
 
 /**
- * An officer's next right act. Null while it has to wait, or when everything is done. `now` is game time; `company`: other
- * people play, too, so that whoever is guided has to be patient with them.
+ * An officer's next right act. Null while it has to wait, or when everything is done. `now` is game time. `company`
+ * means that other people play too. A guided officer then waits longer for them.
  */
 export function adviceForOfficer(view: PlayerView, now: number, company = false): PlayerCommand | null {
   if (view.ended) return null;

@@ -1,7 +1,7 @@
 /** A hint: what the referee would find in an act before it is done, with the facts for a sentence. */
 import type { RuleId, Severity } from '../paxos/rules.ts';
 
-/** Where a rule can be broken in two ways, each has a sentence of its own. */
+/** A rule that can be broken in two ways has one sentence for each way. */
 export const SENTENCES = [
   ...(['G1', 'G2', 'G3', 'G4', 'G5', 'G6', 'G7', 'G7_entry', 'G8', 'G9', 'G10', 'G10_entry', 'G11'] as const),
   ...(['O1', 'O1_unprepared', 'O2', 'O3', 'O4', 'O5', 'O6', 'O7', 'O8', 'X1', 'L1', 'L2'] as const),

@@ -1,6 +1,6 @@
 /**
- * How high a number somebody may write: a little above the highest that they know. So nobody writes one that the others
- * cannot outbid, however long they try.
+ * Limits a player's ballot numbers to a little above the highest one that the player knows. So the other players can
+ * always outbid a number.
  */
 import type { Letter } from '../paxos/letters.ts';
 import { letterOf } from '../paxos/message-log.ts';
@@ -46,7 +46,7 @@ function highestWritten(act: Act): number {
 const highestNoted = ({ promised, accepted }: Notebook): number => Math.max(promised, accepted?.n ?? 0);
 const writerOf = (act: Act): Seat => (act.type === 'sent' ? act.letter.from : act.by);
 
-/** The highest number that this player may write; null where the act keeps to it. */
+/** Returns the player's limit if the act writes a higher number. Otherwise returns null. */
 export function tooHighFor({ known, header }: Pick<GameState, 'known' | 'header'>, act: Act): number | null {
   const by = writerOf(act);
   const most = Math.max(known.get(by) ?? 0, header.stage?.[by]?.used ?? 0) + NUMBER_STEP;

@@ -31,7 +31,9 @@ export const CALM_VALLEY: NetworkSettings = {
   script: [],
 };
 
-/** Which letters a line of script speaks of; what it leaves out matches all. `nth` counts the letters that match the rest. */
+/**
+ * Selects the letters for a script line. An omitted field matches all. `nth` counts the letters that match the rest.
+ */
 export interface LetterMatch {
   readonly from?: Seat;
   readonly to?: Seat;
@@ -40,7 +42,7 @@ export interface LetterMatch {
   readonly nth?: number;
 }
 
-/** The first event of this type that concerns a matching letter: it lets held messengers go. */
+/** The first event of this type for a matching letter releases the held messengers. */
 export interface Until extends Omit<LetterMatch, 'nth'> {
   readonly type: 'sent' | 'delivered' | 'answered';
 }
@@ -56,12 +58,12 @@ export type ScriptLine = { readonly match: LetterMatch } & ScriptAction;
 /** One messenger, carrying one copy of a letter. */
 export interface Messenger {
   readonly letter: string;
-  /** 1, 2, … : which copy. */
+  /** The copy number: 1, 2, … */
   readonly copy: number;
-  /** Game time at which its walk ends; null while it is held up with no end in sight. */
+  /** The game time at which its walk ends. Null while it is held indefinitely. */
   readonly due: number | null;
   readonly fate: 'arrive' | 'capture';
-  /** What lets it go, while it is held. */
+  /** The event that releases it, while it is held. */
   readonly until: Until | null;
 }
 
@@ -79,18 +81,18 @@ export function staysInCamp(valley: NetworkSettings, { from, to }: Letter): bool
   return valley.ownCampAtOnce && armyOf(from) === armyOf(to);
 }
 
-/** A captured messenger is taken this far into its walk. */
+/** A messenger is captured after this fraction of its walk. */
 const CAPTURED_AT = 0.8;
 
-/** How far each line of the script has come. */
+/** The progress of one script line. */
 export interface ScriptProgress {
-  /** Letters that its match has met. */
+  /** The number of letters that have matched the line. */
   met: number;
-  /** What it waits for has happened. */
+  /** True once the line's awaited event has happened. */
   over: boolean;
 }
 
-/** The messengers that leave with a letter at game time `at`; `progress` counts this letter in. */
+/** The messengers that leave with a letter at game time `at`. `progress` already includes this letter. */
 export function messengersFor(
   valley: NetworkSettings,
   chance: Chance,
@@ -114,7 +116,7 @@ export function messengersFor(
     until: null,
   };
   const copies: number[] = luck.copy ? [at + walk + hiding] : [];
-  // What a script says of a letter goes before chance.
+  // The script overrides chance.
   for (const [i, line] of valley.script.entries()) {
     const { met = 1, over = false } = progress[i] ?? {};
     if (!matches(line.match, letter) || (line.match.nth ?? met) !== met) continue;

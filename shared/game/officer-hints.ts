@@ -22,7 +22,7 @@ export function hintsOnProposal(view: PlayerView, command: Proposing): readonly 
   return found.map(({ rule, severity }) => ({
     rule,
     severity,
-    // The general that named the number may have written what is not so.
+    // The general that named the number may have written something false.
     certain: causeOf(rule) !== 'hidden',
     sentence: sentenceFor(rule, view, n),
     facts: factsOf(view, n, value ?? '', witness ?? 0),

@@ -1,19 +1,22 @@
 /**
- * How long an officer among people waits before a higher number can help. It learns from this game how slow letters and
- * people are, and leaves another officer the time to finish. Each army waits for another time, so that no duel goes on.
+ * How long an officer waits before it tries a higher number, in a game with people. The wait adapts to the speed of
+ * letters and people, and gives another officer time to finish. Each army has a different wait, which ends proposer
+ * duels.
  */
 import { armyOf, quorumOf } from '../paxos/seats.ts';
 import type { PlayerView } from './view.ts';
 
-/** Milliseconds of game time, as all of these. Whoever answers fast may still write slowly. */
+/**
+ * All waits here are milliseconds of game time. The minimum is long, because a fast responder may still write slowly.
+ */
 const LEAST_WAIT = 120_000;
-/** Where no general has answered: the letters may be lost, or wait for somebody who does nothing. */
+/** The minimum wait if no general has answered. The letters may be lost, or their addressees may be idle. */
 const SILENCE = 60_000;
-/** Somebody who was away answers late: nobody waits so long for each letter that follows. */
+/** The cap on the wait. One late answer from an absent player must not slow all later attempts. */
 const LONGEST_WAIT = 240_000;
 /** Promises, acceptances and the announcement each take about as long as a reply. */
 const REPLIES_TO_FINISH = 3;
-/** Of the whole wait, for each army. */
+/** Each army waits longer than the previous one by this fraction of the base wait. */
 const STAGGER = 0.25;
 
 export function patienceOf(view: PlayerView): number {
@@ -28,7 +31,7 @@ function isUnanswered({ received, proposer }: PlayerView): boolean {
   return true;
 }
 
-/** So many generals refused the last number that no majority is left for it. */
+/** True if so many generals rejected the last ballot number that it cannot reach a quorum. */
 export function isRefused({ received, proposer, header }: PlayerView): boolean {
   const refusing = new Set<number>();
   for (const { letter } of received.values()) {

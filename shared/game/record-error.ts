@@ -1,6 +1,6 @@
 import type { ImpossibleCode } from '../paxos/possible.ts';
 
-/** The file as such, then the shape of a line; what is well formed may still be impossible. */
+/** Errors of the file come first, then errors in a line's shape. A well-formed event may still be impossible. */
 export type RecordErrorCode =
   | 'empty-file'
   | 'line-too-long'
@@ -14,7 +14,7 @@ export type RecordErrorCode =
   | 'time-runs-back'
   | ImpossibleCode;
 
-/** What a field should have been; each has words in every language. */
+/** The expected type of a field. Each one has a text in every language. */
 export type Want =
   | 'text'
   | 'positive-integer'

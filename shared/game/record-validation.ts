@@ -38,7 +38,7 @@ const milliseconds = expect((value) => Number.isFinite(value) && (value as numbe
 /** The seats of a game, by its number of armies. */
 const SEATS: readonly ReadonlySet<unknown>[] = Array.from({ length: MAX_ARMIES + 1 }, (_, n) => new Set(seatsOf(n)));
 
-/** A seat of this game, on one side where the act belongs to one. */
+/** Checks for a seat of this game. `side` restricts it to generals or to officers. */
 function seat(side: 'A' | 'P' | '', want: Want): Check {
   return (value, field, armies) => {
     if (SEATS[armies]?.has(value)) {
@@ -70,7 +70,7 @@ function faultIn(object: JsonObject, fields: Shape, armies: number): Fault | nul
   return null;
 }
 
-/** The fields of an object within a field; their faults are named by the whole path. */
+/** Checks the fields of a nested object. Faults name the full path. */
 function within(value: JsonObject, field: string, fields: Shape, armies: number): Fault | null {
   const fault = faultIn(value, fields, armies);
   if (fault === null || fault.params['field'] === undefined) return fault;
@@ -85,7 +85,7 @@ const notebook: Check = (value, field, armies) =>
 const ENVELOPE = { id: text, from: anySeat, to: anySeat };
 const REPLY = { ...ENVELOPE, n: positive, re: text };
 
-/** Letters that leave on their own, and replies, which leave inside an answer. */
+/** The shapes of letters in `sent` events, and of replies in `answered` events. */
 const SENT: ReadonlyMap<unknown, Shape> = new Map([
   ['prepare', shape({ ...ENVELOPE, n: positive })],
   ['accept', shape({ ...ENVELOPE, n: positive, value: text })],
@@ -134,7 +134,7 @@ export function isProtocolType(type: string): type is ProtocolEventType {
 
 const STAMP = shape({ seq: positive, at: milliseconds, type: expect(isText, 'event-type') });
 
-/** What is wrong with the fields of an event. Events of unknown types only need `seq`, `at` and `type`. */
+/** The first fault in an event's fields. Events of unknown types only need `seq`, `at` and `type`. */
 export function faultInEvent(event: JsonObject, armies: number): Fault | null {
   const fault = faultIn(event, STAMP, armies);
   if (fault !== null) return fault;
@@ -142,7 +142,7 @@ export function faultInEvent(event: JsonObject, armies: number): Fault | null {
   return isProtocolType(type) ? faultIn(event, EVENTS[type], armies) : null;
 }
 
-/** The same of an act that no log has stamped yet. */
+/** The same check for an act that has no `seq` and `at` yet. */
 export function faultInAct(act: ProtocolAct, armies: number): Fault | null {
   return faultIn(act, EVENTS[act.type], armies);
 }

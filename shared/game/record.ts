@@ -1,6 +1,6 @@
 /**
- * The session record: JSON Lines, a header and then one event a line (SPEC.md, "The record"). Reading refuses what is
- * not one, and names the line; it never throws.
+ * The session record: JSON Lines, with a header and then one event per line (SPEC.md, "The record"). The reader rejects
+ * an invalid record and names the line. It never throws.
  */
 import { impossible } from '../paxos/possible.ts';
 import type { ProtocolEvent } from '../paxos/events.ts';
@@ -9,7 +9,7 @@ import { faultInEvent, faultInHeader, isProtocolType, type Fault } from './recor
 import type { RecordError } from './record-error.ts';
 import type { Header } from './header.ts';
 
-/** Any line after the header: an event of the protocol, or one of a type that surrounds it. */
+/** Any line after the header: a protocol event, or an event of another type. */
 export interface RecordEvent {
   readonly seq: number;
   readonly at: number;
@@ -25,7 +25,7 @@ export type ReadResult =
   | { readonly ok: true; readonly record: SessionRecord }
   | { readonly ok: false; readonly flaw: RecordError };
 
-/** No line of an honest record comes near this; longer ones are refused unread. In characters. */
+/** The maximum line length, in characters. Normal lines are far shorter. Longer lines are rejected without parsing. */
 export const MAX_LINE = 1 << 20;
 
 export function isProtocolEvent(event: RecordEvent): event is ProtocolEvent {
@@ -37,7 +37,7 @@ export function readRecord(text: string): ReadResult {
   while (lines.length > 0 && lines.at(-1)?.trim() === '') lines.pop();
   if (lines.length === 0) return refuse(1, { code: 'empty-file', params: {} });
 
-  // One look at the whole text spares every line one; a key may also be written with escapes.
+  // One scan of the whole text avoids a check of every line. The key may also be written with escapes.
   const doubtful = /__proto__|\\u00[567]/.test(text);
   const first = readLine(lines[0] ?? '', doubtful);
   if ('code' in first) return refuse(1, first);

@@ -1,7 +1,7 @@
 /**
- * redact: what one viewer gets of an event. It lists what is visible for each type and viewer, so new fields stay
- * hidden by default. Sequence numbers are left out and the viewer's log is numbered anew. So gaps reveal nothing
- * (SPEC.md, "Fog").
+ * `redact` returns the part of an event that one viewer may see. It lists the visible fields for each type and viewer,
+ * so new fields stay hidden by default. Sequence numbers are left out and the viewer's log is renumbered. So gaps
+ * reveal nothing (SPEC.md, "Fog").
  */
 import type { Claimed, SentLetter } from '../paxos/events.ts';
 import { voteOf } from '../paxos/general-rules.ts';
@@ -15,22 +15,22 @@ import type { GameEvent } from './events.ts';
 
 export type Viewer =
   | { readonly role: 'player'; readonly seat: Seat }
-  /** Watches from the hills: only what all may see. */
+  /** A spectator sees only public events. */
   | { readonly role: 'spectator' }
   /** The red army sees messengers move. It sees neither their letters nor their fates. */
   | { readonly role: 'red' }
   | { readonly role: 'instructor' };
 
-/** What is needed to redact an event: the settings, letters by id, and the notebooks before the event. */
+/** The data needed to redact an event: the settings, letters by id, and the notebooks before the event. */
 export interface RedactionContext {
   readonly settings: Pick<RuleSettings, 'tent'>;
   readonly find: (id: string) => Letter | null;
   readonly notebook: (general: Acceptor) => Notebook;
 }
 
-/** As the game stands with this referee. */
+/** Builds a context that reads the referee's current state. */
 export function redactionContext(referee: Referee): RedactionContext {
-  // Each viewer's redaction asks for the same letter, which never changes once it is there.
+  // Caches the last letter. Each viewer's redaction asks for the same one, and letters never change.
   let last: Letter | null = null;
   return {
     settings: referee.settings,
@@ -43,7 +43,7 @@ interface At {
   readonly at: number;
 }
 
-/** What all see. */
+/** Events that every viewer sees. */
 export type PublicEvent = At &
   ({ readonly type: 'paused' | 'resumed' | 'ended' } | { readonly type: 'dawn'; readonly ends: number });
 
@@ -73,7 +73,7 @@ export type RedEvent =
 
 export type ViewEvent = PlayerEvent | RedEvent | GameEvent;
 
-/** Asked before the event is carried out: what it changes must not change what it is read with. */
+/** Call this before the event is applied. Redaction must read the state from before the event. */
 export function redact(event: GameEvent, viewer: Viewer, around: RedactionContext): ViewEvent | null {
   switch (viewer.role) {
     case 'instructor':

@@ -1,6 +1,6 @@
 import type { RecordErrorCode } from './record-error.ts';
 
-/** Why a command is not carried out. A value with a stable code, never an exception; nothing of it is logged. */
+/** The reason why a command is refused. It is a value with a stable code, never an exception. It is not logged. */
 export interface Refusal {
   readonly code: RefusalCode;
   readonly params: Readonly<Record<string, string | number>>;
@@ -9,21 +9,23 @@ export interface Refusal {
 export type RefusalCode =
   /** The act belongs to another role: an officer cannot answer, a player cannot pause. */
   | 'not-your-act'
-  /** Game time stands still. */
+  /** The game is paused. */
   | 'paused'
-  /** Resuming what was not paused. */
+  /** The command resumes a game that is not paused. */
   | 'not-paused'
-  /** The last orders are called once. */
+  /** Dawn can be called only once. */
   | 'dawn-called'
   /** At the guided level a wrong act is blocked; `rule` is the id that it would break. */
   | 'blocked'
-  /** So much higher than the highest number that this player knows that others may never outbid it; `most` is the limit. */
+  /**
+   * The number is so far above this player's highest known one that others might never outbid it. `most` is the limit.
+   */
   | 'number-too-high'
-  /** Letters to nobody, or twice to the same. */
+  /** The list of addressees is empty or has a duplicate. */
   | 'bad-addressees'
   /** A letter named as evidence that this officer does not hold. */
   | 'evidence-not-held'
   /** No such messenger is under way. */
   | 'no-messenger'
-  /** What SPEC.md calls impossible, and fields of the wrong shape. */
+  /** Acts that SPEC.md calls impossible, and fields of the wrong shape. */
   | RecordErrorCode;

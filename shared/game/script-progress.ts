@@ -1,6 +1,6 @@
 /**
- * How far each seat has come in the lesson's script: a fold of the game's log. Whoever acts out of turn continues after
- * that act. So a person may leave the script without being stuck.
+ * Each seat's progress in the lesson's script, as a fold of the game's log. A seat that acts out of turn continues
+ * after that act. So a person may leave the script without getting stuck.
  */
 import type { Letter } from '../paxos/letters.ts';
 import type { Notebook } from '../paxos/notebook.ts';
@@ -11,11 +11,11 @@ import type { Cue, CueAction, SeatScript, Stage } from './script.ts';
 import { fulfils, letterSentBy, lettersMoved } from './state.ts';
 import { matches } from './network.ts';
 
-/** One seat's part as it stands. */
+/** One seat's script and its progress. */
 export interface Part {
   readonly plan: SeatScript;
   readonly cues: readonly Cue[];
-  /** How many of them are done, or passed by. */
+  /** The number of cues that are done or skipped. */
   done: number;
   /** By scripted act: how many of the events that it waits for have happened. */
   readonly met: number[];
@@ -107,11 +107,11 @@ export function isOver({ cues, done }: Part): boolean {
 
 export interface AnswerCue {
   readonly action: Extract<CueAction, { type: 'answer' }>;
-  /** Its moment has come; until then the letter is to wait. */
+  /** True if the answer is due. Until then the letter stays unanswered. */
   readonly due: boolean;
 }
 
-/** What the part wants this letter answered with; null where nothing is said of it. */
+/** The scripted answer to this letter. Null if the script has none. */
 export function answerCue(part: Part, letter: Letter): AnswerCue | null {
   for (let i = part.done; i < part.cues.length; i += 1) {
     const action = part.cues[i]?.do;
@@ -156,7 +156,7 @@ function isLetterOf(action: Letters, letter: Letter): boolean {
   return action.to.some((to) => to === letter.to) && says(action, letter);
 }
 
-/** Whoever it goes to. */
+/** Whether the letter's content matches the scripted act. Ignores the addressee. */
 function says(action: Letters, letter: Letter): boolean {
   switch (action.type) {
     case 'prepare':

@@ -13,7 +13,7 @@ export interface LetterEvent extends Until {
   readonly times?: number;
 }
 
-/** Which letter an answer answers. */
+/** Selects the letter that a scripted answer responds to. */
 export type Answered = Omit<LetterMatch, 'nth'>;
 
 /** What a seat does when its scripted act is due. A claim brings all the evidence that the seat holds. */
@@ -48,19 +48,19 @@ export type Temper = (typeof TEMPERS)[number];
 /** In milliseconds of game time: a bot that waits for less would never stop writing. */
 export const LEAST_PATIENCE = 1000;
 
-/** What a lesson wants of a seat. Nothing at all: an honest player. */
+/** A lesson's script for one seat. An empty script means an honest player. */
 export interface SeatScript {
-  /** In this order. Between them a general answers rightly, and an officer does nothing. */
+  /** The scripted acts, in order. Between them a general answers correctly, and an officer does nothing. */
   readonly cues?: readonly Cue[];
   /** What a bot does after its last scripted act: play on honestly (the default), or do nothing more. */
   readonly then?: 'play' | 'rest';
-  /** Of a bot. */
+  /** The kind of mistake that a bot in this seat makes. */
   readonly temper?: Temper;
   /** Milliseconds of game time that a bot waits for answers before it tries a higher number. */
   readonly patience?: number;
   /** The highest number that this officer used before the game. */
   readonly used?: number;
-  /** Whoever plays this seat is told in secret to break this rule. */
+  /** The player in this seat is secretly told to break this rule. */
   readonly breaks?: RuleId;
 }
 

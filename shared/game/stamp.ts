@@ -1,8 +1,8 @@
 import type { GameEvent, UnstampedEvent } from './events.ts';
 
 /**
- * Numbers and times an event for the log. Each field is copied by name, so nothing else gets into the log. Spreading
- * would also cost several times as much.
+ * Adds the sequence number and time to an event. Each field is copied by name, so nothing else gets into the log.
+ * Spreading would also cost several times as much.
  */
 export function stamp(event: UnstampedEvent, seq: number, at: number): GameEvent {
   switch (event.type) {

@@ -14,9 +14,9 @@ import { matches, type Messenger, type ScriptLine, type ScriptProgress, type Unt
 
 export interface GameState {
   readonly header: GameHeader;
-  /** What chance is drawn with. */
+  /** The hash function that random numbers come from. */
   readonly digest: Sha256;
-  /** Of the last event; 0 before the first. */
+  /** The sequence number of the last event. 0 before the first. */
   seq: number;
   /** Game time of the last event, milliseconds. */
   at: number;
@@ -26,13 +26,13 @@ export interface GameState {
   readonly referee: Referee;
   /** Messengers under way, by messengerKey. */
   messengers: Map<string, Messenger>;
-  /** How many messengers ever left with each letter of which there are copies. */
+  /** For each copied letter: the total number of messengers that left with it. */
   readonly copies: Map<string, number>;
-  /** How many letters went each way, by wayOf: what names the chance of the next one. */
+  /** The letter count per sender and addressee, keyed by `wayOf`. It determines the next letter's random numbers. */
   readonly written: Map<string, number>;
   /** The highest number that each player has written or read. */
   readonly known: Map<Seat, number>;
-  /** How far each line of the valley's script has come. */
+  /** The progress of each line of the valley's script. */
   readonly script: readonly ScriptProgress[];
 }
 
@@ -77,7 +77,7 @@ export function hasEnded({ referee }: GameState): boolean {
   return referee.messages.ended;
 }
 
-/** Carries out an event that `decide` has made or that a log holds. */
+/** Applies an event from `decide` or from a log. */
 export function evolve(state: GameState, event: GameEvent): GameState {
   state.seq = event.seq;
   state.at = event.at;
@@ -173,12 +173,12 @@ function followScript(state: GameState, { type, letter }: LetterMoved): void {
   });
 }
 
-/** This is what a held messenger waits for. */
+/** Whether this letter event is the one that a held messenger waits for. */
 export function fulfils(until: Until, { type, letter }: LetterMoved): boolean {
   return until.type === type && matches(until, letter);
 }
 
-/** From now on this line of script holds nobody. */
+/** Whether this letter event ends the hold of this script line. */
 export function endsHold(line: ScriptLine, happened: LetterMoved): boolean {
   return line.do === 'hold' && line.until !== null && fulfils(line.until, happened);
 }

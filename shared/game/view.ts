@@ -1,6 +1,6 @@
 /**
- * A player's view: the fold of its redacted log, and so all that it can know. Pages show it, bots play by it, and
- * hints are judged on it. Advanced in place by its one owner, as the game's state is.
+ * A player's view: the fold of its redacted log, which is all that the player can know. Pages, bots and hints use it.
+ * Like the game's state, it is mutated in place by its single owner.
  */
 import { castVote, grant, newAcceptorState, type AcceptorState } from '../paxos/acceptor-state.ts';
 import { voteOf } from '../paxos/general-rules.ts';

@@ -1,9 +1,9 @@
-/** The memory has only so much. What leaves it loses nothing: it is read again when somebody asks for it. */
+/** Evicts rooms and classes to limit memory use. Nothing is lost: they are loaded again on request. */
 import type { Registry } from './base/registry.ts';
 import type { Classroom } from './class/classroom.ts';
 import { Room } from './room/room.ts';
 
-/** About so many bytes take: an empty room or class, an army at play, an event of a room, a line of a roster. */
+/** Estimated bytes for an empty room or class, an army in a game, a room event, and a roster line. */
 const BYTES = { empty: 16_000, army: 20_000, event: 300, listed: 600 };
 /** Of a room's earlier games only the ids of commands are in memory. */
 const IDS = 1 / 8;
@@ -26,8 +26,8 @@ function loadOf<Item extends Room | Classroom>(registry: Registry<Item>) {
 }
 
 /**
- * First goes what nobody has had open for longest. Then goes what the fewest have open, the largest first.
- * `isShort`: the memory is really running out. Nobody is disturbed because of an estimate alone.
+ * Evicts the longest idle items first. Then evicts those with the fewest subscribers, the largest first. `isShort`
+ * means that memory is really running out. An estimate alone never evicts an item with subscribers.
  */
 export function evictFromMemory(
   rooms: Registry<Room>,

@@ -1,11 +1,11 @@
-/** Other hosts take over what this one has: one class with its rooms after another, so that nobody finds half of it moved. */
+/** Hands all rooms and classes over to other hosts. A class moves together with its rooms, never in halves. */
 import type { Classes } from './class/classes.ts';
 import type { Rooms } from './room/rooms.ts';
 
-/** No more steps than this, however much there is. */
+/** The maximum number of steps, regardless of the number of rooms and classes. */
 const STEPS = 20;
 
-/** Whoever has a room or a class open connects again, once all that was decided there is durable. */
+/** Subscribers of a room or class reconnect once all its decided events are durable. */
 export async function handOver(rooms: Rooms, classes: Classes, pause: () => Promise<void>): Promise<void> {
   const homes = new Map<string, (() => Promise<void>)[]>();
   const note = (home: string, go: () => Promise<void>): void => {

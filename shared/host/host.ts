@@ -1,6 +1,6 @@
 /**
- * Rooms and classes that run: in a server behind sockets, in a browser for who plays alone, in a test. It is the same
- * host everywhere. Whatever differs between those places comes in as an argument.
+ * The host runs rooms and classes: in a server behind sockets, in a browser for solo play, or in a test. The code is
+ * the same everywhere. All differences between these environments are passed in as arguments.
  */
 import { Classes } from './class/classes.ts';
 import type { HostDeps } from './base/deps.ts';
@@ -19,21 +19,21 @@ export interface Host {
   readonly verdicts: VerdictCache;
   /** The store refuses to write at the moment: nobody can act. */
   readonly stalled: () => boolean;
-  /** Takes out of memory what nobody has had open for a while. */
+  /** Evicts rooms and classes that have had no subscribers for a while. */
   readonly sweep: () => void;
-  /** Takes rooms and classes out of memory until they need about so many bytes. Open ones go only if it `isShort`. */
+  /** Evicts rooms and classes until they need about `bytes`. Those with subscribers are evicted only if `isShort`. */
   readonly evict: (bytes: number, isShort: boolean) => void;
-  /** Drops what another host has written to meanwhile: whoever has it open connects again. */
+  /** Drops rooms and classes that another host has written to meanwhile. Their subscribers reconnect. */
   readonly dropBehind: () => Promise<void>;
-  /** Deletes what is older than the limits say. Resolves to the names of the streams. */
+  /** Deletes the streams that are older than the retention limits. Resolves to their names. */
   readonly deleteOld: () => Promise<readonly string[]>;
-  /** Other hosts take over all that this one has, a few rooms between two pauses. */
+  /** Hands all rooms and classes over to other hosts, in small batches with a pause between them. */
   readonly handOver: (pause: () => Promise<void>) => Promise<void>;
-  /** Nothing acts any more. Resolves once all that was decided is durable and answered. */
+  /** Stops all activity. Resolves once all decided commands are durable and answered. */
   readonly stop: () => Promise<void>;
 }
 
-/** In the log, of a commit that went wrong: there may be one for each room. */
+/** The maximum number of streams named in the error log for a failed commit. A commit may include every room. */
 const STREAMS_NAMED = 10;
 
 export function createHost(deps: HostDeps): Host {
@@ -48,7 +48,7 @@ export function createHost(deps: HostDeps): Host {
     },
   });
   const verdicts = new VerdictCache(store, deps.judge);
-  // Rooms and classes share their codes, and a room tells its class what goes on in it.
+  // Rooms and classes share one namespace of codes, and a room notifies its class of changes.
   const freeCode = async (): Promise<string> => {
     for (;;) {
       const code = ids.code();

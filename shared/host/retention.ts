@@ -1,6 +1,6 @@
 /**
- * What is not kept for ever: a game that nobody goes on with, one that is over, a class and a room that nobody has used.
- * Their names go with them. How long the games of a class are kept its instructor may choose.
+ * Retention: deletes abandoned games, finished games, and unused classes and rooms. Their stored names are deleted too.
+ * An instructor may choose how long the games of a class are kept.
  */
 import { classStream, roomStream, rosterStream, sessionStream } from './base/stream-names.ts';
 import { KEEP_DAYS } from '../class/retention-days.ts';
@@ -23,19 +23,22 @@ export interface RetentionOptions {
   /** Milliseconds since 1970. */
   readonly now: number;
   readonly isOver: (session: string) => Promise<boolean>;
-  /** Streams that are in memory now: somebody may go on with them at any moment. */
+  /** The streams now in memory. They may be written to at any moment. */
   readonly inUse: () => ReadonlySet<string>;
-  /** Tells a class that is in memory which of its games are deleted; false where it is not. */
+  /** Tells a class in memory which of its games are deleted. Resolves to false if the class is not in memory. */
   readonly expire: (code: string, sessions: readonly string[]) => Promise<boolean>;
 }
 
-/** All classes are held at once, so this has no lessons, answers or results. */
+/** All classes are in memory at once here, so this type omits lessons, answers and results. */
 interface Kept extends Pick<ClassState, 'code' | 'keepDays' | 'rooms' | 'played'> {
   /** Lines of its log. */
   readonly length: number;
 }
 
-/** Deletes what is due, and answers with what that was. A class is told before its games go, and goes after them. */
+/**
+ * Deletes expired streams and returns their names. A class is notified before its games are deleted. The class itself
+ * is deleted after them.
+ */
 export async function deleteOld(options: RetentionOptions): Promise<readonly string[]> {
   const { store, limits, now, inUse } = options;
   const streams = new Set(await store.idleSince(Number.MAX_SAFE_INTEGER));
@@ -45,7 +48,7 @@ export async function deleteOld(options: RetentionOptions): Promise<readonly str
   const used = inUse();
   const idle = (await store.idleSince(now - shortest * DAY_MS)).filter((stream) => !used.has(stream));
 
-  // What may be of a class that cannot be read is kept as long as its instructor may have chosen.
+  // A stream that may belong to an unreadable class is kept for the longest period an instructor can choose.
   const inNoClass = complete ? null : await outsideClasses(options, streams);
   const ownerOf = (stream: string) =>
     owners.get(stream) ?? (inNoClass?.has(stream) === false ? { keepDays: limits.longestDays } : null);
@@ -79,15 +82,15 @@ async function isDue(
 ): Promise<boolean> {
   const { over, unfinished, whole } = retentionOf(owner, limits);
   const [kind = '', name = ''] = stream.split('/');
-  // The server's own secrets: without them no link that it has made is right any more.
+  // The server's own keys are never deleted: all links that it issued would become invalid.
   if (kind === 'key') return false;
   if (kind !== 'session') return age > whole * DAY_MS;
   if (age > over * DAY_MS) return true;
-  // What cannot be read is kept as long as anything is: somebody may want to look at it.
+  // An unreadable game is kept as long as a finished one, because somebody may want to inspect it.
   return age > unfinished * DAY_MS && !(await isOver(name).catch(() => true));
 }
 
-/** Those that can be read, and whether those are all. */
+/** The readable classes, and whether all classes were readable. */
 async function classesIn(
   { store, clock }: RetentionOptions,
   streams: ReadonlySet<string>,
@@ -107,7 +110,7 @@ async function classesIn(
   return { classes, complete };
 }
 
-/** Rooms and their games of which the rooms themselves say that they are in no class. */
+/** The streams of rooms whose own logs say that they belong to no class, and of their games. */
 async function outsideClasses(
   { store, clock }: RetentionOptions,
   streams: ReadonlySet<string>,
@@ -115,7 +118,7 @@ async function outsideClasses(
   const outside = new Set<string>();
   for (const stream of streams) {
     if (!stream.startsWith('room/')) continue;
-    // One that cannot be read says nothing.
+    // An unreadable room is not counted as outside a class.
     const lines = (await store.read(stream).catch(() => [])).flatMap((stretch) => stretch.lines);
     const own: string[] = [];
     let isFree = lines.length > 0;
@@ -129,7 +132,7 @@ async function outsideClasses(
   return outside;
 }
 
-/** By stream: the class that it belongs to. */
+/** Maps each stream to the class that owns it. */
 function ownersOf(classes: readonly Kept[]): ReadonlyMap<string, Kept> {
   const owners = new Map<string, Kept>();
   for (const kept of classes) {
@@ -143,7 +146,7 @@ function ownersOf(classes: readonly Kept[]): ReadonlyMap<string, Kept> {
   return owners;
 }
 
-/** The class's log says which of its games are gone; the class is no younger for it. */
+/** Records the deleted games in the class's log. This does not reset the class's age. */
 async function tell(
   { code, played, length }: Kept,
   gone: ReadonlySet<string>,
@@ -151,7 +154,7 @@ async function tell(
 ): Promise<void> {
   const sessions: string[] = [];
   for (const { session, gone: told } of played) {
-    // One that went without a word is told of later.
+    // Also records games that were deleted earlier without a log entry.
     const stream = sessionStream(session);
     if (!told && (gone.has(stream) || (await store.lastAt(stream)) === null)) sessions.push(session);
   }

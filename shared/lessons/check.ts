@@ -1,4 +1,4 @@
-/** Whether something is a lesson; if not, all that is wrong with it, each fault once. */
+/** Validates a lesson and reports all its faults, each once. */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import type { LessonFault } from './fault.ts';
@@ -12,9 +12,9 @@ export type CheckedLesson =
   | { readonly ok: true; readonly lesson: Lesson }
   | { readonly ok: false; readonly faults: readonly LessonFault[] };
 
-/** A lesson as JSON without spaces, in bytes. It travels with the room that plays it. */
+/** The maximum size of a lesson as JSON without spaces, in bytes. A lesson is sent with its room. */
 export const LARGEST_LESSON = 12 * 1024;
-/** Far more than a lesson needs, spaces and all; it is not even read. */
+/** Longer text is refused without parsing. The limit is far more than a lesson needs, even with spaces. */
 const LONGEST_TEXT = 64 * 1024;
 
 export function parseLesson(text: string): CheckedLesson {
@@ -35,7 +35,7 @@ export function checkLesson(value: unknown): CheckedLesson {
   return isTooBig(output) ? { ok: false, faults: [tooBig(bytesOf(output))] } : { ok: true, lesson: output };
 }
 
-/** A lesson, or what a room has of it. */
+/** Takes a whole lesson, or the part that a room stores. */
 export function isTooBig(lesson: object): boolean {
   return bytesOf(lesson) > LARGEST_LESSON;
 }
@@ -48,7 +48,7 @@ function tooBig(got: number): LessonFault {
   return { path: '', code: 'too-big', params: { got, most: LARGEST_LESSON } };
 }
 
-/** What one place has first wrong with it says enough. */
+/** Keeps only the first fault for each path. */
 function onePerPlace(faults: readonly LessonFault[]): readonly LessonFault[] {
   const places = new Map<string, LessonFault>();
   for (const fault of faults) if (!places.has(fault.path)) places.set(fault.path, fault);

@@ -10,13 +10,13 @@ export function contradictions({ goals, expect, seats }: Lesson): readonly Lesso
   };
   const { outcome, chosen, breaks = [] } = expect;
   const unsafe = breaks.some((rule) => severityOf(rule) === 'unsafe');
-  // The theorem of Paxos: without an unsafe violation agreement stands.
+  // The safety theorem of Paxos: agreement holds unless there is an unsafe violation.
   if (outcome.includes('broken') && !unsafe) say('expect.outcome', 'broken', 'expect.breaks');
   if (chosen !== undefined && !fits(outcome, chosen.length))
     say('expect.chosen', String(chosen.length), 'expect.outcome');
 
   const kinds = goals.map(({ kind }) => kind);
-  // Who plays the red army is missing where bots play all seats.
+  // `expect` describes a game of bots, which has no red player. So it does not limit the red army's outcome goals.
   const redAlone = seats.every((seat) => seat === 'red');
   for (const [i, goal] of goals.entries()) {
     const path = `goals.${i}`;
@@ -32,7 +32,7 @@ export function contradictions({ goals, expect, seats }: Lesson): readonly Lesso
   return faults;
 }
 
-/** So many times can be chosen in one of these outcomes. */
+/** Whether one of these outcomes allows this number of chosen times. */
 function fits(outcome: Lesson['expect']['outcome'], times: number): boolean {
   return outcome.some((one) => (one === 'undecided' ? times === 0 : one === 'consensus' ? times === 1 : times > 1));
 }

@@ -1,6 +1,6 @@
 /**
- * The acts in which a lesson's idea lies. There the player chooses alone, and the first choice counts. Right is what the
- * referee finds no fault with.
+ * Decisions are the acts that test a lesson's idea. The player makes them without help, and the first choice counts. A
+ * choice is right if the referee finds no fault with it.
  */
 import type { PlayerCommand } from '../game/commands.ts';
 import type { Hint } from '../game/hint.ts';
@@ -13,7 +13,7 @@ import { acceptorOf, armiesOf, proposerOf, type Seat } from '../paxos/seats.ts';
 import { ownViolations, type Role } from './goals.ts';
 import type { Decision, DecisionAct } from './lesson.ts';
 
-/** An act of one player, as decisions name it; null for one that no lesson asks to decide. */
+/** A player's act, in the form that decisions use. Null stands for an act that cannot be a decision. */
 export interface Act {
   readonly act: DecisionAct;
   readonly n: number;
@@ -36,13 +36,13 @@ export function actIn(command: PlayerCommand, { received }: Pick<PlayerView, 're
   }
 }
 
-/** Which decision of this seat it is: its place in the lesson's list; -1 where it is none. */
+/** The index of the decision that matches this seat's act, or -1. */
 export function decisionAt(decisions: readonly Decision[], seat: Role, act: Act | null): number {
   if (act === null) return -1;
   return decisions.findIndex((one) => one.by === seat && one.act === act.act && act.n >= (one.n ?? 1));
 }
 
-/** In a game of a class without a lesson: which time to propose, and whether to promise. */
+/** The decisions in a class game without a lesson: which time to propose, and whether to promise. */
 export function classDecisions(armies: number): readonly Decision[] {
   return armiesOf(armies).flatMap((army): readonly Decision[] => [
     { by: proposerOf(army), act: 'accept' },
@@ -50,12 +50,12 @@ export function classDecisions(armies: number): readonly Decision[] {
   ]);
 }
 
-/** Nothing but what is odd was found in it. */
+/** Whether all findings have the severity `odd`. */
 export function isSound(hints: readonly Pick<Hint, 'severity'>[]): boolean {
   return hints.every(({ severity }) => severity === 'odd');
 }
 
-/** Whether the seat decided anything, and each time chose rightly at first. */
+/** Whether the seat made at least one decision, and every first choice was right. */
 export function hasDecided(
   decisions: readonly Decision[],
   role: Role,

@@ -1,6 +1,7 @@
 /**
- * A decision once more, on other letters: for whoever erred at the first choice. The right answer follows from the rules
- * alone. It never stands first, and never twice in the same place: choosing blindly leads nowhere.
+ * An exercise repeats a decision with other letters, for a player whose first choice was wrong. The right answer
+ * follows from the rules alone. It is never the first option, and never in the same position twice in a row. So blind
+ * guessing fails.
  */
 import { castVote, grant, newAcceptorState } from '../paxos/acceptor-state.ts';
 import { dutifulAnswer, toReply, type ReplyDraft } from '../paxos/answer.ts';
@@ -10,21 +11,21 @@ import { acceptorOf, proposerOf, type Proposer } from '../paxos/seats.ts';
 import type { DecisionAct } from './lesson.ts';
 
 export interface Exercise {
-  /** What lies on the table, opened. */
+  /** The opened letters that the player sees. */
   readonly letters: readonly Letter[];
-  /** A general's; null for an officer. */
+  /** The general's notebook. Null for an officer. */
   readonly notebook: Notebook | null;
-  /** Letters that could leave now. One of them is right. */
+  /** The letters that the player could send now. One of them is right. */
   readonly options: readonly Letter[];
   readonly right: number;
 }
 
-/** So many right answers in a row show that somebody can decide it. */
+/** This many right answers in a row show that the player has learned the decision. */
 export const ENOUGH_RIGHT = 2;
 
 const TIMES = ['05:30', '06:00', '07:00', '08:00', '09:30'];
 
-/** `chance`: a whole number below the given one. `last`: where the right answer stood last time; 0 at first. */
+/** `chance`: returns a whole number below its argument. `last`: the previous index of the right answer, 0 at first. */
 export function exerciseFor(act: DecisionAct, chance: (below: number) => number, last = 0): Exercise {
   const [low, high] = twoTimes(chance);
   const n = 3 + chance(5);
@@ -112,7 +113,7 @@ function asked(
   return placed({ letters: [request], notebook: { promised: n, accepted } }, options, right, last);
 }
 
-/** The same options, turned until the right one stands neither first nor where it stood last. */
+/** Rotates the options until the right one is neither first nor at its previous index. */
 function placed(
   table: Pick<Exercise, 'letters' | 'notebook'>,
   options: readonly Letter[],

@@ -1,9 +1,9 @@
-/** Whether a game went as its lesson tells it: what the lesson says of its end is true of no other. */
+/** Checks whether a game went as its lesson expects. The lesson's closing story is only true of such a game. */
 import type { Verdict } from '../judge/verdict.ts';
 import type { Expectation } from './lesson.ts';
 
 export function isAsExpected({ outcome, chosen, breaks = [] }: Expectation, verdict: Verdict): boolean {
-  // What is merely odd changes no story.
+  // Violations of severity `odd` do not affect the story.
   const broken = verdict.violations.filter(({ severity }) => severity !== 'odd');
   return (
     outcome.includes(verdict.outcome) &&
@@ -12,7 +12,7 @@ export function isAsExpected({ outcome, chosen, breaks = [] }: Expectation, verd
   );
 }
 
-/** In any order, and however often. */
+/** Compares as sets: order and duplicates are ignored. */
 function isSame<T>(expected: readonly string[], found: readonly T[], nameOf: (one: T) => string): boolean {
   const names = new Set(found.map(nameOf));
   return names.size === new Set(expected).size && expected.every((name) => names.has(name));

@@ -1,7 +1,7 @@
-/** What can be wrong with a lesson. All of it is said at once, each fault with its place. */
+/** The faults that a lesson can have. All faults are reported together, each with its path. */
 
 export interface LessonFault {
-  /** As it is written in JSON: `valley.script.0.match.from`; empty for the lesson as a whole. */
+  /** The JSON path, such as `valley.script.0.match.from`. Empty for the lesson as a whole. */
   readonly path: string;
   readonly code: LessonFaultCode;
   readonly params: Readonly<Record<string, string | number>>;
@@ -12,7 +12,7 @@ export type LessonFaultCode =
   | 'not-json'
   | 'unknown-format'
   | 'too-big'
-  /** The shape: `bad-field` says what was wanted, a `LessonWant`. */
+  /** Schema faults. `bad-field` names the expected kind of value, a `LessonWant`. */
   | 'missing'
   | 'unknown-field'
   | 'bad-field'
@@ -22,7 +22,7 @@ export type LessonFaultCode =
   | 'too-few'
   | 'empty-text'
   | 'no-language'
-  /** Beyond the shape. */
+  /** Semantic faults, which the schema cannot find. */
   | 'language-missing'
   | 'no-such-seat'
   | 'wishes-count'

@@ -1,4 +1,4 @@
-/** What players may read of a lesson before and during its game: no plans of the network, and no scripts of others. */
+/** The lesson fields that players may read before and during the game. Network and seat scripts are left out. */
 import type { Lesson } from './lesson.ts';
 
 const SHOWN = [

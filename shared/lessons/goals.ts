@@ -1,13 +1,13 @@
-/** Which goals of a lesson a game has reached. Every goal is checked by the judge's verdict; nobody says so by hand. */
+/** Computes which goals of a lesson a game has reached. Goals are checked by the judge's verdict, never by hand. */
 import type { Verdict } from '../judge/verdict.ts';
 import { armyOf } from '../paxos/seats.ts';
 import type { Violation } from '../paxos/finding.ts';
 import type { Goal, Lesson } from './lesson.ts';
 
-/** Whoever plays a lesson: a seat, or the commander of the red army. */
+/** The player's role in a lesson: a seat, or the commander of the red army. */
 export type Role = Lesson['seats'][number];
 
-/** What the role itself did: a goal counts for nobody who did nothing. */
+/** The player's own contribution. A player who did nothing reaches no goal. */
 export interface OwnPart {
   readonly acted: boolean;
   /** Its decisions were right at the first choice. */
@@ -22,7 +22,7 @@ export interface Clock {
   readonly end: number;
 }
 
-/** `reached` is null where it takes the record to tell, and there is none. */
+/** `reached` is null if the check needs the record and there is none. */
 export interface Reached {
   readonly goal: Goal;
   readonly reached: boolean | null;
@@ -69,13 +69,13 @@ function isReached(
   }
 }
 
-/** A game that was ended before that has not lasted so long without a chosen time. */
+/** Whether no time was chosen for `least` milliseconds. A game that ended earlier does not count. */
 function isDelayed(least: number, { chosen }: Verdict, { at, end }: Clock): boolean {
   const first = chosen[0];
   return (first === undefined ? end : at(first.seq)) >= least;
 }
 
-/** What a role broke, gravest or not; an army's order is both its players'. The red army can break none of the rules. */
+/** A role's violations of any severity. An army's order counts for both its players. The red army has none. */
 export function ownViolations(role: Role, { violations }: Verdict): readonly Violation[] {
   return role === 'red' ? [] : violations.filter(({ by }) => by === role || by === `army ${armyOf(role)}`);
 }

@@ -1,4 +1,4 @@
-/** What a guided lesson cannot have: a wrong act is blocked there, whoever is to do it. */
+/** Finds mistakes that a guided lesson asks for. The guided level blocks wrong acts on every seat. */
 import type { SeatScript } from '../game/script.ts';
 import { causeOf, type RuleId } from '../paxos/rules.ts';
 import type { LessonFault } from './fault.ts';

@@ -1,6 +1,6 @@
 /**
- * Whether a room can play a lesson that comes with its settings. It must meet the checks of a lesson's file, as far as
- * rooms use it.
+ * Checks whether a room can play the lesson in its settings. The parts that rooms use must pass the same checks as a
+ * lesson file.
  */
 import { NO_STAGE, type SeatScript } from '../game/script.ts';
 import type { Seat } from '../paxos/seats.ts';

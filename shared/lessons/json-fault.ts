@@ -1,4 +1,4 @@
-/** Where a text stops being JSON. Engines say it in words of their own, or not at all; this is the same on all. */
+/** Finds the position of the first JSON syntax error. Engines report it differently, or not at all. */
 
 export interface JsonFault {
   /** Both count from 1. */
@@ -29,7 +29,7 @@ export function faultInJson(text: string): JsonFault | null {
   return next === 'nothing' ? null : placeOf(text, at);
 }
 
-/** What may follow this token, or null where it may not stand. */
+/** The tokens allowed after this one. Null if this token is not allowed here. */
 function step(token: string, next: Next | 'nothing', open: ('[' | '{')[]): Next | 'nothing' | null {
   const after = (): Next | 'nothing' => (open.length === 0 ? 'nothing' : 'comma-or-end');
   const wantsValue = next === 'value' || next === 'value-or-]';

@@ -1,4 +1,4 @@
-/** The lessons that come with the game. Those of the ladder are in the order in which they build on each other. */
+/** The built-in lessons. The ladder is ordered so that each lesson builds on the earlier ones. */
 import type { Lesson } from './lesson.ts';
 import { crossing } from './ladder/crossing.ts';
 import { duel } from './ladder/duel.ts';
@@ -25,7 +25,7 @@ export const LADDER: readonly Lesson[] = [
   oneOfficer,
   oneAfterAnother,
   crossing,
-  // Why its rules are there: early, before the cases that they cover.
+  // This lesson shows why the rules exist. It comes early, before the cases that they cover.
   stubbornOfficer,
   noGeneralKnows,
   retry,
@@ -39,7 +39,7 @@ export const LADDER: readonly Lesson[] = [
   redArmy,
 ];
 
-/** All that come with the game. The last ones are for rooms full of people, and tell what the ladder has told before. */
+/** All built-in lessons. The last ones are for rooms full of people, and repeat ideas from the ladder. */
 export const LESSONS: readonly Lesson[] = [...LADDER, allAtOnce, saboteur];
 
 export function lessonWith(id: string): Lesson | null {

@@ -1,4 +1,4 @@
-/** A lesson: one idea, played in 3 to 8 minutes. Data only, as it stands in a file that an instructor may write. */
+/** A lesson teaches one idea in 3 to 8 minutes. It is plain data, in a file format that instructors may write. */
 import type { LetterEvent, Stage } from '../game/script.ts';
 import type { RuleId } from '../paxos/rules.ts';
 import type { Seat } from '../paxos/seats.ts';
@@ -6,7 +6,7 @@ import type { RoomSettings } from '../room/settings.ts';
 
 export const LESSON_FORMAT = 'three-armies.lesson/1';
 
-/** In each language that the lesson speaks; one at least. */
+/** A text in each of the lesson's languages. At least one is required. */
 export interface Text {
   readonly en?: string;
   readonly zh?: string;
@@ -15,7 +15,7 @@ export interface Text {
 /** A lesson has every setting of a room, and adds what people read, do and answer. */
 export interface Lesson extends Omit<RoomSettings, 'lesson' | 'night' | 'stage'> {
   readonly format: typeof LESSON_FORMAT;
-  /** Letters, digits and hyphens; unique among the lessons of one place. */
+  /** Letters, digits and hyphens. Unique among the built-in lessons, or among one collection of custom lessons. */
   readonly id: string;
   readonly title: Text;
   /** The one idea, as a sentence. */
@@ -26,18 +26,18 @@ export interface Lesson extends Omit<RoomSettings, 'lesson' | 'night' | 'stage'>
   readonly after: readonly Text[];
   /** Which roles a single player may choose, the best one first. `red` is the commander of the red army. */
   readonly seats: readonly (Seat | 'red')[];
-  /** Dawn is called by itself at this game time, in milliseconds; null: by hand alone. */
+  /** The game time at which dawn is called automatically, in milliseconds. Null: dawn is only called by hand. */
   readonly night: number | null;
   readonly stage: Stage;
   readonly questions: readonly Question[];
-  /** Left out in lessons that were written before there were any. */
+  /** Missing in lessons that were written before this field existed. */
   readonly decisions?: readonly Decision[];
   readonly goals: readonly Goal[];
   readonly cards: readonly Card[];
   readonly expect: Expectation;
 }
 
-/** Asked while time stands still, about what is true; see `ASKS`. `at` is a moment that the one who is asked can see. */
+/** A question about the game's state, asked during a pause. See `ASKS`. `at` is a moment that the player can see. */
 export interface Question {
   readonly at: LetterEvent;
   readonly ask: Ask;
@@ -50,28 +50,28 @@ export type Ask = (typeof ASKS)[number];
 export const DECISION_ACTS = ['prepare', 'accept', 'claim', 'answer-prepare', 'answer-accept'] as const;
 export type DecisionAct = (typeof DECISION_ACTS)[number];
 
-/** An act that its player decides alone: the first of its kind under number `n` (1 where left out) or a higher one. */
+/** An act that the player decides without help: the first of its kind with ballot number `n` (default 1) or higher. */
 export interface Decision {
   readonly by: Seat;
   readonly act: DecisionAct;
   readonly n?: number;
 }
 
-/** What is to be reached. `you` is the seat of whoever plays. */
+/** A goal for the player. "Own" refers to the player's seat. */
 export type Goal =
   | { readonly kind: 'consensus' | 'undecided' | 'broken' | 'victory' }
   /** No unsafe violation of one's own. */
   | { readonly kind: 'clean' }
   /** One's own decisions were right at the first choice. */
   | { readonly kind: 'decide' }
-  /** The last question that one was asked was answered rightly. */
+  /** The player answered the last question correctly. */
   | { readonly kind: 'answer' }
   /** One's own seat knows the chosen time by its own evidence. */
   | { readonly kind: 'know' }
   | { readonly kind: 'chosen'; readonly value: string }
   /** This rule was broken, by one's own seat. */
   | { readonly kind: 'break'; readonly rule: RuleId }
-  /** No time was chosen in the first so many milliseconds. */
+  /** No time was chosen in the first `for` milliseconds. */
   | { readonly kind: 'delay'; readonly for: number };
 
 /** Shown in the debrief: a sentence to remember, and the rule or definition of SPEC.md behind it. */
@@ -98,7 +98,7 @@ export type Citation = RuleId | Definition;
 export const OUTCOMES = ['consensus', 'undecided', 'broken'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
-/** What comes of it when bots play all seats, by the judge. */
+/** The judge's expected verdict when bots play all seats. */
 export interface Expectation {
   /** Any one of these. */
   readonly outcome: readonly Outcome[];

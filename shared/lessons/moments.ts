@@ -1,10 +1,10 @@
-/** How often a player has seen something happen to letters like these: one's own are sent, those of others arrive. */
+/** Counts the matching letter events that a player has seen. Players see their own letters sent and others arrive. */
 import { matches } from '../game/network.ts';
 import type { LetterEvent } from '../game/script.ts';
 import type { PlayerView } from '../game/view.ts';
 import type { Seat } from '../paxos/seats.ts';
 
-/** Who sees it happen: letters are sent by one, and reach another. */
+/** The seat that sees the event: the sender for `sent`, otherwise the recipient. */
 export function witnessOf({ type, from, to }: LetterEvent): Seat | undefined {
   return type === 'sent' ? from : to;
 }

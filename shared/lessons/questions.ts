@@ -42,7 +42,7 @@ function isRight(seat: Seat, ask: Ask, answer: Answer, evidence: Evidence): bool
     case 'sure':
       return answer === false || answer === null;
     case 'known':
-      // What others have read is theirs to know.
+      // The player cannot know what others have read, so only their own seat is graded.
       return typeof answer === 'boolean' ? false : (answer ?? []).includes(seat) === proven;
   }
 }

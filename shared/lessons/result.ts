@@ -17,7 +17,7 @@ export interface Result {
   readonly outcome: Outcome;
   /** Which goals of the lesson were reached, in their order. */
   readonly goals: readonly boolean[];
-  /** What the player broke, in the judge's order; an army's order is both its players'. */
+  /** The player's violations, in the judge's order. An army's order counts for both its players. */
   readonly broken: readonly { readonly rule: RuleId; readonly root: boolean }[];
   /** By question of the lesson. */
   readonly answers: readonly Mark[];

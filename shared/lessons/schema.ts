@@ -1,4 +1,4 @@
-/** The shape of a lesson as its file has it. What goes beyond the shape is in sense.ts. */
+/** The schema of a lesson file. The semantic checks are in sense.ts. */
 import * as v from 'valibot';
 import {
   acceptor,
@@ -89,7 +89,7 @@ const playable = v.custom<Seat | 'red'>((value) => value === 'red' || v.is(seat,
 
 export const lessonId = v.pipe(v.string('lesson-id'), v.regex(/^[a-z\d]+(-[a-z\d]+)*$/, 'lesson-id'), v.maxLength(40));
 
-/** What players may read of it, see for-players.ts. */
+/** The fields that players may read. See for-players.ts. */
 const shown = {
   id: lessonId,
   title,
@@ -110,7 +110,7 @@ const shown = {
   cards: listOf(v.strictObject({ cites: v.picklist([...RULE_IDS, ...DEFINITIONS]), text: paragraph }), 1, 4),
 } satisfies Record<keyof LessonForPlayers, unknown>;
 
-/** A lesson as a room has it: by its id alone where it comes with the game. */
+/** A lesson as a room stores it. A built-in lesson has only its id. */
 export const LESSON_IN_ROOM: v.GenericSchema<unknown, LessonForPlayers | Pick<Lesson, 'id'>> = v.union([
   v.strictObject({ id: lessonId }),
   v.strictObject(shown),

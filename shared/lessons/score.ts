@@ -11,14 +11,15 @@ import type { RuleSettings } from '../paxos/settings.ts';
 import { bitCount } from '../paxos/tally.ts';
 
 export interface Score {
-  /** Messengers that were captured, or held up, by then: fewer are better. To hold one for good is to capture it. */
+  /** The number of messengers captured or delayed by then. Fewer is better. Holding one forever counts as a capture. */
   readonly stopped: number;
   readonly lack: Lack;
 }
 
 /**
- * How near the blue armies came to a chosen time. Either no officer held the promises of a quorum under one number: `most`
- * is how many one held. Or one did, and no quorum accepted under one number: `most` is how many generals did.
+ * How close the blue armies came to a chosen time. `promises`: no officer held a quorum of promises for one ballot
+ * number. `votes`: an officer did, but no quorum accepted under one ballot number. `most` is the highest count of those
+ * promises or votes.
  */
 export interface Lack {
   readonly of: 'promises' | 'votes';
@@ -46,7 +47,7 @@ export function scoreOf({ header, events }: Played, least: number): Score | null
   return { stopped: stopped.size, lack: lackIn(referee) };
 }
 
-/** Whoever is let go walks on at once, and was stopped before. */
+/** Whether the event stops a messenger. A release does not count, because the earlier stop was already counted. */
 function isHandLaidOn(event: GameEvent): event is Extract<GameEvent, { type: 'captured' | 'diverted' }> {
   return event.type === 'captured' || (event.type === 'diverted' && (event.due === null || event.due > event.at));
 }

@@ -18,7 +18,7 @@ export function scriptFaults(
   };
   const { temper, breaks } = script;
   if (sound(`${path}.temper`) && temper !== undefined && !isTemperOf(seat, temper)) foreign('temper', temper);
-  // Among more of them every confirmation would be confirmed by each of the others.
+  // With more than two armies, each of the others would confirm every confirmation.
   if (sound(`${path}.temper`) && temper === 'echo' && armies !== null && armies !== 2) {
     faults.push({ path: `${path}.temper`, code: 'echo-armies', params: { armies } });
   }
@@ -92,7 +92,7 @@ function answerFaults(
     faults.push({ path: `${path}.letter.to`, code: 'not-its-part', params: { seat, what: letter.to } });
   }
   if (reply === null || reply.kind === 'reject') return faults;
-  // Only one kind of letter can be answered so: which one, the seat has to be told.
+  // This reply fits only one kind of request, so the script must name that kind.
   if (kind === undefined) return [...faults, { path: `${path}.letter.kind`, code: 'missing', params: {} }];
   if (kind === (reply.kind === 'promise' ? 'prepare' : 'accept')) return faults;
   return [...faults, { path: `${path}.reply`, code: 'reply-unfit', params: { kind: reply.kind, answers: kind } }];

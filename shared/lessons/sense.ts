@@ -1,4 +1,4 @@
-/** What can be wrong with a lesson beyond its shape. Each part is looked at as long as its own shape is sound. */
+/** Semantic checks of a lesson. Each part is checked if its own shape is valid. */
 import type { SeatScript } from '../game/script.ts';
 import { armyOf, isAcceptor, type Seat } from '../paxos/seats.ts';
 import { contradictions } from './contradictions.ts';
@@ -10,16 +10,16 @@ import { witnessOf } from './moments.ts';
 import { scriptFaults } from './script-faults.ts';
 import { textFaults } from './text-faults.ts';
 
-/** The value lacks what it should be, so that nothing more can be said of it. */
+/** After these faults, the value is missing or invalid, so it cannot be checked further. */
 const BLOCKING: ReadonlySet<string> = new Set(['missing', 'bad-field', 'not-one-of']);
 
-/** `given` is what the schema made of a lesson, faults and all; `shape` is what it found wrong. */
+/** `given` is the schema's output, which may be invalid. `shape` lists the faults that the schema found. */
 export function senseFaults(given: unknown, shape: readonly LessonFault[]): readonly LessonFault[] {
   const blocked = shape.filter(({ code }) => BLOCKING.has(code)).map(({ path }) => path);
   if (blocked.includes('') || typeof given !== 'object' || given === null) return [];
   const within = (path: string, outer: string) => path === outer || path.startsWith(`${outer}.`);
   const sound = (path: string) => !blocked.some((at) => within(at, path) || within(path, at));
-  /** It may hold parts that are not sound. */
+  /** Whether the value at this path is usable. It may still contain invalid parts. */
   const there = (path: string) => !blocked.some((at) => within(path, at));
 
   const lesson = given as Lesson;
@@ -63,7 +63,7 @@ export function senseFaults(given: unknown, shape: readonly LessonFault[]): read
     } as const;
     for (const [what, [and, have]] of Object.entries(parts)) {
       const goal = lesson.goals.findIndex(({ kind }) => kind === what);
-      // Whoever has nothing to decide, or to answer, could never reach it.
+      // A seat with no decision, or no question, could never reach this goal.
       if (goal !== -1 && seats.some((seat) => !have.some((one) => one === seat))) {
         faults.push({ path: `goals.${goal}`, code: 'contradiction', params: { what, and } });
       }

@@ -1,4 +1,4 @@
-/** A lesson as the settings of a room that plays it. */
+/** Converts a lesson to the settings of a room that plays it. */
 import type { RoomSettings } from '../room/settings.ts';
 import { forPlayers } from './for-players.ts';
 import type { Lesson } from './lesson.ts';

@@ -5,7 +5,7 @@ import type { LessonFault, LessonWant } from './fault.ts';
 
 type Issue = BaseIssue<unknown>;
 
-/** What was wanted, where the schema's own message does not say so. */
+/** The expected kind of value, for schema types whose message does not name it. */
 const BY_TYPE: Readonly<Partial<Record<string, LessonWant>>> = {
   strict_object: 'object',
   variant: 'object',
@@ -37,7 +37,7 @@ export function shapeFault(issue: Issue): LessonFault | null {
   return { path, code: 'bad-field', params: { want: BY_TYPE[type] ?? issue.message } };
 }
 
-/** A list has none of an object's fields: what is wrong with it is said once. */
+/** An array in place of an object lacks every field. This is reported as one `bad-field` fault. */
 function missing({ path }: Issue, keys: readonly string[]): LessonFault {
   const within = path?.at(-1);
   if (within && 'input' in within && within.input instanceof Array) {
@@ -46,7 +46,7 @@ function missing({ path }: Issue, keys: readonly string[]): LessonFault {
   return { path: keys.join('.'), code: 'missing', params: {} };
 }
 
-/** `("a" | "b")` as the schema writes it. */
+/** Converts the schema's notation `("a" | "b")` to `a, b`. */
 function alternatives(expected: string): string {
   return [...new Set([...expected.matchAll(/"([^"]*)"/g)].map(([, word = '']) => word))].join(', ');
 }
@@ -55,7 +55,7 @@ function shown(value: unknown): string {
   return typeof value === 'string' ? value.slice(0, 40) : typeof value;
 }
 
-/** What is in the value and not in what the schema made of it. */
+/** Finds the keys that are in the input but not in the schema's output. */
 export function unknownFields(given: unknown, taken: unknown, path: readonly string[] = []): readonly LessonFault[] {
   if (given === taken || !isObject(given) || !isObject(taken)) return [];
   return Object.keys(given).flatMap((key): readonly LessonFault[] => {

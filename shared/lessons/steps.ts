@@ -1,4 +1,4 @@
-/** The lessons of the ladder in their order, by id: a lesson's step can be named without the texts of them all. */
+/** The ids of the ladder's lessons, in order. They give a lesson's step without loading all lesson texts. */
 const STEPS: readonly string[] = [
   'two-armies',
   'one-general',

@@ -1,4 +1,4 @@
-/** A lesson speaks every one of its languages throughout, and never says nothing. */
+/** Checks that every text exists in all of the lesson's languages, and that no text is empty. */
 import type { LessonFault } from './fault.ts';
 import type { Lesson, Text } from './lesson.ts';
 

@@ -13,16 +13,16 @@ import { countUpTo } from './value-timeline.ts';
 
 export interface Chain {
   readonly blamed: Violation;
-  /** The pair that it helped to be chosen. */
+  /** The chosen pair that the blamed act led to. */
   readonly pair: ChosenPair;
   /** Seqs of acts: a vote for the pair first, the blamed act last. */
   readonly acts: readonly number[];
 }
 
-/** Of a broken agreement: one chain for each act to blame, in their order. */
+/** For a broken agreement: one chain for each blamed act, in the order of `blame`. */
 export function chainsOf(index: SessionIndex, { chosen, blame }: Pick<Verdict, 'chosen' | 'blame'>): readonly Chain[] {
   const causes = causesIn(index.events);
-  // Of two values to which it is equally near, the later one: it should not have been chosen.
+  // If both values are equally near, prefer the later one. It should not have been chosen.
   const pairs = firstOfEachValue(chosen).reverse();
   return blame.flatMap((blamed) => {
     const lies = isInNotebook(index, blamed);
@@ -50,7 +50,7 @@ export function firstOfEachValue(chosen: readonly ChosenPair[]): ChosenPair[] {
   return chosen.filter(({ value }, i) => chosen.findIndex((other) => other.value === value) === i);
 }
 
-/** The acts of its quorum, the deciding one first. */
+/** The votes of the pair's quorum, with the deciding vote first. */
 function votesFor({ drawing }: SessionIndex, { seq }: ChosenPair): readonly number[] {
   const mark = drawing.chosen.find((each) => each.seq === seq);
   return mark === undefined ? [seq] : mark.quorum.map((vote) => vote.seq).reverse();
@@ -59,7 +59,7 @@ function votesFor({ drawing }: SessionIndex, { seq }: ChosenPair): readonly numb
 interface Cause {
   /** The acts that wrote the letters from which this one followed. */
   readonly letters: readonly number[];
-  /** The general's own act before it. */
+  /** The general's previous act. */
   readonly own: number | null;
 }
 type Causes = ReadonlyMap<number, Cause>;
@@ -68,13 +68,13 @@ const NO_CAUSE: Cause = { letters: [], own: null };
 
 function causesIn(events: readonly GameEvent[]): Causes {
   const causes = new Map<number, Cause>();
-  /** By letter, the act that sent it. */
+  /** Maps a letter's id to the act that sent it. */
   const writers = new Map<string, number>();
-  /** By officer and number, the acts whose promises have arrived. */
+  /** Maps an officer and a ballot number to the acts whose promises have arrived. */
   const promises = new Map<string, number[]>();
   const promised = new Map<string, string>();
   const lastOf = new Map<Acceptor, number>();
-  /** Letters that say the same to several generals are one act: the first one stands for it. */
+  /** Equal letters to several generals count as one act. The first letter represents it. */
   const proposals = new Map<string, number>();
   for (const event of events) {
     const { seq } = event;
@@ -109,10 +109,10 @@ function saidIn(letter: SentLetter): string {
   return letter.kind === 'announce' ? letter.id : `${letter.from} ${letter.n} ${'value' in letter ? letter.value : ''}`;
 }
 
-/** The shortest way from any of these acts back to one; null where none leads there. */
+/** The shortest path from any act in `from` back to `to`. Null if there is none. */
 function wayBack(causes: Causes, from: readonly number[], to: number, alsoOwn: boolean): readonly number[] | null {
   const cameFrom = new Map<number, number | null>(from.map((seq) => [seq, null]));
-  // A map goes on to what is put into it meanwhile.
+  // A Map's iterator also visits entries that are added during the loop.
   for (const seq of cameFrom.keys()) {
     if (seq === to) break;
     const { letters, own } = causes.get(seq) ?? NO_CAUSE;

@@ -9,13 +9,13 @@ export interface Folding<State, Event> {
   readonly copy: (state: State) => State;
 }
 
-/** Events from one kept copy to the next. */
+/** The number of events between two checkpoints. */
 const EVERY = 128;
 
 export class CheckpointedFold<State, Event> {
   readonly #events: readonly Event[];
   readonly #folding: Folding<State, Event>;
-  /** After 0, EVERY, 2 × EVERY … events, as far as anybody has been. */
+  /** Checkpoints after 0, EVERY, 2 × EVERY … events, up to the furthest event read so far. */
   readonly #copies: State[];
   #state: State;
   #count = 0;
@@ -27,7 +27,7 @@ export class CheckpointedFold<State, Event> {
     this.#copies = [folding.copy(this.#state)];
   }
 
-  /** The state after so many events: it is this object's, and only good until it is asked again. */
+  /** The state after `count` events. This object owns the state, which is valid only until the next call. */
   after(count: number): State {
     const { step, copy, start } = this.#folding;
     const goal = Math.min(Math.max(0, count), this.#events.length);

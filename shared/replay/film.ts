@@ -13,25 +13,25 @@ export interface FilmLetter {
   readonly fate: 'arrived' | 'captured' | 'late';
 }
 
-/** What a general accepted last. */
+/** The last pair that a general accepted. */
 export interface Acceptance extends Pair {
   readonly army: number;
   /** The pair is chosen. */
   readonly chosen: boolean;
 }
 
-/** One act: letters that say the same, or the answers to them. */
+/** One act: letters with the same content, or the replies to them. */
 export interface Scene {
   /** Film time, in milliseconds. */
   readonly at: number;
-  /** Speaks for all; of promises it is the one with the highest report. */
+  /** Represents all the letters. Among promises, it is the one with the highest report. */
   readonly letter: Letter;
   readonly letters: readonly FilmLetter[];
-  /** All who answer it refuse. */
+  /** Every general that answers refuses. */
   readonly refused: boolean;
-  /** Its pair is chosen with it. */
+  /** This scene makes its pair chosen. */
   readonly chosen: boolean;
-  /** As all generals stand at its end. */
+  /** The generals' accepted pairs at the end of the scene. */
   readonly accepted: readonly Acceptance[];
 }
 
@@ -39,11 +39,11 @@ export interface Film {
   readonly scenes: readonly Scene[];
   readonly dawn: number;
   readonly ends: number;
-  /** As all generals stand at dawn. */
+  /** The generals' accepted pairs at dawn. */
   readonly accepted: readonly Acceptance[];
 }
 
-/** More are not understood in ten seconds. */
+/** A viewer cannot follow more scenes in ten seconds. */
 const SCENES = 4;
 const SCENE = 1800;
 /** Dawn and the battle. */
@@ -55,13 +55,13 @@ interface Act {
   refusals: number;
 }
 
-/** Without a record there is the battle alone. */
+/** Without a record, the film shows only the battle. */
 export function filmOf(index: SessionIndex | null, most = SCENES): Film {
   const acts = index === null ? [] : actsIn(index);
   const arrived = landed(index?.events ?? [], 'delivered');
   const captured = landed(index?.events ?? [], 'captured');
   const fateOf = ({ id }: Letter) => (arrived.has(id) ? 'arrived' : captured.has(id) ? 'captured' : 'late');
-  // Of two that matter alike the later one is kept: it is nearer to what came of it.
+  // If two acts are equally important, keep the later one. It is closer to the outcome.
   const kept = new Set([...acts].reverse().sort(byWorth).slice(0, most));
   const standing = new Map<number, Acceptance>();
   const scenes: Scene[] = [];
@@ -83,7 +83,7 @@ export function filmOf(index: SessionIndex | null, most = SCENES): Film {
   return { scenes, dawn, ends: dawn + BATTLE, accepted: [...standing.values()] };
 }
 
-/** Letters by what they say, in the order of the first of each. */
+/** Groups letters by content. The groups are ordered by their first letter. */
 function actsIn({ events, seen, drawing }: SessionIndex): readonly Act[] {
   const acts = new Map<string, Act>();
   const actOf = new Map<string, Act>();
@@ -99,7 +99,7 @@ function actsIn({ events, seen, drawing }: SessionIndex): readonly Act[] {
     const letter = event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : null;
     if (letter === null) return;
     const said = saidIn(letter);
-    // Who says the same to the same one again begins another act: an announcement may be repeated.
+    // An announcement that is repeated to the same recipient begins a new act.
     const times = letter.kind === 'announce' ? (repeated.get(`${said} ${letter.to}`) ?? 0) : 0;
     repeated.set(`${said} ${letter.to}`, times + 1);
     const key = `${said} ${times}`;

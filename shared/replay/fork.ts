@@ -53,7 +53,7 @@ export function beginningOf(
   }));
 }
 
-/** Whoever was held by hand walks on; a letter of which the record names no messenger gets one. */
+/** Releases messengers that were held by hand. Adds a messenger for each letter under way that has none. */
 function underWay(
   letters: ReadonlyMap<string, Letter>,
   landed: ReadonlySet<string>,

@@ -9,7 +9,7 @@ import type { Seat } from '../paxos/seats.ts';
 import type { SessionIndex } from './session-index.ts';
 import { valueAt } from './value-timeline.ts';
 
-/** What a player's browser holds of a game, and needs to show it again. */
+/** The data that a player's browser holds of a game. It is enough to replay the player's view. */
 export interface PlayerLog {
   readonly header: PlayerHeader;
   readonly seat: Seat;
@@ -17,7 +17,7 @@ export interface PlayerLog {
 }
 
 export interface Perspective extends PlayerLog {
-  /** For each event, the seq of the one in the record that it shows. */
+  /** For each event, the seq of the matching event in the record. */
   readonly seqs: readonly number[];
 }
 
@@ -44,7 +44,7 @@ export function perspectiveOf(index: SessionIndex, seat: Seat): Perspective {
   return { header: playerHeader(asPlayed(header), seat), seat, events, seqs };
 }
 
-/** A record from elsewhere may lack what only a game that is played needs. */
+/** A record from another program may lack fields that only a live game needs. */
 function asPlayed(header: SessionIndex['header']): GameHeader {
   return { level: 'exam', wishes: {}, ...header } as GameHeader;
 }

@@ -1,4 +1,4 @@
-/** Why a game ended as it did, and what one player could know of it: facts of this very game. The page has the words. */
+/** Explains why a game ended as it did, and what one player could know. Returns facts; the page has the texts. */
 import type { Verdict } from '../judge/verdict.ts';
 import type { Violation } from '../paxos/finding.ts';
 import type { Letter, Pair } from '../paxos/letters.ts';
@@ -8,22 +8,22 @@ import type { OfficerStanding } from './seat-at.ts';
 import type { SessionIndex } from './session-index.ts';
 
 export type Reason =
-  /** `by` and `at`, in game time, are in the record alone. */
+  /** `by` and `at` (game time) are known only from the record. */
   | { readonly type: 'chosen'; readonly value: string; readonly by: readonly Acceptor[]; readonly at: number | null }
   | { readonly type: 'broken'; readonly values: readonly string[]; readonly by: Violation['by']; readonly rule: RuleId }
   | { readonly type: 'undecided' }
-  /** Among announcements alone nothing is ever chosen: the last one stays unconfirmed. */
+  /** With announcements only, nothing is ever chosen. The last announcement stays unconfirmed. */
   | { readonly type: 'unconfirmed'; readonly by: Seat }
   /** Too few promises reached the officer. */
   | { readonly type: 'promises'; readonly officer: Proposer; readonly n: number; readonly by: readonly Acceptor[] }
-  /** The officer had promises enough, and asked nobody to accept a time. */
+  /** The officer had a quorum of promises, but sent no accept request. */
   | { readonly type: 'unasked'; readonly officer: Proposer; readonly n: number }
   /** Too few generals accepted. */
   | { readonly type: 'acceptances'; readonly n: number; readonly value: string; readonly by: readonly Acceptor[] };
 
 /** Whether a player could know the chosen time. */
 export type Insight =
-  /** By the answers of these generals; none where the record is not known. */
+  /** The player knew from the replies of these generals. `by` is empty without the record. */
   | { readonly type: 'knew'; readonly by: readonly Acceptor[] }
   | { readonly type: 'told' }
   /** Only these generals had answered that they accepted it. */
@@ -47,7 +47,7 @@ export function reasonOf(index: SessionIndex | null, { chosen, blame }: Verdict,
   };
 }
 
-/** What a player's own proposal lacked at last; else the one that came furthest. */
+/** Finds what the player's last proposal lacked. Without one, uses the proposal that got furthest. */
 function lackIn({ header, events, officers, drawing }: SessionIndex, seat: Seat | null): Reason {
   if (header.letters === 'announcements') {
     const by = events.flatMap((event) => (event.type === 'sent' ? [event.letter.from] : [])).at(-1);
@@ -89,7 +89,10 @@ export function insightOf(index: SessionIndex | null, verdict: Verdict, seat: Se
   return { type: 'answers', by: index === null ? [] : witnesses(index, seat, first.value, Infinity) };
 }
 
-/** Generals whose letters had told a seat by then that they accepted this time: most under one number. */
+/**
+ * The generals that had told a seat, by `until`, that they accepted this value. Returns the largest group under one
+ * ballot number.
+ */
 function witnesses({ events, drawing }: SessionIndex, seat: Seat, value: string, until: number): readonly Acceptor[] {
   const byNumber = new Map<number, Set<Acceptor>>();
   for (const event of events) {

@@ -1,6 +1,6 @@
 /**
- * A player's own mistakes, each with the moment before it, to try again. They are judged by the player's own log, so by
- * what this player knew.
+ * Finds a player's mistakes and the state before each, so that the player can try again. Mistakes are judged by the
+ * player's own log, that is, by what the player knew.
  */
 import type { PlayerCommand } from '../game/commands.ts';
 import { adviceForOfficer, adviceOn, hintsOn } from '../game/help.ts';
@@ -16,18 +16,18 @@ import type { PlayerLog } from './perspective.ts';
 export interface Mistake {
   /** How many events of the player's own log came before it. */
   readonly count: number;
-  /** What was done. */
+  /** The player's command. */
   readonly command: PlayerCommand;
-  /** What was wrong with it, gravest kinds only: what is merely odd is no mistake. */
+  /** The command's serious faults. Severity "odd" does not count as a mistake. */
   readonly remarks: readonly Hint[];
 }
 
-/** To do nothing is an act as well. */
+/** Doing nothing also counts as an attempt. */
 export type Attempt = PlayerCommand | 'nothing';
 
 export interface Trial {
   readonly right: boolean;
-  /** What is wrong with it by the rules. Empty for what is right, and for what only misses the point. */
+  /** The rules that the attempt breaks. Empty if the attempt is right, or only misses the point. */
   readonly remarks: readonly Hint[];
 }
 
@@ -46,7 +46,7 @@ export function mistakesIn(log: PlayerLog): readonly Mistake[] {
   return mistakes;
 }
 
-/** What the player saw right before a mistake. */
+/** The player's view right before a mistake. */
 export function viewBefore({ header, seat, events }: PlayerLog, { count }: Pick<Mistake, 'count'>): PlayerView {
   return events.slice(0, count).reduce(viewEvent, newView(header, seat));
 }
@@ -59,7 +59,7 @@ export function tryAgain(log: PlayerLog, mistake: Mistake, attempt: Attempt): Tr
   return { right, remarks };
 }
 
-/** A right act in its place; null where the right one was to do nothing. */
+/** A correct command to replace the mistake. Null if the player should have done nothing. */
 export function solutionFor(log: PlayerLog, mistake: Mistake): PlayerCommand | null {
   const view = viewBefore(log, mistake);
   const { command } = mistake;
@@ -100,19 +100,19 @@ function mayBeLeft(log: PlayerLog, mistake: Mistake): boolean {
   }
 }
 
-/** Only what this player can be sure of, and an order on what it has not heard. */
+/** Only faults that this player can be sure of, and an order for a time that the player has not heard. */
 function wrongIn(view: PlayerView, command: PlayerCommand): readonly Hint[] {
   return hintsOn(view, command).filter(
     ({ rule, certain, severity }) => severity !== 'odd' && (certain || rule === 'X1'),
   );
 }
 
-/** Who answered a letter wrongly is asked about that letter. */
+/** After a wrong answer, the attempt must answer the same letter. */
 function isToThePoint({ command }: Mistake, attempt: PlayerCommand): boolean {
   return command.type !== 'answer' || (attempt.type === 'answer' && attempt.re === command.re);
 }
 
-/** What would be refused is no way out: nothing is ever said of it. */
+/** A command that would be refused is no solution, although it gets no hints. */
 function isPossible({ seat, received }: PlayerView, command: PlayerCommand): boolean {
   switch (command.type) {
     case 'answer': {
@@ -142,7 +142,7 @@ function areAddressees(to: readonly Seat[], from: Seat): boolean {
   return to.length > 0 && new Set(to).size === to.length && !to.includes(from);
 }
 
-/** The act that begins at a place of the log; null where no act of this player does. */
+/** The command that begins at this index of the log. Null if no command of this player begins there. */
 function commandAt({ seat, events }: PlayerLog, count: number): PlayerCommand | null {
   const event = events[count];
   switch (event?.type) {
@@ -179,7 +179,7 @@ function sentTogether(events: readonly PlayerEvent[], count: number): readonly S
   return letters;
 }
 
-/** Both are of one act. */
+/** Whether both events belong to one command. */
 function isGoneOn(before: PlayerEvent | undefined, event: PlayerEvent): boolean {
   if (before?.type !== 'sent' || event.type !== 'sent' || before.at !== event.at) return false;
   return before.letter.to !== event.letter.to && contentOf(before) === contentOf(event);

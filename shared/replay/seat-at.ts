@@ -1,25 +1,25 @@
-/** How a seat stands at a moment of a game: what replay shows beside the diagram. */
+/** A seat's state at one moment of a game. The replay shows it beside the diagram. */
 import { canProve, type Knowledge } from '../paxos/knowledge.ts';
 import { valueSent } from '../paxos/proposer-state.ts';
 import type { Pair } from '../paxos/letters.ts';
 import type { Notebook } from '../paxos/notebook.ts';
 import type { GeneralState, OfficerState } from '../paxos/referee.ts';
 
-/** A general's notebook, and what it owes for what it has sent and voted. */
+/** A general's notebook, and the notebook that its replies and votes require. */
 export interface GeneralStanding {
   readonly notebook: Notebook;
   readonly owed: Notebook;
 }
 
-/** What an officer's highest number has brought it. */
+/** An officer's progress under its highest ballot number. */
 export interface OfficerStanding {
-  /** 0 before its first. */
+  /** 0 before the officer's first ballot number. */
   readonly n: number;
   /** The value that it asks for under this number; null in the first phase. */
   readonly value: string | null;
-  /** Each promise that reached it: whose, by army, and what that general reported. */
+  /** The promises received: each general's army, and the pair that it reported. */
   readonly promises: readonly { readonly army: number; readonly accepted: Pair | null }[];
-  /** It can prove that its number and value are chosen. */
+  /** The officer can prove that its ballot number and value are chosen. */
   readonly proven: boolean;
 }
 

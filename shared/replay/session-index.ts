@@ -41,12 +41,12 @@ import { replayable } from './tolerant-reader.ts';
 
 export interface SessionIndex {
   readonly header: Header;
-  /** In order. A seq may be missing where a record holds what this game does not know. */
+  /** In order. A seq may be missing if the record holds events that this game does not know. */
   readonly events: readonly GameEvent[];
   readonly seqs: readonly number[];
-  /** What each event meant, in the same places. */
+  /** The meaning of each event, at the same indexes as `events`. */
   readonly seen: readonly JudgedEvent[];
-  /** The whole game, drawn. */
+  /** The space-time diagram of the whole game. */
   readonly drawing: SpaceTime;
   readonly generals: ReadonlyMap<Acceptor, ValueTimeline<GeneralStanding>>;
   readonly officers: ReadonlyMap<Proposer, ValueTimeline<OfficerStanding>>;
@@ -54,11 +54,11 @@ export interface SessionIndex {
   /** The values that can still be chosen, sorted, "open" last where any can. */
   readonly gauge: ValueTimeline<readonly string[]>;
   readonly chosen: ValueTimeline<readonly string[]>;
-  /** Messengers under way, oldest first; of very many the newest. */
+  /** Messengers under way, oldest first. Holds only the newest `WALKERS`. */
   readonly walkers: ValueTimeline<readonly MessengerProgress[]>;
   readonly captured: ValueTimeline<number>;
   readonly paused: ValueTimeline<boolean>;
-  /** What is worth a look, in order. */
+  /** The notable moments, in order. */
   readonly moments: readonly Moment[];
 }
 
@@ -123,7 +123,7 @@ function take(index: SessionIndex, state: WatchedGame, gauge: Gauge, event: Game
   }
 }
 
-/** Those whose standing an event can change. */
+/** The seats whose state an event can change. */
 function concerned({ referee }: WatchedGame, event: GameEvent): readonly Seat[] {
   switch (event.type) {
     case 'sent':
@@ -159,6 +159,6 @@ function noteMind(minds: SessionIndex['minds'], seat: Seat, seq: number, referee
   if (history === undefined) return;
   const before = valueAt(history, seq);
   const now = mindNow(knowledgeOf(referee, seat));
-  // Nothing is ever unknown again: more is longer.
+  // Knowledge only grows, so comparing lengths is enough.
   if (now.known.length !== before.known.length || now.told.length !== before.told.length) note(history, seq, now);
 }

@@ -10,7 +10,7 @@ export interface Steps {
   readonly letters: readonly number[];
 }
 
-/** Of a whole record, or of what one player saw of it, numbered. */
+/** An event with a seq, from a whole record or from one player's log. */
 export type Steppable = GameEvent | (PlayerEvent & { readonly seq: number });
 
 export function stepsOf(events: readonly Steppable[]): Steps {

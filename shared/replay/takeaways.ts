@@ -1,4 +1,4 @@
-/** Three lines to take home: what this very session has shown, the most telling first. */
+/** Picks three takeaways that this session has shown, the most important first. */
 import type { Verdict } from '../judge/verdict.ts';
 import { isAcceptor, type Seat } from '../paxos/seats.ts';
 import type { SessionIndex } from './session-index.ts';

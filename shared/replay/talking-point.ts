@@ -1,4 +1,4 @@
-/** What a class talks about where a replay stands. It tells nothing of what comes later. */
+/** The discussion topic for a class at the replay's current position. It reveals no later events. */
 import { actorOf } from '../diagram/space-time.ts';
 import type { GameEvent } from '../game/events.ts';
 import type { Seat } from '../paxos/seats.ts';
@@ -8,7 +8,7 @@ import { countUpTo } from './value-timeline.ts';
 
 export interface Remark {
   readonly stop: Stop;
-  /** Promises from a majority: which value follows from them is for the class to say. */
+  /** A quorum has promised. The class must say which value follows from the promises. */
   readonly open: boolean;
 }
 
@@ -21,14 +21,14 @@ export interface Ask {
 }
 
 export interface TalkingPoint {
-  /** The last remarks so far, all of one moment. */
+  /** The latest remarks so far. All belong to one moment. */
   readonly remarks: readonly Remark[];
   readonly ask: Ask | null;
 }
 
 type Placed = Remark & { readonly seq: number };
 
-/** `stops`: all of the game, in order. */
+/** `stops`: all stops of the game, in order. */
 export function talkingPoint(index: SessionIndex, stops: readonly Stop[], seq: number): TalkingPoint {
   const remarks = placed(index, stops).filter((remark) => remark.seq <= seq);
   const last = Math.max(...remarks.map((remark) => remark.seq));
@@ -41,7 +41,7 @@ export function talkingPoint(index: SessionIndex, stops: readonly Stop[], seq: n
   };
 }
 
-/** Where whoever leads stands still, ascending: right before what the class is asked for, and where there is something to say. */
+/** The seqs at which the presenter pauses, ascending: right before each question to the class, and at each remark. */
 export function haltsOf(index: SessionIndex, stops: readonly Stop[]): readonly number[] {
   const { events, seqs } = index;
   const halts = placed(index, stops).flatMap(({ seq }) => {
@@ -51,7 +51,10 @@ export function haltsOf(index: SessionIndex, stops: readonly Stop[]): readonly n
   return [...new Set(halts)].sort((a, b) => a - b);
 }
 
-/** What is told at once, and what a proposer may propose: first it is asked, and told when there is a proposal. */
+/**
+ * Gives each remark its seq. Most appear at once. The value that a proposer may propose is first a question, and is
+ * revealed with the proposal.
+ */
 function placed(index: SessionIndex, stops: readonly Stop[]): readonly Placed[] {
   return stops.flatMap((stop): Placed[] => {
     const told = stop.type === 'free' || stop.type === 'bound' ? proposalAfter(index, stop) : stop.seq;
@@ -62,7 +65,7 @@ function placed(index: SessionIndex, stops: readonly Stop[]): readonly Placed[] 
   });
 }
 
-/** The first accept request under this number; where there never is one, whatever comes next; null at the end. */
+/** The seq of the first accept request under this ballot number, or else of the next event. Null at the end. */
 function proposalAfter(
   { events, seqs }: SessionIndex,
   stop: Stop & { readonly type: 'free' | 'bound' },
@@ -78,7 +81,7 @@ function proposalAfter(
   return (proposal ?? later[0])?.seq ?? null;
 }
 
-/** A class can be asked for this event: its seat decides something there, and knows enough to decide it well. */
+/** The question about this event, if any. The event's seat must decide something, and know enough to decide well. */
 function askBefore(event: GameEvent | undefined, stops: readonly Stop[]): Ask | null {
   const seat = event === undefined ? null : actorOf(event);
   if (event === undefined || seat === null) return null;
@@ -86,9 +89,9 @@ function askBefore(event: GameEvent | undefined, stops: readonly Stop[]): Ask | 
   return asks ? { about: 'act', seat, ...(event.type === 'answered' && { re: event.re }) } : null;
 }
 
-/** There is no other way to begin. A later number is an answer to what went wrong. */
+/** A seat's first proposal is the only way to begin. A later ballot number reacts to a failure. */
 const isFirst = (proposal: Stop & { readonly type: 'proposal' }, stops: readonly Stop[]): boolean =>
   stops.find((stop) => stop.type === 'proposal' && stop.seat === proposal.seat) === proposal;
 
-/** How many more are captured is still to come. */
+/** Hides the number of later captures. */
 const soFar = (stop: Stop): Stop => (stop.type === 'captured' ? { ...stop, count: 1 } : stop);

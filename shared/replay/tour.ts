@@ -12,7 +12,7 @@ import { acceptorOf, armyOf, proposersOf, quorumOf, type Acceptor, type Proposer
 import type { SessionIndex } from './session-index.ts';
 import { firstOfEachValue } from './causes.ts';
 
-/** O6 falls on the second officer to use a number, who may be the one that it is meant for. */
+/** The second officer to use a ballot number violates O6, even if that officer owns the number. */
 interface Reuse {
   readonly n: number;
   readonly first: Proposer;
@@ -26,9 +26,9 @@ export type Stop = { readonly seq: number } & (
   | { readonly type: 'captured'; readonly seat: Seat; readonly to: Seat; readonly count: number }
   /** A quorum of promises is in, and no general reported anything: any value will do. */
   | { readonly type: 'free'; readonly seat: Proposer; readonly n: number }
-  /** A quorum of promises is in, and what is reported leaves only these values. */
+  /** A quorum of promises has arrived, and the reports allow only these values. */
   | { readonly type: 'bound'; readonly seat: Proposer; readonly n: number; readonly values: readonly string[] }
-  /** A general refuses: it has promised a higher number, to whomever. */
+  /** A general refuses because it has promised a higher ballot number to some officer. */
   | { readonly type: 'overtaken'; readonly seat: Acceptor; readonly n: number; readonly promised: number }
   | { readonly type: 'violation'; readonly violation: Violation; readonly reuse?: Reuse }
   /** `knowing`: how many seats know it at that moment. */
@@ -42,7 +42,7 @@ export type Stop = { readonly seq: number } & (
   | { readonly type: 'battle'; readonly outcome: Verdict['battle']['outcome']; readonly earned: boolean }
 );
 
-/** Nobody follows more; what matters least is left out first. */
+/** A viewer cannot follow more stops. The least important ones are dropped first. */
 const STOPS = 14;
 
 type Kind = Stop['type'];
@@ -55,7 +55,7 @@ const WORTH: readonly Kind[] = [
 
 export const tourOf = (index: SessionIndex, verdict: Verdict): readonly Stop[] => fewest(stopsOf(index, verdict));
 
-/** All there are, in the order of the game. At one moment the cause comes first. */
+/** All stops, in game order. Within one moment, the cause comes first. */
 export function stopsOf(index: SessionIndex, verdict: Verdict): readonly Stop[] {
   const last = index.seqs.at(-1) ?? 0;
   const { armies } = index.header;
@@ -74,16 +74,16 @@ export function stopsOf(index: SessionIndex, verdict: Verdict): readonly Stop[] 
   return stops.sort((a, b) => a.seq - b.seq);
 }
 
-/** The most important ones. */
+/** Keeps only the most important stops. */
 function fewest(stops: readonly Stop[]): readonly Stop[] {
-  // The last number tells as much as what it came to.
+  // The last proposal ranks as high as the outcome.
   const last = stops.findLast(({ type }) => type === 'proposal');
   const worth = (stop: Stop): number => WORTH.indexOf(stop === last ? 'undecided' : stop.type);
   const kept = new Set([...stops].sort((a, b) => worth(a) - worth(b)).slice(0, STOPS));
   return stops.filter((stop) => kept.has(stop));
 }
 
-/** The first of each number. */
+/** The first prepare request of each ballot number. */
 function proposals(events: readonly GameEvent[]): readonly Stop[] {
   const seen = new Set<number>();
   return events.flatMap((event): Stop[] => {
@@ -102,7 +102,7 @@ function captures({ events, drawing }: SessionIndex): readonly Stop[] {
   return [{ seq: first.seq, type: 'captured', seat: letter.from, to: letter.to, count: caught.length }];
 }
 
-/** The moment at which an officer's promises are enough, once for each of its numbers. */
+/** The moment at which an officer has a quorum of promises, once for each of its ballot numbers. */
 function quorums({ header, officers }: SessionIndex): readonly Stop[] {
   const quorum = quorumOf(header.armies);
   return [...officers].flatMap(([seat, { seqs, values }]) => {
@@ -118,7 +118,7 @@ function quorums({ header, officers }: SessionIndex): readonly Stop[] {
   });
 }
 
-/** Each general's first refusal of an accept: a round that comes to nothing, or to less. */
+/** Each general's first refusal of an accept request. Such a round fails or gets fewer votes. */
 function refusals({ events, drawing }: SessionIndex): readonly Stop[] {
   const refused = new Set<Acceptor>();
   return events.flatMap((event): Stop[] => {
@@ -131,7 +131,7 @@ function refusals({ events, drawing }: SessionIndex): readonly Stop[] {
   });
 }
 
-/** Those to blame, then other roots, the gravest first; odd ones teach little. */
+/** Blamed violations first, then other root violations, the most severe first. Odd ones teach little. */
 function violationsIn({ violations, blame }: Verdict): readonly Violation[] {
   const roots = violations.filter(({ root, severity }) => root && severity !== 'odd');
   const unsafe = roots.filter(({ severity }) => severity === 'unsafe');
@@ -164,7 +164,7 @@ function chosenIn({ drawing }: SessionIndex, { chosen }: Verdict): readonly Stop
   });
 }
 
-/** Whoever knew first, and an officer who came to know it later. */
+/** The first two seats that knew the chosen value. */
 function firstToKnow({ knows }: Verdict): readonly Stop[] {
   return Object.entries(knows)
     .flatMap(([seat, since]): Extract<Stop, { type: 'knows' }>[] =>

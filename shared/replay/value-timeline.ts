@@ -3,9 +3,9 @@
  * a game is as fast as its beginning.
  */
 export interface ValueTimeline<T> {
-  /** Before anything happened. */
+  /** The value before the first event. */
   readonly first: T;
-  /** Ascending; the value beside each holds from that event on. */
+  /** Ascending. The value at the same index holds from that event on. */
   readonly seqs: number[];
   readonly values: T[];
 }
@@ -14,7 +14,7 @@ export function newTimeline<T>(first: T): ValueTimeline<T> {
   return { first, seqs: [], values: [] };
 }
 
-/** From this event on. An event that says so twice means the last. */
+/** Sets the value from this event on. If one event sets it twice, the last value wins. */
 export function note<T>({ first, seqs, values }: ValueTimeline<T>, seq: number, value: T): void {
   if (seqs.at(-1) === seq) {
     seqs.pop();
@@ -25,13 +25,13 @@ export function note<T>({ first, seqs, values }: ValueTimeline<T>, seq: number, 
   values.push(value);
 }
 
-/** What held right after this event; 0 is before the first. */
+/** The value right after this event. Seq 0 is before the first event. */
 export function valueAt<T>({ first, seqs, values }: ValueTimeline<T>, seq: number): T {
   const count = countUpTo(seqs, seq);
   return count === 0 ? first : (values[count - 1] as T);
 }
 
-/** How many of these ascending numbers are not above one. */
+/** Counts the numbers in an ascending list that are at most `limit`. */
 export function countUpTo(ascending: readonly number[], limit: number): number {
   let [low, high] = [0, ascending.length];
   while (low < high) {

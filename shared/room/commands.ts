@@ -1,21 +1,21 @@
-/** What may be asked of a room. Who asks is an argument of its own, never part of the command. */
+/** The commands of a room. The sender is a separate argument, never part of the command. */
 import type { Seat } from '../paxos/seats.ts';
 import type { Member, Reply } from './events.ts';
 import type { RoomSettings } from './settings.ts';
 
 export type RoomCommand =
   | { readonly type: 'sit'; readonly seat: Seat | 'any' }
-  /** Takes the red army, which sees all that walks and knows nothing of what it carries. */
+  /** Takes command of the red army. It sees all messengers, but not the content of their letters. */
   | { readonly type: 'command' }
   | { readonly type: 'stand' }
   | { readonly type: 'leave' }
-  /** The host's, or, to take back one's own seat, its player's. */
+  /** Sent by the host, or by a player who takes their own seat back. */
   | { readonly type: 'bot'; readonly seat: Seat; readonly on: boolean }
-  /** The host's: a bot on every seat where nobody sits. */
+  /** Host only: puts a bot on every empty seat. */
   | { readonly type: 'fill' }
   | { readonly type: 'remove'; readonly member: Member }
   | { readonly type: 'settle'; readonly settings: RoomSettings }
-  /** How many times as fast as the clock game time goes; see `SPEEDS`. */
+  /** The speed of game time relative to real time. See `SPEEDS`. */
   | { readonly type: 'speed'; readonly speed: number }
   | { readonly type: 'start' }
   /** Opens the record of the last game to everyone in the room. */
@@ -23,7 +23,7 @@ export type RoomCommand =
   /** In an attempt: an answer to a question of the lesson. */
   | ({ readonly type: 'reply' } & Omit<Reply, 'seq'>);
 
-/** What the server does by itself. */
+/** Commands that the server issues itself. */
 export type InternalRoomCommand =
   | {
       readonly type: 'open';
@@ -35,7 +35,7 @@ export type InternalRoomCommand =
   | { readonly type: 'join'; readonly token: string }
   | { readonly type: 'rekey'; readonly member: Member; readonly token: string }
   | { readonly type: 'settle'; readonly settings: RoomSettings }
-  /** Time is to stand still for a question; `still`: it does already. */
+  /** Pauses the game for a question. `still`: the game is already paused. */
   | { readonly type: 'freeze'; readonly still: boolean }
   | { readonly type: 'thaw' }
   | { readonly type: 'close' }
@@ -53,21 +53,21 @@ export type RoomRefusal =
   | 'unknown-seat'
   /** Not while a game is on. */
   | 'game-on'
-  /** Whoever has seen more than one seat may see cannot take another one during the game. */
+  /** A member who has seen more than this seat may see cannot take it during the game. */
   | 'seen-too-much'
   /** Only while a game is over. */
   | 'no-record'
   /** There are seats at which nobody sits, not even a bot. */
   | 'seats-empty'
-  /** As many as a room holds are in it. */
+  /** The room has the maximum number of members. */
   | 'room-full'
   /** Not in this room. */
   | 'unknown-member'
-  /** The class seats this room: nobody changes places, or the number of armies, by themselves. */
+  /** The class assigns this room's seats. Members cannot change seats or the number of armies. */
   | 'class-seats'
-  /** Not while time stands still for a question of the class. */
+  /** The game is paused for a question of the class. */
   | 'frozen'
   /** The host cannot be removed. */
   | 'host-stays'
-  /** This room asks nothing of whoever says so, or has an answer already. */
+  /** The room has no question for this member, or the question is already answered. */
   | 'no-question';

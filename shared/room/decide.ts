@@ -38,7 +38,7 @@ export function decideRoom(room: RoomState, command: RoomCommand, by: Member, se
   }
 }
 
-/** What a room that belongs to a class leaves to it. */
+/** Whether the command changes the seating. In a class's room, only the class may do that. */
 function isSeating({ settings }: RoomState, command: RoomCommand): boolean {
   if (command.type === 'settle') return command.settings.armies !== settings.armies;
   return ['sit', 'command', 'stand', 'leave', 'remove'].includes(command.type);
@@ -75,7 +75,7 @@ function rule(room: RoomState, command: HostsCommand, session: string): RoomDeci
   }
 }
 
-/** Only the first answer counts: whoever has seen more since knows better. */
+/** Only the first answer counts, because the player may have learned more since then. */
 function reply(
   room: RoomState,
   { question, answer }: Extract<RoomCommand, { type: 'reply' }>,
@@ -98,14 +98,14 @@ function sit(room: RoomState, by: Member, wanted: Seat | 'any'): RoomDecision {
   return done({ type: 'sat', member: by, seat });
 }
 
-/** Not during a game: whoever is in it has seen something of it. */
+/** Refused during a game, because every member has already seen part of it. */
 function takeRed(room: RoomState, by: Member): RoomDecision {
   if (room.red === by) return done();
   if (room.red !== null) return refuse('seat-taken');
   return room.phase === 'playing' ? refuse('game-on') : done({ type: 'commanded', member: by });
 }
 
-/** The host watches everything while seatless; a player knows what its own seat knows. */
+/** During a game, members may only take the seat that they have seen. A host without a seat has seen everything. */
 export function mayTake(room: RoomState, by: Member, sight: Sight): boolean {
   if (room.phase !== 'playing') return true;
   const before = heldBy(room, by);

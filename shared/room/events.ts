@@ -2,7 +2,7 @@
 import type { Seat } from '../paxos/seats.ts';
 import type { RoomSettings } from './settings.ts';
 
-/** A pseudonym, `m1`, `m2` …: names are kept apart, where they can be forgotten without touching any log. */
+/** A pseudonym, `m1`, `m2` … Names are stored separately, so they can be deleted without changing any log. */
 export type Member = string;
 
 /** An answer to the lesson's question with this index (from 0). `seq` is the game's last event at that time. */
@@ -24,30 +24,30 @@ export type RoomEvent =
       readonly class?: string;
       readonly attempt?: number;
     }
-  /** `token` is the SHA-256 of the secret that this browser holds. The first one to join is the host. */
+  /** `token` is the SHA-256 of the token that the member's browser holds. The first member to join is the host. */
   | { readonly type: 'joined'; readonly member: Member; readonly token: string }
-  /** The same member, with another secret: the old one opens nothing any more. */
+  /** The member's token is replaced. The old token stops working. */
   | { readonly type: 'rekeyed'; readonly member: Member; readonly token: string }
-  /** `removed`: by the host, who lets people in from then on. */
+  /** `removed`: the host removed the member. From then on, new members need the host's approval. */
   | { readonly type: 'left'; readonly member: Member; readonly removed?: true }
   | { readonly type: 'sat'; readonly member: Member; readonly seat: Seat }
-  /** Looks over the shoulder of whoever plays this seat: sees its log, and does not write. */
+  /** The member becomes a partner of this seat's player. A partner sees the seat's log but cannot act. */
   | { readonly type: 'paired'; readonly member: Member; readonly seat: Seat }
   /** Commands the red army from now on. */
   | { readonly type: 'commanded'; readonly member: Member }
   | { readonly type: 'stood'; readonly member: Member }
-  /** A bot acts for a seat, or no longer does. Whoever sits there keeps it. */
+  /** A bot starts or stops acting for a seat. The seat's player keeps the seat. */
   | { readonly type: 'manned'; readonly seat: Seat; readonly bot: boolean }
   | { readonly type: 'settled'; readonly settings: RoomSettings }
-  /** Time stands still for a question of the class, until it is thawed; `still`: it did so before. */
+  /** The game is paused for a question of the class until `thawed`. `still`: it was already paused. */
   | { readonly type: 'frozen'; readonly still: boolean }
   | { readonly type: 'thawed' }
-  /** Game time goes this many times as fast as the clock. */
+  /** The speed of game time relative to real time. */
   | { readonly type: 'paced'; readonly speed: number }
   | { readonly type: 'begun'; readonly session: string }
   | (Reply & { readonly type: 'replied' })
   | { readonly type: 'over' }
-  /** The record of the last game is deleted: the room is as before it. */
+  /** The record of the last game is deleted. The room returns to the lobby. */
   | { readonly type: 'cleared' }
   /** The record of the last game is open to everyone in the room. */
   | { readonly type: 'released' };

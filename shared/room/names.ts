@@ -1,8 +1,8 @@
 /** Cleans names that people type. They may hold letters of any script, but no invisible or misleading characters. */
 
-/** Characters: a roster has all names that somebody bears, one behind the other. */
+/** In characters. A roster lists a person's full name, with all its parts. */
 export const LONGEST_NAME = 60;
-/** As many as a roster holds. */
+/** The maximum number of names on a roster. */
 export const MOST_NAMES = 400;
 
 /** The name as it is stored. Null if nothing readable is left, or if it is too long. */
@@ -10,11 +10,11 @@ export function tidyName(raw: string): string | null {
   return tidyText(raw, LONGEST_NAME);
 }
 
-/** The same of any line that somebody writes for others; `longest` in characters. */
+/** Like `tidyName`, for any line of text that others will read. `longest` is in characters. */
 export function tidyText(raw: string, longest: number): string | null {
   const name = withoutInvisible(raw.normalize('NFC'))
     .replaceAll(/\p{Zs}+/gu, ' ')
-    // Marks that are piled up would climb over the lines around them. Some scripts write four or five on one letter.
+    // Stacked combining marks would overlap nearby lines. Some scripts need four or five marks on one letter.
     .replaceAll(/(\p{M})\1+/gu, '$1')
     .replaceAll(/((?:[\u0300-\u036F]|[\u1AB0-\u1AFF]|[\u1DC0-\u1DFF]|[\u20D0-\u20FF]){2})\p{M}+/gu, '$1')
     .replaceAll(/(\p{M}{6})\p{M}+/gu, '$1')
@@ -24,12 +24,12 @@ export function tidyText(raw: string, longest: number): string | null {
 }
 
 /**
- * Control characters, those that change the direction of writing, and all others that show nothing. Some letters and the
- * empty Braille pattern show nothing either.
+ * Matches control characters, text direction controls and all other invisible characters. These include some letters
+ * and the empty Braille pattern.
  */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u2800]/u;
 
-/** What shows nothing by itself, but changes how the character before it is written. */
+/** Invisible characters that change how the preceding character is drawn. */
 const SHAPERS: readonly { readonly shaper: RegExp; readonly after: RegExp }[] = [
   {
     // Joiners, between letters that join.
@@ -37,10 +37,10 @@ const SHAPERS: readonly { readonly shaper: RegExp; readonly after: RegExp }[] = 
     after:
       /[\p{Script=Arabic}\p{Script=Syriac}\p{Script=Mongolian}\p{Script=Devanagari}\p{Script=Bengali}\p{Script=Gurmukhi}\p{Script=Gujarati}\p{Script=Oriya}\p{Script=Tamil}\p{Script=Telugu}\p{Script=Kannada}\p{Script=Malayalam}\p{Script=Sinhala}\p{Script=Khmer}\p{Script=Myanmar}]/u,
   },
-  // One picture of several.
+  // Joins several emoji into one.
   { shaper: /\u200D/, after: /[\p{Extended_Pictographic}\p{Emoji_Modifier}]/u },
   { shaper: /[\u180B-\u180F]/, after: /\p{Script=Mongolian}/u },
-  // Which form of a character a family writes.
+  // Selects the variant of a Han character, as used in family names.
   { shaper: /[\u{E0100}-\u{E01EF}]/u, after: /\p{Script=Han}/u },
 ];
 
@@ -60,7 +60,7 @@ function withoutInvisible(text: string): string {
 const FOREIGN = 'АВЕЅІЈКМНОРСТУҮХԚԜԀҺΑΒΕΖΗΙΚΜΝΟΡΤΥΧϹ';
 const LATIN = 'ABESIJKMHOPCTYYXQWDHABEZHIKMNOPTYXC';
 
-/** Two names that look the same have the same key: case, width, script and what is invisible do not count. */
+/** Names that look the same get the same key. Case, width, script and invisible characters are ignored. */
 export function nameKey(name: string): string {
   return [...name.normalize('NFKC').toUpperCase()]
     .filter((one) => !INVISIBLE.test(one))
@@ -68,7 +68,7 @@ export function nameKey(name: string): string {
     .join('');
 }
 
-/** Unicode does not take the stroke from these letters. */
+/** Unicode normalization does not remove the stroke from these letters. */
 const STROKED: Readonly<Record<string, string>> = { Ø: 'O', Ł: 'L', Đ: 'D' };
 
 /** The key of a name as it is typed on a keyboard without accents. */

@@ -1,4 +1,4 @@
-/** enrol: makes the members and places of a class's room those that the class wants. Pure; asked again, it changes nothing. */
+/** Changes a room's members and seats to match what its class wants. Pure and idempotent. */
 import type { Seat } from '../paxos/seats.ts';
 import { mayTake } from './decide.ts';
 import type { Member, RoomEvent } from './events.ts';
@@ -11,7 +11,7 @@ export interface DesiredMember {
   readonly seat: Seat | null;
 }
 
-/** The host stays, whoever is wanted. Whoever may not take a place, having seen another one of this game, watches. */
+/** The host always stays. A member who has seen another seat of this game cannot take the new one, and watches. */
 export function reconcileMembers(room: RoomState, wanted: readonly DesiredMember[]): readonly RoomEvent[] {
   const events: RoomEvent[] = [];
   let state = room;
@@ -31,7 +31,7 @@ export function reconcileMembers(room: RoomState, wanted: readonly DesiredMember
     const one = member === room.host ? undefined : byToken.get(token);
     return one !== undefined && !isThere(state, member, one) ? [{ member, one }] : [];
   });
-  // Everyone who moves stands first: two may change seats.
+  // All moving members stand up first, so that two can swap seats.
   for (const { member } of moves) if (sightOf(state, member) !== null) add({ type: 'stood', member });
   for (const { member, one } of moves) {
     if (one.seat !== null && !state.chairs.has(one.seat)) continue;

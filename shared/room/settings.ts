@@ -5,7 +5,7 @@ import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
 import { proposersOf } from '../paxos/seats.ts';
 import type { RuleSettings } from '../paxos/settings.ts';
 
-/** The lesson that a room plays: what it says to people, which the room does not read. */
+/** The room's lesson: content for the players, which the room itself does not read. */
 export interface LessonNote {
   readonly id: string;
   readonly [further: string]: unknown;
@@ -20,14 +20,14 @@ export interface RoomSettings extends RuleSettings {
   readonly pace: readonly [number, number];
   /** From the call for the last orders to the end, in milliseconds of game time. */
   readonly dawn: number;
-  /** Game time at which dawn is called by itself, in milliseconds; left out: by hand alone. */
+  /** The game time at which dawn is called automatically, in milliseconds. Omitted: dawn is only called by hand. */
   readonly night?: number;
   readonly lesson?: LessonNote;
-  /** What the lesson wants of its seats. */
+  /** The lesson's scripts for the seats. */
   readonly stage?: Stage;
 }
 
-/** How many times as fast as the clock game time may go. */
+/** The allowed speeds of game time relative to real time. */
 export const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 
 export const ROOM_DEFAULTS: RoomSettings = {

@@ -1,4 +1,4 @@
-/** A room: a fold of its log. */
+/** The state of a room, computed by folding its event log. */
 import { seatsOf, type Seat } from '../paxos/seats.ts';
 import type { Member, Reply, RoomEvent } from './events.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
@@ -10,12 +10,12 @@ export interface Chair {
   readonly bot: boolean;
 }
 
-/** What somebody may see of a game, and so has seen: a seat's log, or the red army's. */
+/** The part of a game that a member may see, and so has seen: a seat's log, or the red army's. */
 export type Sight = Seat | 'red';
 
 export interface RoomState {
   readonly code: string;
-  /** The class that seats this room; null where everyone seats themselves. */
+  /** The class that assigns this room's seats. Null if members choose their own seats. */
   readonly class: string | null;
   /** The number of the assignment of its class that somebody plays alone here; null in other rooms. */
   readonly attempt: number | null;
@@ -26,25 +26,25 @@ export interface RoomState {
   readonly host: Member | null;
   /** Everyone here, with the hash of their token, in order of arrival. */
   readonly members: ReadonlyMap<Member, string>;
-  /** How many ever joined: the next pseudonym. */
+  /** The number of members who ever joined. It determines the next pseudonym. */
   readonly joined: number;
   readonly chairs: ReadonlyMap<Seat, Chair>;
-  /** Who looks over whose shoulder. */
+  /** The seat that each partner shares. */
   readonly partners: ReadonlyMap<Member, Seat>;
   /** Who commands the red army. */
   readonly red: Member | null;
   readonly speed: number;
   /** The class has paused the game for a question. `still`: it was paused before. Null while nothing is asked. */
   readonly frozen: { readonly still: boolean } | null;
-  /** The host has removed somebody, and lets people in from then on. */
+  /** The host has removed a member, so new members need the host's approval. */
   readonly guarded: boolean;
   /** Everyone here may have the record of the last game. */
   readonly released: boolean;
-  /** What was answered in an attempt, in that order. */
+  /** The answers given in an attempt, in order. */
   readonly replies: readonly Reply[];
   /**
-   * What each has seen of the game that is on: knowing one seat, nobody may take another. By the hash of their token:
-   * whoever leaves and comes in again with it has not forgotten.
+   * The sight that each member has had in the running game. A member who knows one seat may not take another. The key
+   * is the token's hash, so the entry survives leaving and rejoining with that token.
    */
   readonly held: ReadonlyMap<string, Sight>;
 }
@@ -77,17 +77,17 @@ export function seatOf({ chairs }: RoomState, member: Member): Seat | null {
   return null;
 }
 
-/** What somebody's place shows them of a game; null for whoever only watches. */
+/** The member's current sight of the game. Null for a watcher. */
 export function sightOf(room: RoomState, member: Member): Sight | null {
   return seatOf(room, member) ?? room.partners.get(member) ?? (room.red === member ? 'red' : null);
 }
 
-/** What somebody has seen of the game that is on, or was on last. */
+/** The sight that a member has had in the current or last game. */
 export function heldBy({ held, members }: RoomState, member: Member): Sight | null {
   return held.get(members.get(member) ?? '') ?? null;
 }
 
-/** The same of everyone who is in the room. */
+/** `heldBy` for every member of the room. */
 export function sightsIn(room: RoomState): ReadonlyMap<Member, Sight> {
   return new Map(
     [...room.members.keys()].flatMap((member) => {
@@ -97,13 +97,13 @@ export function sightsIn(room: RoomState): ReadonlyMap<Member, Sight> {
   );
 }
 
-/** Whose token has this hash. */
+/** The member whose token has this hash. */
 export function memberWith({ members }: RoomState, tokenHash: string): Member | null {
   for (const [member, hash] of members) if (hash === tokenHash) return member;
   return null;
 }
 
-/** Whether people come in by themselves. During a game they could read what a bot's seat knows, under a second name. */
+/** Whether people may join without approval. During a game, a player could read a bot's seat under a second name. */
 export function isOpen({ phase, guarded }: RoomState): boolean {
   return phase !== 'playing' && !guarded;
 }
@@ -133,7 +133,7 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
     }
     case 'rekeyed': {
       const before = room.members.get(event.member);
-      // What this member has seen of the game, it has seen with the new secret as well.
+      // The member's `held` entry moves to the new token.
       const held = new Map([...room.held].map(([token, sight]) => [token === before ? event.token : token, sight]));
       return { ...room, members: new Map(room.members).set(event.member, event.token), held };
     }
@@ -188,14 +188,14 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
   }
 }
 
-/** Seats of armies that are gone are gone; who sat there stands. */
+/** Drops the seats of removed armies. Their players no longer have a seat. */
 function chairsFor({ armies }: RoomSettings, before: ReadonlyMap<Seat, Chair>): Map<Seat, Chair> {
   return new Map(seatsOf(armies).map((seat) => [seat, before.get(seat) ?? FREE]));
 }
 
-/** The room, with this member on no seat, nor beside one. */
+/** The room with this member removed from any seat, as player or partner. */
 function withoutSeat(room: RoomState, member: Member): RoomState {
-  // During a game a seat that is left would stand still; a bot keeps it going.
+  // During a game, a bot takes over a vacated seat, so that the game does not stall.
   const left: Chair = room.phase === 'playing' ? { member: null, bot: true } : FREE;
   return {
     ...room,
@@ -210,7 +210,7 @@ function heldNow({ held, members, phase }: RoomState, member: Member, sight: Sig
   return phase === 'playing' && token !== undefined ? new Map(held).set(token, sight) : held;
 }
 
-/** A host who stands up sees everything from then on: no seat is its own any more. */
+/** A host who stands up during a game sees everything, and so cannot return to the seat. */
 function heldAfter({ held, members, phase, host }: RoomState, member: Member): RoomState['held'] {
   const token = members.get(member);
   return phase === 'playing' && member === host ? new Map([...held].filter(([other]) => other !== token)) : held;

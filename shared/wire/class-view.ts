@@ -1,4 +1,4 @@
-/** A class as its instructor, or one of its students, sees it. Built from nothing, like a room's view. */
+/** A class as its instructor or a student sees it. Like a room's view, it contains only the fields listed here. */
 import type { Person } from '../class/assignments.ts';
 import type { RosterEntry } from '../class/roster.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
@@ -10,16 +10,16 @@ import type { RuleId } from '../paxos/rules.ts';
 import type { Seat } from '../paxos/seats.ts';
 import type { ClassSettings, Guess, SeatPlace, Student, GroundTruth } from '../class/events.ts';
 
-/** What a class's code alone shows. */
+/** The information available to anyone who has the class's code. */
 export interface ClassCard {
   readonly code: string;
   readonly locked: boolean;
 }
 
-/** `away`: nobody has the class open in their name; `gone`: for longer than five minutes. */
+/** `away`: the student does not have the class open. `gone`: away for more than five minutes. */
 export type Whereabouts = 'here' | 'away' | 'gone';
 
-/** The referee objects to what a player tries, again and again. */
+/** The referee repeatedly objects to a player's acts. */
 export interface StuckOn {
   readonly session: string;
   readonly rule: RuleId;
@@ -29,15 +29,15 @@ export interface StuckOn {
 
 export interface StudentOfClass {
   readonly student: Student;
-  /** Null once it is forgotten. */
+  /** Null once the name is deleted. */
   readonly name: string | null;
   readonly place: SeatPlace | null;
   readonly is: Whereabouts;
-  /** For how long, in seconds, as this was sent; 0 for whoever is here. */
+  /** Seconds away when this view was sent. 0 if the student is here. */
   readonly awayFor: number;
   /** On the roster, where there is one. */
   readonly listed: boolean;
-  /** As this student's page says; missing for whoever gets on. */
+  /** Reported by the student's page. Missing if the student is not stuck. */
   readonly stuck?: StuckOn;
 }
 
@@ -45,11 +45,11 @@ export interface PlayedGame {
   readonly round: number;
   readonly room: string;
   readonly session: string;
-  /** When it was begun, in milliseconds since 1970; null where nobody wrote that down. */
+  /** The start time in milliseconds since 1970. Null if it was not recorded. */
   readonly at: number | null;
-  /** The id of the lesson that it was played for. */
+  /** The id of the game's lesson. */
   readonly lesson: string | null;
-  /** It was as old as games get, and is deleted. */
+  /** The game was deleted because its retention period ended. */
   readonly gone: boolean;
   /** The number of the assignment, for games that were attempts at one. */
   readonly assignment?: number;
@@ -60,14 +60,14 @@ export interface AssignmentCard {
   readonly assignment: number;
   readonly title: string | null;
   readonly lesson: LessonForPlayers;
-  /** As whom it may be played. */
+  /** The roles that a player may choose. */
   readonly seats: Lesson['seats'];
-  /** Milliseconds since 1970; null: as long as the instructor likes. */
+  /** The deadline in milliseconds since 1970. Null: no deadline. */
   readonly until: number | null;
   readonly open: boolean;
 }
 
-/** At the desk. What came of its attempts is had by the request `results`. */
+/** An assignment on the instructor's dashboard. The `results` request returns its attempts. */
 export interface AssignmentView {
   readonly assignment: number;
   readonly title: string | null;
@@ -83,15 +83,15 @@ export interface AssignmentView {
 /** One attempt, for the instructor. */
 export interface AttemptView {
   readonly person: Person;
-  /** Null once it is forgotten. */
+  /** Null once the name is deleted. */
   readonly name: string | null;
-  /** Which one of this person's. */
+  /** The number of this attempt among the person's attempts. */
   readonly number: number;
   readonly role: Role;
   readonly room: string;
   /** Null until its game has begun. */
   readonly session: string | null;
-  /** Its record is there. */
+  /** The game's record is still stored. */
   readonly kept: boolean;
   /** Milliseconds since 1970. */
   readonly begun: number;
@@ -99,28 +99,28 @@ export interface AttemptView {
   readonly result: Result | null;
 }
 
-/** Somebody says that they are this student, and have lost their place: another browser, or another phone. */
+/** A request to rejoin as this student, for example from another browser or phone. */
 export interface ClaimView {
-  /** It counts up: what is answered is the claim that was seen, not one that somebody has made since. */
+  /** An increasing id. An answer applies to the claim that the instructor saw, never to a newer one. */
   readonly claim: number;
   readonly student: Student;
-  /** For how long they have been waiting, in seconds, as this was sent. */
+  /** Seconds waited when this view was sent. */
   readonly since: number;
 }
 
-/** What is deleted when nobody does it, each after so many days. */
+/** Retention periods for automatic deletion, in days. */
 export interface Keeping {
-  /** What the instructor has chosen; null for what the server does by itself. */
+  /** The instructor's choice. Null: the server's default. */
   readonly chosen: number | null;
-  /** Games that are over, after their end. */
+  /** For finished games, counted from their end. */
   readonly over: number;
-  /** The same where nothing is chosen. */
+  /** The value of `over` if the instructor has not chosen. */
   readonly byItself: number;
-  /** The server keeps none for longer, whatever is chosen. */
+  /** The server's maximum, regardless of the instructor's choice. */
   readonly most: number;
-  /** Games that are not, since somebody has last gone on with them. */
+  /** For unfinished games, counted from their last activity. */
   readonly unfinished: number;
-  /** The class, with its rooms and names, since it was last used; not before its games. */
+  /** For the class with its rooms and names, counted from its last use. It is never deleted before its games. */
   readonly whole: number;
 }
 
@@ -128,35 +128,35 @@ export interface AskView {
   /** Counted from 1. */
   readonly ask: number;
   readonly rooms: readonly string[];
-  /** The class has it before it. */
+  /** The question is active. */
   readonly on: boolean;
-  /** Nobody answers any more: the last orders are given, and then the class sees the answers. */
+  /** No more answers are accepted. The last orders are given, and then the class sees the answers. */
   readonly closed: boolean;
   /** The class sees the answers. */
   readonly shown: boolean;
-  /** Who was asked, and where; `seat` is null for whoever reads no letters. */
+  /** The students asked, with their room and seat. `seat` is null for a student who reads no letters. */
   readonly asked: readonly { readonly student: Student; readonly room: string; readonly seat: Seat | null }[];
   readonly guesses: readonly { readonly student: Student; readonly guess: Guess }[];
-  /** By room; as time was stopped. */
+  /** The ground truth at the pause, by room. */
   readonly truths: Readonly<Record<string, GroundTruth>>;
 }
 
 /** Where the class is in its plan. */
 export interface PlanView {
   readonly steps: readonly PlanStep[];
-  /** A place in `steps`. */
+  /** The index of the current step in `steps`. */
   readonly at: number;
-  /** For how long, in milliseconds, as this was sent; null before the first step is taken. */
+  /** Milliseconds in this step when the view was sent. Null before the first step is taken. */
   readonly elapsed: number | null;
   /** The round that is played at this step. */
   readonly round: number;
   /** What the wall shows. */
   readonly scene: WallScene;
-  /** The instructor holds it there, until the next step. */
+  /** The instructor holds this scene until the next step. */
   readonly held: boolean;
 }
 
-/** The instructor's. The rooms themselves are entered one by one, with the instructor's token: it is the host of each. */
+/** The instructor's view. The instructor hosts every room, and enters each one separately with the same token. */
 export interface DeskView {
   readonly role: 'instructor';
   readonly code: string;
@@ -164,24 +164,24 @@ export interface DeskView {
   readonly locked: boolean;
   readonly settings: ClassSettings;
   readonly students: readonly StudentOfClass[];
-  /** Who waits to be let back in, one for each student at most; the oldest first. */
+  /** Pending requests to rejoin, oldest first. Each student has at most one. */
   readonly claims: readonly ClaimView[];
   /** Codes, in order of opening. */
   readonly rooms: readonly string[];
-  /** Those of them whose logs cannot be read. */
+  /** The rooms whose logs cannot be read. */
   readonly unreadable: readonly string[];
   readonly played: readonly PlayedGame[];
-  /** Its own; each is had by the request `lesson`. */
+  /** The class's own lessons. The `lesson` request returns one in full. */
   readonly lessons: readonly Pick<Lesson, 'id' | 'title'>[];
   readonly assignments: readonly AssignmentView[];
   readonly keeping: Keeping;
   readonly asks: readonly AskView[];
   readonly plan: PlanView;
-  /** As it was handed in; empty where there is none. */
+  /** The roster as submitted. Empty if there is none. */
   readonly roster: readonly RosterEntry[];
-  /** Whoever is not on the roster stays out. */
+  /** Only students on the roster are admitted. */
   readonly rosterOnly: boolean;
-  /** A passphrase was set: a lost link can be had again. */
+  /** A passphrase was set, so a lost link can be recovered. */
   readonly recoverable: boolean;
   /**
    * The server's addresses in its network, without scheme and port. Empty unless the instructor sits at the server
@@ -191,13 +191,13 @@ export interface DeskView {
   readonly stalled: boolean;
 }
 
-/** How many of those asked have answered what. */
+/** Counts of the answers to a question. */
 export interface Tally {
   readonly asked: number;
   readonly answered: number;
   readonly chosen: number;
   readonly open: number;
-  /** Who said that they cannot tell. */
+  /** How many answered "cannot tell". */
   readonly unsure: { readonly chosen: number; readonly open: number };
   /** How many named this time as the chosen one. */
   readonly values: Readonly<Record<string, number>>;
@@ -206,14 +206,14 @@ export interface Tally {
 export interface StudentAsk {
   readonly ask: number;
   readonly on: boolean;
-  /** Time goes on, and nobody answers any more. */
+  /** The game has resumed, and no more answers are accepted. */
   readonly closed: boolean;
   readonly armies: number;
-  /** Whose letters this student had read; null for whoever reads none. */
+  /** The seat whose letters this student had read. Null for a student who reads no letters. */
   readonly seat: Seat | null;
-  /** What this student has answered; it may be answered anew while it is asked. */
+  /** This student's answer. The student may change it while the question is open. */
   readonly guess: Guess | null;
-  /** Once the class is shown: what was true in this student's room, and what the class said. */
+  /** The ground truth of this student's room and the class's answers. Null until they are shown. */
   readonly outcome: { readonly truth: GroundTruth; readonly tally: Tally } | null;
 }
 
@@ -227,7 +227,7 @@ export interface StudentView {
   readonly more: boolean;
   /** Null while the student waits. Its room is entered with the same token. */
   readonly place: SeatPlace | null;
-  /** Which of the class's rooms it is, counted from 1, as the wall calls it; null while the student waits. */
+  /** The room's number on the wall, counted from 1. Null while the student waits. */
   readonly roomNumber: number | null;
   /** How many wait for a seat, this student included. */
   readonly waiting: number;

@@ -1,4 +1,4 @@
-/** A debrief that is led: one cursor for everybody, in a game that is over. It stands in no log. */
+/** A presented debrief: everybody shares one cursor in a finished game. The cursor is not written to any log. */
 import type { GroundTruth } from '../class/events.ts';
 import type { GradeCounts } from '../class/grade-guess.ts';
 import type { Seat } from '../paxos/seats.ts';
@@ -10,7 +10,7 @@ export interface DebriefCursor {
   readonly seq: number;
   /** Game time in milliseconds: between two events. */
   readonly at: number;
-  /** Whose eyes it is seen with. */
+  /** The perspective: everything, or one seat's view. */
   readonly eyes: 'all' | Seat;
 }
 
@@ -22,26 +22,26 @@ export const BEGINNING: DebriefPlace = { seq: 0, at: 0 };
 export const STANCES = ['follows', 'wanders', 'away'] as const;
 export type Stance = (typeof STANCES)[number];
 
-/** People, not tabs; whoever leads is not among them. */
+/** Counts people, not tabs. The presenter is not counted. */
 export interface Followers {
   readonly follow: number;
   readonly wander: number;
 }
 
-/** What was asked in this game while time stood still: what was said, and what was true. */
+/** A question asked during a pause in this game, with the answers and the ground truth. */
 export interface DebriefAsk extends GradeCounts {
   /** Counted from 1, in the class. */
   readonly ask: number;
-  /** After which event of the game. */
+  /** The game's last event before the question. */
   readonly seq: number;
   readonly truth: GroundTruth;
   readonly tally: Tally;
 }
 
-/** `room`: whom the cursor leads; null for the class. */
+/** `room`: the room that the cursor applies to. Null for the whole class. */
 export interface DebriefFrame {
   readonly room: string | null;
-  /** Null: nobody leads any more. */
+  /** Null: the presentation has ended. */
   readonly cursor: DebriefCursor | null;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Validates a record that is to be played on. Every event must be one that this wire could have carried. Unknown fields
- * are dropped, and missing ones in the header get defaults.
+ * Validates a record from which a new game continues. Every event must be one that this wire could have carried.
+ * Unknown fields are dropped, and missing header fields get defaults.
  */
 import * as v from 'valibot';
 import type { GameEvent } from '../game/events.ts';
@@ -13,14 +13,14 @@ import { letterId, rawName, SETTINGS, token } from './schemas.ts';
 /** The request to fork a game: its record up to the moment from which the new game continues. */
 export const FORK = v.strictObject({
   name: rawName,
-  /** The host's in the new game; without one it watches. */
+  /** The host's seat in the new game. Null: the host watches. */
   seat: v.nullable(seat),
-  /** Of the host's place. Asked with again, because the answer was lost, it is the same room. */
+  /** The host's token. A retry with the same token after a lost response returns the same room. */
   token,
   text: v.string(),
 });
 
-/** Game time, in milliseconds; more than thirty years are no game. */
+/** Game time in milliseconds, limited to about thirty years. */
 const moment = v.pipe(v.number(), v.minValue(0), v.maxValue(1e12), v.transform(Math.round));
 const stamp = { seq: number, at: moment };
 const copy = v.optional(numberOrNone, 1);
@@ -59,7 +59,10 @@ const event = v.variant('type', [
   v.object({ ...stamp, type: v.literal('seated'), seat, player: v.nullable(v.string()), bot: v.boolean() }),
 ]);
 
-/** Plain, whatever the record said beside it; null where it cannot be played on. Who may do what was checked before. */
+/**
+ * Returns the event without unknown fields, or null if it is not playable. Each seat's permissions were checked
+ * earlier.
+ */
 export function playableEvent(given: unknown): GameEvent | null {
   const parsed = v.safeParse(event, given);
   return parsed.success ? (parsed.output as GameEvent) : null;

@@ -4,45 +4,45 @@ import type { RefusalCode } from '../game/refusal.ts';
 import type { RoomRefusal } from '../room/commands.ts';
 
 export type WireRefusal =
-  /** The request has not the form that this version of the wire asks for; `at` names the field. */
+  /** The request does not match the schema of this wire version. `at` names the field. */
   | 'bad-request'
   /** No such request. */
   | 'unknown-request'
-  /** The request came without a function to answer it with. */
+  /** The request has no acknowledgement callback. */
   | 'no-answer'
   /** This socket has entered no room yet. */
   | 'not-entered'
   /** No room has this code. */
   | 'unknown-room'
-  /** The token opens no place in this room. */
+  /** The token belongs to no member of this room. */
   | 'bad-token'
   /** A name needs at least one letter or digit, and at most 60 characters. */
   | 'bad-name'
   /** Somebody in the room has this name. */
   | 'name-taken'
-  /** While a game is on, and once the host has removed somebody, only the host lets people in: `claim` asks for it. */
+  /** Joining needs the host's approval during a game, and after the host has removed somebody. `claim` requests it. */
   | 'ask-host'
-  /** Faster than a person can; try again in `seconds`. */
+  /** Requests came faster than a person can act. Retry in `seconds`. */
   | 'too-fast'
-  /** The logs of this room or class have all that they may have. What is in them can still be read. */
+  /** The logs of this room or class have reached their size limit. They can still be read. */
   | 'log-full'
-  /** Too much was opened, or too many come in at once; try again in `seconds`. */
+  /** Too many rooms or classes were opened, or too many people are joining at once. Retry in `seconds`. */
   | 'too-many'
   /** The server cannot write at the moment: nothing was done, send it again. */
   | 'store-down'
-  /** What the server has kept of this is damaged, and is not believed. All else goes on. */
+  /** The stored data for this request is damaged and is not trusted. Everything else keeps working. */
   | 'damaged'
   /** The room was taken over elsewhere: enter it again, then send again. */
   | 'moved'
-  /** The game that this was meant for is not on. */
+  /** The game that the request targets is not running. */
   | 'no-game'
-  /** Only whoever sits on a seat may act for it. */
+  /** Only a seat's player may act for it. */
   | 'no-seat'
-  /** Whoever looks over a shoulder does not write. */
+  /** A partner can see a seat's log but cannot act. */
   | 'partner-writes'
-  /** A bot keeps this seat; take it back first. */
+  /** A bot plays this seat. Take the seat back first. */
   | 'bot-plays'
-  /** The record is the host's until it is released, and there is none before the end. */
+  /** Only the host may have the record until it is released. There is no record before the game ends. */
   | 'record-closed'
   /** No class has this code. */
   | 'unknown-class'
@@ -50,7 +50,7 @@ export type WireRefusal =
   | 'not-instructor'
   /** Only a student may. */
   | 'not-student'
-  /** This server lets only those open a class who know its password. */
+  /** This server requires its password to open a class. */
   | 'wrong-password'
   /** The passphrase is not the one that was set when the class was opened. */
   | 'wrong-passphrase'
@@ -60,21 +60,21 @@ export type WireRefusal =
   | 'not-on-roster'
   /** No such game was played in this class. */
   | 'unknown-session'
-  /** Nobody leads a debrief here at the moment. */
+  /** Nobody is presenting a debrief here. */
   | 'not-led'
   /** The text is not a session record. `line` is the first faulty line, and `reason` says why. */
   | 'not-a-record'
-  /** The record can be judged, but not played on. `line` holds something that no player could have sent. */
+  /** The record can be judged, but not continued. `line` holds something that no player could have sent. */
   | 'not-playable'
   /** The request comes from a page of another origin. */
   | 'foreign-page'
   /** More than `bytes` at once. */
   | 'too-large'
-  /** No link to a replay that this server has made: cut short, changed, or made with another key. */
+  /** The replay link is invalid: truncated, changed, or made with another key. */
   | 'bad-link'
-  /** The link was right, and is too old. */
+  /** The link is valid but has expired. */
   | 'link-expired'
-  /** The game that is to be shared, or was, is not kept here any more. */
+  /** The game of this link or share request is no longer stored. */
   | 'session-gone'
   | ClassRefusal
   | RoomRefusal
@@ -90,5 +90,5 @@ export function refused(code: WireRefusal, params: Refused['params'] = {}): Refu
   return { ok: false, code, params };
 }
 
-/** Codes after which the same command may be sent again as it is, and should be. */
+/** After these codes, the client should retry the same command unchanged. */
 export const RETRY: ReadonlySet<WireRefusal> = new Set(['store-down', 'moved', 'too-fast', 'not-entered']);

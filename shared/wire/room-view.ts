@@ -1,4 +1,4 @@
-/** A room as one of its members sees it. Built from nothing: what is not listed here stays on the server. */
+/** A room as one of its members sees it. Any field that is not listed here stays on the server. */
 import type { Parent, PlayerHeader } from '../game/header.ts';
 import type { Cue } from '../game/script.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
@@ -11,13 +11,13 @@ import type { Phase } from '../room/state.ts';
 export interface SeatView {
   readonly seat: Seat;
   readonly member: Member | null;
-  /** Of whoever sits there; null where nobody does, and once a name is forgotten. */
+  /** The player's name. Null if the seat has no player or the name was deleted. */
   readonly name: string | null;
   /** A bot acts for this seat. */
   readonly bot: boolean;
-  /** Whoever sits there has this room open. */
+  /** The seat's player has this room open. */
   readonly here: boolean;
-  /** Those who look over their shoulder. */
+  /** The members who share this seat and see its log. */
   readonly partners: readonly WatcherView[];
 }
 
@@ -27,11 +27,11 @@ export interface WatcherView {
   readonly here: boolean;
 }
 
-/** Somebody at the door of a room. */
+/** A request for admission to a room. */
 export interface KnockView {
   readonly claim: number;
   readonly name: string | null;
-  /** Whose place they say is theirs; null for somebody new. */
+  /** The member that the requester claims to be. Null for a new person. */
   readonly member: Member | null;
 }
 
@@ -39,15 +39,15 @@ export interface You {
   readonly member: Member;
   readonly name: string | null;
   readonly host: boolean;
-  /** Whose log this member's is; a partner's is that of the seat beside which it sits. */
+  /** The seat whose log this member sees. For a partner, it is the shared seat. */
   readonly seat: Seat | null;
   /**
    * What this member may do. A partner sees a seat's log but does not write. `instructor` is the host without a seat.
    */
   readonly role: 'player' | 'partner' | 'red' | 'spectator' | 'instructor';
-  /** What the lesson wants of this member's seat. */
+  /** The lesson's script for this member's seat. */
   readonly part: PartView | null;
-  /** How many tabs or devices have this place open. */
+  /** The number of tabs or devices that are connected as this member. */
   readonly tabs: number;
 }
 
@@ -58,14 +58,14 @@ export interface PartView {
   readonly due: boolean;
   /** After the last scripted act it does nothing more. */
   readonly rests: boolean;
-  /** The rule that whoever plays this seat is to break; nobody else knows of it. */
+  /** The rule that this seat's player is told to break. The other players do not know it. */
   readonly breaks: RuleId | null;
 }
 
-/** A lesson as the members of a room see it: the one that it is set to. */
+/** The room's configured lesson, as its members see it. */
 export interface LessonView {
   readonly id: string;
-  /** Null for those that come with the game: who has its id has them. */
+  /** Null for built-in lessons, because the client finds them by id. */
   readonly own: LessonForPlayers | null;
   /** The lesson of the game that is on or over. After a game the next lesson may be another one. */
   readonly played: string | null;
@@ -76,14 +76,14 @@ export interface LessonView {
 export interface GameView {
   readonly session: string;
   readonly header: PlayerHeader;
-  /** Game time as this was sent, in milliseconds; it goes on while `running`. */
+  /** The game time when this view was sent, in milliseconds. It advances while `running`. */
   readonly now: number;
   readonly running: boolean;
-  /** How many times as fast as the clock it goes then. */
+  /** The speed of game time relative to real time. */
   readonly speed: number;
 }
 
-/** What a code alone shows: enough to choose a seat. */
+/** The information available to anyone who has the room's code. It is enough to choose a seat. */
 export interface RoomCard {
   readonly code: string;
   readonly phase: Phase;
@@ -93,19 +93,19 @@ export interface RoomCard {
 
 export interface RoomView {
   readonly code: string;
-  /** The code of the class that seats this room; null where everyone seats themselves. */
+  /** The code of the class that assigns this room's seats. Null if members choose their own seats. */
   readonly class: string | null;
   /** The number of the assignment of that class that somebody plays alone here; null in other rooms. */
   readonly attempt: number | null;
   readonly phase: Phase;
   readonly armies: number;
-  /** Only the host sees what awaits messengers. */
+  /** Only the host gets the settings, because they reveal what will happen to messengers. */
   readonly settings: RoomSettings | null;
   /** The server's addresses in its network, without scheme and port. Only a host at the server itself gets them. */
   readonly lan: readonly string[] | null;
   readonly host: Member;
   readonly seats: readonly SeatView[];
-  /** Whoever commands the red army. */
+  /** The commander of the red army. */
   readonly red: WatcherView | null;
   /** Everyone else. */
   readonly watchers: readonly WatcherView[];
@@ -113,13 +113,13 @@ export interface RoomView {
   /** The game that is on, or was on last. */
   readonly game: GameView | null;
   readonly lesson: LessonView | null;
-  /** What its game goes on with; null where it began anew. */
+  /** The game that this one was forked from. Null if it is not a fork. */
   readonly fork: Parent | null;
-  /** Time stands still for a question of the class, and goes on with it. */
+  /** The game is paused for a question of the class. It resumes when the question ends. */
   readonly frozen: boolean;
-  /** The server cannot write at the moment: nothing is lost, nothing goes on. */
+  /** The server cannot write at the moment. Nothing is lost, but the room makes no progress. */
   readonly stalled: boolean;
-  /** Who waits to be let in, as far as this member may answer them; the oldest first. */
+  /** The pending admission requests that this member may answer, oldest first. */
   readonly claims: readonly KnockView[];
   /** This member may have the record of the last game. */
   readonly record: boolean;

@@ -1,6 +1,6 @@
 /**
- * Links to a replay, which are made and opened by plain requests. Who makes one has a token for the game's room or
- * class. Who opens one has only the link.
+ * Replay links, created and opened by plain HTTP requests. Creating a link needs a token for the game's room or class.
+ * Opening it needs only the link.
  */
 import * as v from 'valibot';
 import type { PlayerHeader } from '../game/header.ts';
@@ -16,11 +16,11 @@ export type ShareDays = (typeof SHARE_DAYS)[number];
 const asking = { code, token, session };
 
 export const SHARES = {
-  /** What this place may share of the game. */
+  /** Asks which parts of the game this token may share. */
   'shares/offer': v.strictObject(asking),
-  /** A link to what this seat saw, or with null to everything. */
+  /** Creates a link to this seat's view. With a null seat, the link shows everything. */
   shares: v.strictObject({ ...asking, seat: v.nullable(seat), days: v.picklist(SHARE_DAYS) }),
-  /** What a link leads to. However wrong it is, the answer is the same. */
+  /** Opens a link. All invalid links get the same response. */
   shared: v.strictObject({ link: v.string() }),
 } as const;
 
@@ -29,9 +29,9 @@ export type ShareRequests = { readonly [Name in keyof typeof SHARES]: v.InferOut
 export interface Offer {
   /** The whole record. */
   readonly everything: boolean;
-  /** Whose view. */
+  /** The seats whose views may be shared. */
   readonly seats: readonly Seat[];
-  /** For how long. */
+  /** The allowed lifetimes of the link. */
   readonly days: readonly ShareDays[];
 }
 
@@ -41,14 +41,14 @@ export interface Link {
   readonly until: number;
 }
 
-/** One seat's own log, event for event what it was sent while it was played. */
+/** One seat's own log: exactly the events that the seat received during the game. */
 export interface SharedLog {
   readonly header: PlayerHeader;
   readonly seat: Seat;
   readonly events: readonly PlayerEvent[];
 }
 
-/** A whole record, with seats in place of those who sat there; or what one of them saw. */
+/** Either a whole record with players replaced by their seats, or one seat's log. */
 export type Shared = { readonly until: number } & ({ readonly text: string } | { readonly log: SharedLog });
 
 export interface ShareAnswers {

@@ -1,6 +1,6 @@
 /**
- * The wire: every event of Socket.IO that passes between a browser and the server. Requests go up and each is answered
- * through its acknowledgement; frames come down. docs/protocol.md tells it to strangers.
+ * The wire protocol: every Socket.IO event between a browser and the server. The client sends requests, and each gets
+ * its response through an acknowledgement. The server pushes frames. See docs/protocol.md.
  */
 import type { ViewEvent } from '../game/redact.ts';
 import type { RuleBreak } from '../class/violations-by-person.ts';
@@ -17,8 +17,8 @@ import type { RoomCard, RoomView } from './room-view.ts';
 import type { RequestName, Requests } from './schemas.ts';
 
 /**
- * Goes with the handshake as `auth.version`. One more whenever a request gains something: an older server would refuse that. Pages of
- * the oldest version are still served. All others are refused with `old-version`.
+ * Sent in the handshake as `auth.version`. Increment it whenever a request is extended, because an older server would
+ * refuse that request. Pages back to the oldest version are served. All others are refused with `old-version`.
  */
 export const WIRE_VERSION = 1;
 export const OLDEST_WIRE_VERSION = 1;
@@ -39,10 +39,10 @@ export interface VerdictFrame {
   readonly extent: Extent;
 }
 
-/** By a member's pseudonym in a room: the student's in the class. */
+/** Maps a member's pseudonym in a room to the student's pseudonym in the class. */
 export type Players = Readonly<Record<Member, Student>>;
 
-/** `moved`: enter again. `elsewhere`: another browser was let in to this place. */
+/** `moved`: the client must enter again. `elsewhere`: another browser took over this membership. */
 export type OutReason = 'removed' | 'moved' | 'elsewhere';
 
 interface Data {
@@ -50,20 +50,20 @@ interface Data {
   /** A code is a room's or a class's. `home`: the code of the room's class, or the same one. */
   readonly look: ({ readonly room: RoomCard } | { readonly class: ClassCard }) & { readonly home: string };
   readonly join: { readonly code: string; readonly token: string };
-  /** `led`: only while somebody leads a debrief. */
+  /** `led` is present only while somebody presents a debrief. */
   readonly enter: {
     readonly room: RoomView;
     readonly log: LogFrame | null;
     readonly verdict: VerdictFrame | null;
     readonly led?: DebriefCursor;
   };
-  /** What this viewer's log gained with the act, and before it, where that was not sent yet. */
+  /** The events that the act added to this viewer's log, and any earlier ones not yet sent. */
   readonly act: { readonly log: LogFrame | null };
   readonly arrange: object;
   readonly record: { readonly name: string; readonly text: string };
   readonly openClass: { readonly code: string; readonly token: string };
   readonly attend: { readonly code: string; readonly token: string };
-  /** `in`: the token is that of your place in the class now. */
+  /** `in`: the token is now valid for this student in the class. */
   readonly claim: { readonly in: boolean };
   readonly answerClaim: object;
   readonly enterClass: { readonly class: ClassView; readonly led?: DebriefCursor };
@@ -78,9 +78,9 @@ interface Data {
   readonly session: {
     readonly text: string;
     readonly verdict: VerdictFrame | null;
-    /** When, in milliseconds since 1970; null while it is not over. */
+    /** The end time in milliseconds since 1970. Null until the game is over. */
     readonly ended: number | null;
-    /** Which students stand behind the pseudonyms that the record has; old classes do not know of all. */
+    /** Maps the record's pseudonyms to students. It may be incomplete for old classes. */
     readonly players: Players;
   };
   /** By session; by pseudonyms of the class. A game that is not over, deleted or not of this class is left out. */
@@ -89,7 +89,7 @@ interface Data {
   readonly deeds: { readonly games: Readonly<Record<string, readonly StudentActivity[] | null>> };
   readonly lesson: { readonly lesson: Lesson };
   readonly assignment: { readonly assignment: AssignmentCard };
-  /** The room's. */
+  /** `code` and `token` are for the attempt's room. */
   readonly attempt: { readonly code: string; readonly token: string; readonly number: number };
   readonly results: { readonly attempts: readonly AttemptView[] };
   readonly deleteSession: object;
@@ -99,7 +99,7 @@ interface Data {
 }
 
 export type Answer<Name extends RequestName> = ({ readonly ok: true } & Data[Name]) | Refused;
-/** A refused act may bring news along as well. */
+/** The response to a refused act may also carry new log events. */
 export type Answered<Name extends RequestName> = (answer: Answer<Name>) => void;
 
 export type ClientToServer = {
@@ -116,15 +116,15 @@ export interface ServerToClient {
     readonly code: WireRefusal;
     readonly params: Refused['params'];
   }) => void;
-  /** This socket has no place in the room any more: it was removed, or has to enter again. */
+  /** This socket is no longer in the room. It was removed, or must enter again. */
   readonly out: (reason: OutReason, room: string) => void;
   readonly class: (view: ClassView) => void;
-  /** This socket has no place in the class any more, like `out`. */
+  /** This socket is no longer in the class. See `out`. */
   readonly outOfClass: (reason: OutReason) => void;
   /** The instructor asks this student to go on. */
   readonly nudged: () => void;
-  /** Where the debrief stands that is led here. */
+  /** The presenter's current position in the debrief. */
   readonly led: (frame: DebriefFrame) => void;
-  /** Only to whoever leads. */
+  /** Sent only to the presenter. */
   readonly followers: (frame: FollowersFrame) => void;
 }

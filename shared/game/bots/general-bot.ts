@@ -1,4 +1,4 @@
-/** An honest general: answers every request once and rightly, and attacks when it is told to. */
+/** An honest general. It answers every request once and correctly, and attacks when it is told to. */
 import { firstKnownAt } from '../../paxos/knowledge.ts';
 import { isRequest, type Request } from '../../paxos/letters.ts';
 import type { PlayerCommand } from '../commands.ts';

@@ -10,15 +10,15 @@ import type { PlayerCommand } from '../commands.ts';
 import type { PlayerView } from '../view.ts';
 
 export interface OfficerTemper {
-  /** The time it proposes where it is free to. */
+  /** The time that it proposes if no promise reports a value. */
   readonly wish: string;
-  /** Milliseconds of game time without a way forward before it tries a higher number. Unequal ones end a duel. */
+  /** Milliseconds of game time without progress before it tries a higher number. Unequal values end a proposer duel. */
   readonly patience: number;
   /** The highest number that it used before the game. */
   readonly used?: number;
   /** Proposes its wish, whatever the promises report. */
   readonly stubborn?: boolean;
-  /** Waits for one promise, and for no quorum. */
+  /** Waits for only one promise instead of a quorum. */
   readonly hasty?: boolean;
 }
 
@@ -41,7 +41,7 @@ export function officerBot(view: PlayerView, temper: OfficerTemper, now: number)
   }
   if (n > 0 && now - view.lastSentAt < patience) return null;
   const next = nextNumber(view, used);
-  // Somebody may have used up the numbers; then there is nothing left to try.
+  // The ballot numbers may be exhausted. Then there is nothing left to try.
   return Number.isSafeInteger(next) ? { type: 'prepare', to: generals, n: next } : null;
 }
 
@@ -55,7 +55,7 @@ function nextNumber({ seat, header, proposer, highestSeen }: PlayerView, used: n
 function settle(view: PlayerView, value: string): PlayerCommand | null {
   const { header, seat, knowledge, claims, sent } = view;
   const quorum = quorumOf(header.armies);
-  // Whoever held the seat before may have claimed or announced what was not so.
+  // An earlier player in this seat may have made a false claim or announcement.
   if (!claims.some((claim) => claim.value === value && canProve(knowledge, claim, quorum))) {
     const n =
       [...knowledge.evidence.keys()].find((number) => countIn(knowledge.evidence, { n: number, value }) >= quorum) ?? 0;
@@ -67,7 +67,7 @@ function settle(view: PlayerView, value: string): PlayerCommand | null {
   return view.order === undefined ? { type: 'order', value } : null;
 }
 
-/** With every letter that speaks for it. */
+/** Builds a claim, with every received letter that supports it as evidence. */
 export function claimOf({ received }: PlayerView, n: number, value: string): PlayerCommand {
   const evidence = [...received.values()]
     .map(({ letter }) => letter)

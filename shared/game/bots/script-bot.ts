@@ -1,6 +1,6 @@
 /**
- * A bot that follows a lesson's script. Between scripted acts it plays like any bot, or errs as its temper says. It
- * sees only its seat's redacted log; the caller, who sees more, tells when a scripted act is due.
+ * A bot that follows a lesson's script. Between scripted acts it plays like any bot, or makes the mistakes of its
+ * temper. It sees only its seat's redacted log. The caller sees more and decides when a scripted act is due.
  */
 import { dutifulAnswer } from '../../paxos/answer.ts';
 import { dutyByNotebook } from '../../paxos/acceptor-state.ts';
@@ -21,12 +21,12 @@ export function stageBot(view: PlayerView, part: Part, temper: OfficerTemper, no
   if (cue !== null && cue.do.type !== 'answer') {
     const command = commandFor(view, cue.do);
     if (isInTheStory(view, part, command)) return command;
-    // The game has gone another way than the story; whoever is honest goes that way, too.
+    // The game has diverged from the script, so the bot plays honestly instead.
     return honestBot(view, temper, now);
   }
   if (isOver(part) && part.plan.then === 'rest') return null;
   if (isAcceptor(view.seat)) return generalOnStage(view, part);
-  // What comes next is in its part; until then it waits.
+  // The bot waits until its next scripted act is due.
   if (!isOver(part) && !waitsInVain(part, temper, now)) return null;
   const { temper: errs } = part.plan;
   if (errs === 'echo') return echo(view, temper.wish);
@@ -36,7 +36,7 @@ export function stageBot(view: PlayerView, part: Part, temper: OfficerTemper, no
 /** A bot without a part, or one that has left it. */
 export function honestBot(view: PlayerView, temper: OfficerTemper, now: number): PlayerCommand | null {
   if (isAcceptor(view.seat)) return generalBot(view);
-  // Among announcements alone there is nothing to propose.
+  // A game with only announcements has no proposals.
   return view.header.letters === 'announcements' ? echo(view, temper.wish) : officerBot(view, temper, now);
 }
 
@@ -49,7 +49,7 @@ function waitsInVain({ astray, cues, done }: Part, { patience }: OfficerTemper, 
   return cues.slice(done).some(({ do: { type } }) => type === 'prepare' || type === 'accept');
 }
 
-/** A bot errs only by its temper. A scripted act that would now be wrong in this seat's view is skipped. */
+/** Only a bot with a temper makes mistakes. Other bots skip a scripted act that is now wrong in their view. */
 function isInTheStory(view: PlayerView, { plan }: Part, command: PlayerCommand): boolean {
   if (plan.temper !== undefined) return true;
   const guided = view.header.level === 'guided';
@@ -80,12 +80,12 @@ function answerByNotebook({ acceptor, notebook }: PlayerView, letter: Request): 
   return { type: 'answer', re: letter.id, entry, reply };
 }
 
-/** More confirmations make nobody surer. */
+/** The limit on confirmations. More of them add no certainty. */
 const MOST_ECHOES = 50;
 
 /**
- * One of two armies that want to be sure of each other: it confirms every announcement with another one. It attacks
- * once one of its own was confirmed, though its last one may not arrive.
+ * Plays one of two armies that want to be sure of each other. It confirms every announcement with another one. It
+ * attacks once one of its own is confirmed, although its last one may not arrive.
  */
 function echo(view: PlayerView, wish: string): PlayerCommand | null {
   const { seat, header, received, sent, order } = view;

@@ -1,27 +1,27 @@
 /**
- * Who waits to be let in: to a place whose secret they have lost, or as somebody new. No log has it: whoever waits asks
- * again and again, and is noted again after a restart.
+ * Pending admission requests, from newcomers and from members who lost their token. They are in no log. A waiting
+ * client keeps retrying, so its request is added again after a restart.
  */
 import type { Clock } from './clock.ts';
 
 interface Claim {
   readonly claim: number;
-  /** The hash of the secret that is to open the place. */
+  /** The hash of the token that the membership gets on admission. */
   readonly token: string;
-  /** By the clock: when it was first made, and when its maker was last heard of. */
+  /** Clock times of the first request and of the latest retry. */
   readonly since: number;
   heard: number;
-  /** The instructor has turned it down. */
+  /** The request was rejected. */
   down: boolean;
 }
 
-/** Whoever has not asked for so long does not wait any more: a phone in a pocket may be silent for a while. */
+/** A request expires after this long without a retry. A phone in a pocket may be silent for a while. */
 const SILENT_MS = 120_000;
 
-/** `Whose`: the place that is asked for. */
+/** `Whose` identifies the requested membership. */
 export class AdmissionRequests<Whose extends string> {
   readonly #clock: Clock;
-  /** The desk has to be shown something else. */
+  /** Called when the view of the waiting requests needs an update. */
   readonly #changed: () => void;
   readonly #claims = new Map<Whose, Claim>();
   #last = 0;
@@ -32,7 +32,7 @@ export class AdmissionRequests<Whose extends string> {
     this.#changed = changed;
   }
 
-  /** All that are asked for, also in vain. The oldest comes first. */
+  /** All requested memberships, including those of rejected requests. The oldest comes first. */
   get places(): readonly Whose[] {
     return [...this.#claims.keys()];
   }
@@ -46,8 +46,8 @@ export class AdmissionRequests<Whose extends string> {
   }
 
   /**
-   * Somebody asks for this student's place. The newest one waits for it; whoever asks `again` does not take it back from
-   * them.
+   * Requests this membership. The newest request replaces an older one. A retry (`again`) never replaces another
+   * request.
    */
   ask(whose: Whose, token: string, again: boolean): 'waits' | 'over' {
     const before = this.#claims.get(whose);
@@ -57,7 +57,7 @@ export class AdmissionRequests<Whose extends string> {
     }
     if (before !== undefined && again) return 'over';
     const now = this.#clock.now();
-    // Behind all others: they are shown in the order in which they were made.
+    // Moves the entry to the end, because requests are shown in the order they were made.
     this.#claims.delete(whose);
     this.#claims.set(whose, { claim: (this.#last += 1), token, since: now, heard: now, down: false });
     this.#setTimer();
@@ -65,7 +65,7 @@ export class AdmissionRequests<Whose extends string> {
     return 'waits';
   }
 
-  /** Null where nobody waits with it any more. */
+  /** Null if this request is no longer waiting. */
   find(claim: number): { readonly whose: Whose; readonly token: string } | null {
     for (const [whose, { claim: number, token, down }] of this.#claims) {
       if (number === claim && !down) return { whose, token };
@@ -79,12 +79,12 @@ export class AdmissionRequests<Whose extends string> {
     this.#changed();
   }
 
-  /** Whoever has this secret has come in as somebody else. */
+  /** Drops the requests with this token, because its holder has joined as another member. */
   withdraw(token: string): void {
     for (const [whose, claim] of this.#claims) if (claim.token === token) this.drop(whose);
   }
 
-  /** They are back, or not in the class any more. */
+  /** Drops the request for this membership, for example after the member has returned or left. */
   drop(whose: Whose): void {
     if (this.#claims.delete(whose)) this.#changed();
   }

@@ -1,11 +1,11 @@
-/** Appends that are all kept, or none: a room and its game change together. */
+/** Atomic groups of appends: the store keeps all or none. A room and its game change together. */
 import type { Append, Kept } from './store.ts';
 
 export function tie(appends: readonly Append[]): readonly Append[] {
   return appends.length < 2 ? appends : appends.map((one, i) => ({ ...one, tied: i > 0 }));
 }
 
-/** In their order. One that is tied to no other is a group of its own. */
+/** Splits the appends into groups, in order. An append that is tied to no other is a group of its own. */
 export function groupsOf(appends: readonly Append[]): readonly (readonly Append[])[] {
   const groups: Append[][] = [];
   for (const one of appends) {
@@ -16,7 +16,7 @@ export function groupsOf(appends: readonly Append[]): readonly (readonly Append[
   return groups;
 }
 
-/** For a store in which nobody else writes meanwhile. */
+/** For a store without concurrent writers. */
 export function appendInGroups(
   appends: readonly Append[],
   lengthOf: (stream: string) => number,

@@ -1,4 +1,4 @@
-/** What a store may take for granted about an append. Whoever breaks it has a mistake in the code, and nothing is kept. */
+/** Checks the preconditions of an append. A failure means a bug in the caller, and nothing is stored. */
 import type { Append } from './store.ts';
 
 export function checkAppends(appends: readonly Append[]): void {

@@ -1,9 +1,9 @@
 /** Time as rooms and classes use it. A server, a browser and a test each bring their own clock. */
 export interface Clock {
-  /** Milliseconds. It never goes back: a wall clock that somebody sets moves no messenger. Only differences mean anything. */
+  /** Monotonic milliseconds. Changing the wall clock does not move any messenger. Only differences are meaningful. */
   readonly now: () => number;
-  /** Rings once; the function that it returns stops it. */
+  /** Calls `ring` once after the delay. Returns a function that cancels the timer. */
   readonly after: (milliseconds: number, ring: () => void) => () => void;
-  /** Runs this in the next turn of the event loop, after whatever came in with this one. */
+  /** Calls `run` in the next turn of the event loop, after the input of the current turn. */
   readonly soon: (run: () => void) => void;
 }

@@ -1,4 +1,4 @@
-/** What the store holds of a stream is not what was written there. All other streams are read as ever. */
+/** A stream's stored content differs from the written content. All other streams stay readable. */
 export class DamagedStream extends Error {
   readonly stream: string;
 

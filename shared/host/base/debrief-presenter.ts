@@ -1,6 +1,6 @@
 /**
- * One cursor for everybody in a class, or in a room: where whoever leads the debrief stands. It is in no log and no
- * store. Whoever leads sends it again where it is forgotten.
+ * The debrief cursor: the presenter's position, shared by everybody in a class or room. It is in no log and no store.
+ * The presenter sends it again if it is lost.
  */
 import type { Followers, DebriefCursor, Stance } from '../../wire/debrief.ts';
 import type { Clock } from './clock.ts';
@@ -11,9 +11,9 @@ export interface DebriefSubscriber {
   followers(followers: Followers): void;
 }
 
-/** A cursor moves faster than it has to be seen: what comes meanwhile is one move. */
+/** Throttles cursor updates: all moves within this interval are sent as one. */
 const GAP_MS = 80;
-/** Whoever leads and does not come back within this time leads no more. */
+/** The debrief ends if the presenter does not return within this time. */
 const GONE_MS = 60_000;
 
 interface Following {
@@ -30,7 +30,7 @@ export class Presenter {
   #closed = false;
   #asked = 0;
   #moved = 0;
-  /** What is yet to be shown when the gap is over; null outside of one. */
+  /** The updates to send when the throttle interval ends. Null outside an interval. */
   #gap: { readonly stop: () => void; cursor: boolean; followers: boolean } | null = null;
   #stopGoneTimer: (() => void) | null = null;
   #record: { readonly session: string; readonly text: Promise<string> } | null = null;
@@ -53,7 +53,7 @@ export class Presenter {
     return { follow: count('follows'), wander: count('wanders') };
   }
 
-  /** The place of a request among those that came before and after: looking things up may take one longer than another. */
+  /** Returns a sequence number for a request. Lookups take different times, so requests may finish out of order. */
   turn(): number {
     this.#asked += 1;
     return this.#asked;
@@ -78,12 +78,12 @@ export class Presenter {
     this.#leader = null;
     this.#record = null;
     this.#following.clear();
-    // An end is not a move: nobody waits for it.
+    // The end of the debrief is sent at once, without throttling.
     this.#cancelTimers();
     for (const listener of this.#everyone()) listener.led(null);
   }
 
-  /** Somebody says what they make of it. */
+  /** Records whether a listener follows the presenter. */
   follow(listener: DebriefSubscriber, who: string, stance: Stance): void {
     this.#following.set(listener, { who, stance });
     this.#show('followers');
@@ -98,7 +98,7 @@ export class Presenter {
     });
   }
 
-  /** The record of the game that is led, read once for all who are. */
+  /** The record of the presented game. It is read once for all listeners. */
   record(read: (session: string) => Promise<string>): Promise<string> | null {
     if (this.#cursor === null) return null;
     const { session } = this.#cursor;

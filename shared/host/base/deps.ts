@@ -1,4 +1,7 @@
-/** What a host needs of the place where it runs. Nothing else in this folder knows of a machine, a browser or a network. */
+/**
+ * The dependencies that a host needs from its environment. Nothing else in this folder knows about machines, browsers
+ * or networks.
+ */
 import type { JudgeGame } from './judge-game.ts';
 import type { Sha256 } from '../../game/chance.ts';
 import type { Clock } from './clock.ts';
@@ -7,10 +10,10 @@ import type { Store } from './store.ts';
 export interface HostDeps {
   readonly store: Store;
   readonly clock: Clock;
-  /** Milliseconds since 1970. It dates what is kept, and decides nothing else. */
+  /** Milliseconds since 1970. It dates stored data, and decides nothing else. */
   readonly wallTime: () => number;
   readonly ids: Ids;
-  /** 0 ≤ x < 1. It sets the pace of bots; no log holds anything of it. */
+  /** 0 ≤ x < 1. It sets the pace of bots, and is not recorded in any log. */
   readonly chance: () => number;
   readonly judge: JudgeGame;
   readonly limits: HostLimits;
@@ -21,12 +24,12 @@ export interface HostDeps {
 }
 
 export interface Ids {
-  /** Of a room or a class: short, easy to read aloud. It may be taken. */
+  /** A code for a room or a class: short, and easy to read aloud. It may already be in use. */
   readonly code: () => string;
   readonly session: () => string;
   /** At least 128 random bits. */
   readonly seed: () => string;
-  /** What is kept of a token: whoever reads the store can enter nowhere. */
+  /** The stored form of a token. Reading the store does not give access to any room or class. */
   readonly tokenHash: (token: string) => string;
   readonly sha256: Sha256;
 }
@@ -39,14 +42,14 @@ export interface HostLimits {
   /** Characters in the logs of one room, with all its games, and in the log of one class. */
   readonly roomLog: number;
   readonly classLog: number;
-  /** Characters that one person may add to them at once, and then in each second. */
+  /** Rate limit on these logs for one person, in characters: the burst size and the rate per second. */
   readonly logAtOnce: number;
   readonly logPerSecond: number;
   /** Events of each viewer's log that stay in memory. */
   readonly tailEvents: number;
-  /** After so long without anybody, a room or a class leaves the memory. */
+  /** A room or class is evicted after this long without subscribers. */
   readonly idleMinutes: number;
-  /** Days after which a game is deleted: one that is not over, one that is, and the most that an instructor may choose. */
+  /** Retention in days: for an unfinished game, for a finished game, and the most that an instructor may choose. */
   readonly unfinishedDays: number;
   readonly finishedDays: number;
   readonly longestDays: number;
@@ -64,6 +67,6 @@ export interface HostMetrics {
   readonly commit: { readonly observe: (seconds: number) => void };
   readonly publish: { readonly observe: (seconds: number) => void };
   readonly storeFailures: { readonly inc: () => void };
-  /** Rooms and classes that were let go of, because somebody else had written to their logs. */
+  /** Counts rooms and classes that were dropped because another writer had appended to their logs. */
   readonly outdated: { readonly inc: () => void };
 }

@@ -1,6 +1,6 @@
 /**
- * One log as its writer holds it. What is decided changes `pending` at once. Everyone is shown `durable`, which follows
- * as soon as the store has kept it.
+ * The writer's in-memory state of one log. A decision changes `pending` at once. Viewers see `durable`, which catches
+ * up after each commit.
  */
 import type { Append } from './store.ts';
 
@@ -12,13 +12,13 @@ export interface HeldStream {
 export interface StreamOptions<State, Event, Shown> {
   /** The stream's name in the store. */
   readonly name: string;
-  /** Folded from what the store has, and how many lines that is. */
+  /** The state folded from the stored lines, and the number of those lines. */
   readonly state: State;
   readonly length: number;
   readonly evolve: (state: State, event: Event) => State;
   /**
-   * What of a state is shown; `before` is what was shown last. It is asked for at each commit, because a fold may advance
-   * its state in place.
+   * Derives the shown value from a state. `before` is the last shown value. It is called at each commit, because a fold
+   * may change its state in place.
    */
   readonly show: (state: State, before: Shown | null) => Shown;
 }
@@ -64,24 +64,24 @@ export class EventStream<State, Event extends object, Shown = State> {
     return this.#gathered;
   }
 
-  /** `line` is the event's JSON, where somebody has it already. */
+  /** `line` is the event's JSON, if the caller already has it. */
   add(event: Event, line = JSON.stringify(event)): void {
     this.#pending = this.#evolve(this.#pending, event);
     this.#push(line);
   }
 
-  /** A line that is no event: the header of a session. */
+  /** Adds a line that is not an event: the header of a session. */
   begin(header: object): void {
     this.#push(JSON.stringify(header));
   }
 
-  /** The events added since the last commit carry out this command, too. */
+  /** Records a command id with the events added since the last commit. */
   note(command: string): void {
     this.#commands.push(command);
     this.#gathered += command.length;
   }
 
-  /** What gathered since the last commit. */
+  /** Takes the lines added since the last commit. */
   take(): readonly Append[] {
     this.#committing = this.#show(this.#pending, this.#committing);
     if (this.#lines.length === 0) return [];
@@ -98,7 +98,7 @@ export class EventStream<State, Event extends object, Shown = State> {
     return [append];
   }
 
-  /** What was taken last is durable. */
+  /** Marks the last taken lines as durable. */
   publish(): void {
     this.#durable = this.#committing;
   }

@@ -1,19 +1,19 @@
 /**
- * Group commit: what all rooms and classes have to append goes into one transaction. One flush to the disk serves them
- * all. While the store refuses, the same appends are tried again, and nobody is answered.
+ * Group commit: the appends of all rooms and classes go into one transaction, with one disk flush. While the store
+ * fails, the same appends are retried and no command is answered.
  */
 import type { Clock } from './clock.ts';
 import type { HostMetrics } from './deps.ts';
 import type { Append, Kept, Store } from './store.ts';
 import { tie } from './atomic-appends.ts';
 
-/** Somebody who has something to append. */
+/** A writer with appends to commit. */
 export interface CommitWriter {
-  /** What has gathered; called once for each time that the writer said it has something. */
+  /** Returns the pending appends. It is called once for each commit that the writer was added to. */
   readonly take: () => readonly Append[];
-  /** All of it is durable. */
+  /** Called when all taken appends are durable. */
   readonly kept: () => void;
-  /** Somebody else has written there, and nothing of it was kept. */
+  /** Called when another writer has appended first. None of the taken appends was stored. */
   readonly stale: () => void;
 }
 
@@ -21,7 +21,7 @@ export interface GroupCommitOptions {
   readonly store: Store;
   readonly clock: Clock;
   readonly metrics: Pick<HostMetrics, 'commit' | 'storeFailures'>;
-  /** The store refuses to write these, or whoever wrote them broke down. */
+  /** Called when the store fails to write these appends, or when their writer throws. */
   readonly onTrouble: (error: unknown, appends: readonly Append[]) => void;
 }
 
@@ -55,7 +55,7 @@ export class GroupCommit {
     this.#waiting.add(writer);
     if (this.#busy) return;
     this.#busy = true;
-    // Whatever else was read from the network in this turn goes with it; the rest gathers while the disk is busy.
+    // Other requests from this event loop turn join this commit. Later ones collect while the disk is busy.
     this.#options.clock.soon(this.#run);
   }
 
@@ -86,7 +86,7 @@ export class GroupCommit {
     else for (const resolve of this.#idle.splice(0)) resolve();
   }
 
-  /** A mistake in one room must not stop the others: that room starts anew from its log. */
+  /** An error in one room must not stop the others. That room is reloaded from its log. */
   #tell(writer: CommitWriter, stale: boolean, appends: readonly Append[]): void {
     if (!stale) {
       try {
@@ -111,7 +111,7 @@ export class GroupCommit {
       } catch (error) {
         metrics.storeFailures.inc();
         if (!this.#stalled) onTrouble(error, appends);
-        // What no store can take will not be taken later either: those who wrote it start anew from their logs.
+        // A retry cannot fix an invalid append. The writers are reloaded from their logs.
         if (error instanceof RangeError) return appends.map((): Kept => 'stale');
         this.#stall(true);
         await new Promise<void>((resolve) => {

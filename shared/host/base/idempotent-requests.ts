@@ -1,8 +1,8 @@
-/** What is asked again, because its answer was lost, is not done again: it is answered as before. */
+/** Makes requests idempotent. A retry after a lost response gets the earlier response and does not run again. */
 import type { Refused } from '../../wire/refusal.ts';
 import type { Clock } from './clock.ts';
 
-/** For so long whoever asks may ask again for the answer. */
+/** How long a response is cached for retries. */
 const AGAIN_MS = 600_000;
 
 export class IdempotentRequests<Answer extends object> {
@@ -13,7 +13,7 @@ export class IdempotentRequests<Answer extends object> {
     this.#clock = clock;
   }
 
-  /** `key` names who asks, and for what. What was refused, or went wrong, is tried anew when it is asked again. */
+  /** `key` identifies the caller and the request. A refused or failed request runs again on retry. */
   once(key: string, act: () => Promise<Answer | Refused>): Promise<Answer | Refused> {
     const known = this.#answers.get(key);
     if (known !== undefined) return known;

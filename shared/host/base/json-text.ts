@@ -1,4 +1,4 @@
-/** A value that is JSON text already: an event is put into words once for each viewer, however often it is sent. */
+/** A value that is already JSON text. An event is serialized once per viewer, however often it is sent. */
 export class Json {
   readonly text: string;
 

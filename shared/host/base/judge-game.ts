@@ -1,10 +1,10 @@
-/** Judging the record of a game: what a host asks for, wherever it is done. */
+/** Judges the record of a game for a host. The host does not depend on where this runs. */
 import { ruleBreaksOf, type RuleBreak } from '../../class/violations-by-person.ts';
 import { activityIn, type GameActivity } from '../../class/activity-by-person.ts';
 import { readRecord } from '../../game/record.ts';
 import { judge, type Judged } from '../../judge/judge.ts';
 
-/** What is asked of whole classes. */
+/** The facts about a game that are requested for whole classes. */
 export interface GameSummary {
   readonly ruleBreaks: readonly RuleBreak[];
   readonly activity: GameActivity;
@@ -16,7 +16,7 @@ export interface JudgedGame {
   readonly summary: GameSummary | null;
 }
 
-/** In whatever place does not keep others waiting; null where that broke down. */
+/** Judges a record without blocking other requests. Resolves to null if judging failed. */
 export type JudgeGame = (text: string) => Promise<JudgedGame | null>;
 
 export function judgeGame(text: string): JudgedGame {

@@ -1,13 +1,13 @@
 /**
- * How much may be added to the logs of one room or one class. Together they have a greatest size, so that whoever reads
- * them soon has. Each person may add some of it at once, and more as time passes. Some of it is kept free for each who is there:
- * nobody can use up what the others need.
+ * Limits the growth of the logs of one room or class. Their total size is capped, so that they load quickly. Each
+ * person has a rate limit with a burst allowance. Each person present also has a reserved share, which nobody else can
+ * use up.
  */
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { HostDeps } from './deps.ts';
 import { takeTokens, type TokenBucket } from './token-bucket.ts';
 
-/** Who asks for what is added. Whoever does so for many has so many times as much. */
+/** The person charged for an append. `times` multiplies the rate limit of a person who acts for many. */
 export interface Payer {
   readonly who: string;
   readonly times?: number;
@@ -16,13 +16,13 @@ export interface Payer {
 export interface LogShares {
   /** In characters of JSON: the greatest size of all these logs together. */
   readonly most: number;
-  /** What they have already. */
+  /** The current size of these logs. */
   readonly size: number;
-  /** By who is there: nobody else, and all of them. Another one whenever somebody comes or leaves. */
+  /** Keyed by exactly the people present. It is a new map whenever somebody joins or leaves. */
   readonly people: () => ReadonlyMap<string, unknown>;
-  /** How many may be there. */
+  /** The maximum number of people. */
   readonly places: number;
-  /** Kept free from the beginning, in parts of the whole. */
+  /** Shares reserved from the start, as fractions of the whole. */
   readonly kept?: Readonly<Record<string, number>>;
 }
 
@@ -30,9 +30,9 @@ export class LogBudget {
   readonly #deps: Pick<HostDeps, 'clock' | 'limits'>;
   readonly #shares: LogShares;
   readonly #buckets = new Map<string, TokenBucket>();
-  /** Of people who have left. Whoever comes next goes on with the latest: nobody has more by leaving and coming again. */
+  /** The buckets of people who have left. The next newcomer inherits the latest, so rejoining gains nothing. */
   readonly #left: TokenBucket[] = [];
-  /** What is kept free for each, and has not been used. */
+  /** The unused part of each payer's reserved share. */
   readonly #kept: Map<string, number>;
   #people: ReadonlyMap<string, unknown> = new Map();
   #size: number;
@@ -49,17 +49,17 @@ export class LogBudget {
     return this.#size;
   }
 
-  /** `gathered`: what was added since the logs have grown last. */
+  /** `gathered` is the number of characters added since the last call of `grow`. */
   isFull(gathered: number): boolean {
     return this.#size + gathered >= this.#shares.most;
   }
 
-  /** The logs have grown, whoever asked for it. */
+  /** Records growth of the logs, regardless of the payer. */
   grow(size: number): void {
     this.#size += size;
   }
 
-  /** Why this person can add nothing now, or null. The last thing that is added may go beyond: then they wait for longer. */
+  /** Why this payer cannot append now, or null. The last append may exceed the limit. The payer then waits longer. */
   refusal({ who, times = 1 }: Payer, gathered: number): Refused | null {
     this.#meet(gathered);
     const isOwn = (this.#kept.get(who) ?? 0) > 0;
@@ -83,7 +83,7 @@ export class LogBudget {
     return free;
   }
 
-  /** Who has left needs nothing any more, and something is kept for whoever has come. */
+  /** Releases the shares of people who have left, and reserves shares for newcomers. */
   #meet(gathered: number): void {
     const before = this.#people;
     this.#people = this.#shares.people();

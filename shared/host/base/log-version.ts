@@ -1,10 +1,10 @@
 /**
- * What the logs may have in them. One more whenever an older server would misread a log: for a new event, or for a field that changes
- * what others mean.
+ * The version of the log format. Increase it whenever an older server would misread a log. That applies to a new event,
+ * or to a field that changes the meaning of other fields.
  */
 export const LOG_VERSION = 1;
 
-/** A newer server has written there. Only a server like that may go on with it. */
+/** A newer server version wrote this stream. Only such a server may continue it. */
 export class NewerStream extends Error {
   constructor(stream: string) {
     super(`stream ${stream} was written by a newer Three Armies`);

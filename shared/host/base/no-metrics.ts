@@ -1,4 +1,4 @@
-/** Where nobody measures. */
+/** No-op metrics, for hosts that measure nothing. */
 import type { HostMetrics } from './deps.ts';
 
 const nothing = (): void => undefined;

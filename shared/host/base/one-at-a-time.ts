@@ -1,4 +1,4 @@
-/** For heavy work that anybody may ask for: each piece begins when the one before has ended. */
+/** Queues heavy work that anybody may request. Each task starts when the previous one has ended. */
 export function oneAtATime(): <Done>(work: () => Promise<Done>) => Promise<Done> {
   let last: Promise<unknown> = Promise.resolve();
   return (work) => {

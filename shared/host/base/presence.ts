@@ -1,22 +1,22 @@
-/** Who has a room or a class open, and what each of them was sent. */
+/** Tracks the subscribers of a room or a class, and what each was sent. */
 import type { OutReason } from '../../wire/wire.ts';
 import type { Clock } from './clock.ts';
 import { Presenter, type DebriefSubscriber } from './debrief-presenter.ts';
 
 /** One open connection: a tab, or a program. */
 export interface Subscriber extends DebriefSubscriber {
-  /** It has no place any more, or has to enter again. */
+  /** Tells the connection that it has lost its membership, or has to enter again. */
   out(reason: OutReason): void;
 }
 
 export abstract class Presence<Each extends Subscriber, Sent> {
-  /** Whoever leads the debrief of this room, or of this class. */
+  /** The debrief presenter of this room or class. */
   readonly presenter: Presenter;
   protected readonly clock: Clock;
   protected readonly sent = new Map<Each, Sent>();
   readonly #gapMs: number;
   #emptySince: number;
-  /** Set while everyone is about to be shown what is new. */
+  /** Set while an update of all subscribers is scheduled. */
   #stopShowing: (() => void) | null = null;
   #closed = false;
 
@@ -28,10 +28,10 @@ export abstract class Presence<Each extends Subscriber, Sent> {
     this.presenter = new Presenter(clock, () => this.sent.keys());
   }
 
-  /** What somebody was sent who has just come. */
+  /** The initial `Sent` state of a new subscriber. */
   protected abstract nothingSent(): Sent;
 
-  /** Shows somebody what is new. False for whoever has no place here any more. */
+  /** Sends a subscriber its update. Returns false if the subscriber is no longer a member. */
   protected abstract show(subscriber: Each, sent: Sent): boolean;
 
   enter(subscriber: Each): void {
@@ -39,7 +39,7 @@ export abstract class Presence<Each extends Subscriber, Sent> {
     this.changed();
   }
 
-  /** False where it had left before. */
+  /** Returns false if the subscriber had already left. */
   leave(subscriber: Each): boolean {
     if (!this.#remove(subscriber)) return false;
     this.changed();
@@ -55,7 +55,7 @@ export abstract class Presence<Each extends Subscriber, Sent> {
     return this.sent.size > 0 ? 0 : this.clock.now() - this.#emptySince;
   }
 
-  /** Something is different now: everyone is shown it. */
+  /** Schedules an update of all subscribers. */
   changed(): void {
     if (this.#stopShowing !== null || this.#closed) return;
     if (this.#gapMs > 0) this.#stopShowing = this.clock.after(this.#gapMs, this.#showAll);
@@ -69,12 +69,12 @@ export abstract class Presence<Each extends Subscriber, Sent> {
     return this.#closed;
   }
 
-  /** Everyone is about to be shown what is new. */
+  /** An update of all subscribers is scheduled. */
   protected get showing(): boolean {
     return this.#stopShowing !== null;
   }
 
-  /** These have no place any more, or have to enter again. */
+  /** Removes the matching subscribers. They have lost their membership, or have to enter again. */
   dismiss(reason: OutReason, whom: (subscriber: Each) => boolean): void {
     for (const subscriber of this.sent.keys()) {
       if (!whom(subscriber)) continue;

@@ -1,17 +1,17 @@
-/** All rooms, or all classes, by their code: those in memory, and those that are read when somebody asks for them. */
+/** All rooms, or all classes, by code. An item that is not in memory is loaded on request. */
 import type { HeldStream } from './event-stream.ts';
 
 export interface Running {
   readonly code: string;
-  /** What it has of the store. */
+  /** The item's streams and their lengths. */
   readonly held: () => readonly HeldStream[];
-  /** For how long nobody has had it open, in milliseconds. */
+  /** How long the item has had no subscribers, in milliseconds. */
   readonly idleFor: () => number;
-  /** Somebody else has written to the store: it is to be dropped. */
+  /** Drops the item, because another writer has appended to its streams. */
   readonly outdated: () => void;
-  /** Resolves once all that is decided by now is durable. */
+  /** Resolves once all events decided so far are durable. */
   readonly settled: () => Promise<void>;
-  /** It leaves the memory. With a reason, whoever has it open is told to enter again. */
+  /** Closes the item for eviction. With a reason, its subscribers are told to enter again. */
   readonly close: (reason: 'moved' | null) => void;
 }
 
@@ -32,12 +32,12 @@ export class Registry<Item extends Running> implements Iterable<Item> {
     return this.#running.values();
   }
 
-  /** This one, where it is in memory. */
+  /** The item, if it is in memory. */
   running(code: string): Item | null {
     return this.#running.get(code) ?? null;
   }
 
-  /** This one, where it is in memory or on its way there. */
+  /** The item, if it is in memory or being loaded. */
   async loaded(code: string): Promise<Item | null> {
     return (await this.#found.get(code)) ?? null;
   }
@@ -73,32 +73,32 @@ export class Registry<Item extends Running> implements Iterable<Item> {
     item.close(reason);
   }
 
-  /** Somebody else may go on with it. */
+  /** Closes the item and waits for its commits, so that another host can take it over. */
   async handOver(item: Item): Promise<void> {
     item.close(null);
     await item.settled();
     this.drop(item, 'moved');
   }
 
-  /** Takes out of memory what nobody has had open for so long. */
+  /** Evicts the items that have had no subscribers for `idleMinutes`. */
   sweep(idleMinutes: number): void {
     for (const item of this) if (item.idleFor() > idleMinutes * 60_000) this.drop(item, 'moved');
   }
 
-  /** Drops each that somebody else has written to: there the store has more than it holds by now. */
+  /** Drops each item that another writer has appended to. Its stored stream is longer than its copy in memory. */
   dropBehind(lengths: ReadonlyMap<string, number>): void {
     for (const item of this) {
       if (item.held().some(({ stream, length }) => (lengths.get(stream) ?? 0) > length)) item.outdated();
     }
   }
 
-  /** Nothing acts any more, and nothing more is read. */
+  /** Closes all items and refuses further loads. */
   stop(): void {
     this.#stopped = true;
     for (const item of this) item.close(null);
   }
 
-  /** What was still being read when the host stopped does not run any more. */
+  /** Registers an item. An item that finishes loading after the host stopped is closed instead. */
   #run(item: Item): Item {
     if (this.#stopped) {
       item.close(null);

@@ -1,6 +1,7 @@
 /**
- * The store: streams of lines that only grow. A session's stream is its record, line for line: the header, then one
- * event each. Asynchronous, and optimistic: nobody locks, whoever appends says how long they took the stream to be.
+ * The store holds append-only streams of lines. A session's stream is exactly its record: the header, then one event
+ * per line. The store is asynchronous and uses optimistic concurrency, without locks. Each append states the stream
+ * length that it expects.
  */
 
 /** Lines that belong together: all of them are kept, or none. */
@@ -10,15 +11,15 @@ export interface Append {
   readonly after: number;
   /** JSON, one line each, without line breaks. */
   readonly lines: readonly string[];
-  /** Ids of the commands that these lines carry out; whoever reads the stream finds them again. */
+  /** Ids of the commands that produced these lines. A read of the stream returns them too. */
   readonly commands: readonly string[];
-  /** Nobody has used the stream: it is as old as it was before. */
+  /** This append does not count as use: the stream keeps its age. */
   readonly quiet?: boolean;
-  /** To the append before it, which is of another stream: both are kept, or both are stale. */
+  /** Ties this append to the previous one, which is for another stream. Both are kept, or both are stale. */
   readonly tied?: boolean;
 }
 
-/** `stale`: the stream is longer or shorter than the writer took it to be; nothing of this append is kept. */
+/** `stale`: the stream's length is not the one that the writer expected. Nothing of this append is kept. */
 export type Kept = 'kept' | 'stale';
 
 export interface Stretch {
@@ -46,17 +47,17 @@ export interface Store {
    * one. −1: the last line.
    */
   read: (stream: string, after?: number) => Promise<readonly Stretch[]>;
-  /** Streams that nobody has used since this moment: nothing was appended to them, in milliseconds since 1970. */
+  /** The streams that were last used (appended to) before `moment`, in milliseconds since 1970. */
   idleSince: (moment: number) => Promise<readonly string[]>;
   /** How many lines each of these has, in one step; a stream that is not there is left out. */
   lengths: (streams: readonly string[]) => Promise<ReadonlyMap<string, number>>;
   /** When it was last used, in milliseconds since 1970; null where there is no such stream. */
   lastAt: (stream: string) => Promise<number | null>;
-  /** The stream and its names are gone, as if it had never been. */
+  /** Deletes the stream and its names completely. */
   remove: (stream: string) => Promise<void>;
-  /** Names live apart from the streams, and can be forgotten without touching one. */
+  /** Names are stored apart from the streams, so deleting a name changes no stream. */
   setName: (stream: string, member: string, name: string) => Promise<void>;
-  /** All names of the stream are these from now on, in one step: whoever reads it finds the old ones or the new ones. */
+  /** Replaces all names of the stream atomically. A reader sees either the old names or the new ones. */
   setNames: (stream: string, names: ReadonlyMap<string, string>) => Promise<void>;
   names: (stream: string) => Promise<ReadonlyMap<string, string>>;
   forgetName: (stream: string, member: string) => Promise<void>;

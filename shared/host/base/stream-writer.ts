@@ -1,6 +1,6 @@
 /**
- * The command handler of a room or a class: decide, make it durable, answer, show. Whoever asks is answered after the
- * store has kept what the command brought about, and never twice for the same command.
+ * The command handler of a room or a class: decide, make durable, answer, show. The caller is answered after the
+ * command's events are durable, and never twice for the same command.
  */
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Clock } from './clock.ts';
@@ -9,17 +9,17 @@ import type { CommitWriter, GroupCommit } from './group-commit.ts';
 import type { LogBudget, Payer } from './log-budget.ts';
 import type { Append } from './store.ts';
 
-/** Told once what was asked is durable, or why it is not done. */
+/** Called with null once the command is durable, or with the refusal. */
 export type Answer = (refusal: Refused | null) => void;
 
-/** Who owns the streams. They change together, and are committed together. */
+/** The owner of the streams. They change together, and are committed together. */
 export interface StreamOwner {
   /** Characters that were added to the streams since they were taken last. */
   readonly gathered: number;
   readonly take: () => readonly Append[];
   /**
-   * What was taken is durable. It returns what is left to do once everyone who asked has been answered: an answer includes
-   * what the command brought about.
+   * Marks the taken appends as durable. Returns a function to run after all callers are answered. This order matters,
+   * because an answer includes the command's effects.
    */
   readonly publish: () => () => void;
   /** Somebody else has written to a stream: this copy is out of date. */
@@ -41,7 +41,7 @@ export class StreamWriter implements CommitWriter {
   readonly #owner: StreamOwner;
   readonly #deps: StreamWriterDeps;
   readonly #budget: LogBudget;
-  /** Ids of all commands that were ever carried out, or are about to be. */
+  /** Ids of all executed and pending commands. */
   readonly #done: Set<string>;
   #waiting: Waiting[] = [];
   #committing: Waiting[] = [];
@@ -55,7 +55,7 @@ export class StreamWriter implements CommitWriter {
     this.#done = new Set(done);
   }
 
-  /** Nothing can be asked at the moment. */
+  /** No commands are accepted at the moment. */
   get stalled(): boolean {
     return this.#closed || this.#deps.commit.stalled;
   }
@@ -69,20 +69,21 @@ export class StreamWriter implements CommitWriter {
     return this.#budget.size;
   }
 
-  /** The streams have all that they may have. */
+  /** The streams have reached their size limit. */
   get full(): boolean {
     return this.#budget.isFull(this.#owner.gathered);
   }
 
-  /** Why nothing can be asked at the moment. */
+  /** Why no commands are accepted at the moment. */
   get refusal(): Refused {
     return refused(this.#closed ? 'moved' : 'store-down');
   }
 
   /**
-   * Carries a command out once, however often it comes. `decide` adds events to the streams and returns true, or returns
-   * why not. Where it returns false nothing has changed, and the id is not kept. Without an id it is carried out each time.
-   * `payer` pays for what is added. Null: it is never refused for its size, because it ends what was paid for.
+   * Executes a command once, however often it is sent. A command without an id runs each time. `decide` adds events to
+   * the streams and returns true, or returns a refusal. If it returns false, nothing has changed and the id is not
+   * kept. `payer` is charged for the added events. Null skips the size check, for commands that end something already
+   * paid for.
    */
   run(id: string | null, payer: Payer | null, decide: () => boolean | Refused, answer: Answer): void {
     if (this.answerAtOnce(id, payer, answer)) return;
@@ -98,8 +99,8 @@ export class StreamWriter implements CommitWriter {
   }
 
   /**
-   * True where the command was carried out before, nothing can be asked now, or this payer can add nothing. Then there is
-   * nothing left to decide.
+   * Answers without deciding if the command is a duplicate, the writer is stalled, or the payer has no budget. Returns
+   * true in these cases.
    */
   answerAtOnce(id: string | null, payer: Payer | null, answer: Answer): boolean {
     if (this.stalled) answer(this.refusal);
@@ -112,12 +113,12 @@ export class StreamWriter implements CommitWriter {
     return true;
   }
 
-  /** For so many characters, here or in other logs that follow this one. */
+  /** Charges the payer for `size` characters, in this log or in logs that follow it. */
   pay(payer: Payer | null, size: number): void {
     if (payer !== null) this.#budget.pay(payer, size);
   }
 
-  /** Answers once all that is decided by now is durable. */
+  /** Answers once all events decided so far are durable. */
   wait(answer: Answer): void {
     if (this.#outdated) {
       answer(refused('moved'));
@@ -127,7 +128,7 @@ export class StreamWriter implements CommitWriter {
     this.changed();
   }
 
-  /** Resolves once all that is decided by now is durable, or is lost. */
+  /** Resolves once all events decided so far are durable or lost. */
   settled(): Promise<void> {
     return new Promise((resolve) => {
       this.wait(() => {
@@ -141,7 +142,7 @@ export class StreamWriter implements CommitWriter {
     if (!this.#outdated) this.#deps.commit.add(this);
   }
 
-  /** Nothing can be asked any more. What is decided by now is still committed. */
+  /** Stops accepting commands. Events that are already decided are still committed. */
   close(): void {
     this.#closed = true;
   }
@@ -159,7 +160,7 @@ export class StreamWriter implements CommitWriter {
     const tellOthers = this.#owner.publish();
     const { clock, metrics } = this.#deps;
     const now = clock.now();
-    // One by one: if somebody cannot be answered, the others still wait for an answer.
+    // Removes callers one by one. If one answer throws, the others stay in the queue.
     for (let one = this.#committing.shift(); one !== undefined; one = this.#committing.shift()) {
       one.answer(null);
       metrics.publish.observe((now - one.since) / 1000);
@@ -167,7 +168,7 @@ export class StreamWriter implements CommitWriter {
     tellOthers();
   };
 
-  /** Somebody else has written there. Whatever was decided since rests on lines that are lost: nothing more is written. */
+  /** Another writer has appended first. All later decisions depend on lost lines, so nothing more is written. */
   readonly stale = (): void => {
     this.#outdated = true;
     for (const { answer } of [...this.#committing.splice(0), ...this.#waiting.splice(0)]) answer(refused('moved'));

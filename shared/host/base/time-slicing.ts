@@ -1,13 +1,13 @@
-/** Long logs are read in short steps. However many are read at once, others have their turn after each step. */
+/** Reads long logs in short steps. Other work runs after each step, however many logs are being read. */
 import type { Clock } from './clock.ts';
 
 type Turns = Pick<Clock, 'soon'>;
 
-/** Characters of one step. To carry out an event costs as much as so many, however short it is. */
+/** The size of one step, in characters. Each event costs `EVENT` extra characters, however short it is. */
 const STEP = 64 * 1024;
 const EVENT = 400;
 
-/** One turn of the event loop: what all readers together have read in it, and who goes on in a later one. */
+/** One turn of the event loop: how much all readers have read in it, and which readers wait. */
 interface Turn {
   size: number;
   isOn: boolean;
@@ -31,7 +31,7 @@ function begin(turn: Turn, clock: Turns): void {
   });
 }
 
-/** Hands over each line of a log, or each event, in its turn. */
+/** Passes each line or event of a log to `take`, and yields to the event loop between steps. */
 export async function inSteps<Line extends string | object>(
   lines: readonly Line[],
   clock: Turns,

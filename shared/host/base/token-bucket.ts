@@ -1,4 +1,4 @@
-/** A bucket that fills by itself: how many requests one socket may still make. */
+/** A token bucket for rate limiting: how many requests one socket may still make. */
 export interface TokenBucket {
   tokens: number;
   /** When it was filled last, in milliseconds. */
@@ -7,7 +7,7 @@ export interface TokenBucket {
   refusedInARow: number;
 }
 
-/** False where the bucket does not hold as much as this costs. */
+/** Returns false if the bucket has fewer than `cost` tokens. */
 export function takeTokens(bucket: TokenBucket, cost: number, now: number, perSecond: number, most: number): boolean {
   bucket.tokens = Math.min(most, bucket.tokens + ((now - bucket.at) * perSecond) / 1000);
   bucket.at = now;

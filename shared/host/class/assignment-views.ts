@@ -1,4 +1,4 @@
-/** Assignments as their instructor, and whoever has the link, see them. */
+/** Views of assignments, for the instructor and for anybody with the link. */
 import { assignmentIn, attemptsAt, isTaking, type Assignment } from '../../class/assignments.ts';
 import { findGame, type ClassState } from '../../class/state.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
@@ -36,7 +36,7 @@ export function assignmentCard(number: number, assignment: Assignment, now: numb
   };
 }
 
-/** In the order in which they were begun; null where there is no such assignment. */
+/** The attempts in the order they started. Null if there is no such assignment. */
 export function attemptViews({ state, names }: Classroom, number: number): readonly AttemptView[] | null {
   if (assignmentIn(state, number) === null) return null;
   return attemptsAt(state, number).map((attempt): AttemptView => ({

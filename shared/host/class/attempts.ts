@@ -1,6 +1,6 @@
 /**
- * Attempts at the assignments of a class. Each has a room of its own, which follows the class like the others: whoever
- * begins it has one place, bots have the rest, and once its game is over the class scores it, by the record and the judge.
+ * Attempts at the assignments of a class. Each has its own room, which is reconciled like the class's other rooms. The
+ * person plays one role, and bots play the rest. The class scores the finished game from the record and the verdict.
  */
 import {
   againstAttempt,
@@ -25,7 +25,7 @@ import type { ClassDeps } from './deps.ts';
 
 export interface AttemptRequest {
   readonly assignment: number;
-  /** As it is kept. */
+  /** The name as it is stored. */
   readonly name: string;
   readonly role: Role;
   readonly tokenHash: string;
@@ -35,7 +35,7 @@ export class Attempts {
   readonly #classroom: Classroom;
   readonly #rooms: ClassRooms;
   readonly #deps: ClassDeps;
-  /** What a server that was stopped in between has left unscored was looked for. */
+  /** Whether `scoreOld` has already looked for attempts that a stopped server left unscored. */
   #looked = false;
 
   constructor(classroom: Classroom, rooms: ClassRooms, deps: ClassDeps) {
@@ -44,21 +44,21 @@ export class Attempts {
     this.#deps = deps;
   }
 
-  /** Asked again with the same token, the answer lost, it is the same one. */
+  /** A retry with the same token, after a lost response, returns the same attempt. */
   async begin({ assignment: number, name, role, tokenHash: token }: AttemptRequest): Promise<Attempt | Refused> {
     const classroom = this.#classroom;
     const { rooms, wallTime } = this.#deps;
     if (attemptWith(classroom.state, token) === null) {
       const wish = { assignment: number, person: classroom.names.personCalled(name), role, at: wallTime() };
       if (againstAttempt(classroom.decided, wish) === 'attempts-used') this.#makeRoom(number);
-      // What is refused anyway opens no room.
+      // Checks in advance, so that a refused request creates no room.
       const reason = againstAttempt(classroom.decided, wish);
       const assignment = assignmentIn(classroom.state, number);
       if (reason !== null || assignment === null) return refused(reason ?? 'unknown-assignment');
       const { link, code } = classroom.state;
       const settings = settingsOf(examOf(assignment.lesson, role), assignment.own);
       const room = await rooms.open(settings, { code, link, attempt: number });
-      // Somebody else may have taken the last place meanwhile.
+      // Somebody else may have taken the last free attempt meanwhile.
       if (againstAttempt(classroom.decided, wish) === 'attempts-used') this.#makeRoom(number);
       const refusal = await classroom.attempt(name, { ...wish, token, room: room.code });
       if (refusal !== null) return refusal;
@@ -69,7 +69,7 @@ export class Attempts {
     return (await this.settle(room, attempt)) ?? attempt;
   }
 
-  /** An abandoned attempt is deleted, where there is one. */
+  /** Deletes one abandoned attempt, if there is one. */
   #makeRoom(assignment: number): void {
     const { rooms, log } = this.#deps;
     const spare = spareAttempt(
@@ -95,7 +95,7 @@ export class Attempts {
     await store.remove(sessionStream(session));
   }
 
-  /** Makes the room what it is to be, and begins its game once everyone is there. */
+  /** Reconciles the room with the attempt, and starts its game once everyone is there. */
   async settle(room: Room, { person, token, role }: Attempt): Promise<Refused | null> {
     const classroom = this.#classroom;
     room.classControl.rekeyHost(classroom.state.link);
@@ -106,13 +106,13 @@ export class Attempts {
     return room.classControl.begin('attempt');
   }
 
-  /** The old link opens none of the rooms any more; those that are not in memory follow when they are read. */
+  /** Revokes the old link in all attempt rooms. Rooms that are not in memory are updated when they are loaded. */
   rekey(link: string): void {
     for (const { room } of this.#classroom.state.attempts.values())
       this.#deps.rooms.running(room)?.classControl.rekeyHost(link);
   }
 
-  /** The name of whoever played them goes from their rooms. */
+  /** Deletes this person's name from the rooms of their attempts. */
   forget(person: Person): void {
     const { store, log, rooms } = this.#deps;
     const { attempts, members } = this.#classroom.decided;
@@ -146,14 +146,14 @@ export class Attempts {
     classroom.runInternal({ type: 'score', room: room.code, result }, () => undefined);
   }
 
-  /** Those whose games were over before anybody could write down what came of them. */
+  /** Scores the attempts whose games ended without a recorded result. */
   async scoreOld(): Promise<void> {
     if (this.#looked) return;
     this.#looked = true;
     const { rooms, verdicts, log } = this.#deps;
     for (const { room, session, result } of this.#classroom.state.attempts.values()) {
       if (result !== null || rooms.running(room) !== null) continue;
-      // A room that is read tells its class how it stands; one that is abandoned is left alone.
+      // Loading a room notifies its class, which scores it. An abandoned room is not loaded.
       const over = session === null || (await verdicts.isOver(session));
       const read = over ? rooms.find(room) : null;
       await read?.catch((error: unknown) => {

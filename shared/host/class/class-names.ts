@@ -1,4 +1,7 @@
-/** The names of a class: those that people gave, and the instructor's roster. No log has them, so they can be forgotten. */
+/**
+ * The names in a class: those that people entered, and the instructor's roster. No log contains them, so they can be
+ * deleted.
+ */
 import type { Person } from '../../class/assignments.ts';
 import type { Student } from '../../class/events.ts';
 import { entryFinder, rosterRows, type RosterEntry } from '../../class/roster.ts';
@@ -8,7 +11,7 @@ import type { Classroom, ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 
 export class ClassNames {
-  /** As they are in memory. A name is put here as soon as its bearer is decided, before the store has it. */
+  /** The names in memory. A name is added as soon as its owner's arrival is decided, before it is stored. */
   readonly given: Map<Student | Person, string>;
   readonly #classroom: Classroom;
   readonly #deps: ClassDeps;
@@ -25,12 +28,12 @@ export class ClassNames {
     return this.#roster;
   }
 
-  /** Null where the name is forgotten. */
+  /** Null if the name was deleted. */
   of(who: Student | Person): string | null {
     return this.given.get(who) ?? null;
   }
 
-  /** The student of this name, who is here or is about to be. A strict roster has one for each line, however it is spelled. */
+  /** The current or pending student with this name. A strict roster has one student per line, in any spelling. */
   studentCalled(name: string): Student | null {
     const { state, decided } = this.#classroom;
     const here = [...this.given].filter(([student]) => decided.students.has(student));
@@ -40,13 +43,13 @@ export class ClassNames {
     return (same ?? here.find(([, other]) => entry !== null && entryOf(other) === entry))?.[0] ?? null;
   }
 
-  /** Whoever plays assignments under this name. A new name gets the next free id. */
+  /** The id of the person who plays assignments under this name. A new name gets the next free id. */
   personCalled(name: string): Person {
     const known = [...this.given].find(([who, other]) => who.startsWith('p') && sameName(other, name));
     return known?.[0] ?? `p${this.#classroom.decided.people + 1}`;
   }
 
-  /** In the store first, then in memory. Null forgets the name, and its line of the roster. */
+  /** Writes to the store first, then to memory. Null deletes the name and its roster line. */
   async set(student: Student, name: string | null): Promise<void> {
     const { store } = this.#deps;
     const stream = classStream(this.#classroom.code);
@@ -57,7 +60,7 @@ export class ClassNames {
     if (name === null) await this.removeFromRoster(before);
   }
 
-  /** In memory at once. A failure of the store is logged. */
+  /** Deletes the name from memory at once. A failure of the store is logged. */
   forget(who: Student | Person): void {
     const { store, log } = this.#deps;
     const { code } = this.#classroom;

@@ -1,10 +1,10 @@
-/** Who has a class open, and since when everybody else has been away. */
+/** Tracks the subscribers of a class, and how long everybody else has been away. */
 import type { Student } from '../../class/events.ts';
 import type { ClassView, StuckOn, Whereabouts } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';
 import { Presence, type Subscriber } from '../base/presence.ts';
 
-/** A student's pseudonym, or `INSTRUCTOR`, which is none. */
+/** A student's pseudonym, or `INSTRUCTOR`, which no student has. */
 export type Who = Student;
 export const INSTRUCTOR: Who = 'instructor';
 
@@ -19,22 +19,24 @@ export interface ClassSubscriber extends Subscriber, ClassViewer {
   readonly nudge: () => void;
 }
 
-/** Whoever is away for so long is gone. */
+/** A person who is away for this long counts as gone. */
 const GONE_MS = 300_000;
-/** Many arrive at once: whoever has the class open is shown it this often, at most. */
+/** The minimum interval between view updates, because many students arrive at once. */
 const GAP_MS = 80;
 
-/** With the text of the view that each was shown last: what has not changed is not sent again. */
+/** Remembers the JSON of each subscriber's last view, so that an unchanged view is not sent again. */
 export class ClassPresence extends Presence<ClassSubscriber, { text: string }> {
   readonly #viewFor: (viewer: ClassViewer) => ClassView | null;
   readonly #leftAt = new Map<Student, number>();
-  /** It stands in no log: whoever comes back tells it again. */
+  /** This is in no log. A student who reconnects reports it again. */
   readonly #stuck = new Map<Student, StuckOn>();
-  /** Timers that ring when somebody who is away is gone: one for each, and one (null) for those who have not come yet. */
+  /**
+   * Timers that fire when an absent person counts as gone. Each has one. The key null covers all who never connected.
+   */
   readonly #goneTimers = new Map<Who | null, () => void>();
   readonly #since: number;
 
-  /** `viewFor` is null for whoever has no place in the class any more. */
+  /** `viewFor` returns null for a viewer who is no longer in the class. */
   constructor(clock: Clock, viewFor: (viewer: ClassViewer) => ClassView | null) {
     super(clock, GAP_MS);
     this.#viewFor = viewFor;
@@ -56,14 +58,14 @@ export class ClassPresence extends Presence<ClassSubscriber, { text: string }> {
     return left;
   }
 
-  /** Whoever has not come since the class was read is away since then. `awayFor` is in seconds. */
+  /** A student who has not connected since the class was loaded is away since then. `awayFor` is in seconds. */
   whereabouts(student: Student): { readonly is: Whereabouts; readonly awayFor: number } {
     if (this.#isHere(student)) return { is: 'here', awayFor: 0 };
     const away = this.clock.now() - (this.#leftAt.get(student) ?? this.#since);
     return { is: away >= GONE_MS ? 'gone' : 'away', awayFor: Math.floor(away / 1000) };
   }
 
-  /** Whoever has this student's place open has it no longer: another browser was let in. */
+  /** Dismisses this student's subscribers, because another browser was admitted as that student. */
   dismissStudent(student: Student): void {
     if (!this.#isHere(student)) return;
     this.dismiss('elsewhere', ({ who }) => who === student);
@@ -75,7 +77,7 @@ export class ClassPresence extends Presence<ClassSubscriber, { text: string }> {
     return stuck === undefined ? {} : { stuck };
   }
 
-  /** Null: this student gets on. */
+  /** Null means that the student is not stuck. */
   noteStuck(student: Student, on: StuckOn | null): void {
     if (on === null && !this.#stuck.delete(student)) return;
     if (on !== null) this.#stuck.set(student, on);

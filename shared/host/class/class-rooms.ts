@@ -1,4 +1,4 @@
-/** The rooms of a class: opened, read, and made to follow it. What a room already is, it is not told twice. */
+/** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
 import { decideClassInternal } from '../../class/decide.ts';
 import type { Student } from '../../class/events.ts';
 import { isStill, type ClassState } from '../../class/state.ts';
@@ -7,14 +7,14 @@ import type { Classroom } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 import { desiredMembers } from './desired-members.ts';
 
-/** What no token's hash is. */
+/** A value that matches no token's hash. */
 const NOBODY = '';
 
-/** For the last orders, in milliseconds, where a game is not over when the class goes on. */
+/** Milliseconds for the last orders, if a game is still running when the class moves on. */
 const LAST_ORDERS = 30_000;
 
 export class ClassRooms {
-  /** Those that could not be read when they were last looked for. */
+  /** The rooms whose last load failed. */
   readonly unreadable = new Set<string>();
   readonly #classroom: Classroom;
   readonly #deps: ClassDeps;
@@ -24,13 +24,13 @@ export class ClassRooms {
     this.#deps = deps;
   }
 
-  /** Those that can be read. */
+  /** All readable rooms. */
   async all(): Promise<readonly Room[]> {
     const found = await Promise.all(this.#classroom.decided.rooms.map((code) => this.find(code)));
     return found.filter((room) => room !== null);
   }
 
-  /** A room whose log is damaged is as good as none: the others go on, and the desk is told. */
+  /** A room with a damaged log is treated as missing. The other rooms continue, and the dashboard is notified. */
   async find(code: string): Promise<Room | null> {
     try {
       const room = await this.#deps.rooms.find(code);
@@ -49,12 +49,12 @@ export class ClassRooms {
     return this.#deps.rooms.open(decided.settings.room, { code, link: decided.link, attempt: null });
   }
 
-  /** Characters of the settings, where so many rooms have them in their own logs. */
+  /** The characters that the settings add to the logs of this many rooms. */
   sizeOfSettings(rooms: number): number {
     return rooms === 0 ? 0 : rooms * JSON.stringify(this.#classroom.decided.settings.room).length;
   }
 
-  /** The room knows its members by pseudonyms of its own: the class keeps whose they are, also once they have left. */
+  /** A room has its own member ids. The class records each id's student, and keeps that after the student leaves. */
   noteMembers(room: Room, wanted: readonly { readonly student: Student; readonly token: string }[]): void {
     const members = wanted.flatMap(({ student, token }) => {
       const member = room.memberToBe(token);
@@ -65,14 +65,14 @@ export class ClassRooms {
     if (decision.ok && decision.events.length > 0) this.#classroom.runInternal(command, () => undefined);
   }
 
-  /** Makes every room what the class, as it is durable, wants it to be; `before`: as it was until now. */
+  /** Reconciles every room with the durable state of the class. `before` is the previous state. */
   async settleAll(before: ClassState): Promise<void> {
     for (const code of new Set([...before.rooms, ...this.#classroom.state.rooms])) await this.settle(code);
   }
 
   async settle(code: string): Promise<void> {
     const room = await this.find(code);
-    // Read late: what was decided meanwhile counts.
+    // Reads the state after the await, so that decisions made meanwhile count.
     const { state, decided, names } = this.#classroom;
     if (room === null) return;
     const attempt = state.attempts.get(code);
@@ -81,30 +81,30 @@ export class ClassRooms {
       return;
     }
     if (!state.rooms.includes(code)) {
-      // Given up: nobody is in it any more, not even its host.
+      // The class has dropped this room. Nobody has access any more, not even its host.
       room.classControl.reconcileMembers([]);
       room.classControl.rekeyHost(NOBODY);
       return;
     }
     room.classControl.rekeyHost(state.link);
-    // A room that had begun a game just before it was told is told again when it is over.
+    // A room that started a game just before the settings changed gets them when that game is over.
     if (room.state.settings.armies !== state.settings.room.armies) room.classControl.settle(state.settings.room);
     const wanted = desiredMembers(state, code);
-    // Whoever has another secret by now is the same member, on the same seat.
+    // A student with a new token stays the same member, on the same seat.
     for (const [member, student] of decided.members.get(code) ?? []) {
       const token = wanted.find((one) => one.student === student)?.token;
       if (token !== undefined) room.classControl.rekey(member, token);
     }
     room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: names.of(one.student) })));
     this.noteMembers(room, wanted);
-    // A question that is decided holds time already; one that is over does until that is durable.
+    // A question freezes time as soon as it is decided, and until its end is durable.
     if (isStill(state, code) || isStill(decided, code)) room.classControl.freeze();
     else room.classControl.thaw();
     await this.#followQuestion(room, state);
     await this.#followPlan(room, state);
   }
 
-  /** Before what was true is shown, each game that it is about goes to its end. */
+  /** Ends each game that the question is about before the true answer is revealed. */
   async #followQuestion(room: Room, { asks }: ClassState): Promise<void> {
     const ask = asks.at(-1);
     if (ask?.closed !== true || ask.shown) return;
@@ -114,7 +114,9 @@ export class ClassRooms {
     this.#classroom.runInternal({ type: 'reveal' }, () => undefined);
   }
 
-  /** The game of a round begins with its step, and ends with a later one. What was begun by hand meanwhile goes on. */
+  /**
+   * A round's game starts with its plan step and ends with a later step. A game started manually meanwhile continues.
+   */
   async #followPlan(room: Room, { plan, played, round }: ClassState): Promise<void> {
     const { steps, at, since } = plan;
     const kind = steps[at]?.kind;

@@ -1,4 +1,4 @@
-/** A class as its instructor, or one of its students, sees it: built up from nothing. */
+/** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
 import type { Student } from '../../class/events.ts';
 import { sceneOf } from '../../class/plan.ts';
 import { type Ask, type ClassState } from '../../class/state.ts';
@@ -30,7 +30,7 @@ export function deskView(classroom: Classroom, atServer: boolean): DeskView {
     claims: claims.waiting.map(({ whose, ...claim }) => ({ ...claim, student: whose })),
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
-    // An attempt that is not over, or was abandoned, is told of with its assignment alone.
+    // An unfinished or abandoned attempt is listed only with its assignment.
     played: state.played.filter(({ room }) => state.attempts.get(room)?.result !== null),
     lessons: [...state.lessons.values()].map(({ id, title }) => ({ id, title })),
     assignments: assignmentViews(state),
@@ -60,7 +60,7 @@ function planView(state: ClassState, now: number): PlanView {
   return { steps, at, elapsed, round, scene: sceneOf(state.plan, state.asks.at(-1) ?? null), held: held !== null };
 }
 
-/** Null for whoever is not in the class any more. */
+/** Null if the student is no longer in the class. */
 export function studentView({ code, state, names, stalled }: Classroom, student: Student): StudentView | null {
   const enrolled = state.students.get(student);
   if (enrolled === undefined) return null;
@@ -90,7 +90,7 @@ export function studentView({ code, state, names, stalled }: Classroom, student:
   };
 }
 
-/** The last question, where this student was asked. */
+/** The last question, if this student was asked. */
 function askOf({ asks, students, settings }: ClassState, student: Student): StudentAsk | null {
   const ask = asks.at(-1);
   const place = ask?.asked.get(student) ?? students.get(student)?.place ?? null;

@@ -1,4 +1,4 @@
-/** All classes of a host: opened, and read from the store. */
+/** The registry of a host's classes. It creates classes and loads them from the store. */
 import { rosterIn } from '../../class/roster.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';
 import type { ClassEvent, ClassSettings } from '../../class/events.ts';
@@ -24,7 +24,7 @@ export async function classIn(lines: readonly string[], clock: Pick<Clock, 'soon
 
 export class Classes extends Registry<Classroom> {
   readonly #deps: ClassDeps;
-  /** By the hash of the token that each is opened with. */
+  /** Keyed by the hash of the token that creates the class. */
   readonly #opened: IdempotentRequests<{ readonly code: string }>;
 
   constructor(deps: Omit<ClassDeps, 'drop'>) {
@@ -42,7 +42,10 @@ export class Classes extends Registry<Classroom> {
     });
   }
 
-  /** A new class. `link` is the hash of its instructor's token, `passphrase` what is kept of theirs; empty: there is none. */
+  /**
+   * Creates a class. `link` is the hash of the instructor's token. `passphrase` gives the stored form of the
+   * instructor's passphrase, or an empty string if there is none.
+   */
   async open(
     link: string,
     passphrase: () => Promise<string>,
@@ -52,28 +55,28 @@ export class Classes extends Registry<Classroom> {
     return 'ok' in opened ? opened : ((await this.find(opened.code)) ?? refused('unknown-class', opened));
   }
 
-  /** A room of a class was read, or a game has begun or ended in it: its class sees to it. */
+  /** Notifies the class that one of its rooms was loaded, or that a game began or ended there. */
   async follow(room: Room): Promise<void> {
     const code = room.state.class;
     const classroom = code === null ? null : await this.#latest(code);
     await classroom?.follow(room);
   }
 
-  /** As the store has it by now: one that is behind would undo in its rooms what others have decided. */
+  /** The class, up to date with the store. A stale copy would undo other hosts' decisions in its rooms. */
   async #latest(code: string): Promise<Classroom | null> {
     const known = this.running(code);
     if (known !== null) this.dropBehind(await this.#deps.store.lengths([classStream(code)]));
     return this.find(code);
   }
 
-  /** These games are as old as games get. False where nobody has the class open. */
+  /** Marks these games as expired. Returns false if the class is not in memory. */
   async expire(code: string, sessions: readonly string[]): Promise<boolean> {
     const classroom = await this.loaded(code);
     for (const session of sessions) classroom?.runInternal({ type: 'erase', session, due: true }, () => undefined);
     return classroom !== null;
   }
 
-  /** Those that are in memory. */
+  /** The streams of the classes in memory. */
   streams(): readonly string[] {
     return [...this].map(({ code }) => classStream(code));
   }

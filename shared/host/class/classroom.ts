@@ -1,6 +1,7 @@
 /**
- * A class: its log, who has it open, and its rooms. What the class decides is durable first; then its rooms follow. They
- * follow once more whenever the class or a room is read from the store, so nothing between the two logs is lost.
+ * A class: its log, its subscribers, and its rooms. A decision becomes durable first, and then the rooms are
+ * reconciled. They are reconciled again whenever the class or a room is loaded. So no change is lost between the two
+ * logs.
  */
 import { classStream, sessionStream } from '../base/stream-names.ts';
 import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/commands.ts';
@@ -30,7 +31,7 @@ import { budgetOf, internalPayer, studentPayer, instructorPayer } from './log-bu
 import { activityByGame } from './student-activity.ts';
 import { deskView, studentView } from './class-views.ts';
 
-/** A class as the store tells of it. */
+/** A class as loaded from the store. */
 export interface ClassPast {
   readonly state: ClassState;
   readonly length: number;
@@ -53,7 +54,7 @@ export class Classroom implements Running, StreamOwner {
   readonly held = (): readonly HeldStream[] => [this.#stream.held];
   readonly size = (): number => this.#writer.size;
   readonly settled = (): Promise<void> => this.#writer.settled();
-  /** Finds out which rooms cannot be read. The others go on. */
+  /** Loads the rooms to find the unreadable ones, and wakes the others. */
   readonly readRooms = async (): Promise<void> => {
     for (const room of await this.#rooms.all()) room.wake();
   };
@@ -73,22 +74,22 @@ export class Classroom implements Running, StreamOwner {
     });
   }
 
-  /** As it is durable. */
+  /** The durable state. */
   get state(): ClassState {
     return this.#stream.durable;
   }
 
-  /** What is decided by now, though it may not be durable yet. */
+  /** The decided state, which may not be durable yet. */
   get decided(): ClassState {
     return this.#stream.pending;
   }
 
-  /** It has left the memory. */
+  /** The class was evicted from memory. */
   get gone(): boolean {
     return this.#writer.closed;
   }
 
-  /** Rooms that could not be read when they were last looked for. */
+  /** The rooms whose last load failed. */
   get unreadable(): ReadonlySet<string> {
     return this.#rooms.unreadable;
   }
@@ -106,7 +107,7 @@ export class Classroom implements Running, StreamOwner {
     return this.#deps.lan();
   }
 
-  /** Nothing can be asked of this class at the moment. */
+  /** The class accepts no commands at the moment. */
   get stalled(): boolean {
     return this.#writer.stalled;
   }
@@ -115,17 +116,17 @@ export class Classroom implements Running, StreamOwner {
     return who === INSTRUCTOR ? deskView(this, atServer) : studentView(this, who);
   }
 
-  /** Who has the token with this hash; null where nobody here has. */
+  /** The holder of the token with this hash. Null if nobody in the class has it. */
   whoHas(tokenHash: string): Who | null {
     return tokenHash === this.state.link ? INSTRUCTOR : studentWith(this.state, tokenHash);
   }
 
-  /** Whether whoever has the token with this hash is a student here, or is about to be. */
+  /** Whether the token with this hash belongs to a current or pending student. */
   expects(tokenHash: string): boolean {
     return studentWith(this.decided, tokenHash) !== null;
   }
 
-  /** What the class does by itself, or what was asked for with a secret instead of a command. */
+  /** Runs a command that the class issues itself, or that results from a request with a token or passphrase. */
   runInternal(command: InternalClassCommand, answer: Answer): void {
     this.#run(
       null,
@@ -135,7 +136,7 @@ export class Classroom implements Running, StreamOwner {
     );
   }
 
-  /** Whoever waits with this claim is let in to the place that they say is theirs, or is turned down. */
+  /** Answers an admission request: admits the person as the claimed student, or rejects them. */
   answerClaim(number: number, admit: boolean, answer: Answer): void {
     const claim = this.claims.find(number);
     if (claim === null) answer(refused('claim-over'));
@@ -146,7 +147,7 @@ export class Classroom implements Running, StreamOwner {
     }
   }
 
-  /** Somebody comes in with a name that is free. Asked once more, because the answer was lost, it is the same student. */
+  /** Adds a student under an unused name. A retry after a lost response returns the same student. */
   arrive(name: string, tokenHash: string, answer: (student: Student | Refused) => void): void {
     const known = studentWith(this.decided, tokenHash);
     if (known === null) {
@@ -163,7 +164,7 @@ export class Classroom implements Running, StreamOwner {
     });
   }
 
-  /** An attempt under this name is begun. */
+  /** Starts an attempt under this name. */
   async attempt(
     name: string,
     attempt: Omit<Attempting, 'person'> & { readonly token: string; readonly room: string },
@@ -184,12 +185,12 @@ export class Classroom implements Running, StreamOwner {
     const payer = instructorPayer(command);
     if (this.#writer.answerAtOnce(own, payer, answer)) return;
     const rooms = await this.#rooms.all();
-    // Others may have been asked meanwhile.
+    // Other commands may have run during the await.
     if (this.#writer.answerAtOnce(own, payer, answer)) return;
     if (command.type === 'step' && endsGames(this.decided.plan, command.from, command.to)) {
       for (const room of rooms) room.classControl.end();
     }
-    // What is refused anyway opens no room.
+    // Decides once in advance, so that a refused command creates no room.
     const context = decisionContext(rooms, [], this.now());
     const first = decideClass(this.decided, command, context);
     if (!first.ok) {
@@ -206,11 +207,11 @@ export class Classroom implements Running, StreamOwner {
       const decision = decideClass(this.decided, command, decisionContext(rooms, fresh, this.now()));
       return withoutBarred(command, decision, this.decided, rooms);
     };
-    // It may be asked, as was found above, and rooms are open for it: now it is only paid for.
+    // The budget check passed above, and the rooms exist. So the command is only charged here, not checked again.
     this.#run(own, null, decide, answer);
     this.#writer.pay(payer, this.gathered - gathered);
     if (this.decided.plan.at !== before.plan.at) this.presence.presenter.stop();
-    // Both at once: they go to the store together with what the class has decided, so that no crash comes in between.
+    // The room changes below go into the same commit as the class's decision. A crash cannot separate them.
     const { settings } = this.decided;
     if (settings !== before.settings) {
       this.#writer.pay(payer, this.#rooms.sizeOfSettings(rooms.length));
@@ -218,7 +219,7 @@ export class Classroom implements Running, StreamOwner {
     }
     const ask = askThatIsOn(this.decided);
     if (ask === null || ask.number === askThatIsOn(before)?.number) return;
-    // What was found to be true still is.
+    // Freezes the rooms now, so that the recorded ground truth stays true.
     for (const room of rooms) if (ask.rooms.includes(room.code)) room.classControl.freeze();
   }
 
@@ -228,7 +229,7 @@ export class Classroom implements Running, StreamOwner {
     this.#run(own, studentPayer(command, student), decide, answer);
   }
 
-  /** Null forgets the name, here and in every room. */
+  /** Null deletes the name, here and in every room. */
   async rename(student: Student, name: string | null): Promise<void> {
     await this.names.set(student, name);
     const token = this.state.students.get(student)?.token;
@@ -236,13 +237,13 @@ export class Classroom implements Running, StreamOwner {
     this.presence.changed();
   }
 
-  /** Somebody who plays assignments is forgotten, and their line in the list with them. */
+  /** Deletes the name and the roster line of a person who plays assignments. */
   async forgetByName(person: Person): Promise<void> {
     await this.names.removeFromRoster(this.names.of(person));
     this.forgetPerson(person);
   }
 
-  /** The record of a game of this class that is over is deleted; refused where there is none, or the game is on. */
+  /** Deletes the record of a finished game of this class. Refuses if the game is unknown or still running. */
   async erase(session: string, answer: Answer): Promise<void> {
     const played = findGame(this.state, session);
     if (played === null) {
@@ -267,10 +268,10 @@ export class Classroom implements Running, StreamOwner {
     return activityByGame(this.#deps, this.state, sessions);
   }
 
-  /** A room of this class was read, or a game has begun in it. */
+  /** Called when a room of this class was loaded, or a game began or ended in it. */
   async follow(room: Room): Promise<void> {
     const { session } = room.state;
-    // By what it began with: the class may have set another lesson since.
+    // Uses the lesson in the game's header, because the class may have set another lesson since.
     const id = room.game?.header.lesson;
     const lesson = id === undefined ? {} : { lesson: id };
     const at = this.#deps.wallTime();
@@ -283,7 +284,7 @@ export class Classroom implements Running, StreamOwner {
     return this.presence.emptyFor();
   }
 
-  /** Leaves the memory; the next one who comes reads the class again. */
+  /** Closes the class for eviction. The next request loads the class again. */
   close(reason: 'moved' | null): void {
     this.#writer.close();
     this.presence.close();
@@ -311,14 +312,14 @@ export class Classroom implements Running, StreamOwner {
     this.#deps.drop(this);
   }
 
-  /** The class has changed for good: names go with their bearers, and the rooms follow. */
+  /** Runs after a durable change. Deletes the names of people who have left, and reconciles the rooms. */
   #changedFrom(before: ClassState): void {
     const { state } = this;
     for (const student of before.students.keys()) if (!state.students.has(student)) this.names.forget(student);
     for (const [student, { token }] of before.students) {
       const now = state.students.get(student)?.token;
       if (now !== token) this.claims.drop(student);
-      // Before the rooms follow: whoever had the place open is told why it is theirs no more.
+      // This runs before the rooms are reconciled, so the old connections learn why they were dismissed.
       if (now !== undefined && now !== token) this.presence.dismissStudent(student);
     }
     const people = peopleIn(state);
@@ -332,13 +333,13 @@ export class Classroom implements Running, StreamOwner {
       .catch((error: unknown) => {
         this.#deps.log.error({ error, class: this.code }, 'the rooms of a class could not follow it');
       })
-      // Whoever sees that they have a place there may enter it.
+      // Views are sent after the rooms are reconciled, so a student can enter the room shown.
       .finally(() => {
         this.presence.changed();
       });
   }
 
-  /** The name of somebody who plays assignments, here and in every room. */
+  /** Deletes the name of a person who plays assignments, here and in every room. */
   forgetPerson(person: Person): void {
     this.attempts.forget(person);
     this.names.forget(person);

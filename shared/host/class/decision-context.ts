@@ -1,4 +1,4 @@
-/** How the rooms of a class stand as it decides: what it needs to know of them, and what they do not let it do. */
+/** The room state that a class needs for its decisions, and the limits that the rooms put on them. */
 import type { ClassCommand } from '../../class/commands.ts';
 import type { DecisionContext, ClassDecision } from '../../class/decide.ts';
 import type { ClassEvent, Moment, GroundTruth } from '../../class/events.ts';
@@ -26,7 +26,10 @@ export function decisionContext(rooms: readonly Room[], fresh: readonly Room[], 
   };
 }
 
-/** Nobody is put where they would see a second seat of a game that is on; of many who are seated, those wait on. */
+/**
+ * Blocks placements that would show a student a second seat of a running game. When many students are seated at once,
+ * only the blocked ones keep waiting.
+ */
 export function withoutBarred(
   command: ClassCommand,
   decision: ClassDecision,

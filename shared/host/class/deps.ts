@@ -1,4 +1,4 @@
-/** What all classes of a host share. */
+/** Dependencies shared by all classes of a host. */
 import type { HostDeps } from '../base/deps.ts';
 import type { Rooms } from '../room/rooms.ts';
 import type { GroupCommit } from '../base/group-commit.ts';
@@ -11,6 +11,6 @@ export interface ClassDeps extends HostDeps {
   readonly verdicts: VerdictCache;
   /** A code that neither a room nor a class has. */
   readonly freeCode: () => Promise<string>;
-  /** Takes a class out of memory: somebody else has written to its log. */
+  /** Evicts a class from memory after another writer has appended to its log. */
   readonly drop: (classroom: Classroom) => void;
 }

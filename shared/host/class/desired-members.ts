@@ -1,10 +1,10 @@
-/** Who belongs in a room, as its class wants it. */
+/** The members that a room should have, according to its class. */
 import type { SeatPlace, Student } from '../../class/events.ts';
 import type { ClassState } from '../../class/state.ts';
 
 export interface DesiredStudent {
   readonly student: Student;
-  /** Its hash. */
+  /** The token's hash. */
   readonly token: string;
   readonly as: SeatPlace['role'];
   readonly seat: SeatPlace['seat'];

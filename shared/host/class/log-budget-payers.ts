@@ -1,4 +1,4 @@
-/** Who pays for what is added to the log of a class. */
+/** Decides whose log budget is charged for each command of a class. */
 import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/commands.ts';
 import type { Student } from '../../class/events.ts';
 import type { HostDeps } from '../base/deps.ts';
@@ -6,7 +6,7 @@ import { LogBudget, type LogShares, type Payer } from '../base/log-budget.ts';
 
 type Asked = ClassCommand | InternalClassCommand | StudentCommand;
 
-/** They end what somebody has paid for, each of it once: a full class can still do that. */
+/** These commands are free: each ends, once, something that was already paid for. They work even if the log is full. */
 const ENDS: ReadonlySet<Asked['type']> = new Set([
   'thaw',
   'close',
@@ -21,10 +21,10 @@ const ENDS: ReadonlySet<Asked['type']> = new Set([
 /** An instructor acts for a whole class. */
 const INSTRUCTOR = { who: 'instructor', times: 8 };
 
-/** Parts of the log that no student can use up: the instructor's, and that of the games which begin. */
+/** Shares of the log that students cannot use up: one for the instructor, one for recording game starts. */
 const KEPT_FOR_TEACHING = { instructor: 1 / 4, play: 1 / 16 };
 
-/** `size`: of its log so far. */
+/** `size` is the current size of the class's log. */
 export function budgetOf(
   deps: Pick<HostDeps, 'clock' | 'limits'>,
   size: number,
@@ -34,7 +34,7 @@ export function budgetOf(
   return new LogBudget(deps, { most, size, people, places, kept: KEPT_FOR_TEACHING });
 }
 
-/** Null: nobody has to. */
+/** Null means that the command is free. */
 export function instructorPayer({ type }: ClassCommand): Payer | null {
   return ENDS.has(type) ? null : INSTRUCTOR;
 }
@@ -43,7 +43,7 @@ export function studentPayer({ type }: StudentCommand, who: Student): Payer | nu
   return ENDS.has(type) ? null : { who };
 }
 
-/** What many people bring about, who may not be in the class yet: all of one kind together. */
+/** Many people cause these commands, and some are not in the class yet. All commands of one type share a budget. */
 export function internalPayer({ type }: InternalClassCommand): Payer | null {
   return ENDS.has(type) ? null : { who: type };
 }

@@ -1,10 +1,10 @@
-/** What a class was asked in one game: what it said, against what was true. Nobody is named. */
+/** Compares a class's answers to the questions in one game with the ground truth. The results are anonymous. */
 import { countGrades, gradeGuess } from '../../class/grade-guess.ts';
 import type { ClassState } from '../../class/state.ts';
 import type { DebriefAsk } from '../../wire/debrief.ts';
 import { tallyOf } from './class-views.ts';
 
-/** With `all` also what the class was not shown. What nobody answered is left out. */
+/** `all` includes results that the class was not shown. Questions that nobody answered are left out. */
 export function questionResults({ asks }: ClassState, session: string, all: boolean): readonly DebriefAsk[] {
   return asks.flatMap((ask, i) => {
     const [room, moment] = Object.entries(ask.moments).find(([, one]) => one.session === session) ?? [];

@@ -1,11 +1,11 @@
-/** After how many days what of a class is deleted: what the server does by itself, and what the instructor has chosen. */
+/** The retention periods of a class, in days. They combine the server's defaults with the instructor's choice. */
 import type { ClassState } from '../../class/state.ts';
 import type { Keeping } from '../../wire/class-view.ts';
 import type { HostLimits } from '../base/deps.ts';
 
 export type DayLimits = Pick<HostLimits, 'unfinishedDays' | 'finishedDays' | 'longestDays'>;
 
-/** Null: of what belongs to no class. */
+/** `state` is null for data that belongs to no class. */
 export function retentionOf(
   state: Pick<ClassState, 'keepDays'> | null,
   { unfinishedDays, finishedDays, longestDays }: DayLimits,

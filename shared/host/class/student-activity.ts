@@ -1,4 +1,4 @@
-/** What each student did in games of their class: from the records, and from the logs of the rooms. */
+/** Computes each student's activity in the games of a class, from the records and the room logs. */
 import { activityByStudent, type StudentActivity } from '../../class/activity-by-person.ts';
 import type { ClassState, Played } from '../../class/state.ts';
 import { sightsIn } from '../../room/state.ts';
@@ -7,7 +7,7 @@ import type { ClassDeps } from './deps.ts';
 
 type Deps = Pick<ClassDeps, 'store' | 'clock' | 'verdicts'>;
 
-/** By session; null for a game that cannot be read. One that is not over, or is deleted, is left out. */
+/** Keyed by session. The value is null for an unreadable game. Unfinished and deleted games are left out. */
 export async function activityByGame(
   deps: Deps,
   state: ClassState,

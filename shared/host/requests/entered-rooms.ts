@@ -1,4 +1,4 @@
-/** The rooms that one connection has entered, and its place in each. */
+/** The rooms that one connection has entered, and its subscription in each. */
 import type { Member } from '../../room/events.ts';
 import type { RoomSubscriber } from '../room/room-presence.ts';
 import type { Room } from '../room/room.ts';
@@ -8,7 +8,7 @@ export interface RoomPlace {
   readonly subscriber: RoomSubscriber;
 }
 
-/** Whoever has the connection: it takes what the rooms send. */
+/** The owner of the connection. It receives the rooms' messages. */
 export interface RoomReader {
   subscribe(code: string, member: Member): RoomSubscriber;
 }
@@ -16,7 +16,7 @@ export interface RoomReader {
 export class EnteredRooms {
   readonly #reader: RoomReader;
   readonly #most: number;
-  /** The one entered last at the end. A list of its own length: nearly everyone has one place. */
+  /** In order of entry. The array has no spare capacity, because nearly every connection is in only one room. */
   #places: readonly RoomPlace[] = [];
 
   constructor(reader: RoomReader, most: number) {
@@ -28,7 +28,7 @@ export class EnteredRooms {
     return this.#places.length === 0;
   }
 
-  /** In this room, or in the one that was entered last. */
+  /** The entry for this room, or for the last entered room if no code is given. */
   in(code: string | undefined): RoomPlace | null {
     return (code === undefined ? this.#places.at(-1) : this.#places.find(({ room }) => room.code === code)) ?? null;
   }
@@ -37,7 +37,7 @@ export class EnteredRooms {
     return this.in(code) !== null || this.#places.length < this.#most;
   }
 
-  /** With `beside` it stays in the rooms that it has entered before. */
+  /** With `beside`, the connection also stays in the rooms that it entered before. */
   enter(room: Room, member: Member, beside: boolean): RoomSubscriber {
     const { code } = room;
     const place = this.in(code);
@@ -50,7 +50,7 @@ export class EnteredRooms {
     return subscriber;
   }
 
-  /** The room has taken this place away. */
+  /** Removes a subscriber that the room has dismissed. */
   lose(subscriber: RoomSubscriber): void {
     this.#places = this.#places.filter((place) => place.subscriber !== subscriber);
   }

@@ -1,4 +1,4 @@
-/** Somebody comes into a room, and has a place there from then on. */
+/** Handles a request to join a room as a member. */
 import type { Member } from '../../room/events.ts';
 import { sameName } from '../../room/names.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
@@ -15,7 +15,7 @@ export function isTaken(room: Room, name: string): boolean {
   return room.namesHere.some((other) => sameName(other, name));
 }
 
-/** Asked again with the same token, the answer lost, it is the same place. */
+/** A retry with the same token, after a lost response, returns the same membership. */
 export async function joinRoom(
   name: string,
   token: string,

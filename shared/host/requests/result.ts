@@ -1,4 +1,4 @@
-/** What a request is answered with, wherever the host runs. */
+/** Response types for requests, the same in the server and in the browser. */
 import type { Refused } from '../../wire/refusal.ts';
 import type { RequestName } from '../../wire/schemas.ts';
 import type { Answer } from '../../wire/wire.ts';
@@ -8,8 +8,9 @@ import type { Json } from '../base/json-text.ts';
 export type Reply<Name extends RequestName> = Answer<Name> | Json;
 
 /**
- * Answers by itself, in the very moment in which a command is durable or a log is complete. So the answer comes before
- * every frame that follows from it, and no event is sent twice. What it does after the answer it may promise.
+ * Sends the response itself, at the exact moment when a command is durable or a log is complete. So the response
+ * precedes every frame that follows from it, and no event is sent twice. It may return a promise for work after the
+ * response.
  */
 export type Responder<Given> = (respond: (answer: Given) => void) => Promise<void> | void;
 
@@ -23,7 +24,7 @@ export function give<Name extends RequestName>(
   respond(result);
 }
 
-/** Answers that a command was carried out, or why not, in the moment in which that is certain. */
+/** Responds with success or the refusal as soon as the command's outcome is certain. */
 export function carriedOut(
   command: (answer: (refusal: Refused | null) => void) => Promise<void> | void,
 ): Responder<{ readonly ok: true } | Refused> {

@@ -1,4 +1,4 @@
-/** What is asked in a room: to enter it, to act there, and to have its record. */
+/** Handlers for room requests: entering a room, sending commands, and fetching the record. */
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RequestName, Requests } from '../../wire/schemas.ts';
 import { Json, jsonObject } from '../base/json-text.ts';
@@ -7,7 +7,7 @@ import type { Rooms } from '../room/rooms.ts';
 import { carriedOut, type Result } from './result.ts';
 import type { RoomPlace, EnteredRooms } from './entered-rooms.ts';
 
-/** Whoever asks: a socket of the server, or the page itself where the host runs in a browser. */
+/** The caller: a socket of the server, or the page itself if the host runs in a browser. */
 export interface RoomSession {
   readonly connected: boolean;
   readonly places: EnteredRooms;
@@ -32,17 +32,17 @@ export const ROOM = {
     const room = await deps.rooms.find(code);
     const member = room?.memberWith(deps.tokenHash(token)) ?? null;
     if (room === null || member === null) {
-      // Somebody may be on the way in: their class has shown them the place, and the room is about to have it.
+      // The membership may be pending: the class has announced it, but the room has not committed it yet.
       const coming = room !== null && room.memberToBe(deps.tokenHash(token)) !== null;
       return refused(coming ? 'moved' : 'bad-token');
     }
     const verdict = room.game === null ? null : await deps.verdicts.of(room.game);
-    // Whoever has left meanwhile must not be counted as here for good, and the secret may be another one by now.
+    // A caller that disconnected meanwhile must not count as present forever. The token may also have changed.
     if (!caller.connected || room.gone || room.memberWith(deps.tokenHash(token)) !== member) return refused('moved');
     const subscriber = places.enter(room, member, beside);
     return (respond) => {
       room.presence.follow(subscriber, game, have, (log) => {
-        // The room may have left the memory while the log was read.
+        // The room may have been evicted while the log was read.
         if (places.in(code)?.subscriber !== subscriber) {
           respond(refused('moved'));
           return;
@@ -66,7 +66,7 @@ export const ROOM = {
 
   act: inRoom(({ room, subscriber }, { id, command }) => (respond) => {
     room.act(subscriber.member, id, command, (refusal) => {
-      // What the log has gained is taken in this moment: a frame would bring it a second time.
+      // Takes the new events right now. Otherwise a later frame would send them a second time.
       respond(refusal ?? new Json(`{"ok":true,"log":${room.presence.frameFor(subscriber)?.text ?? 'null'}}`));
     });
   }),
@@ -78,7 +78,7 @@ export const ROOM = {
   }),
 } satisfies RoomRequests;
 
-/** Of whoever has entered the room that is named, or any room where none is. */
+/** Wraps a handler that requires the caller to have entered the named room, or any room if none is named. */
 export function inRoom<Payload extends { readonly room?: string }, Given>(
   serve: (place: RoomPlace, payload: Payload, caller: RoomSession) => Given,
 ) {

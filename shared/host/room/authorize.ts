@@ -1,4 +1,4 @@
-/** Who acts: it follows from the place that somebody has in the room, never from what they send. */
+/** Derives a command's actor from the member's role in the room, never from the request. */
 import type { Actor } from '../../game/commands.ts';
 import type { Refusal } from '../../game/refusal.ts';
 import type { Member } from '../../room/events.ts';
@@ -8,11 +8,11 @@ import type { WireCommand } from '../../wire/schemas.ts';
 
 export function actorFor(room: RoomState, member: Member, command: WireCommand): Actor | Refused {
   const seat = seatOf(room, member);
-  // Whoever is alone keeps nobody waiting.
+  // A solo player keeps nobody waiting, and so may control game time.
   const alone = room.attempt !== null && (seat !== null || member === room.red);
   switch (command.type) {
     case 'resume':
-      // Time goes on with the class, not room by room.
+      // The class resumes time for all its rooms together.
       if (member === room.host && room.frozen !== null) return refused('frozen');
       return member === room.host || alone ? { role: 'host' } : notYours(command);
     case 'pause':
@@ -26,7 +26,7 @@ export function actorFor(room: RoomState, member: Member, command: WireCommand):
     case 'delay':
     case 'copy':
       if (member === room.red) return { role: 'red' };
-      // A host who plays must not see, or touch, what walks in the valley.
+      // A host who plays must not see or touch the messengers in the valley.
       return member === room.host && seat === null ? { role: 'host' } : notYours(command);
     case 'prepare':
     case 'accept':
@@ -44,7 +44,7 @@ function notYours({ type }: WireCommand): Refused {
   return refused('not-your-act', { act: type });
 }
 
-/** Where a letter is, and whether there is one, is more than a player may learn from a refusal. */
+/** A refusal must not tell a player where a letter is, or whether it exists. */
 export function toThePlayer({ code, params }: Refusal): Refused {
   if (code !== 'not-addressee' && code !== 'not-delivered') return refused(code, params);
   return refused('letter-unknown', { id: params['id'] ?? '' });

@@ -1,6 +1,6 @@
 /**
- * A bot in a seat: it sees the seat's own log and sends commands through the same checks as people, at their pace. All
- * of its time is game time.
+ * A bot in a seat. It sees only the seat's own log. It sends commands at a human pace, through the same checks as
+ * people. All its times are game time.
  */
 import type { OfficerTemper } from '../../game/bots/officer-bot.ts';
 import { honestBot, stageBot } from '../../game/bots/script-bot.ts';
@@ -18,31 +18,31 @@ export interface BotOptions {
   readonly seat: Seat;
   readonly header: PlayerHeader;
   readonly settings: Pick<RoomSettings, 'valley' | 'pace'>;
-  /** In a lesson, as it stands whenever it is read. */
+  /** The seat's part in a lesson. It is updated in place, so it is always current. */
   readonly part: Part | null;
-  /** Rings after so much game time, unless it is stopped by what it returns. */
+  /** Calls `ring` after this much game time. Returns a function that cancels the timer. */
   readonly after: (milliseconds: number, ring: () => void) => () => void;
   /** 0 ≤ x < 1 */
   readonly chance: () => number;
   readonly now: () => number;
-  /** Several people play, too. */
+  /** Whether several people play in this game. */
   readonly company: () => boolean;
-  /** Whether game time goes on. */
+  /** Whether game time is running. */
   readonly running: () => boolean;
-  /** False where it is refused. */
+  /** Returns false if the command is refused. */
   readonly act: (seat: Seat, command: PlayerCommand) => boolean;
 }
 
-/** How often an officer that waits looks up. */
+/** The polling interval of a waiting officer. */
 const GLANCE_MS = 1000;
 
 export class Bot {
   readonly #options: BotOptions;
   readonly #view: PlayerView;
   readonly #temper: OfficerTemper;
-  /** Null as well once it has dropped its part. */
+  /** Also null after the bot has dropped its part. */
   #part: Part | null;
-  /** An officer leaves the first word to those before it. */
+  /** The game time at which this officer may start. It lets the officers of earlier armies go first. */
   readonly #begins: number;
   #stopTimer: (() => void) | null = null;
   #thinking = false;
@@ -67,7 +67,7 @@ export class Bot {
     for (const event of events) viewEvent(this.#view, event);
   }
 
-  /** Something may have changed: thinks about it, unless it does already. */
+  /** Plans the next command after a possible change, unless one is already planned. */
   wake(): void {
     if (this.#thinking || !this.#options.running()) return;
     const command = this.#next();
@@ -92,10 +92,10 @@ export class Bot {
   }
 
   #actNow(): void {
-    // What it thought of may have been overtaken meanwhile.
+    // The planned command may be out of date by now.
     const command = this.#options.running() ? this.#next() : null;
     if (command === null || this.#options.act(this.#options.seat, command) || this.#part === null) return;
-    // What its part wants cannot be done, now or ever: it plays on without, rather than try again for good.
+    // The part's command can never succeed. The bot plays on without the part instead of retrying forever.
     this.#part = null;
     this.wake();
   }
@@ -110,7 +110,7 @@ export class Bot {
       : stageBot(view, this.#part, this.#temper, now());
   }
 
-  /** Without a part, it is as patient with people as they are told to be. */
+  /** A bot without a part waits at least as long as human players are told to wait. */
   #freeTemper(): OfficerTemper {
     if (!this.#options.company()) return this.#temper;
     return { ...this.#temper, patience: Math.max(this.#temper.patience, patienceOf(this.#view)) };

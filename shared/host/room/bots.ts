@@ -1,6 +1,6 @@
 /**
- * The bots of a room, one for each seat that the room gives to a bot. A bot acts once it has read the seat's log, and is
- * stopped as soon as somebody else takes the seat.
+ * The bots of a room, one for each bot seat. A bot acts once it has read the seat's log. It stops as soon as a person
+ * takes the seat.
  */
 import type { PlayerCommand } from '../../game/commands.ts';
 import type { PlayerEvent } from '../../game/redact.ts';
@@ -17,14 +17,14 @@ export interface BotsOwner {
   readonly deps: Pick<HostDeps, 'clock' | 'chance' | 'store' | 'log'>;
   /** No bot may act at the moment. */
   readonly waiting: boolean;
-  /** False where it is refused. */
+  /** Returns false if the command is refused. */
   readonly actForBot: (game: Game, seat: Seat, command: PlayerCommand) => boolean;
 }
 
 export class Bots {
   readonly #owner: BotsOwner;
   readonly #all = new Map<Seat, Bot>();
-  /** Those that have read their log. */
+  /** The bots that have read their log. */
   readonly #ready = new Map<Seat, Bot>();
   /** Several people play here. */
   #company = false;
@@ -46,12 +46,12 @@ export class Bots {
     for (const seat of this.#all.keys()) this.#stop(seat);
   }
 
-  /** What a seat's log has gained; nothing where no bot sits. */
+  /** Passes a seat's new events to its bot, if it has one. */
   tell(seat: Seat, news: readonly Seen[]): void {
     this.#ready.get(seat)?.take(news as readonly PlayerEvent[]);
   }
 
-  /** Something may have changed: each thinks about it. */
+  /** Lets each bot reconsider its next move after a possible change. */
   wake(): void {
     for (const bot of this.#ready.values()) bot.wake();
   }

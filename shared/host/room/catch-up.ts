@@ -1,4 +1,4 @@
-/** A viewer's log as JSON: its last part from memory, the rest read from the store again. */
+/** Reads a viewer's log as JSON. The tail comes from memory, and the rest from the store. */
 import { sessionStream } from '../base/stream-names.ts';
 import type { GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
@@ -11,8 +11,8 @@ import type { Game } from './game.ts';
 import type { ViewerStream } from './viewer-stream.ts';
 
 /**
- * Hands over a viewer's events after the first `from`. It does so in the very moment in which they are all that there
- * are: what is published from then on is news.
+ * Passes a viewer's events after the first `from` to `use`. The list is complete at the moment of that call. Every
+ * event published afterwards is new to the caller.
  */
 export async function withLog(
   game: Game,
@@ -24,14 +24,14 @@ export async function withLog(
   let texts = stream.after(from);
   while (texts === null) {
     const before = await replayFor(await store.read(sessionStream(game.session)), stream.viewer, clock);
-    // It may have grown meanwhile.
+    // The stream may have grown meanwhile.
     const rest = stream.after(before.length);
     if (rest !== null) texts = [...before.slice(from), ...rest];
   }
   use(texts);
 }
 
-/** All that this viewer has seen of a session, from the lines of its stream. */
+/** Rebuilds this viewer's whole log of a session from the lines of the session's stream. */
 export async function replayFor(
   stretches: readonly Stretch[],
   viewer: Viewer,

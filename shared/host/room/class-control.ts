@@ -1,4 +1,4 @@
-/** What a class does to one of its rooms. Done once more, it changes nothing. */
+/** The operations that a class performs on one of its rooms. They are idempotent. */
 import type { Moment, GroundTruth } from '../../class/events.ts';
 import { reconcileMembers, type DesiredMember } from '../../room/reconcile-members.ts';
 import type { Member } from '../../room/events.ts';
@@ -17,7 +17,7 @@ export class ClassControl {
     this.#pending = pending;
   }
 
-  /** Exactly these are here, beside the host, each in their place. */
+  /** Makes these the room's only members besides the host, each in the given role and seat. */
   reconcileMembers(wanted: readonly (DesiredMember & { readonly name: string | null })[]): void {
     const before = this.#pending.state;
     const events = reconcileMembers(before, wanted);
@@ -31,19 +31,19 @@ export class ClassControl {
     if (events.length > 0) this.#room.changed();
   }
 
-  /** Whoever has this token here, or is about to, is called so from now on; null forgets the name. */
+  /** Renames the current or pending member with this token. Null deletes the name. */
   rename(tokenHash: string, name: string | null): void {
     const member = memberWith(this.#pending.state, tokenHash);
     if (member !== null) this.#room.rename(member, name);
   }
 
-  /** Another secret opens the host's place from now on. */
+  /** Replaces the host's token. */
   rekeyHost(tokenHash: string): void {
     const { host } = this.#pending.state;
     if (host !== null) this.rekey(host, tokenHash);
   }
 
-  /** Another secret opens this member's place, if they are still here. */
+  /** Replaces this member's token, if the member is still in the room. */
   rekey(member: Member, tokenHash: string): void {
     const before = this.#pending.state.members.get(member);
     if (before === undefined || before === tokenHash) return;
@@ -51,7 +51,7 @@ export class ClassControl {
     this.#room.presence.dismissMember(member);
   }
 
-  /** Bots take what is empty, and a game begins: once under this name, however often it is asked for. */
+  /** Fills the empty seats with bots and starts a game. `name` is the idempotency key. */
   async begin(name: string): Promise<Refused | null> {
     const { host } = this.#pending.state;
     if (host === null || this.#pending.playing) return null;
@@ -64,19 +64,19 @@ export class ClassControl {
     return (await Promise.all(asked)).find((refusal) => refusal !== null) ?? null;
   }
 
-  /** Time for the last orders, `most` milliseconds of it, and the game ends; at once where time stands still. */
+  /** Ends the game after at most `most` milliseconds for the last orders. A paused game ends at once. */
   callDawn(most: number): void {
     const { game, playing, state } = this.#pending;
     if (game === null || !playing || game.ended) return;
     this.#pending.arrive();
     const within = Math.min(state.settings.dawn, most * game.speed);
     const command = game.still ? ({ type: 'end' } as const) : ({ type: 'dawn', within } as const);
-    // It may have been called already.
+    // Dawn may have been called already.
     game.act(command, { role: 'host' }, null);
     this.#room.changed();
   }
 
-  /** The game is over, whatever was still to come. */
+  /** Ends the game at once. */
   end(): void {
     const { game, playing } = this.#pending;
     if (game === null || !playing) return;
@@ -89,7 +89,7 @@ export class ClassControl {
     this.#pending.runInternal({ type: 'settle', settings });
   }
 
-  /** What is true at this moment in the game that is on, and which moment that is; null where none is. */
+  /** The running game's current ground truth and log position. Null if no game is running. */
   truthNow(): { readonly truth: GroundTruth; readonly moment: Moment } | null {
     if (!this.#room.stalled) this.#pending.arrive();
     const { game, playing } = this.#pending;
@@ -97,7 +97,7 @@ export class ClassControl {
     return { truth: game.truth, moment: { session: game.session, seq: game.seq } };
   }
 
-  /** Time stands still for a question. */
+  /** Pauses the game for a question. */
   freeze(): void {
     const { game } = this.#pending;
     if (game === null) return;
@@ -106,21 +106,21 @@ export class ClassControl {
     if (begins) game.act({ type: 'pause' }, { role: 'host' }, null);
   }
 
-  /** Time goes on, unless it stood still before. */
+  /** Resumes the game, unless it was already paused before the freeze. */
   thaw(): void {
     const { state, game } = this.#pending;
     this.#pending.runInternal({ type: 'thaw' });
     if (state.frozen?.still === false) game?.act({ type: 'resume' }, { role: 'host' }, null);
   }
 
-  /** Whether whoever has this token may have this place: nobody sees two seats of one game. */
+  /** Whether the holder of this token may take this seat. Nobody may see two seats of one game. */
   mayTake(tokenHash: string, sight: Sight): boolean {
     const { playing, state } = this.#pending;
     const seen = playing ? state.held.get(tokenHash) : undefined;
     return seen === undefined || seen === sight;
   }
 
-  /** The record of this game is deleted. */
+  /** Clears this game from the room because its record is deleted. */
   clear(session: string): void {
     const { state } = this.#pending;
     if (state.session === session && state.phase === 'over') this.#pending.clear();

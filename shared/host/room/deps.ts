@@ -1,4 +1,4 @@
-/** What all rooms of a host share. */
+/** Dependencies shared by all rooms of a host. */
 import type { HostDeps } from '../base/deps.ts';
 import type { GroupCommit } from '../base/group-commit.ts';
 import type { VerdictCache } from './verdict-cache.ts';
@@ -9,8 +9,8 @@ export interface RoomDeps extends HostDeps {
   readonly verdicts: VerdictCache;
   /** A code that neither a room nor a class has. */
   readonly freeCode: () => Promise<string>;
-  /** Takes a room out of memory: somebody else has written to its log. */
+  /** Evicts a room from memory after another writer has appended to its log. */
   readonly drop: (room: Room) => void;
-  /** A room of a class was read, or a game has begun or ended in it. */
+  /** Notifies the class that one of its rooms was loaded, or that a game began or ended there. */
   readonly tellClass: (room: Room) => void;
 }

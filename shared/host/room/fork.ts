@@ -1,6 +1,6 @@
 /**
- * Another try: a room whose game goes on from a moment of another one. Both logs are written at once, the room's and
- * that of its game; whoever enters finds the room in the store, as after a restart.
+ * A fork is a new room whose game continues from a moment of another game. The room log and the game log are written
+ * together. The room is loaded from the store on first entry, as after a restart.
  */
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { GameEvent, UnstampedEvent } from '../../game/events.ts';
@@ -20,16 +20,16 @@ import type { Append } from '../base/store.ts';
 import type { RoomDeps } from './deps.ts';
 
 export interface Fork {
-  /** The host's, as it is kept. */
+  /** The host's name, as it is stored. */
   readonly name: string;
   readonly seat: Seat | null;
-  /** Of the host's place. */
+  /** The host's token. */
   readonly token: string;
-  /** A record up to the moment. */
+  /** The game record up to the fork point. */
   readonly text: string;
 }
 
-/** The only one who is there at first. */
+/** The only member at the start. */
 const HOST = 'm1';
 
 export interface Opened {
@@ -41,7 +41,7 @@ type ForkDeps = Pick<RoomDeps, 'store' | 'clock' | 'commit' | 'freeCode' | 'ids'
 
 export class Forks {
   readonly #deps: ForkDeps;
-  /** By the hash of the token that each is asked for with. */
+  /** Keyed by the hash of the request's token. */
   readonly #opened: IdempotentRequests<Opened>;
   readonly #inTurn = oneAtATime();
 
@@ -50,7 +50,7 @@ export class Forks {
     this.#opened = new IdempotentRequests(deps.clock);
   }
 
-  /** Asked again with the same token, the answer lost, it is the same room. */
+  /** A retry with the same token, after a lost response, returns the same room. */
   open(fork: Fork): Promise<Opened | Refused> {
     return this.#opened.once(this.#deps.ids.tokenHash(fork.token), () => this.#openNew(fork));
   }
@@ -84,7 +84,7 @@ async function logsOf(
   code: string,
   { ids, clock }: ForkDeps,
 ): Promise<Refused | readonly [game: Append, room: Append]> {
-  // The whole text is one step.
+  // Parsing the whole text counts as one time slice.
   await inSteps([text], clock, () => undefined);
   const read = readRecord(text);
   if (!read.ok) return refused('not-a-record', { line: read.flaw.line, reason: read.flaw.code });
@@ -97,14 +97,14 @@ async function logsOf(
   await inSteps(replayable(events, armies), clock, (event) => {
     const plain = playableEvent(event);
     if (plain !== null) past.push(plain);
-    // A messenger that nobody understands is left out, and another one sets out.
+    // An invalid messenger event is skipped, and a new messenger sets out.
     else if (event.type !== 'departed' && event.type !== 'diverted') unplayable.push(event.seq + 1);
   });
   const [line] = unplayable;
   if (line !== undefined) return refused('not-playable', { line });
   const settings = settingsOf(before);
   const session = ids.session();
-  // Whoever has the record could foretell every fate by its seed: this game has one of its own.
+  // The fork gets a new seed. The old seed is in the record and would predict every messenger's fate.
   const header: GameHeader = {
     ...gameHeader(settings, session, ids.seed()),
     parent: { session: before.id, seq: events.length },

@@ -1,4 +1,4 @@
-/** One session that runs: its log, its game time, and what each viewer is sent of it. */
+/** One running game: its log, its game time, and each viewer's stream. */
 import { sessionStream } from '../base/stream-names.ts';
 import { groundTruthOf } from '../../class/ground-truth.ts';
 import type { GroundTruth } from '../../class/events.ts';
@@ -26,9 +26,9 @@ import { ViewerStream } from './viewer-stream.ts';
 
 export type ViewerKey = Sight | 'spectator' | 'instructor';
 
-/** What everyone is told of a game beside its log. */
+/** The game state that everyone is shown besides the log. */
 interface Shown {
-  /** Game time goes on. */
+  /** Game time is running. */
   readonly running: boolean;
   readonly over: boolean;
   readonly parts: PartViews;
@@ -41,7 +41,7 @@ export interface GameOptions {
   /** How many events of each viewer's stream stay in memory. */
   readonly keep: number;
   readonly speed: number;
-  /** Somebody may command the red army: somebody does already, or a class may seat somebody there at any time. */
+  /** Whether the red army may have a commander: it has one already, or a class may assign one later. */
   readonly red: boolean;
 }
 
@@ -53,9 +53,9 @@ export class Game {
   readonly #clock: Clock;
   readonly #state: GameState;
   readonly #stream: EventStream<GameState, GameEvent, Shown>;
-  /** Reads the state as it stands when it is asked. */
+  /** Always reads the current state. */
   readonly #context: RedactionContext;
-  /** Game time was `#base` when the clock showed `#since`. While it runs it goes on from there, at this speed. */
+  /** Game time was `#base` when the clock showed `#since`. While running, it advances from there at `#speed`. */
   #base = 0;
   #since: number;
   #speed: number;
@@ -79,7 +79,7 @@ export class Game {
       show: (_state, before) => ({
         running: !this.still,
         over: this.ended,
-        // A part that has not gone on stays the same object: whoever was shown it need not be told.
+        // A part that has not advanced keeps the same view object, so its player needs no update.
         parts: partViews(this.parts, before?.parts ?? NO_PARTS),
       }),
     });
@@ -95,7 +95,7 @@ export class Game {
     return game;
   }
 
-  /** A session that was played before; its time goes on from its last event. */
+  /** Resumes a stored session. Game time continues from its last event. */
   static async resume(stretches: readonly Stretch[], options: Omit<GameOptions, 'header'>): Promise<Game> {
     const [first = '', ...lines] = stretches.flatMap((stretch) => stretch.lines);
     const header = JSON.parse(first) as GameHeader;
@@ -122,7 +122,7 @@ export class Game {
     return this.header.id;
   }
 
-  /** Time stands still though nobody has paused the game: the store cannot write, or the room rests. */
+  /** Stops game time without a pause event, because the store cannot write or the room rests. */
   hold(): void {
     this.#heldAt ??= this.now();
   }
@@ -152,7 +152,7 @@ export class Game {
       : Math.max(this.#state.at, Math.floor(this.#base + (this.#clock.now() - this.#since) * this.#speed));
   }
 
-  /** Game time does not go on. */
+  /** Game time is stopped: the game is paused or has ended. */
   get still(): boolean {
     return this.#state.paused || hasEnded(this.#state);
   }
@@ -166,22 +166,22 @@ export class Game {
     return this.#stream.durable.over;
   }
 
-  /** Game time goes on, as far as anybody was told. */
+  /** Whether game time is running, according to the durable state. */
   get running(): boolean {
     return this.#stream.durable.running && this.#heldAt === null;
   }
 
-  /** How far each part in the lesson has come, as far as anybody was told. */
+  /** The progress of each lesson part, according to the durable state. */
   get shownParts(): PartViews {
     return this.#stream.durable.parts;
   }
 
-  /** Of its last event. */
+  /** The sequence number of the last event. */
   get seq(): number {
     return this.#state.seq;
   }
 
-  /** What is true by now, whoever knows it. */
+  /** The current ground truth, whether or not any player knows it. */
   get truth(): GroundTruth {
     return groundTruthOf(this.#state.referee, this.header.stage ?? NO_STAGE);
   }
@@ -193,13 +193,13 @@ export class Game {
     return next === null ? null : next - this.now();
   }
 
-  /** The same by the clock. */
+  /** Like `untilArrival`, but in milliseconds of clock time. */
   untilClockRings(): number | null {
     const due = this.untilArrival();
     return due === null ? null : Math.ceil(due / this.#speed);
   }
 
-  /** Carries a command out, and whatever is due at once because of it; or says why not. */
+  /** Executes a command and any arrivals that become due at once. Returns the refusal, or null. */
   act(command: Command, actor: Actor, id: string | null): Refusal | null {
     const decision = decide(this.#state, command, actor, this.now());
     if (!decision.ok) return decision.refusal;
@@ -210,11 +210,11 @@ export class Game {
     return null;
   }
 
-  /** Lets everyone arrive who is due. Who was held until then may be due only now. True when somebody was. */
+  /** Delivers all due messengers. A held messenger may become due only now. Returns true if any arrived. */
   arrive(): boolean {
     let somebody = false;
     for (let due = this.untilArrival(); due !== null && due <= 0; due = this.untilArrival()) {
-      // When it is due, not when somebody looks: the later time would tell what else went on in between.
+      // Uses the due time, not the current time. The later time would leak what else happened in between.
       const decision = decide(this.#state, { type: 'arrive' }, { role: 'clock' }, this.now() + due);
       if (!decision.ok) break;
       for (const event of decision.events) this.#add(event);
@@ -227,18 +227,18 @@ export class Game {
     return this.#stream.held;
   }
 
-  /** Characters of it. */
+  /** Characters added since the last commit. */
   get gathered(): number {
     return this.#stream.gathered;
   }
 
-  /** What gathered since the last time, to be committed. */
+  /** Takes the appends collected since the last commit. */
   take(): readonly Append[] {
     for (const viewer of this.viewers.values()) viewer.take();
     return this.#stream.take();
   }
 
-  /** All that was taken is durable. The viewers' streams are published one by one, by whoever sends them. */
+  /** Marks the taken appends as durable. The caller publishes each viewer's stream separately. */
   publish(): void {
     this.#stream.publish();
   }
@@ -255,10 +255,10 @@ export class Game {
 
   #add(event: GameEvent): void {
     const line = JSON.stringify(event);
-    // Redacted before the fold takes it in: a viewer sees an event as the game stood.
+    // Redacts before the event is applied, so redaction uses the state before the event.
     for (const viewer of this.viewers.values()) {
       const seen = redact(event, viewer.viewer, this.#context);
-      // Who sees everything is sent the line of the record itself.
+      // A viewer who sees everything gets the record's line itself.
       if (seen !== null) viewer.add(seen === event ? line : seen);
     }
     this.#stream.add(event, line);

@@ -1,4 +1,4 @@
-/** The parts of a lesson as their players are shown them: what is durable, and anew only where something has changed. */
+/** The players' views of their lesson parts. A view shows durable state and is rebuilt only after a change. */
 import { dueCue, type Part, type Parts } from '../../game/script-progress.ts';
 import type { Seat } from '../../paxos/seats.ts';
 import type { PartView } from '../../wire/room-view.ts';
@@ -7,7 +7,7 @@ export type PartViews = ReadonlyMap<Seat, PartView>;
 
 export const NO_PARTS: PartViews = new Map();
 
-/** Each the same object as before while this part has not gone on: whoever is shown an old one need not be told. */
+/** A part that has not advanced keeps the same view object, so its player needs no update. */
 export function partViews(parts: Parts, before: PartViews): PartViews {
   if (parts.size === 0) return NO_PARTS;
   return new Map([...parts].map(([seat, part]) => [seat, viewOf(part, before.get(seat))]));

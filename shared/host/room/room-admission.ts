@@ -1,4 +1,4 @@
-/** The door of a room that is no class's: who waits there, and who may let them in. */
+/** Admission to a room outside a class: who is waiting, and who may admit them. */
 import type { Member } from '../../room/events.ts';
 import { sameName } from '../../room/names.ts';
 import { isOpen, type RoomState } from '../../room/state.ts';
@@ -6,24 +6,24 @@ import type { KnockView } from '../../wire/room-view.ts';
 import { AdmissionRequests } from '../base/admission-requests.ts';
 import type { Clock } from '../base/clock.ts';
 
-/** What the door needs of its room. */
+/** The parts of the room that admission needs. */
 export interface AdmissionOwner {
   readonly state: RoomState;
   readonly names: ReadonlyMap<Member, string>;
   readonly presence: { readonly tabsOf: (member: Member) => number; readonly changed: () => void };
 }
 
-/** The place of a member, or a new one: `new`, a space, and the name. */
+/** An existing member's id, or for a newcomer: `new`, a space, and the name. */
 type Place = string;
 
-/** What somebody at the door has asked for, and the hash of the secret that is to open it. */
+/** An admission request: the requested membership, and the hash of the token to use for it. */
 export interface Knock {
   readonly member: Member | null;
   readonly name: string;
   readonly token: string;
 }
 
-/** Anybody can invent names, so only the latest wait. Whoever has to give way is noted again when they ask again. */
+/** Anybody can invent names, so only the latest newcomers are kept. A dropped one is added again on retry. */
 const MOST_NEWCOMERS = 50;
 
 export class RoomAdmission {
@@ -37,7 +37,7 @@ export class RoomAdmission {
     });
   }
 
-  /** `open`: nobody need be asked. */
+  /** Returns `open` if no approval is needed. */
   knock(name: string, token: string, again: boolean): 'waits' | 'over' | 'open' {
     const { state, names } = this.#room;
     const member = [...names].find(([one, other]) => state.members.has(one) && sameName(other, name))?.[0];
@@ -48,7 +48,7 @@ export class RoomAdmission {
     return asked;
   }
 
-  /** The host answers. Who waits for the host's own place is let in by anybody, as long as the host is away. */
+  /** The host answers requests. While the host is away, any member may answer a request for the host's membership. */
   shownTo(viewer: Member): readonly KnockView[] {
     const { state, names, presence } = this.#room;
     const { host } = state;
@@ -60,7 +60,7 @@ export class RoomAdmission {
     });
   }
 
-  /** Null where nobody waits with it any more, or it is not for this member to answer. */
+  /** Null if the request is no longer waiting, or if this member may not answer it. */
   find(claim: number, by: Member): Knock | null {
     const found = this.shownTo(by).some((one) => one.claim === claim) ? this.#claims.find(claim) : null;
     return found && { ...personAt(found.whose, this.#room.names), token: found.token };
@@ -70,7 +70,7 @@ export class RoomAdmission {
     this.#claims.turnDown(member ?? `new ${name}`);
   }
 
-  /** Others are in the room now: whoever is in waits no more, and nobody waits for a place that is gone. */
+  /** Drops the requests of people who are now members, and requests for memberships that no longer exist. */
   membersChanged(): void {
     const { members } = this.#room.state;
     for (const token of members.values()) this.#claims.withdraw(token);

@@ -5,7 +5,10 @@ import { inSteps } from '../base/time-slicing.ts';
 import type { Store } from '../base/store.ts';
 import { roomStream } from '../base/stream-names.ts';
 
-/** The room as it was last while this was its game: the next one makes it forget who played. Null where it never was. */
+/**
+ * The room's last state during this game. The next game resets the list of who played. Null if the room never had this
+ * game.
+ */
 export async function roomAsOfGame(
   { store, clock }: { readonly store: Pick<Store, 'read'>; readonly clock: Pick<Clock, 'soon'> },
   code: string,

@@ -1,4 +1,4 @@
-/** Who has this room open, and how much of the game each of them was sent. */
+/** Tracks the room's subscribers, and how much of the game each was sent. */
 import type { Member } from '../../room/events.ts';
 import type { PartView, RoomView } from '../../wire/room-view.ts';
 import type { VerdictFrame } from '../../wire/wire.ts';
@@ -20,12 +20,12 @@ export interface RoomSubscriber extends Subscriber, RoomViewer {
 }
 
 interface Sent {
-  /** What it reads; null until it has entered the game that is on, as what it is now. */
+  /** The stream that the subscriber reads. Null until it has entered the current game in its current role. */
   stream: ViewerStream | null;
   session: string;
-  /** How many events of the stream it was sent. */
+  /** How many events of the stream the subscriber was sent. */
   position: number;
-  /** Its part in the lesson, as it was shown last. */
+  /** The subscriber's lesson part, as last shown. */
   part: PartView | null;
 }
 
@@ -49,8 +49,8 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
   }
 
   /**
-   * Answers with the viewer's log from its own event `have` on. From then on it is sent what follows. Null where there is
-   * no game, or where the place is another one meanwhile: the room that is shown next tells.
+   * Answers with the viewer's log from its own event `have` on, and subscribes it to later events. Answers null if
+   * there is no game, or if the member's seat or role changed meanwhile. The next room view shows that.
    */
   follow(
     subscriber: RoomSubscriber,
@@ -83,13 +83,13 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     });
   }
 
-  /** What this one has not been sent yet; whoever takes it sends it. */
+  /** The events not yet sent to this subscriber. The caller must send the frame. */
   frameFor(subscriber: RoomSubscriber): Json | null {
     const sent = this.sent.get(subscriber);
     return sent === undefined ? null : nextFrame(sent);
   }
 
-  /** Sends everyone what their log has gained. */
+  /** Sends each subscriber the new events of its log. */
   news(): void {
     for (const [subscriber, sent] of this.sent) {
       const frame = nextFrame(sent);
@@ -97,7 +97,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     }
   }
 
-  /** Whoever's own part has gone on is shown the room. Nobody else: that a cue of another has come is not theirs to know. */
+  /** Sends the room view only to subscribers whose own part advanced. Players must not learn of each other's cues. */
   partsChanged(): void {
     if (this.showing || this.#room.game?.shownParts.size === 0) return;
     for (const [subscriber, sent] of this.sent) {
@@ -105,7 +105,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     }
   }
 
-  /** Whoever has this member's place open has it no longer. */
+  /** Dismisses all subscribers of this member. */
   dismissMember(member: Member, elsewhere = false): void {
     this.dismiss(elsewhere ? 'elsewhere' : 'removed', (subscriber) => subscriber.member === member);
   }
@@ -129,7 +129,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
 
   protected override show(subscriber: RoomSubscriber, sent: Sent): boolean {
     if (!this.#room.state.members.has(subscriber.member)) return false;
-    // Another place, or another game: what it read is no longer its own log, until it enters again.
+    // The seat, role or game has changed. The subscriber gets no more events until it enters again.
     if (this.#room.streamOf(subscriber.member) !== sent.stream) sent.stream = null;
     this.#showRoom(subscriber, sent);
     return true;

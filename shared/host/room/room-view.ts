@@ -1,4 +1,4 @@
-/** The room as one member sees it: built up from nothing, so that whatever is added to a room stays hidden until listed. */
+/** Builds one member's view of the room. It is an allowlist: a new room field stays hidden until listed here. */
 import { NO_STAGE } from '../../game/script.ts';
 import type { LessonForPlayers } from '../../lessons/for-players.ts';
 import type { Seat } from '../../paxos/seats.ts';
@@ -9,7 +9,7 @@ import type { Room } from './room.ts';
 /** Whose view it is. */
 export interface RoomViewer {
   readonly member: Member;
-  /** At the server's own machine: an address that others reach it by is news there, and there alone. */
+  /** The viewer is on the server's own machine. Only such a viewer needs the server's LAN addresses. */
   readonly atServer: boolean;
 }
 
@@ -35,7 +35,7 @@ export function viewFor(room: Room, { member, atServer }: RoomViewer): RoomView 
       partners: [...partners].filter(([, beside]) => beside === seat).map(([partner]) => watcher(partner)),
     };
   });
-  // The instructor watches every room of the class: nobody need be told in each.
+  // The instructor watches every room of the class, and so is not listed as a watcher.
   if (state.class !== null && host !== null) seated.add(host);
   const watchers = [...members.keys()].filter((other) => !seated.has(other)).map(watcher);
   const own = room.seatOf(member);
@@ -72,15 +72,15 @@ export function viewFor(room: Room, { member, atServer }: RoomViewer): RoomView 
   };
 }
 
-/** A partner sees over a shoulder what the seat has read, but not its secret. */
+/** A partner sees what the seat has read, but not the seat's secret lesson part. */
 export function partOf(room: Room, member: Member): PartView | null {
   const own = room.seatOf(member);
   return own === null ? null : (room.game?.shownParts.get(own) ?? null);
 }
 
 /**
- * The settings say what is played next; of the game that is on, or is over, only what it began with counts. Who was told
- * to break a rule comes out with the verdict.
+ * The settings describe the next game. A running or finished game is described only by its header. The seats that were
+ * told to break a rule are revealed with the verdict.
  */
 function lessonOf({ state: { settings, phase }, game }: Room): LessonView | null {
   const { lesson } = settings;

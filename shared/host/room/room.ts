@@ -1,4 +1,4 @@
-/** A room: what is asked of it is decided, and neither answered nor shown before that is durable. */
+/** A room. It decides each command, but answers and shows the result only once that is durable. */
 import { roomStream } from '../base/stream-names.ts';
 import type { PlayerCommand } from '../../game/commands.ts';
 import type { Seat } from '../../paxos/seats.ts';
@@ -29,18 +29,18 @@ import type { ViewerStream } from './viewer-stream.ts';
 export interface OfClass {
   readonly code: string;
   readonly link: string;
-  /** The number of the assignment that somebody plays alone in it; null for a room that the class seats. */
+  /** The assignment number, if this room is a solo attempt. Null for a room that the class seats. */
   readonly attempt: number | null;
 }
 
-/** All who come in pay together. */
+/** All newcomers share one log budget. */
 const NEWCOMERS = { who: 'newcomers' };
 
 export class Room implements Running, StreamOwner, PendingOwner {
   readonly code: string;
   readonly deps: RoomDeps;
   readonly presence: RoomPresence;
-  /** What its class does to it. */
+  /** The operations that the room's class performs on it. */
   readonly classControl: ClassControl;
   readonly door: RoomAdmission;
   readonly #pending: UncommittedRoom;
@@ -71,7 +71,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     this.#closeIfOver();
   }
 
-  /** As it is durable. */
+  /** The durable state. */
   get state(): RoomState {
     return this.#pending.durable.state;
   }
@@ -80,22 +80,22 @@ export class Room implements Running, StreamOwner, PendingOwner {
     return this.#pending.durable.game;
   }
 
-  /** It has left the memory. */
+  /** The room was evicted from memory. */
   get gone(): boolean {
     return this.#writer.closed;
   }
 
-  /** Nothing can be asked of this room at the moment. */
+  /** The room accepts no commands at the moment. */
   get stalled(): boolean {
     return this.#writer.stalled;
   }
 
-  /** Bots and messengers wait, and game time with them. */
+  /** Bots, messengers and game time are on hold. */
   get waiting(): boolean {
     return this.#resting || this.stalled;
   }
 
-  /** A game is on, or is about to be. */
+  /** A game is running or about to start. */
   get playing(): boolean {
     return this.#pending.playing;
   }
@@ -104,12 +104,12 @@ export class Room implements Running, StreamOwner, PendingOwner {
     return this.#names;
   }
 
-  /** Of everyone who is here, or is about to be: a name is free again once its bearer has left. */
+  /** The names of current and pending members. A name is free again once its owner has left. */
   get namesHere(): readonly string[] {
     return [...this.#names].filter(([member]) => this.#pending.state.members.has(member)).map(([, name]) => name);
   }
 
-  /** The room's first line; a class's room has its instructor as host from the beginning. */
+  /** Writes the room's first event. A class's room has the instructor as host from the start. */
   open(settings: RoomSettings, ofClass: OfClass | null): void {
     this.#pending.runInternal({
       type: 'open',
@@ -121,7 +121,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     if (ofClass !== null) this.#pending.runInternal({ type: 'join', token: ofClass.link });
   }
 
-  /** Null forgets the name. */
+  /** Null deletes the name. */
   rename(member: Member, name: string | null): void {
     const { store, log } = this.deps;
     const stream = roomStream(this.code);
@@ -134,19 +134,19 @@ export class Room implements Running, StreamOwner, PendingOwner {
     this.presence.changed();
   }
 
-  /** Whose token this is, or is about to be. */
+  /** The current or pending member with this token. */
   memberToBe(tokenHash: string): Member | null {
     return memberWith(this.#pending.state, tokenHash);
   }
 
-  /** People come in by themselves; else the host is asked. */
+  /** Whether people can join without the host's approval. */
   get isOpen(): boolean {
     return isOpen(this.#pending.state);
   }
 
   /**
-   * Somebody comes in with a name that is free. The token's hash is what lets them in again. Asked once more, because the
-   * answer was lost, it is the same member.
+   * Adds a member under an unused name. The token's hash identifies the member later. A retry after a lost response
+   * returns the same member.
    */
   join(name: string, tokenHash: string, answer: (member: Member | Refused) => void): void {
     const { state } = this.#pending;
@@ -167,7 +167,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     });
   }
 
-  /** Somebody at the door is let in, to the place that they say is theirs or as somebody new, or is turned down. */
+  /** Answers an admission request: admits the person as the claimed member or as a new one, or rejects them. */
   answerKnock(by: Member, claim: number, admit: boolean, answer: Answer): void {
     const knock = this.door.find(claim, by);
     if (knock === null) answer(refused('claim-over'));
@@ -185,7 +185,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     }
   }
 
-  /** A command for the room, from somebody in it. */
+  /** Handles a member's room command. */
   arrange(member: Member, id: string, command: RoomCommand, answer: Answer): void {
     const own = ownId(member, id);
     const decide = (): boolean | Refused => {
@@ -199,12 +199,12 @@ export class Room implements Running, StreamOwner, PendingOwner {
       this.#pending.game?.setSpeed(this.#pending.state.speed);
       return decision.events.length > 0;
     };
-    // Whoever is in a full room can still leave it, and its host can open the last record.
+    // Even if the log is full, a member can leave and the host can release the last record.
     const isFree = command.type === 'leave' || command.type === 'release';
     this.#writer.run(own, isFree ? null : { who: member }, decide, answer);
   }
 
-  /** A command for the game, from a person. Who acts follows from their place, never from the command. */
+  /** Handles a person's game command. The actor follows from the member's role, never from the command. */
   act(member: Member, id: string, command: WireCommand, answer: Answer): void {
     const own = ownId(member, id);
     const decide = (): boolean | Refused => {
@@ -222,7 +222,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     this.#writer.run(own, command.type === 'end' ? null : { who: member }, decide, answer);
   }
 
-  /** A command of a bot, which has a seat and nothing else. False where it is refused. */
+  /** Handles a bot's command. A bot has a seat but no membership. Returns false if the command is refused. */
   actForBot(game: Game, seat: Seat, command: PlayerCommand): boolean {
     if (game !== this.#pending.game) return false;
     this.#pending.arrive();
@@ -238,7 +238,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     return this.presence.emptyFor();
   }
 
-  /** Appends what is decided, and leaves the memory. The next one who comes reads the room again. */
+  /** Closes the room for eviction. Decided events are still committed. The next request loads the room again. */
   close(reason: 'moved' | null): void {
     this.#writer.close();
     this.#stopClock?.();
@@ -248,14 +248,17 @@ export class Room implements Running, StreamOwner, PendingOwner {
     if (reason !== null) this.presence.dismiss(reason, () => true);
   }
 
-  /** A room rests until somebody enters or changes it. Another host may have its players: a mere look must not disturb them. */
+  /**
+   * A room rests until somebody enters or changes it. Its players may be on another host, and a mere read must not
+   * disturb them.
+   */
   wake(): void {
     if (!this.#resting) return;
     this.#resting = false;
     this.#holdOrRelease();
   }
 
-  /** The store has come back, or is gone: everyone sees that. */
+  /** Tells all subscribers that the store has failed or recovered. */
   storeChanged(): void {
     this.presence.changed();
     this.#holdOrRelease();
@@ -306,7 +309,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
       this.#closeIfOver();
       this.#setClock();
       this.#pending.bots.wake();
-      // Whoever came in with the old secret while this was on its way to the store is out as well.
+      // Also dismisses connections that entered with the old token during the commit.
       for (const member of rekeyed(before.state, state)) this.presence.dismissMember(member, state.class === null);
       if (state.class === null) return;
       if (begun && game !== null) this.deps.tellClass(this);
@@ -321,7 +324,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     return viewFor(this, viewer);
   }
 
-  /** Whose token has this hash. */
+  /** The member whose token has this hash. */
   memberWith(tokenHash: string): Member | null {
     return memberWith(this.state, tokenHash);
   }
@@ -330,7 +333,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     return seatOf(this.state, member);
   }
 
-  /** What this member's place lets it read of the game that is on; null where there is none. */
+  /** The log of the current game that this member may read. Null if there is none. */
   streamOf(member: Member): ViewerStream | null {
     return this.game?.viewers.get(this.#viewerKeyOf(member)) ?? null;
   }
@@ -338,12 +341,12 @@ export class Room implements Running, StreamOwner, PendingOwner {
   #viewerKeyOf(member: Member): ViewerKey {
     const { state } = this;
     const sight = sightOf(state, member);
-    // Who changes seats after a game has not played that seat: its log is not theirs to read.
+    // A member who changes seats after a game did not play the new seat. They may not read its log.
     if (sight !== null) return state.phase !== 'over' || heldBy(state, member) === sight ? sight : 'spectator';
     return member === state.host ? 'instructor' : 'spectator';
   }
 
-  /** Whoever is gone leaves no name behind. */
+  /** Deletes the names of members who have left. */
   #forgetNames(): void {
     const stays = (member: Member) => this.state.members.has(member) || this.#pending.state.members.has(member);
     for (const member of this.#names.keys()) if (!stays(member)) this.rename(member, null);
@@ -361,7 +364,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
   }
 
   #closeIfOver(): void {
-    // Nobody could act any more.
+    // A full log accepts no more commands, so the game ends.
     if (this.#writer.full) this.classControl.end();
     const { game, playing } = this.#pending;
     if (game?.over !== true) return;
@@ -373,15 +376,15 @@ export class Room implements Running, StreamOwner, PendingOwner {
   }
 }
 
-/** Whose place another secret opens now. */
+/** The members whose token has changed. */
 function rekeyed(before: RoomState, { members }: RoomState): readonly Member[] {
   if (members === before.members) return [];
   return [...before.members].flatMap(([member, token]) => ((members.get(member) ?? token) === token ? [] : [member]));
 }
 
 /**
- * Ids are chosen by whoever sends them: nobody's command may be taken for another's that happens to be called the same.
- * They are kept, and a text that was joined takes less memory than one put together of two.
+ * Clients choose command ids, so the member prefix prevents collisions between members. The ids stay in memory, and a
+ * string from `join` takes less memory than a concatenated one.
  */
 function ownId(member: Member, id: string): string {
   return [member, id].join(':');

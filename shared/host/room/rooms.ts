@@ -1,4 +1,4 @@
-/** All rooms of a host: opened, and read from the store. */
+/** The registry of a host's rooms. It creates rooms and loads them from the store. */
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { RoomEvent } from '../../room/events.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../../room/settings.ts';
@@ -14,7 +14,7 @@ import { Room, type OfClass } from './room.ts';
 
 export class Rooms extends Registry<Room> {
   readonly #deps: RoomDeps;
-  /** Games that cannot be played on. The log names each once. */
+  /** Games that cannot be resumed. Each is logged once. */
   readonly #setAside = new Set<string>();
 
   constructor(deps: Omit<RoomDeps, 'drop'>) {
@@ -44,7 +44,7 @@ export class Rooms extends Registry<Room> {
     return room;
   }
 
-  /** Those that are in memory: somebody may go on with them at any moment. */
+  /** The streams of the rooms in memory. They may be written to at any moment. */
   streams(): readonly string[] {
     return [...this].flatMap(({ code, state }) => [roomStream(code), sessionStream(state.session ?? '')]);
   }
@@ -65,17 +65,17 @@ export class Rooms extends Registry<Room> {
     let game: Game | null = null;
     let size = sizeOf(stretches);
     for (const session of sessions) {
-      // Of the games before the last one only the ids of their commands count: those are never carried out again.
+      // Earlier games contribute only their command ids, so that those commands never run again.
       const isLast = session === state.session;
       const played = await store.read(sessionStream(session)).catch((error: unknown) => {
-        // A damaged one is set aside, and the room goes on without it.
+        // A damaged earlier game is skipped, and the room continues without it.
         if (isLast || !(error instanceof DamagedStream)) throw error;
         return [];
       });
       size += sizeOf(played);
       for (const stretch of played) for (const command of stretch.commands) commands.add(command);
       if (!isLast) continue;
-      // Its record was deleted: the room is as before it.
+      // The game's record was deleted, so the room returns to its state before the game.
       if (played.length === 0) {
         state = evolveRoom(state, { type: 'cleared' });
         continue;

@@ -1,6 +1,6 @@
 /**
- * A room as it is decided, ahead of what is durable: who is in it, and the game that they play. Both logs have one owner,
- * so that what is asked here is decided in one order.
+ * A room's decided state, which runs ahead of the durable state: its members and their game. The room log and the game
+ * log have one owner, so all commands are decided in one order.
  */
 import { roomStream } from '../base/stream-names.ts';
 import type { InternalRoomCommand } from '../../room/commands.ts';
@@ -14,14 +14,14 @@ import { Bots, type BotsOwner } from './bots.ts';
 import type { RoomDeps } from './deps.ts';
 import { Game } from './game.ts';
 
-/** A room as the store tells of it. */
+/** A room as loaded from the store. */
 export interface RoomPast {
   readonly state: RoomState;
   /** Lines of its log. */
   readonly length: number;
   /** Characters of its log, and of all its games. */
   readonly size: number;
-  /** Ids of all commands that it and its games have carried out. */
+  /** Ids of all commands that the room and its games have executed. */
   readonly commands: ReadonlySet<string>;
   readonly names: ReadonlyMap<Member, string>;
   readonly game: Game | null;
@@ -36,7 +36,7 @@ export const NO_PAST: RoomPast = {
   game: null,
 };
 
-/** A room and its game, as far as both are durable. */
+/** The durable state of a room and its game. */
 export interface DurableRoom {
   readonly state: RoomState;
   readonly game: Game | null;
@@ -83,13 +83,13 @@ export class UncommittedRoom {
     return this.state.phase === 'playing';
   }
 
-  /** `id`: of the command that brought them about. A command that changes nothing leaves no trace. */
+  /** `id` identifies the command that caused the events. A command without events is not recorded. */
   add(events: readonly RoomEvent[], id: string | null): void {
     for (const event of events) this.#stream.add(event);
     if (id !== null && events.length > 0) this.#stream.note(id);
   }
 
-  /** True where it changes something. */
+  /** Returns true if the command changed something. */
   runInternal(command: InternalRoomCommand): boolean {
     const decision = decideRoomInternal(this.state, command, this.#owner.deps.limits.members);
     if (!decision.ok || decision.events.length === 0) return false;
@@ -117,7 +117,7 @@ export class UncommittedRoom {
     this.fillBots();
   }
 
-  /** The game's own log says as well who acts for a seat. */
+  /** Records seat changes in the game's log too. */
   seatInGame(before: RoomState): void {
     const game = this.#game;
     if (game === null || !this.playing) return;
@@ -134,14 +134,14 @@ export class UncommittedRoom {
     if (this.#game !== null && this.playing) this.bots.fill(this.#game, this.state);
   }
 
-  /** Messengers who are due arrive before anything else happens. True when somebody did. */
+  /** Delivers the due messengers before anything else happens. Returns true if any arrived. */
   arrive(): boolean {
     const somebody = this.#game?.arrive() === true;
     if (somebody) this.#owner.changed();
     return somebody;
   }
 
-  /** The game is none any more: its record is deleted. */
+  /** Removes the game from the room because its record is deleted. */
   clear(): void {
     this.#game = null;
     this.runInternal({ type: 'clear' });
@@ -151,17 +151,17 @@ export class UncommittedRoom {
     return [this.#stream.held, ...(this.#game === null ? [] : [this.#game.held])];
   }
 
-  /** Characters that gathered since the last commit. */
+  /** Characters added since the last commit. */
   get gathered(): number {
     return this.#stream.gathered + (this.#game?.gathered ?? 0);
   }
 
-  /** What gathered since the last commit. */
+  /** Takes the appends collected since the last commit. */
   take(): readonly Append[] {
     return [...(this.#game?.take() ?? []), ...this.#stream.take()];
   }
 
-  /** What was taken is durable. The viewers' streams have it, too, and bots have read theirs. */
+  /** Marks the taken appends as durable. Publishes their events to the viewers' streams and to the bots. */
   publish(): void {
     this.#stream.publish();
     const { game } = this.#stream.durable;

@@ -1,11 +1,11 @@
-/** Verdicts on games that are over. Each game is judged once, and what was found stays in memory for a while. */
+/** Caches the verdicts of finished games. Each game is judged once, and the result stays in memory for a while. */
 import { sessionStream } from '../base/stream-names.ts';
 import type { GameSummary, JudgeGame } from '../base/judge-game.ts';
 import type { VerdictFrame } from '../../wire/wire.ts';
 import type { Game } from './game.ts';
 import type { Store } from '../base/store.ts';
 
-/** How many verdicts stay in memory; and of how many games who did what, which is short, and asked of whole classes. */
+/** Cache sizes. More summaries are kept, because they are short and are requested for whole classes. */
 const VERDICTS_KEPT = 200;
 const SUMMARIES_KEPT = 5000;
 
@@ -20,28 +20,28 @@ export class VerdictCache {
     this.#judge = judgeOne;
   }
 
-  /** Null while the game is not over, and where the judge broke down. */
+  /** Null if the game is not over, or if the judge failed. */
   async of(game: Game): Promise<VerdictFrame | null> {
     return game.over ? this.on(game.session) : null;
   }
 
-  /** Of a session that is over. */
+  /** The verdict of a finished session. */
   async on(session: string): Promise<VerdictFrame | null> {
     let found = this.#known.get(session);
     if (!found) {
       found = this.#judgeSession(session);
       this.#known.set(session, found);
-      // What could not be read once may be read the next time.
+      // A failure is not cached: the next read may succeed.
       found.catch(() => this.#known.delete(session));
       keepOnly(VERDICTS_KEPT, this.#known);
     }
     return found;
   }
 
-  /** Who did what, and broke which rule; null while the game is not over, and where the judge broke down. */
+  /** Who did what, and who broke which rule. Null if the game is not over, or if the judge failed. */
   async summary(session: string): Promise<GameSummary | null> {
     if (!this.#summaries.has(session) && (await this.isOver(session))) {
-      // What was judged so long ago that this is forgotten is judged again.
+      // The summary is not in the cache, so the game is judged again.
       this.#known.delete(session);
       await this.on(session);
     }
@@ -54,13 +54,13 @@ export class VerdictCache {
     return stretches.map(({ lines }) => `${lines.join('\n')}\n`).join('');
   }
 
-  /** Whether nothing more will come in this session. */
+  /** Whether this session has ended. */
   async isOver(session: string): Promise<boolean> {
     const last = (await this.#store.read(sessionStream(session), -1)).at(-1)?.lines.at(-1);
     return last !== undefined && (JSON.parse(last) as { type?: string }).type === 'ended';
   }
 
-  /** When the last event of this session was kept, in milliseconds since 1970. */
+  /** When the last event of this session was stored, in milliseconds since 1970. */
   lastAt(session: string): Promise<number | null> {
     return this.#store.lastAt(sessionStream(session));
   }

@@ -1,10 +1,10 @@
-/** What one viewer gets: its own redacted log, numbered anew, of which the last part stays in memory. */
+/** One viewer's redacted log, with its own numbering. The tail of the log stays in memory. */
 import type { ViewEvent, Viewer } from '../../game/redact.ts';
 
-/** An instructor sees everything, and is given the lines of the record. Others are given events. */
+/** An instructor sees everything and gets the lines of the record. Other viewers get events. */
 export type Seen = ViewEvent | string;
 
-/** The events of one commit. One text for all of them is quicker to write and to collect than one for each. */
+/** The events of one commit. One string per commit is faster to write and garbage-collect than one per event. */
 interface Batch {
   /** How many events came before. */
   readonly from: number;
@@ -16,7 +16,7 @@ const NOTHING: readonly Seen[] = [];
 
 const listed = (events: readonly unknown[]): string => JSON.stringify(events).slice(1, -1);
 
-/** The events in texts that `after` has returned. */
+/** Parses the events in the texts that `after` returned. */
 export const eventsIn = (texts: readonly string[]): readonly ViewEvent[] =>
   JSON.parse(`[${texts.join(',')}]`) as ViewEvent[];
 
@@ -29,28 +29,28 @@ export class ViewerStream {
   /** How many of the added events are on their way to the store. */
   #committing = 0;
 
-  /** It holds the last commit, and all commits that have one of the last `keep` events. */
+  /** Keeps in memory the last commit, and every commit that contains one of the last `keep` events. */
   constructor(viewer: Viewer, keep: number) {
     this.viewer = viewer;
     this.#keep = keep;
   }
 
-  /** Events that are durable. */
+  /** The number of durable events. */
   get count(): number {
     return this.#count;
   }
 
-  /** Seen by this viewer as soon as it is durable. */
+  /** Adds an event. The viewer sees it once it is durable. */
   add(seen: Seen): void {
     this.#added.push(seen);
   }
 
-  /** What was added by now goes to the store. What is added from now on waits for the next commit. */
+  /** Marks the events added so far as being committed. Later events wait for the next commit. */
   take(): void {
     this.#committing = this.#added.length;
   }
 
-  /** What was taken is durable now. Returns it. */
+  /** Publishes and returns the taken events, which are now durable. */
   publish(): readonly Seen[] {
     if (this.#committing === 0) return NOTHING;
     const news = this.#added.splice(0, this.#committing);
@@ -69,7 +69,7 @@ export class ViewerStream {
       .map((batch) => (batch.from < from ? listed(eventsIn([batch.text]).slice(from - batch.from)) : batch.text));
   }
 
-  /** For a game that is read from the store: this is what came before, a text for each event. */
+  /** Restores the earlier events of a game loaded from the store. Each text is one event. */
   restore(texts: readonly string[]): void {
     this.#count = Math.max(0, texts.length - this.#keep);
     for (const text of texts.slice(this.#count)) this.#push(1, text);
