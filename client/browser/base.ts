@@ -1,5 +1,5 @@
-/** The path under which the server stands, such as "/paxos"; empty at the root. The server writes it into the page. */
+/** The server's base path, such as "/paxos". Empty at the root. The server writes it into the page. */
 export const BASE = document.documentElement.dataset['base'] ?? '';
 
-/** False on a site of plain files: there one plays alone, and nobody else can come. */
+/** False on a static site, which has only single-player games. */
 export const HAS_SERVER = document.documentElement.dataset['server'] !== 'none';

@@ -1,11 +1,11 @@
-/** Copies a text. The clipboard is closed to pages on plain http; there it is selected, to be copied by hand. */
+/** Copies a text. Pages on plain http cannot use the clipboard, so there the text is selected for manual copying. */
 import { tick } from 'svelte';
 
 export class Copying {
   /** Null until it is tried. */
   done = $state<'yes' | 'no' | null>(null);
 
-  /** `field`: holds the text, once `done` is known. */
+  /** `field`: returns the input that holds the text. It is called after `done` is set. */
   async copy(text: string, field: () => HTMLInputElement | undefined): Promise<void> {
     try {
       await navigator.clipboard.writeText(text);

@@ -1,15 +1,15 @@
-/** Work that can wait is done one piece a frame, in order. A slow phone paints and answers in between. */
+/** Runs deferred work in order, one item per frame. A slow phone can paint and handle input in between. */
 const waiting = new Set<() => void>();
 let running = false;
 
-/** Lets the browser answer a press, or paint, before the work goes on. */
+/** Lets the browser handle input, or paint, before the work continues. */
 export const nextTask = (): Promise<unknown> => new Promise((resolve) => setTimeout(resolve));
 
 const afterFrame = (): Promise<unknown> => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
 async function run(): Promise<void> {
   running = true;
-  // Whoever looks at the whole page waits for the end.
+  // Tests that inspect the whole page wait until this attribute is gone.
   document.body.toggleAttribute('data-unfinished', true);
   while (waiting.size > 0) {
     await afterFrame();
@@ -22,7 +22,7 @@ async function run(): Promise<void> {
   running = false;
 }
 
-/** Returns what takes the work back. */
+/** Returns a function that cancels the work. */
 export function inOwnFrame(work: () => void): () => void {
   waiting.add(work);
   if (!running) void run();

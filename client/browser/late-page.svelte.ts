@@ -1,15 +1,15 @@
-/** A page whose code does not come is asked for until it does. The router alone would wait for ever, and say nothing. */
+/** Retries loading a page's code until it succeeds. The router alone would wait forever and show no error. */
 const AGAIN_MS = 2000;
 
 let wanted = $state(false);
 let failing = $state(false);
 
 export const latePage = {
-  /** Somebody waits for a page, and the network is away. */
+  /** True if the user is waiting for a page and loading fails. */
   get missed(): boolean {
     return wanted && failing;
   },
-  /** A page was asked for, or is shown. */
+  /** Call with true when a page is requested, and with false when it is shown. */
   want(on: boolean): void {
     wanted = on;
   },

@@ -1,6 +1,6 @@
 /**
- * What the page needs and older browsers lack, from Chrome 109, Firefox 115 and Safari 15.4 on: vite.config.ts has the same
- * list. Newer ones keep their own. Imported before everything else.
+ * Polyfills for older browsers, from Chrome 109, Firefox 115 and Safari 15.4 on. vite.config.ts has the same list.
+ * Newer browsers keep their built-in versions. This module is imported before all others.
  */
 
 const COPYING = {
@@ -16,7 +16,10 @@ for (const [name, value] of Object.entries(COPYING)) {
   if (!(name in Array.prototype)) Object.defineProperty(Array.prototype, name, { value, writable: true });
 }
 
-/** A sheet that a button opens and closes, and a press elsewhere or Escape closes. styles/parts.css hides it meanwhile. */
+/**
+ * Popover polyfill. A button toggles a popover. An outside click or Escape closes it. styles/parts.css hides closed
+ * ones.
+ */
 export function openPopovers(page: Document): void {
   page.documentElement.classList.add('no-popovers');
   const closeAll = (but: (sheet: Element) => boolean): void => {

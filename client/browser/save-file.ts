@@ -1,19 +1,19 @@
-/** Kinds of content, as a browser names them. */
+/** MIME types. */
 export const FILE_TYPES = {
   csv: 'text/csv;charset=utf-8',
   record: 'application/jsonl',
   zip: 'application/zip',
 } as const;
 
-/** A file's name: a record names itself, and may do so with anything. */
+/** Makes a file name safe. A record supplies its own name, which may contain any characters. */
 export function safeName(name: string): string {
   return name.replaceAll(/[^\p{L}\p{N}._-]+/gu, '_').slice(-80);
 }
 
-/** A busy browser reads the content later than it is asked to. */
+/** Keeps the object URL valid this long, because a busy browser may read the content late. */
 const READ_MS = 60_000;
 
-/** Hands bytes or a text to the reader as a file, without any server. */
+/** Downloads bytes or text as a file, without a server. */
 export function saveFile(name: string, content: BlobPart, type: string): void {
   const url = URL.createObjectURL(new Blob([content], { type }));
   const link = document.createElement('a');

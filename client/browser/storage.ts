@@ -1,16 +1,16 @@
 import { BASE } from './base.ts';
 
-/** Where something is remembered by its key. */
+/** A key-value store. */
 export interface Memory {
   readonly recall: (key: string) => string | null;
   readonly remember: (key: string, value: string) => void;
   readonly forget: (key: string) => void;
 }
 
-/** Other programs may stand at the same address, under other paths. */
+/** Prefixes keys with the base path, because other apps may share this origin. */
 const own = (key: string): string => BASE + key;
 
-/** What this browser remembers. Storage may be full or forbidden; then nothing is remembered, and all else works. */
+/** Reads from localStorage. If storage is full or blocked, nothing is stored, and everything else still works. */
 export function recall(key: string): string | null {
   try {
     return localStorage.getItem(own(key));
@@ -23,7 +23,7 @@ export function remember(key: string, value: string): void {
   try {
     localStorage.setItem(own(key), value);
   } catch {
-    // Forgotten at the next visit.
+    // The value will be missing at the next visit.
   }
 }
 
@@ -31,13 +31,13 @@ export function forget(key: string): void {
   try {
     localStorage.removeItem(own(key));
   } catch {
-    // It was not remembered in the first place.
+    // The value was never stored.
   }
 }
 
 export const browserMemory: Memory = { recall, remember, forget };
 
-/** What this tab alone remembers, also once it is loaded again. Forbidden, it lasts no longer than the page. */
+/** Storage for this tab only. It survives a reload, unless the browser blocks storage. */
 export const tabMemory: Memory = {
   recall: (key) => {
     try {
@@ -50,19 +50,19 @@ export const tabMemory: Memory = {
     try {
       sessionStorage.setItem(own(key), value);
     } catch {
-      // Forgotten once the tab is loaded again.
+      // The value will be missing after a reload.
     }
   },
   forget: (key) => {
     try {
       sessionStorage.removeItem(own(key));
     } catch {
-      // It was not remembered in the first place.
+      // The value was never stored.
     }
   },
 };
 
-/** Lasts as long as whoever made it. */
+/** An in-memory store. It lasts as long as its owner. */
 export function newMemory(): Memory {
   const kept = new Map<string, string>();
   return {

@@ -1,4 +1,7 @@
-/** Light or dark: the system's, until the player chooses. The choice stands on <html>, where early.js puts it first. */
+/**
+ * The light or dark theme. It follows the system until the player chooses.
+ * The choice is an attribute of <html>, which early.js sets first.
+ */
 import { remember } from './storage.ts';
 
 type Name = 'light' | 'dark';

@@ -1,7 +1,7 @@
 /**
- * A browser that translates the page takes each text out of it, and puts a `<font>` with other words there. The page would go
- * on writing into the text that is gone. So the text comes back, empty, beside its translation. As soon as it is written
- * anew, or leaves the page, the translation goes; then the browser translates the new words.
+ * Keeps the page updating under browser translation. The browser replaces each text node with a translated `<font>`.
+ * The page would then keep writing to the removed node. So this code puts the node back, empty, beside its translation.
+ * When the node is written again or removed, its translation is removed. The browser then translates the new text.
  */
 
 interface Translated {
@@ -16,7 +16,7 @@ export function followTranslation(page: Document): void {
     translated.set(text, { font, words: text.data });
     text.data = '';
     font.before(text);
-    // On this one text alone, and above the browser's own.
+    // Overrides the built-in `nodeValue` on this text node only.
     Object.defineProperty(text, 'nodeValue', {
       configurable: true,
       get: () => text.data,
@@ -41,12 +41,12 @@ export function followTranslation(page: Document): void {
         if (font !== undefined) standBeside(gone, font);
       }
     }
-    // Somebody else has taken the text, or the translation, away.
+    // Other code has removed the text node or its translation.
     for (const [text, { font, words }] of translated) if (!text.isConnected || !font.isConnected) release(text, words);
   }).observe(page, { childList: true, subtree: true });
 }
 
-/** Nothing else on the page is such an element. */
+/** The page itself has no `<font>` elements. */
 function isTranslation(node: Node | null): node is Element {
   return node instanceof Element && node.tagName === 'FONT' && node.isConnected;
 }

@@ -21,7 +21,7 @@
   }
   let { model, ask, unopened }: Props = $props();
 
-  // What is being answered here is not overwritten by what the server shows of it.
+  // Updates from the server do not overwrite the answers being edited.
   // svelte-ignore state_referenced_locally
   let sheet = $state.raw<AnswerSheet>(answerSheetOf(ask.guess));
   let tried = $state(false);
@@ -116,7 +116,7 @@
 </form>
 
 <style>
-  /* Further questions unfold above it, and do not push it out of sight. */
+  /* Stays in view when more questions appear above it. */
   .main-button {
     position: sticky;
     bottom: 0;

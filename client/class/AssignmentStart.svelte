@@ -16,15 +16,15 @@
   import TextField from '../parts/TextField.svelte';
   import { goToRoom } from '../browser/navigation.ts';
 
-  /** An assignment, and the way into an attempt at it. */
+  /** Shows an assignment and the form that starts an attempt. */
   let { code, card }: { code: string; card: AssignmentCard } = $props();
 
   const lesson = $derived(card.lesson);
   const title = $derived(card.title ?? localized(lesson.title));
-  /** An attempt that was begun here before may still be on. */
+  /** An earlier attempt from this browser may still be running. */
   const before = $derived(recallAttempt(code, card.assignment));
 
-  // Another assignment makes another component.
+  // A different assignment creates a new component.
   let role = $state.raw<Role | null>(untrack(() => card.seats[0] ?? null));
   let name = $state(recallName());
   let error = $state.raw<(() => string) | null>(null);

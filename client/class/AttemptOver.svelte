@@ -2,7 +2,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
 
-  /** After an attempt at an assignment: where the result is, and the way to another one. */
+  /** Shown after an attempt at an assignment. It says where the result is, and links to a new attempt. */
   let { code, assignment }: { code: string; assignment: number } = $props();
 </script>
 

@@ -19,7 +19,7 @@
   };
 </script>
 
-<!-- In a room that is no class's everyone seats themselves. -->
+<!-- A room code redirects to the room. Outside a class, players choose their own seats. -->
 <EnterByCode
   {code}
   of="class"

@@ -5,10 +5,12 @@
   import Icon from '../parts/Icon.svelte';
   import { seatLabel } from '../words/judge.ts';
 
-  /** From the second game on nobody sits where they sat before: it is said first, until they have acted there. */
+  /**
+   * Announces the student's new seat until they act in it. From the second game on, every student has a different seat.
+   */
   interface Props {
     seat: Seat;
-    /** The game is on, and somebody else has acted here. */
+    /** True if the game is running and another player has already acted in this seat. */
     taken: boolean;
     onclose: () => void;
   }

@@ -2,10 +2,10 @@
   import { m } from '../i18n/generated/messages.js';
   import Notice from '../room/Notice.svelte';
 
-  /** Another game makes another component: what was said before was about the last one. */
+  /** A different game creates a new component, because earlier nudges were about the previous game. */
   interface Props {
     nudges: number;
-    /** This student acts, or nobody can: the class is asked something. */
+    /** True if this student is acting, or if nobody can act because the class has an open question. */
     done: boolean;
   }
   let { nudges, done }: Props = $props();
@@ -18,7 +18,7 @@
   });
 </script>
 
-<!-- Asked again, it is there anew, and so heard again. -->
+<!-- Each new nudge creates the notice again, so screen readers announce it again. -->
 {#key nudges}
   {#if nudges > heeded}
     <Notice icon="wait">

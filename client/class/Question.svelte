@@ -6,7 +6,7 @@
   import type { ClassModel } from './class-model.svelte.ts';
   import Outcome from './Outcome.svelte';
 
-  /** Asked of everyone in a class, while time stands still for it. Another question makes another component. */
+  /** A question to the whole class, while its games are paused. A different question creates a new component. */
   interface Props {
     model: ClassModel;
     ask: StudentAsk;
@@ -16,7 +16,7 @@
   let { model, ask, unopened }: Props = $props();
 </script>
 
-<!-- The sheet that is looked at turns into another one. -->
+<!-- Tells screen readers that the outcome has replaced the question sheet. -->
 <p class="hidden" role="status">{ask.on && ask.outcome !== null ? m.class_ask_outcome() : ''}</p>
 {#if ask.on && ask.outcome !== null}
   <AskSheet heading={m.class_ask_outcome()}>

@@ -1,4 +1,4 @@
-/** What a student answers while time stands still, as the sheet holds it, and how it was graded. */
+/** The form state of a student's answers while the game is paused, and their grades. */
 import type { Guess, GroundTruth } from '../../shared/class/events.ts';
 import { gradeGuess, QUESTIONS, type GuessGrade, type Question } from '../../shared/class/grade-guess.ts';
 import type { Seat } from '../../shared/paxos/seats.ts';
@@ -19,8 +19,9 @@ export function answerSheetOf(guess: Guess | null): AnswerSheet {
 }
 
 /**
- * Null while something is missing, or no time. Which time and who knows are only of a time that is chosen. `unopened`:
- * letters lie unopened on the table.
+ * Returns null if an answer is missing or the time is invalid.
+ * The time and the seats that know it count only if the student says that a time is chosen.
+ * `unopened`: the student has unopened letters.
  */
 export function guessIn({ chosen, value, open, known }: AnswerSheet, unopened = false): Guess | null {
   if (chosen === null || open === null) return null;
@@ -43,7 +44,10 @@ export interface Line {
   readonly grade: GuessGrade;
 }
 
-/** Where nothing is chosen, and nobody said so, there is nothing to name or to know. `seat`: whose letters grade the answers. */
+/**
+ * Omits `value` and `known` if no time is chosen and the student did not say that one is.
+ * `seat`: the seat whose letters are used to grade the answers.
+ */
 export function linesOf(guess: Guess | null, truth: GroundTruth, seat: Seat | null): readonly Line[] {
   const grades = guess === null ? null : gradeGuess(guess, truth, seat);
   return QUESTIONS.filter((about) => truth.chosen.length > 0 || wasAsked(guess, about)).map((about) => ({

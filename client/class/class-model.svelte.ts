@@ -1,6 +1,6 @@
 /**
- * A class as this browser holds it: what the server shows of it, and those of its rooms that are this place's, all on
- * one connection. Like a room it is entered again whenever the connection comes back.
+ * The client's model of a class: the server's view of it, and the rooms that this member has access to.
+ * They all share one connection. Like a room, the class is entered again after every reconnect.
  */
 import type { ClassCommand, StudentCommand } from '../../shared/class/commands.ts';
 import type { ClassView } from '../../shared/wire/class-view.ts';
@@ -23,11 +23,11 @@ type ClassOrder =
 export class ClassModel {
   view = $state.raw<ClassView | null>(null);
   trouble = $state.raw<Trouble | null>(null);
-  /** Another browser was let in to this place: that is why it was `removed` here. */
+  /** True if the member was `removed` here because another browser took over the membership. */
   elsewhere = $state(false);
-  /** Why what was last asked of the class was not done. */
+  /** Why the last command to the class was refused. */
   refusal = $state.raw<Refused | null>(null);
-  /** By code: every room of the class for its instructor, its own one for a student. */
+  /** Rooms by code. The instructor has every room of the class. A student has only their own. */
   rooms = $state.raw<Rooms>(NO_ROOMS);
   /** How often the instructor has asked this student to go on. */
   nudges = $state(0);
@@ -38,7 +38,7 @@ export class ClassModel {
   readonly #outbox: Outbox<ClassOrder>;
   readonly #rejoin: Rejoin<'enterClass'>;
 
-  /** The connection is the class's from here on. */
+  /** The model takes ownership of the connection. */
   constructor(connection: Connection, place: Credential) {
     this.#connection = connection;
     this.#place = place;
@@ -92,7 +92,7 @@ export class ClassModel {
 
   readonly request: Connection['request'] = (name, request) => this.#connection.request(name, request);
 
-  /** Asks the class anew, and with it a room that had no place. */
+  /** Enters the class again. This also retries a room that refused this member. */
   again(): void {
     this.#enterAgain();
   }
@@ -137,7 +137,7 @@ export class ClassModel {
     return new RoomModel(this.#connection, { code, token: this.#place.token }, true);
   }
 
-  /** Those that are not kept are closed. */
+  /** Replaces the rooms, and closes those that are dropped. */
   #keep(rooms: Rooms): void {
     const before = this.rooms;
     if (isSameRooms(before, rooms)) return;
@@ -146,7 +146,7 @@ export class ClassModel {
   }
 }
 
-/** The question that this student can answer: an answer to it must not pass for one to the next. */
+/** The id of the question that this student can answer. It keeps a late answer from counting for the next question. */
 function questionIn(view: ClassView | null): string | null {
   return view?.role === 'student' && view.ask?.on && !view.ask.closed ? String(view.ask.ask) : null;
 }

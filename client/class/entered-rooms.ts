@@ -6,7 +6,7 @@ export type Rooms = ReadonlyMap<string, RoomModel>;
 
 export const NO_ROOMS: Rooms = new Map();
 
-/** Those that the class shows; one that has no place for this browser is entered anew. */
+/** The rooms in the class's view. A room that refused or removed this browser is entered again. */
 export function roomsOf(view: ClassView, before: Rooms, enter: (code: string) => RoomModel): Rooms {
   return new Map(
     codesIn(view).map((code) => {

@@ -1,11 +1,13 @@
-/** Tells the desk which rule stops a player again and again. */
+/** Reports to the dashboard which rule repeatedly stops a player. */
 import type { RuleId } from '../../shared/paxos/rules.ts';
 import type { StuckOn } from '../../shared/wire/class-view.ts';
 
-/** In a row, without a right act in between. */
+/** The number of objections in a row, with no correct action in between. */
 const MANY = 3;
 
-/** What is returned is told of each objection, and with null of each right act. `now`: game time. */
+/**
+ * Call the returned function with the rule of each objection, and with null for each correct action. `now`: game time.
+ */
 export function stumbles(
   session: string,
   now: () => number,
@@ -13,7 +15,7 @@ export function stumbles(
 ): (rule: RuleId | null) => void {
   let tries = 0;
   let since = 0;
-  // A page that was loaded anew does not know what it has told before.
+  // A reloaded page does not know what it reported before.
   let told = true;
   return (rule) => {
     if (rule === null) {

@@ -19,7 +19,7 @@
   <div class="qr"><QrCode text={link} label={m.desk_qr({ address: link })} /></div>
   <div class="words stack-1">
     <h2 class="label" id="{uid}-heading">{m.desk_join()}</h2>
-    <!-- Read out letter by letter, not as a word. -->
+    <!-- Screen readers read the code letter by letter, not as a word. -->
     <p class="code">
       <span class="hidden">{[...view.code].join(' ')}</span><span aria-hidden="true">{formatCode(view.code)}</span>
     </p>

@@ -5,11 +5,11 @@
   import Page from '../parts/Page.svelte';
   import RecoverForm from './RecoverForm.svelte';
 
-  /** Instead of a dashboard: why there is none, and the ways to one. */
+  /** Shown instead of the dashboard. It says why the dashboard is unavailable and how to get access. */
   interface Props {
     title: string;
     heading: string;
-    /** Empty where it is not known. */
+    /** The class code; empty if unknown. */
     code: string;
     onrecovered: (place: Credential) => void;
     children: Snippet;

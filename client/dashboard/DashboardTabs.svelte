@@ -2,7 +2,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { TABS, type Tab } from './tabs.ts';
 
-  /** `panel`: the id of what the chosen one shows; each tab's own id begins with it. */
+  /** `panel`: the id of the tab panel. Each tab's id begins with it. */
   let { tab = $bindable(), panel }: { tab: Tab; panel: string } = $props();
 
   const WORDS: Readonly<Record<Tab, () => string>> = {
@@ -14,7 +14,7 @@
     sessions: m.desk_tab_sessions,
   };
 
-  /** One of them is in the tab order; arrows go from one to the next, and round. */
+  /** Only one tab is in the tab order. Arrow keys move between the tabs and wrap around. */
   function move(event: KeyboardEvent): void {
     const at = TABS.indexOf(tab);
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: TABS.length - 1 }[event.key];

@@ -5,7 +5,7 @@
 
   interface Props {
     code: string;
-    /** There was a link, and it opens nothing any more. */
+    /** True if there was a link that is no longer valid. */
     replaced?: boolean;
     onrecovered: (place: Credential) => void;
   }

@@ -15,7 +15,7 @@
     place: Credential;
     view: DeskView;
     requests: DashboardRequests;
-    /** The link is another one now. */
+    /** Called after the link is replaced. */
     onplace: (place: Credential) => void;
   }
   let { place, view, requests, onplace }: Props = $props();
@@ -25,7 +25,7 @@
 
   const hosts = $derived(hostsFor(location, view.lan));
   const link = $derived(linkOf(place, chosenHost(hosts)));
-  /** A class that sees the screen could take the link from it. */
+  /** Whether the QR code is shown. Students who see the screen could scan the link. */
   let pictured = $state(false);
 
   async function replace(): Promise<void> {

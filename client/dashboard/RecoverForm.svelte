@@ -6,9 +6,9 @@
   import TextField from '../parts/TextField.svelte';
   import { recallOwnClass, recoverDesk } from '../net/instructor-credentials.ts';
 
-  /** For an instructor whose link is lost: the class is led again with its passphrase. */
+  /** Lets an instructor who has lost the link recover the class with its passphrase. */
   interface Props {
-    /** What is known of it already. */
+    /** The class code, if already known. */
     code: string;
     onrecovered: (place: Credential) => void;
   }
@@ -17,7 +17,7 @@
   let passphrase = $state('');
   let error = $state.raw<{ readonly at: 'code' | 'passphrase'; readonly words: () => string } | null>(null);
   let recovering = $state(false);
-  // What was in the address, until something else is typed.
+  // Holds the code from the URL until the user types another.
   let typed = $derived(code === '' ? '' : formatCode(code));
 
   async function recover(event: SubmitEvent): Promise<void> {

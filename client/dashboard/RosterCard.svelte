@@ -15,9 +15,9 @@
   const uid = $props.id();
 
   let text = $state('');
-  /** What somebody has said that a column is; the rest is guessed. */
+  /** The column roles that the user chose. The other roles are guessed. */
   let chosen = $state.raw<ReadonlyMap<number, Role>>(new Map());
-  /** What the text was read from. */
+  /** The file that the text was read from. */
   let file = $state.raw<{ readonly bytes: Uint8Array; readonly encoding: Encoding } | null>(null);
   let only = $derived(view.rosterOnly);
   let sent = $state(false);
@@ -51,7 +51,7 @@
     sent = false;
   }
 
-  /** No two columns are the same. */
+  /** Sets a column's role. No two columns have the same role. */
   function withRole(before: ReadonlyMap<number, Role>, column: number, role: Role): ReadonlyMap<number, Role> {
     const others = [...before].filter(([other, its]) => other !== column && its !== role);
     return new Map([...others, [column, role]]);

@@ -3,14 +3,14 @@
   import { ROLES, type Role } from './roster-columns.ts';
   import type { Roster } from './roster.ts';
 
-  /** The first rows of a list, and above each column what it is taken for. */
+  /** The first rows of a roster, with each column's role above it. */
   interface Props {
     roster: Roster;
     onchoose: (column: number, role: Role) => void;
   }
   let { roster, onchoose }: Props = $props();
 
-  /** A gradebook has a column for each of its assignments. */
+  /** Limits the columns shown, because a gradebook has a column for each assignment. */
   const MOST = 8;
 
   const columns = $derived(

@@ -1,22 +1,19 @@
-/**
- * Rows for a spreadsheet, which opens them in columns. The names of the columns are part of the format, not of the page: they
- * are the same in every language.
- */
+/** Writes CSV text for spreadsheets. Column names are part of the file format, so they are not translated. */
 import Papa from 'papaparse';
 
-/** Without it a spreadsheet takes Chinese for something else. */
+/** Without this mark, a spreadsheet decodes Chinese text incorrectly. */
 const BYTE_ORDER_MARK = '\uFEFF';
 
-/** With these a cell may begin a formula, in whatever width they are written. */
+/** Characters that can start a formula in a cell, including their full-width forms. */
 export const FORMULA = /^[=+\-@\t\r\n＝＋－＠]/;
 
-/** `language`: of whoever opens the file. */
+/** `language`: the language of the user who opens the file. */
 export function csvText<Column extends string>(
   columns: readonly Column[],
   rows: readonly Readonly<Record<Column, string | number>>[],
   language = navigator.language,
 ): string {
-  // Where one and a half is 1,5, a comma parts no columns there.
+  // Locales with a decimal comma (1,5) do not use the comma as the column separator.
   const isComma = new Intl.NumberFormat(language).format(1.5) === '1,5';
   const cell = (value: string | number): string | number =>
     isComma && typeof value === 'number' ? String(value).replace('.', ',') : value;

@@ -1,4 +1,4 @@
-/** Which part of the dashboard is shown, and which room in full: in the address, so that a reload and going back keep it. */
+/** Stores the current tab and the open room in the URL, so they survive a reload and Back. */
 import { goBack, searchOf, showAtDesk } from '../browser/navigation.ts';
 import { TABS, type Tab } from './tabs.ts';
 
@@ -22,7 +22,7 @@ export class DashboardAddress {
     return TABS.find((tab) => tab === named) ?? TABS[0];
   }
 
-  /** Another tab leaves an opened room open. */
+  /** Changing the tab keeps the open room open. */
   set tab(tab: Tab) {
     this.#show(tab, this.room);
   }
@@ -32,7 +32,7 @@ export class DashboardAddress {
     return searchOf('room');
   }
 
-  /** Going back leads to the board, from a room that was stepped to as well. */
+  /** Back returns to the board, even after the user has stepped from room to room. */
   set room(room: string | null) {
     if (room === null && this.#entered) {
       this.#entered = false;
@@ -42,12 +42,12 @@ export class DashboardAddress {
     this.#goTo(this.tab, room);
   }
 
-  /** A room in full, from wherever one is. The address changes once: a second change would not know of the first. */
+  /** Opens a room from any tab. The URL changes only once, because a second change would not see the first. */
   open(room: string): void {
     this.#goTo('rooms', room);
   }
 
-  /** The game that is led through from here: with the room that is shown in full, or else with the whole class. */
+  /** The debrief presented from this page. Its audience is the open room, or else the whole class. */
   get debrief(): Debrief | null {
     const session = searchOf('debrief');
     return session === null ? null : { session, room: this.tab === 'rooms' ? this.room : null };

@@ -1,4 +1,4 @@
-/** What an instructor asks beside commands, and why the last of it was not done. */
+/** Sends the instructor's requests (not commands), and stores the last request's refusal. */
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { ClassModel } from '../class/class-model.svelte.ts';
@@ -12,7 +12,7 @@ export class DashboardRequests {
     this.#model = model;
   }
 
-  /** True once it is done. */
+  /** Resolves to true if the request succeeded. */
   async ask<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<boolean> {
     this.refusal = null;
     const reply = await this.#model.request(name, request);

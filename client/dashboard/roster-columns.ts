@@ -1,9 +1,9 @@
-/** What the columns of a list hold: as their headings say, or as they look. */
+/** Guesses the role of each roster column from its heading or its content. */
 
 export const ROLES = ['name', 'first', 'last', 'id', 'email', 'none'] as const;
 export type Role = (typeof ROLES)[number];
 
-/** The better heading stands first: of two columns with ids, the one that other systems know counts. */
+/** Earlier patterns win. Of two id columns, the id that other systems know is used. */
 const HEADINGS: readonly (readonly [Role, RegExp])[] = [
   ['last', /^(last ?name|surname|family ?name|nachname|familienname|apellidos?|nom de famille|姓|姓氏)$/i],
   ['first', /^(first ?name|given ?names?|forename|vorname|prénom|nombre|名)$/i],
@@ -24,7 +24,7 @@ const isWords = (cell: string): boolean => /\p{L}/u.test(cell) && !/[\d@]/.test(
 
 const SHORTEST_ID = 4;
 
-/** `headed`: the first row says what the columns are. */
+/** `headed`: the first row holds the column headings. */
 export interface Columns {
   readonly headed: boolean;
   readonly roles: readonly Role[];
@@ -39,7 +39,7 @@ export function guessColumns(rows: readonly (readonly string[])[], separator: st
     const i = head.findIndex((cell, at) => roles[at] === 'none' && heading.test(cell.trim()));
     if (i !== -1 && !roles.includes(role)) roles[i] = role;
   }
-  // Canvas begins so; this number means nothing to anybody else, and for its import the name is better.
+  // Canvas exports begin with these columns. Its ID is useless elsewhere, and its import works better by name.
   const ofCanvas = head[0]?.trim() === 'Student' && head[1]?.trim() === 'ID';
   if (ofCanvas && roles[1] === 'id') roles[1] = 'none';
   const named = roles.some((role) => role !== 'none');
@@ -47,20 +47,20 @@ export function guessColumns(rows: readonly (readonly string[])[], separator: st
     const cells = within.map((row) => row[i]?.trim() ?? '').filter((cell) => cell !== '');
     return cells.length > 0 && cells.filter(is).length > cells.length / 2;
   };
-  // A heading in a language that is not known here is no number and no address, and what is below it is.
+  // Detects headings in unknown languages: the cells below are numbers or addresses, but the first cell is not.
   const unlike = roles.some((_, i) => [isMail, isNumber].some((is) => looks(is, i) && !is(head[i]?.trim() ?? '')));
   const headed = named || (rest.length > 0 && unlike);
   const body = headed ? rest : rows;
   const free = (is: (cell: string) => boolean): readonly number[] =>
     roles.flatMap((role, i) => (role === 'none' && looks(is, i, body) ? [i] : []));
-  // A login that is an address serves as one.
+  // A login that is an email address is used as the email.
   if (!roles.includes('email')) {
     const login = roles.findIndex((role, i) => role === 'id' && looks(isMail, i, body));
     const at = free(isMail)[0] ?? login;
     if (at !== -1) roles[at] = 'email';
   }
   if (!roles.includes('id') && !ofCanvas) {
-    // A class or a mark is a number as well, but a short one.
+    // A class or a grade is also a number, but a short one.
     const ids = free((cell) => isNumber(cell) && (!named || cell.length >= SHORTEST_ID));
     set(
       roles,
@@ -70,17 +70,17 @@ export function guessColumns(rows: readonly (readonly string[])[], separator: st
   }
   if (!roles.some((role) => role === 'name' || role === 'first' || role === 'last')) {
     const words = free(isWords);
-    // A name of two words is whole; what stands beside it is a group, or the like.
+    // A two-word name is a full name. The column beside it is then a group or similar.
     const whole = words.find((i) => looks((cell) => cell.includes(' ') || cell.includes(','), i, body));
     const [one, other] = words;
     if (!headed && whole === undefined && one !== undefined && other !== undefined && words.length === 2) {
-      // "Lee, Bo" has the last name first; columns of a spreadsheet mostly do not.
+      // "Lee, Bo" has the last name first. Spreadsheet columns usually have the first name first.
       const isTable = separator === '\t';
       set(roles, one, isTable ? 'first' : 'last');
       set(roles, other, isTable ? 'last' : 'first');
     } else set(roles, whole ?? one ?? (width === 1 ? 0 : roles.indexOf('none')), 'name');
   }
-  // Beside a first name, what calls itself a name is the other one.
+  // Beside a first-name column, a "name" column holds the last name.
   if (roles.includes('first') && !roles.includes('last')) set(roles, roles.indexOf('name'), 'last');
   return { headed, roles };
 }

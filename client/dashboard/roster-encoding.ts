@@ -1,10 +1,10 @@
-/** In which letters a file is written that does not say so: a school's list may come out of any spreadsheet. */
+/** Guesses a file's text encoding. A school's roster may come from any spreadsheet program. */
 
-/** As a browser names them. */
+/** The browser's encoding labels. */
 export const ENCODINGS = ['utf-8', 'utf-16le', 'utf-16be', 'gb18030', 'big5', 'windows-1252'] as const;
 export type Encoding = (typeof ENCODINGS)[number];
 
-/** As people know them, in any language. */
+/** Display names, the same in every language. */
 export const ENCODING_NAMES: Readonly<Record<Encoding, string>> = {
   'utf-8': 'UTF-8',
   'utf-16le': 'UTF-16 LE',
@@ -22,7 +22,7 @@ export function guessEncoding(bytes: Uint8Array): Encoding {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   if (first === 0xfe && second === 0xff) return 'utf-16be';
-  // No other text has zeros; here each comma and each end of a line has one.
+  // Only UTF-16 text has zero bytes: each comma and each line break contains one.
   const zeros = [0, 0] as [even: number, odd: number];
   for (const [i, byte] of bytes.entries()) if (byte === 0) zeros[i % 2 === 0 ? 0 : 1] += 1;
   if (Math.max(...zeros) > 0) return zeros[1] >= zeros[0] ? 'utf-16le' : 'utf-16be';
@@ -45,8 +45,8 @@ function isValid(bytes: Uint8Array, encoding: Encoding): boolean {
 }
 
 /**
- * Both Chinese encodings write a character in two bytes, and keep the everyday ones together: how many of the characters
- * are of those, from 0 to 1. `low`: the second byte may be that of a plain letter.
+ * The share of common characters, from 0 to 1. Both Chinese encodings use two bytes per character and keep common
+ * characters in one range. `low`: the second byte may be in the ASCII range.
  */
 function everyday(bytes: Uint8Array, [from, to]: readonly [number, number], low: boolean): number {
   let all = 0;

@@ -1,4 +1,4 @@
-/** A roster as it is pasted or comes out of a spreadsheet: one student a line, perhaps with columns. */
+/** Parses a pasted or exported roster: one student per line, optionally with columns. */
 import Papa from 'papaparse';
 import { LONGEST_EMAIL, LONGEST_ID, matchRoster, type RosterEntry } from '../../shared/class/roster.ts';
 import { LONGEST_NAME, nameKey, tidyName, tidyText } from '../../shared/room/names.ts';
@@ -7,19 +7,19 @@ import { guessColumns, type Role } from './roster-columns.ts';
 export interface RosterRemark {
   readonly line: number;
   readonly what: 'blank' | 'unreadable' | 'duplicate' | 'too-long';
-  /** As it stands there; empty where the line is blank. */
+  /** The name as written; empty if the line is blank. */
   readonly name: string;
-  /** The line of the first one, of a duplicate. */
+  /** For a duplicate, the line of the first occurrence. */
   readonly first: number;
 }
 
 export interface Roster {
-  /** To be handed in. */
+  /** The entries to submit. */
   readonly students: readonly RosterEntry[];
   readonly remarks: readonly RosterRemark[];
-  /** What each column is taken for. */
+  /** The role of each column. */
   readonly roles: readonly Role[];
-  /** What the columns are called; null where nobody says so. */
+  /** The column headings; null if there are none. */
   readonly head: readonly string[] | null;
   /** The first rows, cell by cell. */
   readonly rows: readonly (readonly string[])[];
@@ -27,16 +27,16 @@ export interface Roster {
 
 const ROWS_SHOWN = 3;
 
-/** What Canvas exports beside the students. */
+/** Rows in a Canvas export that are not students. */
 const NO_STUDENT = /^\s*(points possible|student, test)\s*$/i;
 
-/** `chosen`: by column, what it is to be taken for; others are guessed. */
+/** `chosen`: the roles that the user chose, by column. The other roles are guessed. */
 export function parseRoster(text: string, chosen: ReadonlyMap<number, Role> = new Map()): Roster {
-  // A spreadsheet's export begins with an invisible mark. Lines may end in two ways, where something was pasted below.
+  // A spreadsheet export begins with a byte order mark. Line endings may be mixed if text was pasted below it.
   const tidy = text.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
   const { data, meta } = Papa.parse<string[]>(tidy.trimEnd(), { delimiter: separatorIn(tidy) });
   const { headed, roles: guessed } = guessColumns(data, meta.delimiter);
-  // What is chosen for one column, no other one is taken for.
+  // A role chosen for one column is not guessed for another.
   const roles = guessed.map((role, i) => chosen.get(i) ?? ([...chosen.values()].includes(role) ? 'none' : role));
   const rows = data.map((row, i) => ({ line: i + 1, row })).slice(headed ? 1 : 0);
   const students = rows.filter(({ row }) => !row.some((cell) => NO_STUDENT.test(cell)));
@@ -48,7 +48,7 @@ export function parseRoster(text: string, chosen: ReadonlyMap<number, Role> = ne
   };
 }
 
-/** "Lee, Bo" has a comma in it; a tab or a semicolon in every line is what parts the columns. Empty: to be guessed. */
+/** Prefers a tab or semicolon found in every line, because "Lee, Bo" contains a comma. Empty: the parser guesses. */
 function separatorIn(text: string): string {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   return ['\t', ';'].find((one) => lines.length > 0 && lines.every((line) => line.includes(one))) ?? '';
@@ -57,7 +57,7 @@ function separatorIn(text: string): string {
 function entryIn(row: readonly string[], roles: readonly Role[]): RosterEntry {
   const cell = (role: Role): string => (row[roles.indexOf(role)] ?? '').trim().replaceAll(/\s+/g, ' ');
   const parts = roles.includes('name') ? turned(cell('name')) : [cell('first'), cell('last')];
-  // As programs for mail write it: Bo Lee <bo@x.edu>.
+  // The format of email programs: Bo Lee <bo@x.edu>.
   const [, before, address] = /^(.+?) ?<(\S+@\S+)>$/.exec(cell('name')) ?? [];
   return {
     name: before ?? joined(parts),
@@ -72,7 +72,7 @@ function turned(name: string): readonly string[] {
   return parts.length === 2 && !parts.includes('') ? parts.toReversed() : [name];
 }
 
-/** First the first name; in Chinese the last one, without a blank. */
+/** Puts the first name first. A Chinese name has the last name first, without a space. */
 function joined(parts: readonly string[]): string {
   const all = parts.filter((part) => part !== '');
   return all.every((part) => /^\p{Script=Han}+$/u.test(part)) ? all.toReversed().join('') : all.join(' ');
@@ -98,13 +98,13 @@ function sorted(lines: readonly Line[]): Pick<Roster, 'students' | 'remarks'> {
   return lines.every(({ name }) => name === '') ? { students: [], remarks: [] } : { students, remarks };
 }
 
-/** Why nobody can be called so. */
+/** The reason why the cell is not a valid name. */
 function flawIn(cell: string): RosterRemark['what'] {
   if (cell === '') return 'blank';
   return [...cell].length > LONGEST_NAME ? 'too-long' : 'unreadable';
 }
 
-/** Who of the roster has not come yet. */
+/** The names on the roster of students who have not joined yet. */
 export function missingOf(roster: readonly RosterEntry[], here: readonly (string | null)[]): readonly string[] {
   const come = matchRoster(
     roster,

@@ -33,21 +33,21 @@
   interface Props {
     armies: number;
     session: string;
-    /** Grows at its end. */
+    /** Append-only. */
     seen: readonly JudgedEvent[];
-    /** Game time: the end of what is drawn. In a replay it stays the game's end, so that nothing is drawn anew. */
+    /** Game time at the end of the diagram. In a replay it is always the game's end, so nothing is redrawn. */
     now: number;
-    /** Game time that is looked at; what comes after it is pale. */
+    /** The cursor's game time. Everything after it is pale. */
     cursor?: number | null;
-    /** The event that is looked at: tells apart what happened at one moment. */
+    /** The event at the cursor. It distinguishes events with the same game time. */
     seq?: number | null;
-    /** The cursor is on its way through the game: what it brings into view is drawn roughly until it rests. */
+    /** The cursor is moving. Parts that come into view are drawn roughly until it stops. */
     hasty?: boolean;
-    /** What is in view, in drawn time; null while it follows the game. */
+    /** The viewport, in drawn time. Null while the diagram follows the game. */
     stretch?: Viewport | null;
     filter?: Filter;
     steps?: Steps;
-    /** Somebody picked a letter or a mark: its event. */
+    /** Called with the event of a letter or mark that the user picked. */
     onpick?: (seq: number) => void;
   }
   let {
@@ -70,13 +70,13 @@
   const drawing = new Drawing();
   let width = $state(0);
   let svg = $state<SVGSVGElement | null>(null);
-  /** In haste it has left what was drawn with words. */
+  /** True once a moving cursor has left the part that was drawn with labels. */
   let rough = $state(false);
-  /** How much is in view while it follows the game. */
+  /** The viewport's length while the diagram follows the game. */
   let followed = $state(IN_VIEW);
 
   const turned = $derived(width > 0 && width < TURNED_BELOW);
-  // The fold is advanced in place, so that it never looks new: what is read of it is read here.
+  // The fold mutates its state, so Svelte sees no change. Values that depend on it must be read here.
   const drawn = $derived.by(() => {
     const state = drawing.upTo(session, armies, seen);
     return { state, total: timeOf(state, now), words: summaryWords(state) };
@@ -108,7 +108,7 @@
     return turned ? `M0 ${cursorAt.place}H${sheet.width}` : `M${cursorAt.place} 0V${sheet.height}`;
   });
 
-  // The cursor takes the picture along where it leaves it.
+  // The viewport follows the cursor when the cursor leaves it.
   $effect(() => {
     if (looked === null) return;
     const { time } = looked;
@@ -140,7 +140,7 @@
   const atEnd = $derived(shown.start + shown.length >= whole.length);
 
   function show(next: Viewport): void {
-    // Whoever comes to the end of a game that goes on follows it again.
+    // Panning to the end of a live game makes the diagram follow it again.
     if (live && next.start + next.length >= whole.length) {
       followed = next.length;
       stretch = null;
@@ -151,7 +151,7 @@
     show(panned(shown, by, whole));
   }
 
-  /** Around the cursor where it is in view, else around the middle; a game that is followed keeps its end. */
+  /** Zooms around the cursor if it is in view, else around the middle. A followed game keeps its end in view. */
   function zoom(factor: number, around?: number): void {
     const { start, length } = shown;
     const inView = looked !== null && looked.time >= start && looked.time <= start + length;
@@ -192,7 +192,7 @@
     ArrowRight: () => pan(shown.length * 0.2),
   };
 
-  /** Wherever the focus is within the figure; what has keys of its own keeps them. */
+  /** Handles keys anywhere in the figure. Controls with their own keys keep them. */
   function keys(node: Element): () => void {
     const press = (event: Event) => {
       if (!(event instanceof KeyboardEvent) || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -208,7 +208,7 @@
 
   const REACH = 12;
 
-  /** The thing itself, or what is nearest. */
+  /** Picks the clicked item, or the nearest one. */
   function pick(event: MouseEvent): void {
     if (onpick === undefined || !(event.target instanceof Element)) return;
     const hit = event.target.closest('[data-seq]')?.getAttribute('data-seq');
@@ -353,11 +353,11 @@
     display: block;
     width: 100%;
     height: auto;
-    /* A finger along time moves the picture, across it the page. */
+    /* A swipe along the time axis pans the diagram. A swipe across it scrolls the page. */
     touch-action: pan-y;
     user-select: none;
   }
-  /* Where time runs down, the page and time go the same way, and the page comes first. */
+  /* When time runs down, a vertical swipe could pan or scroll. Scrolling the page has priority. */
   .turned > svg {
     touch-action: pan-x pan-y;
   }

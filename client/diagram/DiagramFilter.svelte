@@ -6,11 +6,11 @@
 
   interface Props {
     armies: number;
-    /** Those that letters bear. */
+    /** The ballot numbers that occur in letters. */
     numbers: readonly number[];
     filter?: Filter;
   }
-  /** Which number and whose letters the diagram is to show; all else turns pale. */
+  /** Filters the diagram by ballot number and seat. Everything else turns pale. */
   let { armies, numbers, filter = $bindable(EVERYTHING) }: Props = $props();
 </script>
 

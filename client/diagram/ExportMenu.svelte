@@ -23,17 +23,17 @@
     seen: readonly JudgedEvent[];
     /** Game time: the end of what is drawn. */
     now: number;
-    /** What the files are called, and the picture's title. */
+    /** The name of the files, and the picture's title. */
     name: string;
-    /** What is in view; null where it is everything. */
+    /** The viewport. Null if the whole game is in view. */
     stretch?: Viewport | null;
     filter?: Filter;
     steps?: Steps;
   }
-  /** The diagram to keep: as a drawing, as an image, or as a text that other tools draw. */
+  /** Exports the diagram as SVG, PNG or Mermaid text. */
   let { armies, session, seen, now, name, stretch = null, filter = EVERYTHING, steps }: Props = $props();
 
-  /** A record's own ending is not the picture's. */
+  /** The name without the record's file extension. */
   const stem = $derived(name.replace(/\.(jsonl|json|txt)$/i, ''));
 
   const id = $props.id();

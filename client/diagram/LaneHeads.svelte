@@ -4,7 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { seatLabel, seatSign } from '../words/judge.ts';
 
-  /** Who has which lane: left of it, or above it where time runs down. */
+  /** The seat label of each lane: on its left, or above it when time runs down. */
   let { picture }: { picture: Picture } = $props();
 </script>
 

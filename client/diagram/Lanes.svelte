@@ -5,7 +5,7 @@
 
   interface Props {
     picture: Picture;
-    /** Whoever knows something only after this place does not yet know it. */
+    /** Knowledge that begins after this position is drawn as not yet known. */
     until?: number | undefined;
   }
   let { picture, until = Infinity }: Props = $props();
@@ -13,7 +13,7 @@
   const turned = $derived(picture.turned);
   const length = $derived(turned ? picture.height : picture.width);
 
-  /** Along time, beside a lane by so much. */
+  /** A path along the time axis. `lane` is its position across the lanes. */
   function run(lane: number, from: number, to: number): string {
     return turned ? `M${lane} ${from}V${to}` : `M${from} ${lane}H${to}`;
   }

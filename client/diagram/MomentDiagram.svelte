@@ -11,7 +11,7 @@
   import { pictureWords } from './picture-words.ts';
   import { summaryWords } from './summary.ts';
 
-  /** What led to a moment, as large as its place allows. What comes later is not in it. */
+  /** A diagram of the events that led to a moment, sized to fill its container. It omits later events. */
   interface Props {
     index: SessionIndex;
     seq: number;
@@ -20,7 +20,7 @@
   }
   let { index, seq, moment }: Props = $props();
 
-  /** Width by height, before it has a place. */
+  /** The aspect ratio that is used until the container is measured. */
   const USUAL = 2.5;
 
   const id = $props.id();

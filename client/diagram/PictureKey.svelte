@@ -3,7 +3,7 @@
   import Fold from '../parts/Fold.svelte';
   import './diagram.css';
 
-  /** What the marks in a room's small picture mean. */
+  /** The legend for the marks in a room's thumbnail. */
   const MARKS = [
     { mark: 'letter', words: m.key_letter },
     { mark: 'captured', words: m.key_captured },

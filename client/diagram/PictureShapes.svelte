@@ -13,18 +13,18 @@
   import { letterTitle, markTitle } from './picture-words.ts';
   import SmallShapes from './SmallShapes.svelte';
 
-  /** An event, and the place along time that somebody looks at. */
+  /** The cursor's event, and its position along the time axis. */
   interface Cursor {
     readonly seq: number;
     readonly place: number;
   }
   interface Props {
     picture: Picture;
-    /** What comes after it is pale. Moving it changes classes and one veil, and draws nothing anew. */
+    /** Everything after the cursor is pale. Moving it changes only classes and one veil, and redraws nothing. */
     cursor?: Cursor | null;
     /** False where the names of the lanes are drawn apart. */
     heads?: boolean;
-    /** Marks and labels follow the letters, in a frame of their own. */
+    /** Draws marks and labels after the letters, in a separate frame. */
     gradual?: boolean;
   }
   let { picture, cursor = null, heads = true, gradual = false }: Props = $props();
@@ -36,7 +36,7 @@
     width: turned ? picture.width : picture.width - picture.edge,
     height: turned ? picture.height - picture.edge : picture.height,
   });
-  /** Over all that comes after the cursor. A mask would have the whole picture painted anew for each move. */
+  /** Covers everything after the cursor. A mask would repaint the whole picture on each move. */
   const veil = $derived.by(() => {
     if (cursor === null) return null;
     const { x, y, width, height } = clip;
@@ -45,7 +45,7 @@
       ? { x, y: y + gone, width, height: Math.max(0, height - gone) }
       : { x: x + gone, y, width: Math.max(0, width - gone), height };
   });
-  /** Letters that were on their way then. */
+  /** Letters that are under way at the cursor. */
   const walking = $derived(
     cursor === null || picture.detail === 'least'
       ? []
@@ -83,7 +83,7 @@
 
 <g class="space-time {picture.detail}" class:afar={picture.afar}>
   {#if heads}<LaneHeads {picture} />{/if}
-  <!-- What has gone by is cut off at the edge where time starts. -->
+  <!-- Clips earlier content at the edge where the time axis starts. -->
   <svg {...clip} viewBox="{clip.x} {clip.y} {clip.width} {clip.height}">
     <Lanes {picture} until={cursor?.place} />
     {#each picture.folds as { place, skipped, room } (place)}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { SmallLetters, SmallMarks } from '../../shared/diagram/compact.ts';
 
-  /** Letters and marks without words, a path for each kind. What lies behind comes first. */
+  /** Letters and marks without labels, one path for each kind. The paths are ordered from back to front. */
   let { shapes }: { shapes: SmallLetters & SmallMarks } = $props();
 </script>
 

@@ -3,14 +3,14 @@
   import { binarySearch } from '../../shared/diagram/binary-search.ts';
   import type { Item } from './items.ts';
 
-  /** Letters and marks by keys, one after the other in time order: three of them are there, one takes the focus. */
+  /** Keyboard navigation through letters and marks in time order. Three are in the DOM, and one takes the focus. */
   interface Props {
     /** In the order in which they happened. */
     items: readonly Item[];
     /** The event that the keys start from. */
     from: number;
     onpick: ((seq: number) => void) | undefined;
-    /** Shows what comes after the last one, or before the first; false where there is no more. */
+    /** Pans past the last item, or before the first. Returns false if there is nothing more. */
     turnpage: (forward: boolean) => boolean;
   }
   let { items, from, onpick, turnpage }: Props = $props();
@@ -82,7 +82,7 @@
 <style>
   .spot {
     outline: none;
-    /* By hand the things themselves are pressed. */
+    /* Pointer events go to the shapes themselves. */
     pointer-events: none;
   }
   path,

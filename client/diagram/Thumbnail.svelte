@@ -10,7 +10,7 @@
   interface Props {
     armies: number;
     session: string;
-    /** Grows at its end. */
+    /** Append-only. */
     seen: readonly JudgedEvent[];
     /** Game time. */
     now: number;
@@ -20,7 +20,7 @@
   const id = $props.id();
   const drawing = new Drawing();
 
-  // Folded and drawn in one go: the fold is advanced in place, so that it never looks new.
+  // Fold and draw in one step. The fold mutates its state, so Svelte would see no change.
   const shown = $derived.by(() => {
     const state = drawing.upTo(session, armies, seen);
     return { ...thumbnailOf(state, now), words: summaryWords(state) };

@@ -7,7 +7,7 @@ export class Drawing {
   #state = newSpaceTime(0);
   #drawn = 0;
 
-  /** Takes in what is new of a list that grows at its end. Another session is another game. */
+  /** Folds the new events of an append-only list. A different session resets the state. */
   upTo(session: string, armies: number, seen: readonly JudgedEvent[]): SpaceTime {
     if (session !== this.#session || armies !== this.#state.armies || seen.length < this.#drawn) {
       this.#session = session;

@@ -1,17 +1,17 @@
-/** A picture moved and zoomed by hand: drag, wheel, two fingers. A short press is a click, and picks. */
+/** Pans and zooms a picture by drag, wheel or pinch. A short press is a click, and picks an item. */
 import type { Attachment } from 'svelte/attachments';
 
 export interface Moves {
-  /** By so many pixels along time, as if the paper were held. */
+  /** Pans by this many pixels along the time axis. The picture moves with the pointer. */
   readonly pan: (pixels: number) => void;
-  /** How many times as much is in view, and where in the picture it stays where it is, in pixels along time. */
+  /** `factor` scales the length in view. `around` is the fixed point, in pixels along the time axis. */
   readonly zoom: (factor: number, around: number) => void;
   readonly turned: () => boolean;
 }
 
-/** Fewer pixels than this are a press that trembled. */
+/** A move of fewer pixels counts as a click, not as a drag. */
 const DRAG = 5;
-/** Of a mouse's wheel that counts lines. */
+/** Pixels per line, for a mouse wheel that reports lines. */
 const LINE = 16;
 
 export function gestures({ pan, zoom, turned }: Moves): Attachment<Element> {
@@ -46,7 +46,7 @@ export function gestures({ pan, zoom, turned }: Moves): Attachment<Element> {
         const wider = spread();
         if (apart > 0 && wider > 0) zoom(apart / wider, placeOf(event));
       } else if (moved >= DRAG) {
-        // Only now: whoever captures takes the click from what lies under the hand.
+        // Capture only now. Pointer capture takes the click away from the element under the pointer.
         if (!node.hasPointerCapture(event.pointerId)) node.setPointerCapture(event.pointerId);
         pan(by);
       }
@@ -64,7 +64,7 @@ export function gestures({ pan, zoom, turned }: Moves): Attachment<Element> {
         zoom(Math.exp(event.deltaY * unit * 0.0025), placeOf(event));
         return;
       }
-      // A plain wheel belongs to the page.
+      // A plain vertical wheel scrolls the page.
       const by = (event.shiftKey && event.deltaX === 0 ? event.deltaY : event.deltaX) * unit;
       if (by === 0) return;
       event.preventDefault();

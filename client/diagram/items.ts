@@ -1,4 +1,4 @@
-/** What can be picked in a picture, in the order in which it happened: by keys one after the other, by hand what is near. */
+/** The items that can be picked in a picture, in time order. Keys step through them; a click picks the nearest. */
 import type { Point } from '../../shared/diagram/geometry.ts';
 import type { Picture } from '../../shared/diagram/picture.ts';
 import { letterTitle, markTitle } from './picture-words.ts';
@@ -7,13 +7,13 @@ export interface Item {
   readonly key: string;
   /** The event that it stands for. */
   readonly seq: number;
-  /** A letter is a line, a mark a point twice. */
+  /** A letter is a line. For a mark, `start` and `end` are the same point. */
   readonly start: Point;
   readonly end: Point;
   readonly words: () => string;
 }
 
-/** What the filter leaves, and what has begun within the picture. */
+/** The items that pass the filter and begin within the picture. */
 export function itemsOf({ letters, marks, edge, turned }: Picture): readonly Item[] {
   const inside = (point: Point) => (turned ? point.y : point.x) >= edge;
   const items = [
@@ -32,7 +32,7 @@ export function itemsOf({ letters, marks, edge, turned }: Picture): readonly Ite
   return items.sort((a, b) => a.seq - b.seq);
 }
 
-/** The nearest of those that are near at all. */
+/** The nearest item within `reach`. */
 export function itemNear(items: readonly Item[], point: Point, reach: number): Item | null {
   let best: Item | null = null;
   let least = reach;

@@ -1,4 +1,4 @@
-/** What is written on the diagram, in the reader's language. Each call reads the language anew. */
+/** The diagram's texts, in the reader's language. Each call reads the current language. */
 import type { MermaidWords } from '../../shared/diagram/mermaid.ts';
 import type { PictureLetter } from '../../shared/diagram/picture.ts';
 import type { Words } from '../../shared/diagram/picture-labels.ts';
@@ -8,7 +8,7 @@ import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from '../words/judge.ts';
 import { letterLabel } from '../words/letters.ts';
 
-/** Short: the rest stands in the letter's title. */
+/** A short label. The letter's title has the rest. */
 function labelLines(letter: Letter): readonly string[] {
   if (letter.kind !== 'promise' || letter.accepted === null) return [letterLabel(letter)];
   const { n, accepted } = letter;

@@ -1,6 +1,6 @@
-/** A drawing as an image of dots: the browser draws the SVG on a canvas, twice as fine as the page. */
+/** Converts an SVG to a PNG. The browser draws it on a canvas, at twice the page's resolution. */
 
-/** What browsers make a canvas of at most: dots on a side, and in all. */
+/** Browsers' limits for a canvas: pixels on a side, and pixels in total. */
 const SIDE = 16_000;
 const AREA = 120_000_000;
 
@@ -9,12 +9,12 @@ export interface Size {
   readonly height: number;
 }
 
-/** How many dots a unit gets: two, or fewer where the image would be too large. */
+/** Pixels per unit: two, or fewer if the image would be too large. */
 export function finenessOf({ width, height }: Size): number {
   return Math.min(2, SIDE / Math.max(width, height), Math.sqrt(AREA / (width * height)));
 }
 
-/** Null where the browser cannot. */
+/** Null if the browser cannot make the image. */
 export async function pngOf(svg: string, size: Size): Promise<Blob | null> {
   const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
   try {
@@ -30,7 +30,7 @@ export async function pngOf(svg: string, size: Size): Promise<Blob | null> {
     brush.drawImage(image, 0, 0, canvas.width, canvas.height);
     return await new Promise((resolve) => canvas.toBlob(resolve, 'image/png'));
   } catch {
-    // An image that does not load, a canvas that is too large: whoever asked can save the drawing instead.
+    // The image did not load, or the canvas is too large. The user can save the SVG instead.
     return null;
   } finally {
     URL.revokeObjectURL(url);

@@ -1,4 +1,4 @@
-/** The picture in two sentences, for those who hear it. */
+/** Summarises the picture in two sentences, for screen readers. */
 import type { SpaceTime } from '../../shared/diagram/space-time.ts';
 import { m } from '../i18n/generated/messages.js';
 

@@ -1,6 +1,6 @@
 /**
- * A picture as a file of its own: drawn by the very component that draws it on the page, with that component's rules in
- * the light theme's colours, and whatever symbols it uses.
+ * Exports a picture as a standalone SVG file, drawn by the same component as on the page. The file embeds that
+ * component's CSS in the light theme's colours, and the symbols that it uses.
  */
 import { flushSync, mount, unmount } from 'svelte';
 import type { Picture } from '../../shared/diagram/picture.ts';
@@ -44,7 +44,7 @@ function made(name: string, attributes: Readonly<Record<string, string | number>
   return node;
 }
 
-/** What Svelte leaves behind to find its places again. */
+/** Removes the comment nodes that Svelte uses as anchors. */
 function dropComments(node: Node): void {
   for (const child of [...node.childNodes]) {
     if (child.nodeType === Node.COMMENT_NODE) child.remove();
@@ -59,7 +59,7 @@ function lightColours(): ReadonlyMap<string, string> {
   return new Map([...pairs].map(([, name = '', value = '']) => [name, value]));
 }
 
-/** Fonts that are there everywhere. */
+/** Fonts that every system has. */
 const FONTS = new Map([
   ['font-body', 'sans-serif'],
   ['font-display', 'serif'],

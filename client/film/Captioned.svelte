@@ -2,7 +2,7 @@
   import type { ComponentProps } from 'svelte';
   import FilmScene from './FilmScene.svelte';
 
-  /** A picture of the film with its words below, as README.md shows it. */
+  /** A frame of the film with its caption below, as README.md shows it. */
   let { words, ...picture }: ComponentProps<typeof FilmScene> & { words: string } = $props();
 
   const { width, height } = $derived(picture.frame);

@@ -6,7 +6,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { attackWords, battleWords, insightWords, reasonWords } from '../words/outcome.ts';
 
-  /** How this very game ended, what decided it, and whether its reader could know. */
+  /** Shows how this game ended, what decided it, and whether the player could have known. */
   interface Props {
     verdict: Verdict;
     /** Null where the record is not released. */

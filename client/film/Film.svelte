@@ -10,10 +10,10 @@
   import { sceneWords } from '../words/outcome.ts';
   import FilmValley from './FilmValley.svelte';
 
-  /** Plays by itself, once. Another film makes another component. */
+  /** Plays the film once, automatically. A different film gets a new component. */
   let { film, battle, armies, seat }: { film: Film; battle: Battle; armies: number; seat: Seat | null } = $props();
 
-  // Each scene is an event to the playhead, and so are dawn and the end.
+  // The playhead treats each scene, dawn and the end as events.
   const begins = untrack(() => [...film.scenes.map(({ at }) => at), film.dawn, film.ends]);
   const head = new Playhead(begins.map((at, i) => ({ seq: i + 1, at })));
 

@@ -11,27 +11,27 @@
   import Plate from './Plate.svelte';
   import { arrowPath, wayAround } from './ways.ts';
 
-  /** One picture of the film: everything that crossed the valley, as nobody saw it in the game. */
+  /** One frame of the film. It shows all letters that crossed the valley, which no player saw in the game. */
   interface Props {
     armies: number;
-    /** Whose hill lies below; null for whoever had none. */
+    /** The seat whose hill is at the bottom; null for a viewer without a seat. */
     seat: Seat | null;
     /** Null at dawn. */
     scene: Scene | null;
-    /** As all generals stood before it. */
+    /** What the generals had accepted before this scene. */
     before: readonly Acceptance[];
     battle: Battle;
-    /** How much of it is over, from 0 to 1. */
+    /** The scene's progress, from 0 to 1. */
     part: number;
     frame: Frame;
   }
   let { armies, seat, scene, before, battle, part, frame }: Props = $props();
 
-  /** Of a scene; the rest of it shows what came of the letters. */
+  /** The fraction of a scene in which messengers walk. The rest shows the letters' results. */
   const WALK = 0.62;
-  /** Of the battle, after the dark has lifted. */
+  /** The fractions of the dawn scene at which the battle starts and ends. */
   const [LIFTED, FOUGHT] = [0.25, 0.6];
-  /** Where a messenger is caught, or still was when the game ended. */
+  /** The fraction of the path at which a captured or undelivered messenger stops. */
   const CAUGHT = 0.55;
 
   const uid = $props.id();
@@ -46,7 +46,7 @@
   const camps = $derived([
     ownCamp,
     ...outlook.others.map((camp, i, all) => {
-      // Beside the attack, if there is room.
+      // The order's label goes beside the attack arrow, if there is room.
       const aside = all.length > 2 ? 0 : i < all.length / 2 ? -50 : 50;
       return {
         ...camp,
@@ -61,7 +61,7 @@
   const arrived = $derived(scene !== null && part >= WALK);
   const accepted = $derived(arrived && scene !== null ? scene.accepted : before);
   const crossing = $derived((scene?.letters ?? []).filter(({ letter }) => armyOf(letter.from) !== armyOf(letter.to)));
-  /** It is said once. */
+  /** Only the first captured messenger gets a label. */
   const firstCaught = $derived(crossing.findIndex(({ fate }) => fate === 'captured'));
   const attack = $derived(scene === null ? Math.min(1, Math.max(0, (part - LIFTED) / (FOUGHT - LIFTED))) : 0);
 
@@ -74,13 +74,13 @@
     );
   }
 
-  /** Its general has accepted in this scene. */
+  /** True if this army's general accepted in this scene. */
   function isNew(which: number): boolean {
     const numberIn = (all: readonly Acceptance[]) => all.find(({ army }) => army === which)?.n;
     return arrived && numberIn(accepted) !== numberIn(before);
   }
 
-  /** From a camp to right before the red one. */
+  /** The attack arrow from a camp to just before the red camp. */
   function attackFrom({ x, y }: Point): string {
     const { red } = outlook;
     const far = Math.hypot(x - red.x, y - red.y) || 1;
@@ -166,7 +166,7 @@
   .night :global(.ground) {
     transition: fill var(--t-mark) var(--ease);
   }
-  /* The dark lifts: paper with some of the night and of the sun in it. */
+  /* Dawn colours: the paper colour, mixed with some of the night and sun colours. */
   @supports (color: color-mix(in srgb, red, red)) {
     .dawn {
       --valley: color-mix(in srgb, var(--lantern) 36%, var(--day));

@@ -3,7 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import FilmScene from './FilmScene.svelte';
 
-  /** The film's picture, as large as its place. */
+  /** Sizes the film's picture to fill its container. */
   let picture: Omit<ComponentProps<typeof FilmScene>, 'frame'> = $props();
 
   let width = $state(0);

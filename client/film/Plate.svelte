@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Words on the map. `kind`: what is written, a notebook on a hill or an order at dawn; or what the referee sees. */
+  /** A label on the map. `kind`: a notebook entry on a hill, an order at dawn, or something the referee sees. */
   interface Props {
     x: number;
     y: number;

@@ -1,4 +1,4 @@
-/** What tools/moving-picture.ts needs of the page, in one module: each of these holds on to the others. */
+/** Exports what tools/moving-picture.ts needs from the page. It is one module because these depend on each other. */
 import '../styles/tokens.css';
 import '../styles/base.css';
 

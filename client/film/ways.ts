@@ -1,13 +1,13 @@
-/** Ways through the valley, as the film draws them. */
+/** Paths through the valley, as the film draws them. */
 import type { Point } from '../map/hill.ts';
 
-/** A way that keeps clear of the red camp: its points as far as somebody has come, from 0 to 1. */
+/** The points of a path that avoids the red camp, up to the fraction `come`, from 0 to 1. */
 export function wayAround(from: Point, to: Point, red: Point, come: number): readonly Point[] {
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const side = { x: (from.y - to.y) / length, y: (to.x - from.x) / length };
   const off = (middle.x - red.x) * side.x + (middle.y - red.y) * side.y;
-  // The way itself bends half as far as this point.
+  // The curve bends half as far as this control point.
   const aside = (off < 0 ? -2 : 2) * Math.max(LEAST_BEND, CLEAR - Math.abs(off));
   const bend = { x: middle.x + side.x * aside, y: middle.y + side.y * aside };
   return Array.from({ length: STEPS + 1 }, (_, i) => {
@@ -21,7 +21,7 @@ const STEPS = 16;
 const CLEAR = 60;
 const LEAST_BEND = 14;
 
-/** An attack that has come so far, from 0 to 1: broad at its camp, and bent to one side. */
+/** An attack arrow, drawn up to the fraction `come`, from 0 to 1. It is broad at its camp and bends to one side. */
 export function arrowPath(from: Point, to: Point, come: number): string {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const along = { x: (to.x - from.x) / length, y: (to.y - from.y) / length };

@@ -4,7 +4,7 @@
   import { formatCode } from '../net/credentials.ts';
   import Icon from '../parts/Icon.svelte';
 
-  /** The way back to a dashboard that was closed, before all else. Nothing where this browser has led no class. */
+  /** A link back to a closed dashboard, at the top of the page. Hidden if this browser has led no class. */
   const [latest, ...others] = ownClasses();
 </script>
 

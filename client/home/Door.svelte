@@ -5,7 +5,7 @@
     title: string;
     words: string;
     picture: Snippet;
-    /** The ways in. */
+    /** The card's buttons and links. */
     children: Snippet;
   }
   let { title, words, picture, children }: Props = $props();

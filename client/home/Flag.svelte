@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** On its pole, for small pictures; x, y: the foot of it. */
+  /** A flag on its pole, for small pictures. x, y: the foot of the pole. */
   let { army, x, y }: { army: number; x: number; y: number } = $props();
 </script>
 

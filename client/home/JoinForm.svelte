@@ -14,7 +14,7 @@
 
   interface Props {
     name: string;
-    /** The name is missing for what was chosen elsewhere on the page. */
+    /** True if an action elsewhere on the page needs the name, and it is empty. */
     nameMissing: boolean;
     code: string;
   }
@@ -27,9 +27,9 @@
 
   let codeMissing = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
-  /** A door that somebody else opens. */
+  /** Set when the host or instructor must approve the admission. */
   let door = $state.raw<Omit<ComponentProps<typeof WayBack>, 'onwaiting' | 'onback'> | null>(null);
-  /** They have been asked. */
+  /** True while the admission request waits for an answer. */
   let waiting = $state(false);
   const atDoor = $derived(name === door?.name && codeFrom(code) === door.code);
   const asked = $derived(waiting && atDoor);
@@ -49,7 +49,7 @@
     return refusal.code === 'unknown-room' ? m.tidy_join_unknown() : refusalWords(refusal);
   }
 
-  /** A code is a room's or a class's. */
+  /** The code may belong to a room or to a class. */
   async function enter(wanted: string): Promise<Refusal | Inside> {
     const looked = await lookAt(wanted);
     if (!looked.ok) return looked;

@@ -1,2 +1,2 @@
-/** Of all sentences. tools/dictionaries.ts writes it while it builds the page, into the names of their files as well. */
+/** The version of all sentences. At build time, tools/dictionaries.ts writes it here and into their file names. */
 export const VERSION = '';

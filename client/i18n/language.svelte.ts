@@ -1,4 +1,4 @@
-/** The page's language: first the remembered one, then the browser's. Messages read it, so switching redraws them. */
+/** The page's language: the stored choice, or else the browser's. Messages read it, so switching redraws them. */
 import { recall, remember } from '../browser/storage.ts';
 
 export type Locale = 'en' | 'zh';
@@ -12,26 +12,26 @@ export function firstLanguage(remembered: string | null, preferred: readonly str
   return known ?? 'en';
 }
 
-/** In the built page the sentences of a language come over the line first. */
+/** Fetches a language's sentences. The built page must do this before it uses the language. */
 let bring: ((locale: Locale) => Promise<void>) | null = null;
 
-/** Null: all of them are here. */
+/** Null means that all sentences are already loaded. */
 export function bringWith(fetching: typeof bring): void {
   bring = fetching;
 }
 
 class Language {
   #locale = $state<Locale>(firstLanguage(recall('language'), navigator.languages));
-  /** The one that was chosen last. It may be on its way. */
+  /** The most recently chosen language. It may still be loading. */
   #wanted: Locale | null = null;
-  /** It was chosen, and could not be fetched. */
+  /** True if the chosen language could not be fetched. */
   lost = $state(false);
 
   get locale(): Locale {
     return this.#locale;
   }
 
-  /** Until then the page cannot speak. */
+  /** Resolves when the current language is loaded. The page has no texts before that. */
   async arrives(): Promise<void> {
     await bring?.(this.#locale);
   }
@@ -40,7 +40,7 @@ class Language {
     return TAGS[this.#locale];
   }
 
-  /** Where its sentences cannot be fetched, the page stays as it is, and says so. */
+  /** If the sentences cannot be fetched, the page keeps its language and shows an error. */
   choose(locale: Locale): void {
     this.#wanted = locale;
     this.lost = false;

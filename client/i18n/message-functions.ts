@@ -4,7 +4,7 @@ import { language, type Locale } from './language.svelte.ts';
 type Message = (params?: Readonly<Record<string, unknown>>) => string | undefined;
 type Catalogues = Readonly<Record<Locale, Readonly<Record<string, string>>>>;
 
-/** The catalogues may grow. A part may ask for a sentence before it has come, and say it later. */
+/** The catalogues may grow. A part may get a sentence's function before the sentence is loaded, and call it later. */
 export function messagesOf(known: Catalogues): Readonly<Record<string, Message>> {
   const message =
     (key: string): Message =>

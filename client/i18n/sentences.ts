@@ -1,6 +1,6 @@
 /**
- * The sentences of the built page. They are fetched with the part that says them, in one language. tools/dictionaries.ts puts
- * this module in the place of the generated one, which has all sentences.
+ * The sentences of the built page. They are fetched in one language, together with the part that uses them.
+ * tools/dictionaries.ts substitutes this module for the generated one, which has all sentences.
  */
 import { BASE } from '../browser/base.ts';
 import { VERSION } from './dictionaries.ts';
@@ -8,9 +8,9 @@ import { bringWith, language, type Locale } from './language.svelte.ts';
 import { messagesOf } from './message-functions.ts';
 
 const known: Readonly<Record<Locale, Record<string, string>>> = { en: {}, zh: {} };
-/** The parts that were asked for. The first is there by itself. */
+/** The parts requested so far. The main part is always included. */
 const parts = new Set(['main']);
-/** By address: the files that are here or on their way. */
+/** The files that are loaded or loading, by URL. */
 const files = new Map<string, Promise<void>>();
 const here = new Set<string>();
 
@@ -25,7 +25,7 @@ async function read(address: string, locale: Locale): Promise<void> {
   here.add(address);
 }
 
-/** What could not be fetched is asked for anew the next time. */
+/** A failed fetch is retried at the next call. */
 function bring(part: string, locale: Locale): Promise<void> {
   const address = addressOf(part, locale);
   const file = files.get(address) ?? read(address, locale);
@@ -34,7 +34,7 @@ function bring(part: string, locale: Locale): Promise<void> {
   return file;
 }
 
-/** The language may change while a part is on its way. */
+/** The language may change while a part is loading. */
 async function bringInLanguage(part: string): Promise<void> {
   const { locale } = language;
   await bring(part, locale);
@@ -47,7 +47,7 @@ export async function withSentences<Part>(part: string, load: () => Promise<Part
   return loaded;
 }
 
-/** Parts may be asked for while others are on their way. */
+/** More parts may be requested while others are loading. */
 bringWith(async (locale) => {
   const missing = (): readonly string[] => [...parts].filter((part) => !here.has(addressOf(part, locale)));
   for (let left = missing(); left.length > 0; left = missing()) {

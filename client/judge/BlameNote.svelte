@@ -5,7 +5,7 @@
   import EventLink from '../parts/EventLink.svelte';
   import RuleMark from '../parts/RuleMark.svelte';
 
-  /** `under` is the level of the heading that this stands under. */
+  /** `under` is the level of the parent heading. */
   let { blame, under }: { blame: readonly Violation[]; under: number } = $props();
 </script>
 

@@ -86,7 +86,7 @@
     header {
       display: grid;
       grid-template-columns: minmax(0, 1fr) auto;
-      /* Room for the ring around the name, which has the focus first. */
+      /* Room for the focus ring around the name, which gets the focus first. */
       row-gap: var(--s-2);
     }
     header .small {

@@ -8,9 +8,9 @@
 
   interface Props {
     violations: readonly Violation[];
-    /** The level of the heading that this stands under. */
+    /** The level of the parent heading. */
     under: number;
-    /** Who was told above what they did themselves. */
+    /** The seat whose own violations are already shown above. */
     own: Seat | null;
   }
   let { violations, under, own }: Props = $props();

@@ -4,11 +4,11 @@
   import type { JudgedFile } from './judged-files.svelte.ts';
 
   interface Words {
-    /** What happens to a record here: as it is let go, on the button under a text, and to nobody else. */
+    /** Texts for the drop zone during a drag, the button under pasted text, and the privacy note. */
     readonly now: string;
     readonly act: string;
     readonly privacy: string;
-    /** Where it is something other than a record that is brought. */
+    /** Optional texts for files that are not records. */
     readonly label?: string;
     readonly invite?: string;
     readonly hint?: string;
@@ -36,7 +36,7 @@
     input.value = '';
   }
 
-  // Anywhere on the page will do: a file that misses the zone must not make the browser leave.
+  // Accept a drop anywhere on the page. A file that misses the zone must not make the browser navigate away.
   function drop(event: DragEvent): void {
     event.preventDefault();
     over = false;

@@ -12,9 +12,9 @@
 
   interface Props {
     verdict: Verdict;
-    /** The level of the heading that this stands under. */
+    /** The level of the parent heading. */
     under: number;
-    /** Who was told above what they did themselves: it is not told twice. */
+    /** The seat whose own violations are already shown above. They are not repeated. */
     own?: Seat | null;
   }
   let { verdict, under, own = null }: Props = $props();

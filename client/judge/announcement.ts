@@ -3,7 +3,7 @@ import type { Case } from './judged-files.svelte.ts';
 import { MEANINGS, QUADRANTS } from '../words/quadrants.ts';
 import { recordErrorWords } from '../words/judge.ts';
 
-/** What a screen reader says when a case is decided. */
+/** The screen reader's announcement when a file has been judged. */
 export function announcement({ name, finding }: Case): string {
   switch (finding.state) {
     case 'judging':

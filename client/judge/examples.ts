@@ -1,4 +1,4 @@
-/** A handful of the repository's example records, from the story to the traps; the build carries them along. */
+/** A few of the repository's example records, from the story to the traps. The build includes them. */
 import { m } from '../i18n/generated/messages.js';
 
 const files = import.meta.glob<string>('../../examples/*.jsonl', { query: '?url', import: 'default', eager: true });

@@ -1,4 +1,4 @@
-/** The table on which records are laid to be judged, newest first. */
+/** The list of records that were submitted to the judge, newest first. */
 import type { RecordError } from '../../shared/game/record-error.ts';
 import type { Extent, Judged } from '../../shared/judge/judge.ts';
 import type { Verdict } from '../../shared/judge/verdict.ts';
@@ -9,7 +9,7 @@ export type Finding =
       readonly state: 'judged';
       readonly verdict: Verdict;
       readonly extent: Extent;
-      /** Under which id the library keeps it, where it does. */
+      /** The record's id in the library, if it is stored. */
       readonly kept?: string | undefined;
     }
   | { readonly state: 'flawed'; readonly flaw: RecordError }
@@ -24,13 +24,13 @@ export interface Case {
 
 export interface JudgedFile {
   readonly name: string;
-  /** A file is read where it is judged, so that a large one does not freeze the page. */
+  /** The worker reads the file, so that a large one does not freeze the page. */
   readonly content: Blob | string;
 }
 
 export type JudgeElsewhere = (content: Blob | string) => Promise<Judged>;
 
-/** What is judged may be kept as well; resolves to its id. */
+/** Stores a judged file. Resolves to its id. */
 export type Keep = (one: JudgedFile, judged: Extract<Judged, { ok: true }>) => Promise<string>;
 
 export class JudgedFiles {
@@ -42,7 +42,7 @@ export class JudgedFiles {
     this.#judge = judge;
   }
 
-  /** Lays all of them down at once, in their order, and judges them one by one. */
+  /** Adds all files to the list at once, in order, then judges them one by one. */
   async submit(submissions: readonly JudgedFile[], keep?: Keep): Promise<readonly Case[]> {
     const laid = submissions.map(({ name, content }) => {
       this.#lastId += 1;

@@ -1,4 +1,4 @@
-/** A verdict's violations as the page lists them: by player, then the same rule broken several times as one charge. */
+/** Groups a verdict's violations by player. Repeated violations of one rule become one charge. */
 import type { RuleId, Severity } from '../../shared/paxos/rules.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
 
@@ -16,7 +16,10 @@ export interface PlayerViolations {
 
 const GRAVITY: Readonly<Record<Severity, number>> = { unsafe: 0, belief: 1, slow: 2, odd: 3 };
 
-/** Players in the order of their first slip; each one's gravest charges first, roots before their consequences, then as they happened. */
+/**
+ * Players are ordered by their first violation. Charges are ordered by severity, then roots before consequences, then
+ * by time.
+ */
 export function violationsByPlayer(violations: readonly Violation[]): readonly PlayerViolations[] {
   const players = new Map<Violation['by'], Map<string, RepeatedViolation & { seqs: number[] }>>();
   for (const { by, rule, severity, root, seq } of violations) {

@@ -6,7 +6,7 @@
   import { whyWords } from '../words/lessons.ts';
   import type { Answered } from './answers.ts';
 
-  /** Right or not, at once, and why: by the letters that this player has read. */
+  /** Shows at once whether an answer is right, and why. The grade uses only the letters that this player has read. */
   let { view, answered }: { view: PlayerView; answered: Answered } = $props();
 
   const { ask, right } = $derived(answered);

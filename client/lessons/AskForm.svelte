@@ -6,14 +6,14 @@
   import SeatName from '../parts/SeatName.svelte';
   import { askWords } from '../words/lessons.ts';
 
-  /** One press answers. Only who knows a time takes more than one. */
+  /** The answer buttons for a question. One press answers, except for the question of who knows a time. */
   let { ask, armies, onanswer }: { ask: Ask; armies: number; onanswer: (answer: Answer) => void } = $props();
 
   let known = $state.raw<readonly Seat[]>([]);
 
   const answers = $derived<readonly (readonly [words: string, answer: Answer])[]>([
     ...(ask === 'known' ? [] : ([[m.class_yes(), true] as const, [m.class_no(), false] as const] as const)),
-    // Everybody can tell what they know themselves, and that a last letter is never confirmed.
+    // No "cannot tell" here: players know what they themselves know, and that a last letter is never confirmed.
     ...(ask === 'you-know' || ask === 'sure' ? [] : ([[m.lesson_ask_cannot(), null]] as const)),
   ]);
 

@@ -6,7 +6,7 @@
   import { decisionWords, helpWords } from '../words/decisions.ts';
   import { letterWords, wayWords } from '../words/letters.ts';
 
-  /** For whoever erred at the first choice: the same decision on other letters, until it is right twice in a row. */
+  /** Repeats a wrong decision with other letters, until the player is right twice in a row. */
   let { decision, onright }: { decision: Decision; onright: () => void } = $props();
 
   const chance = (below: number): number => Math.floor(Math.random() * below);

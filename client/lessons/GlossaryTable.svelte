@@ -2,7 +2,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { TERMS } from './glossary.ts';
 
-  /** Three names for each thing, and what it is. */
+  /** The glossary: each term's game name, Paxos name, symbol and meaning. */
 </script>
 
 <dl>

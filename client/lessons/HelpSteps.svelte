@@ -4,7 +4,7 @@
   import Icon from '../parts/Icon.svelte';
   import type { Help } from './next-step.ts';
 
-  /** Where to look, then the rule, then the act itself: each only when it is asked for. */
+  /** Reveals help one step at a time, on request: where to look, then the rule, then the command. */
   let { help, onwrite }: { help: Help; onwrite: (act: PlayerCommand) => void } = $props();
 
   let shown = $state(0);

@@ -7,7 +7,7 @@
   import { lessonAt, roleIn } from './lesson-at.ts';
   import Said from './Said.svelte';
 
-  /** Above a lesson, for whoever has no seat in it: the red army, and those who watch. */
+  /** The bar above a lesson for people without a seat: the red army and spectators. */
   let { view }: { view: RoomView } = $props();
 
   const lesson = $derived(view.lesson === null ? null : lessonAt(view.lesson));

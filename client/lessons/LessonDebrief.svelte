@@ -26,23 +26,23 @@
   import { progress } from './progress.svelte.ts';
   import Said from './Said.svelte';
 
-  /** What came of a lesson: its goals, what to take home, and where to go on. */
+  /** The debrief of a lesson: its goals, its key points, and links to continue. */
   interface Props {
     model: RoomModel;
     view: RoomView;
-    /** The one that was played. */
+    /** The lesson that was played. */
     lesson: LessonForPlayers;
     verdict: Verdict;
     session: string;
-    /** Null while the record is on its way, and where this player may not have it. */
+    /** Null while the record is loading, or if this player may not see it. */
     index: SessionIndex | null;
   }
   let { model, view, lesson, verdict, session, index }: Props = $props();
 
-  /** More are not remembered. */
+  /** The most key points shown. Learners do not remember more. */
   const LINES = 3;
 
-  /** The seat of the game that is over, whichever one has been taken since. */
+  /** The player's seat in the finished game, even if the player has changed seats since. */
   const role = $derived(model.play?.seat ?? roleIn(view));
   const next = $derived(lessonAfter(lesson.id));
 
@@ -52,7 +52,7 @@
     return { at: (seq) => times.get(seq) ?? 0, end: index.events.at(-1)?.at ?? 0 };
   });
   const decisions = $derived(lesson.decisions ?? []);
-  /** Raised when a decision is mended, which the browser keeps. */
+  /** Counts corrected decisions. They are in browser storage, so this counter triggers the update. */
   let mended = $state(0);
   const erred = $derived(mended >= 0 && role !== null && role !== 'red' ? erredAt(decisions, session) : null);
   const own = $derived.by((): OwnPart => {
@@ -63,7 +63,7 @@
       answered: answers.at(-1)?.right ?? (isAlone(view) ? false : null),
     };
   });
-  /** A secret order is the goal of who had it. */
+  /** A goal to break a rule applies only to the seat that had the secret order. */
   const asked = $derived(
     lesson.goals.filter(
       (goal) => goal.kind !== 'break' || view.lesson?.saboteurs.some(({ seat }) => seat === role) !== false,
@@ -71,7 +71,7 @@
   );
   const goals = $derived(role === null ? [] : goalsReached(asked, role, verdict, clock, own));
   const reached = $derived(goals.filter((one) => one.reached === true).length);
-  /** What a secret order asked for is no mistake. */
+  /** Violations that a secret order asked for do not count as mistakes. */
   const ordered = $derived(lesson.goals.flatMap((goal) => (goal.kind === 'break' ? [goal.rule] : [])));
   const broken = $derived(
     role === null
@@ -81,19 +81,22 @@
   const answers = $derived(kept.of(session));
 
   /**
-   * The lesson tells the end of its own plan. That is true of this game only if it went so. The red army changes what
-   * comes of a game, and a lesson that a host has brought does not say what it expects: there the goals tell.
+   * Whether to show the lesson's closing story. It describes the planned outcome, so the game must match the plan. The
+   * goals decide instead in two cases: the red army changes outcomes, and a host's own lesson sends no `expect`.
    */
   const isTold = $derived.by(() => {
     const expected = view.lesson?.own === null && role !== 'red' ? lessonWith(lesson.id)?.expect : undefined;
     return expected === undefined ? reached === goals.length : isAsExpected(expected, verdict);
   });
 
-  /** For how long the red army is to keep everyone undecided; null where that is not the game. */
+  /** How long the red army must keep everyone undecided; null if that is not the player's goal. */
   const delay = $derived(role === 'red' ? (lesson.goals.find((goal) => goal.kind === 'delay')?.for ?? null) : null);
   const score = $derived(delay === null || index === null ? null : scoreOf(index, delay));
 
-  /** A goal, or the score, may take the record to tell; and a lone host who has the red army's part in no such lesson looks on. */
+  /**
+   * Whether the result counts as progress. A goal or the score may have to wait for the record. A lone host in the red
+   * army's role is only a spectator, unless the lesson has a delay goal.
+   */
   const counts = $derived(
     goals.every((one) => one.reached !== null) && (role !== 'red' || (delay !== null && index !== null)),
   );

@@ -6,15 +6,15 @@
   import Said from './Said.svelte';
   import SeatPicture from './SeatPicture.svelte';
 
-  /** The situation at the beginning of a lesson, and nothing of what comes of it. */
+  /** Introduces a lesson's starting situation, without revealing the outcome. */
   interface Props {
     lesson: Pick<Lesson, 'minutes' | 'armies' | 'before'>;
-    /** As whom it will be played. */
+    /** The role that the player will have. */
     role: Role | null;
     heading: Snippet;
-    /** Beside its length. */
+    /** Shown beside the lesson's duration. */
     chips?: Snippet;
-    /** The way into it. */
+    /** The controls that start the lesson. */
     children: Snippet;
     below?: Snippet;
   }

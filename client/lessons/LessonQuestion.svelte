@@ -15,17 +15,17 @@
   import { askWords } from '../words/lessons.ts';
   import WhatIRead from './WhatIRead.svelte';
 
-  /** Whoever plays a lesson alone is asked at its moments, while time stands still for it. */
+  /** Asks a solo player the lesson's questions at their set moments. The game pauses for each question. */
   let { model, view, session }: { model: RoomModel; view: RoomView; session: string } = $props();
 
   // svelte-ignore state_referenced_locally (another game makes another component)
   let answered = $state.raw<readonly Answered[]>(answers.of(session));
-  /** The last one, until its player has read what came of it. */
+  /** The latest answer, kept until the player has read its grade. */
   let graded = $state.raw<Answered | null>(null);
   const here = lessonContext();
 
   const questions = $derived(view.lesson === null || !isAlone(view) ? [] : (lessonAt(view.lesson)?.questions ?? []));
-  /** Which one has come and is not answered yet; -1 where none is. Nobody is asked about letters that are still sealed. */
+  /** The index of the due, unanswered question; -1 for none. No question is asked while letters are unopened. */
   const index = $derived.by(() => {
     const play = model.play?.view;
     if (play === undefined || play.ended) return -1;
@@ -35,11 +35,13 @@
   });
   const question = $derived(questions[index] ?? null);
 
-  /** The question for which time was stopped last: it is asked for once, and told a moment later. */
+  /**
+   * The last question for which a pause was requested. The request is sent once, and the view updates a moment later.
+   */
   let stopped = -1;
-  /** What became of the last call to stop it; what the page shows of time may be older. */
+  /** The result of the last pause request. The view's running state may be older. */
   let stopping: Promise<Refused | null> = Promise.resolve(null);
-  /** Time stands still for a question. */
+  /** The game is paused for a question. */
   let holds = false;
   $effect(() => {
     if (question === null) {
@@ -52,7 +54,7 @@
     stopping = model.rule({ type: 'pause' });
   });
 
-  /** Whether it was answered or has gone: somebody else may have come. */
+  /** Resumes the game when the question is answered or gone, for example because another person joined. */
   async function release(): Promise<void> {
     holds = false;
     const stood = stopped !== -1 && (await stopping) === null;
@@ -66,13 +68,13 @@
     const { right } = gradeAnswer(model.play.view, question.ask, given);
     const one: Answered = { index, ask: question.ask, answer: given, right };
     answers.keep(session, one);
-    // Whoever handed the lesson out is told as well.
+    // Also reports the answer to the person who assigned the lesson.
     if (view.attempt !== null) void model.arrange({ type: 'reply', question: one.index, answer: given });
     answered = [...answered, one];
     graded = one;
   }
 
-  /** The letter that the question was about has been read: it needs no press of its own. */
+  /** The player has read the letter that the question was about, so this closes the letter too. */
   function goOn(): void {
     graded = null;
     here?.table?.goOn();
@@ -88,7 +90,7 @@
           {#if question.ask !== 'sure'}<p class="quiet">{m.lesson_ask_means()}</p>{/if}
           <AskForm ask={question.ask} armies={view.armies} onanswer={answer} />
         {/if}
-        <!-- It is there before it says anything: only then is it heard. -->
+        <!-- Screen readers announce a status only if its element exists before its text appears. -->
         <div class="no-gap" role="status">
           {#if graded !== null}<AnswerGrade view={model.play.view} answered={graded} />{/if}
         </div>

@@ -2,11 +2,11 @@
   import type { Score } from '../../shared/lessons/score.ts';
   import { m } from '../i18n/generated/messages.js';
 
-  /** What it cost the red army to keep everyone undecided, and why it worked. */
+  /** Shows how many messengers the red army stopped to keep everyone undecided, and why that worked. */
   interface Props {
-    /** Null where it did not work. */
+    /** Null if the red army failed. */
     score: Score | null;
-    /** For how long, in milliseconds. */
+    /** The required delay, in milliseconds. */
     delay: number;
     /** The best score of all games so far, this one included. */
     best: number | null;

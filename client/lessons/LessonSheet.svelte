@@ -5,11 +5,11 @@
   import { kindWords } from '../words/letters.ts';
   import Said from './Said.svelte';
 
-  /** On paper alone: what it takes to play a lesson without a screen, a notebook and letters to be filled in by hand. */
+  /** A print-only sheet for playing a lesson on paper, with a blank notebook and blank letters. */
   let { lesson }: { lesson: Lesson } = $props();
 
   const ENTRIES = 9;
-  /** Each letter as often as one army needs it, and what is written into it besides the number. */
+  /** For each kind of letter: its fields besides the ballot number, and the copies that one army needs. */
   const LETTERS = [
     { kind: 'prepare', fields: [], copies: 3 },
     { kind: 'promise', fields: [m.paper_before], copies: 3 },

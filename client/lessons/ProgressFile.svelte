@@ -5,7 +5,7 @@
   import SureButton from '../parts/SureButton.svelte';
   import { progress } from './progress.svelte.ts';
 
-  /** Progress belongs to whoever made it: saved, brought to another browser, or deleted. */
+  /** Lets learners save their progress to a file, import it in another browser, or delete it. */
   let said = $state('');
   let wrong = $state(false);
 

@@ -3,7 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { roleWords } from '../words/lessons.ts';
 
-  /** As whom one who plays alone may play: the best one comes first. */
+  /** Selects a solo player's role. The recommended role is first. */
   let { seats, role = $bindable() }: { seats: readonly Role[]; role: Role | null } = $props();
 </script>
 

@@ -11,14 +11,14 @@
   import { neededRules, rulesOf } from './rule-cards.ts';
   import RuleLines from './RuleLines.svelte';
 
-  /** The rules of this seat, always at hand: those that were needed so far, and the rest for whoever asks. */
+  /** The rule card of this seat. It shows the rules needed so far, and the rest on request. */
   let { play }: { play: PlayerGame } = $props();
 
   const needed = $derived(neededRules(play.view));
   const fresh = $derived(needed.filter((rule) => !progress.hasShown(rule)));
   const later = $derived(rulesOf(play.view).filter((rule) => !needed.includes(rule)));
 
-  /** What was shown before the card was opened; null while it is closed. */
+  /** The rules that had been shown before the card was opened; null while it is closed. */
   let before = $state.raw<readonly RuleId[] | null>(null);
 
   function show(): void {
@@ -64,7 +64,7 @@
     border-color: var(--army-3);
     background: var(--army-3-soft);
   }
-  /* That there is something new; how much would only weigh. */
+  /* A dot marks new rules. A count would only add pressure. */
   b {
     width: 0.6rem;
     height: 0.6rem;

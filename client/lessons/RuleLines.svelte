@@ -6,11 +6,11 @@
 
   interface Props {
     rules: readonly RuleId[];
-    /** Those that stand here for the first time. */
+    /** The rules that are shown for the first time. */
     fresh?: readonly RuleId[];
-    /** Each can be linked to, by its id. */
+    /** Gives each rule its id as a link anchor. */
     anchored?: boolean;
-    /** Whose card it is. */
+    /** The officer who owns the card. */
     officer?: { readonly seat: Seat; readonly armies: number } | null;
   }
   let { rules, fresh = [], anchored = false, officer = null }: Props = $props();

@@ -6,12 +6,12 @@
   import Ground from '../map/Ground.svelte';
   import { outlookOf } from '../map/outlook.ts';
 
-  /** The valley, from where this role stands in it. */
+  /** A picture of the valley from this role's position. */
   let { armies, role }: { armies: number; role: Role | null } = $props();
 
   /** In pixels. */
   const HEIGHT = 136;
-  /** Of the table's valley: all of it is to be seen here. */
+  /** The scale relative to the table's valley, small enough to show all of it. */
   const SCALE = 0.62;
 
   let width = $state(0);

@@ -5,7 +5,7 @@
   import Icon from '../parts/Icon.svelte';
   import { secretWords } from '../words/secrets.ts';
 
-  /** Told to one seat alone. */
+  /** Shows a secret order, which only one seat receives. */
   let { rule, view, isOpened }: { rule: RuleId; view: PlayerView; isOpened: (id: string) => boolean } = $props();
 </script>
 

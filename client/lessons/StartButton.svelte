@@ -10,12 +10,12 @@
   import { beginLesson } from './start-lesson.ts';
 
   interface Props {
-    /** The first page has no lesson at hand until one is asked for. */
+    /** A function, because the home page loads a lesson only on demand. */
     lesson: () => Promise<Lesson | null>;
-    /** Null: the best one. */
+    /** Null selects the recommended role. */
     role?: Role | null;
     name?: string;
-    /** It does not come with the game. */
+    /** The lesson is not built in. */
     own?: boolean;
     primary?: boolean;
     children: Snippet;
@@ -33,7 +33,7 @@
     lost = false;
     readyRoom();
     readyAlone();
-    // It may have to be fetched, and there may be no connection.
+    // The lesson may need fetching, and the browser may be offline.
     const found = await lesson().catch(() => null);
     const as = role ?? found?.seats[0] ?? null;
     const reply = found === null || as === null ? null : await beginLesson(found, as, own, name);

@@ -4,15 +4,15 @@
   import Icon from '../parts/Icon.svelte';
   import StartButton from './StartButton.svelte';
 
-  /** For one who comes alone and has never heard of Paxos: one click, and the first lesson is on. */
+  /** Starts the first lesson with one click, for a solo visitor who is new to Paxos. */
   interface Props {
     name: string;
-    /** Others wait for whoever has one: this is not their way. */
+    /** The visitor has a room code, so others are waiting. The solo start is then not the main button. */
     hasCode: boolean;
   }
   let { name, hasCode }: Props = $props();
 
-  // The lessons are long, and this page is opened by many who come for something else.
+  // Loaded on demand: the lessons are large, and many visitors of this page do not need them.
   async function first(): Promise<Lesson | null> {
     const { LADDER } = await import('../../shared/lessons/ladder.ts');
     return LADDER[0] ?? null;

@@ -5,10 +5,10 @@
   import { seatLabel } from '../words/judge.ts';
   import { letterWords } from '../words/letters.ts';
 
-  /** What an answer can rest on: a general's notebook, or the last letters that an officer has read. */
+  /** Shows the evidence for an answer: a general's notebook, or the last letters that an officer has read. */
   let { view }: { view: PlayerView } = $props();
 
-  /** As many as a phone shows beside the question. */
+  /** The most letters that fit beside the question on a phone. */
   const MOST = 3;
 
   const lines = $derived.by((): readonly (readonly [what: string, words: string])[] => {

@@ -1,4 +1,4 @@
-/** What a learner answered while time stood still, and whether it was right by what they had read. */
+/** Stores a learner's answers to lesson questions, and whether each was right given the letters read. */
 import { ASKS, type Ask } from '../../shared/lessons/lesson.ts';
 import type { Answer } from '../../shared/lessons/questions.ts';
 import { GameNotes, type Note } from './game-notes.ts';

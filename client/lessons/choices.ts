@@ -1,4 +1,4 @@
-/** The first choice at each decision of a lesson: the one that counts. */
+/** Stores the first choice at each decision of a lesson. Only the first choice counts. */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import { hintsOn } from '../../shared/game/help.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
@@ -8,7 +8,7 @@ import { GameNotes } from './game-notes.ts';
 
 const choices = new GameNotes('choices');
 
-/** Notes an act that somebody is about to seal, where it is the first choice of a decision. */
+/** Records a command that is about to be sealed, if it is the first choice at a decision. */
 export function noteChoice(
   decisions: readonly Decision[],
   session: string,
@@ -20,7 +20,7 @@ export function noteChoice(
   choices.keep(session, { index, right: isSound(hintsOn(view, command)) });
 }
 
-/** Whether an act that was sealed is a decision of the player's own that was right at the first choice. */
+/** Whether a sealed command was the player's own decision, and right at the first choice. */
 export function isChosenWell(
   decisions: readonly Decision[],
   session: string,
@@ -31,7 +31,7 @@ export function isChosenWell(
   return choices.of(session).some((one) => one.index === index && one.right);
 }
 
-/** The right act was shown before anybody chose: that is no choice. */
+/** Records that the right command was shown before the player chose. The decision then counts as wrong. */
 export function noteShown(decisions: readonly Decision[], session: string, view: PlayerView, act: PlayerCommand): void {
   const index = decisionAt(decisions, view.seat, actIn(act, view));
   if (index !== -1 && !choices.of(session).some((one) => one.index === index)) {
@@ -39,18 +39,18 @@ export function noteShown(decisions: readonly Decision[], session: string, view:
   }
 }
 
-/** A decision that was wrong at first; null where all that were made were right. */
+/** A decision whose first choice was wrong; null if all decisions so far were right. */
 export function erredAt(decisions: readonly Decision[], session: string): Decision | null {
   const wrong = choices.of(session).find(({ right }) => !right);
   return wrong === undefined ? null : (decisions[wrong.index] ?? null);
 }
 
-/** Decided again, on other letters, and right. */
+/** Records that the player has repeated a decision correctly, with other letters. */
 export function noteMended(decisions: readonly Decision[], session: string, decision: Decision): void {
   choices.keep(session, { index: decisions.indexOf(decision), right: true });
 }
 
-/** Something was decided, and all of it is right by now. */
+/** True if the player made at least one decision, and all are now right. */
 export function hasDecidedWell(session: string): boolean {
   const made = choices.of(session);
   return made.length > 0 && made.every(({ right }) => right);

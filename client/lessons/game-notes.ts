@@ -1,4 +1,4 @@
-/** What a learner did in a game, as this browser keeps it: one note for each place in the lesson, for the last games. */
+/** Stores a learner's results for recent games in this browser: one note for each question or decision. */
 import { recall, remember } from '../browser/storage.ts';
 
 export interface Note {
@@ -7,14 +7,14 @@ export interface Note {
   readonly right: boolean;
 }
 
-/** Games that are remembered. */
+/** The number of games kept. */
 const GAMES = 12;
 
 export class GameNotes<One extends Note> {
   readonly #key: string;
   readonly #isOne: (given: Partial<Record<keyof One, unknown>>) => boolean;
 
-  /** `isOne`: whatever lies in the storage, only what passes comes out. */
+  /** `isOne` validates stored notes. Only valid notes are returned. */
   constructor(key: string, isOne: (given: Partial<Record<keyof One, unknown>>) => boolean = () => true) {
     this.#key = key;
     this.#isOne = isOne;
@@ -24,7 +24,7 @@ export class GameNotes<One extends Note> {
     return this.#kept().find(([id]) => id === session)?.[1] ?? [];
   }
 
-  /** In place of an earlier one with the same index. */
+  /** Stores a note, replacing an earlier one with the same index. */
   keep(session: string, note: One): void {
     const others = this.of(session).filter(({ index }) => index !== note.index);
     const rest = this.#kept().filter(([id]) => id !== session);

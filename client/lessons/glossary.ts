@@ -1,4 +1,4 @@
-/** The words of the war beside those of the field, and the symbols of the papers. Each call reads the language anew. */
+/** Maps the game's terms to Paxos terms and to the papers' symbols. Each call reads the current language. */
 import { DEFINITIONS, type Definition } from '../../shared/lessons/lesson.ts';
 import { m } from '../i18n/generated/messages.js';
 

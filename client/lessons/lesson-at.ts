@@ -1,20 +1,20 @@
-/** The lesson that a room plays: one that comes with the game, or one that its host has brought. */
+/** Finds the lesson that a room plays: a built-in lesson, or the host's custom lesson. */
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import { lessonWith } from '../../shared/lessons/ladder.ts';
 import type { LessonView, RoomView } from '../../shared/wire/room-view.ts';
 import type { Role } from '../../shared/lessons/goals.ts';
 
-/** Null for one that this page does not know. */
+/** Null for a lesson that this page does not know. */
 export function lessonAt(view: LessonView): LessonForPlayers | null {
   return view.own ?? lessonWith(view.id);
 }
 
-/** Null as well where the room is set to another one by now: what came of this game is not credited to that. */
+/** Also null if the room has since switched lessons, so that this game is not credited to the new lesson. */
 export function lessonPlayed({ lesson }: RoomView): LessonForPlayers | null {
   return lesson === null || lesson.played !== lesson.id ? null : lessonAt(lesson);
 }
 
-/** Nobody else is waiting while this player thinks: the room is theirs, and bots have the other seats. */
+/** True if nobody waits for this player: the room is theirs, and no other person has a seat. */
 export function isAlone({ class: ofClass, attempt, you, seats }: RoomView): boolean {
   if (attempt !== null) return !you.host;
   return (
@@ -27,7 +27,7 @@ export function hasCompany({ you, seats }: RoomView): boolean {
   return seats.some(({ seat, member, bot }) => seat !== you.seat && member !== null && !bot);
 }
 
-/** As whom somebody plays it; null for whoever only watches. A lone host without a seat has the red army's part. */
+/** The user's role in the lesson; null for a spectator. A lone host without a seat plays the red army. */
 export function roleIn({ you, class: ofClass }: RoomView): Role | null {
   if (you.role === 'player') return you.seat;
   if (you.role === 'red') return 'red';

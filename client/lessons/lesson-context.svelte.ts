@@ -1,4 +1,7 @@
-/** The lesson at a table: what its part asks of the seat, told to the table, and what the table can do for the bar above it. */
+/**
+ * Connects a lesson to a table. It tells the table what the seat's part asks for. It also offers the table's actions to
+ * the bar above.
+ */
 import { getContext, setContext } from 'svelte';
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
@@ -7,18 +10,18 @@ import type { Decision } from '../../shared/lessons/lesson.ts';
 import type { PartView } from '../../shared/wire/room-view.ts';
 import { actOf, isBound } from './part.ts';
 
-/** Letters and sheets lie on the table; the bar only points at them. */
+/** The table owns the letters and forms. The bar only refers to them. */
 export interface TableActions {
-  /** Letters that nobody has opened. */
+  /** The number of unopened letters. */
   readonly unopened: () => number;
-  /** Those of them that are to be opened before anything is written. */
+  /** The number of unopened letters that the player must open before writing. */
   readonly pressing: () => number;
-  /** The id of the letter that lies open. */
+  /** The id of the open letter. */
   readonly reading: () => string | null;
-  /** What is right next where no part says it; null where nothing is, or the level tells nobody. */
+  /** The correct next command when no part gives one. Null if there is none, or the level gives no advice. */
   readonly advice: () => PlayerCommand | null;
   readonly openNext: () => void;
-  /** Puts the open letter aside, unless it still wants an answer. */
+  /** Closes the open letter, unless it still needs an answer. */
   readonly goOn: () => void;
   readonly write: (command: PlayerCommand) => void;
 }
@@ -44,12 +47,12 @@ export class LessonContext {
     return this.#company();
   }
 
-  /** The acts in which the lesson's idea lies. */
+  /** The decisions that teach the lesson's main idea. */
   get decisions(): readonly Decision[] {
     return this.#decisions();
   }
 
-  /** The player decides it alone: nothing is written or said before. */
+  /** True if the player decides this command alone, with no prefilled form or advice. */
   decides(command: PlayerCommand | null, view: PlayerView): boolean {
     return command !== null && decisionAt(this.decisions, view.seat, actIn(command, view)) !== -1;
   }
@@ -64,13 +67,13 @@ export class LessonContext {
     return part === null ? null : actOf(part, view);
   }
 
-  /** Nothing but the part is to be done here. */
+  /** The player may only follow the part. */
   get bound(): boolean {
     const { part } = this;
     return part !== null && isBound(part);
   }
 
-  /** For as long as the component that asks for it is there. */
+  /** Registers the table for the lifetime of the calling component. */
   meet(table: TableActions): void {
     $effect(() => {
       this.table = table;
@@ -85,7 +88,7 @@ export function provideLesson(here: LessonContext): void {
   setContext(HERE, here);
 }
 
-/** Null at a table where no lesson can be, as in a replay. */
+/** Null at a table that cannot have a lesson, such as a replay. */
 export function lessonContext(): LessonContext | null {
   return getContext<LessonContext | undefined>(HERE) ?? null;
 }

@@ -1,4 +1,4 @@
-/** What a player of a lesson has to do next, in words. Each call reads the language anew, so a page that calls it redraws. */
+/** Describes a player's next step in a lesson. Each call reads the current language, so the calling page updates. */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import { adviceForOfficer, adviceOn } from '../../shared/game/help.ts';
 import { isRefused } from '../../shared/game/patience.ts';
@@ -15,22 +15,22 @@ import type { LessonContext } from './lesson-context.svelte.ts';
 import { cueActionWords } from '../words/lessons.ts';
 import { cueOf } from './part.ts';
 
-/** For whoever asks, one step after the other. */
+/** Help that is revealed on request, one step at a time. */
 export interface Help {
   /** Where to look, then the rule. */
   readonly steps: readonly string[];
-  /** Written out on its sheet at last; null where nobody says it. */
+  /** The command that the last step fills in; null if it is not revealed. */
   readonly act: PlayerCommand | null;
 }
 
 export interface NextStep {
   readonly words: string;
   readonly kind: 'now' | 'wait';
-  /** What a button beside it does: writes an act on its sheet, or opens the next letter. */
+  /** The button beside the text. It fills a form with a command, or opens the next letter. */
   readonly button: { readonly does: 'open' } | { readonly does: 'write'; readonly act: PlayerCommand } | null;
-  /** Nothing is left to do: whoever is alone may let the night end. */
+  /** Nothing is left to do, so a solo player may end the night. */
   readonly free: boolean;
-  /** Where the player decides alone. */
+  /** Help for a decision that the player makes alone. */
   readonly help: Help | null;
 }
 
@@ -39,7 +39,7 @@ const OPEN = { does: 'open' } as const;
 export function nextStepFor(here: LessonContext, view: PlayerView): NextStep {
   const { part } = here;
   const isExam = view.header.level === 'exam';
-  // What is right next may be in a letter that nobody has read yet.
+  // The correct next step may depend on an unopened letter.
   const letter = isAcceptor(view.seat) ? answerTo(here, view) : null;
   if (letter !== null) return letter;
   if ((here.table?.pressing() ?? 0) > 0 && !(isExam && !hasCues(here))) {
@@ -61,7 +61,7 @@ function hasCues({ part }: LessonContext): boolean {
   return part !== null && part.cues.length > 0;
 }
 
-/** An act that is right now: said, and written where the level does, unless the player is to decide it. */
+/** Names the correct command, and offers to fill it in at the guided level. Does neither if the player must decide. */
 function stepTo(here: LessonContext, view: PlayerView, act: PlayerCommand, sentence: string): NextStep {
   const { level } = view.header;
   if (level !== 'exam' && here.decides(act, view)) return decide(view, act);
@@ -75,9 +75,9 @@ function decide(view: PlayerView, act: PlayerCommand): NextStep {
   return { ...now(decisionWords(decision)), help: { steps: helpWords(decision.act), act: written } };
 }
 
-/** Where no part says what comes next. */
+/** The next step when no part prescribes one. */
 function freely(here: LessonContext, view: PlayerView): NextStep {
-  // The last orders are everyone's.
+  // Every player gives last orders.
   if (view.ends !== null && view.order === undefined) return now(m.order_dawn());
   const isGuided = view.header.level === 'guided';
   const isOrdered = view.order !== undefined;
@@ -89,7 +89,7 @@ function freely(here: LessonContext, view: PlayerView): NextStep {
   }
   const advice = here.table?.advice() ?? adviceForOfficer(view, view.at, here.company);
   if (advice === null && isOrdered) return waitFor(m.officer_advice_done(), true);
-  // Nobody tells how long to wait; at the guided level the advice does.
+  // The text does not say how long to wait. At the guided level, the advice says when to retry.
   if (advice === null)
     return waitFor(isGuided || view.sent.length === 0 ? waitingWords(view) : m.lesson_wait_or_retry(), false);
   if (isGuided || here.decides(advice, view)) return stepTo(here, view, advice, adviceWords(advice, view, 0));
@@ -101,21 +101,21 @@ function freely(here: LessonContext, view: PlayerView): NextStep {
   };
 }
 
-/** At an examination nobody says what to do, but that the night ends. */
+/** At the exam level, the player gets no advice, only notice that the night is ending. */
 function silently({ ends, order, sent, received }: PlayerView, secretly: boolean): NextStep {
   if (order !== undefined) return waitFor(m.officer_advice_done(), true);
   if (ends !== null) return now(m.order_dawn());
   return { ...now(secretly ? m.lesson_free_secretly() : m.lesson_free()), free: sent.length > 0 || received.size > 0 };
 }
 
-/** So many confirmations show that more of them make nobody surer. */
+/** This many confirmations show that further ones add no certainty. */
 const ENOUGH = 2;
 
 export function isConfirmed({ sent, received }: Pick<PlayerView, 'sent' | 'received'>): boolean {
   return received.size >= ENOUGH && sent.length >= ENOUGH;
 }
 
-/** Nothing can be agreed on: one names a time, confirms what comes, and stops at some time. */
+/** With announcements only, agreement is impossible. The player names a time, confirms letters, and finally stops. */
 function announcing({ ends, order, sent, received, lastSentAt }: PlayerView): NextStep {
   if (order !== undefined) return waitFor(m.officer_advice_done(), true);
   if (ends !== null) return now(m.order_dawn());
@@ -125,7 +125,7 @@ function announcing({ ends, order, sent, received, lastSentAt }: PlayerView): Ne
   return last > lastSentAt ? { ...now(m.lesson_confirm()), free: true } : waitFor(m.lesson_no_word(), last !== -1);
 }
 
-/** A letter that a general has to answer: it lies open, or is still to be opened. */
+/** The step for a letter that a general must answer, whether it is open or not. */
 function answerTo(here: LessonContext, view: PlayerView): NextStep | null {
   if (view.header.level === 'exam' && !hasCues(here)) return null;
   const waiting = [...view.received.values()].find(({ letter, answered }) => !answered && isRequest(letter));
@@ -135,7 +135,7 @@ function answerTo(here: LessonContext, view: PlayerView): NextStep | null {
     return { ...now(m.table_has_written({ who: seatLabel(letter.from) })), button: OPEN };
   }
   const act: PlayerCommand = { type: 'answer', re: letter.id, ...adviceOn(view, letter.id) };
-  // The letter asks its question itself.
+  // An open letter shows its own question.
   return here.decides(act, view) ? decide(view, act) : now('');
 }
 
@@ -145,7 +145,7 @@ function adviceForOrder({ knowledge, order }: PlayerView): PlayerCommand | null 
   return heard === null || order !== undefined ? null : { type: 'order', value: heard.value };
 }
 
-/** Nothing of what is still to come. */
+/** The text shown while waiting. It reveals nothing about later events. */
 function waitingWords(view: PlayerView): string {
   if (view.sent.length === 0 || isAcceptor(view.seat)) return m.lesson_wait_letters();
   return isRefused(view) ? m.lesson_other_first() : m.lesson_under_way();

@@ -1,4 +1,4 @@
-/** A seat's part in a lesson, as acts of its player. */
+/** Converts a seat's scripted part in a lesson to player commands. */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import type { Cue } from '../../shared/game/script.ts';
 import { matches } from '../../shared/game/network.ts';
@@ -6,7 +6,7 @@ import type { PlayerView } from '../../shared/game/view.ts';
 import { samePair, type Letter, type Pair } from '../../shared/paxos/letters.ts';
 import type { PartView } from '../../shared/wire/room-view.ts';
 
-/** What comes next in a part; null once all of it is done. */
+/** The next cue of a part; null when all cues are done. */
 export function cueOf({ cues, done }: PartView): Cue | null {
   return cues[done] ?? null;
 }
@@ -32,14 +32,14 @@ export function actOf(part: PartView, view: PlayerView): PlayerCommand | null {
   }
 }
 
-/** The letters that report this very pair. */
+/** Ids of the letters that report exactly this pair. */
 function proofOf({ received }: PlayerView, pair: Pair): readonly string[] {
   const says = (letter: Letter): boolean =>
     letter.kind === 'accepted' ? samePair(letter, pair) : letter.kind === 'promise' && samePair(letter.accepted, pair);
   return [...received.values()].flatMap(({ letter }) => (says(letter) ? [letter.id] : []));
 }
 
-/** An officer does nothing but its part while there is some of it left, and nothing at all where it rests then. */
+/** True if an officer may only follow the part: cues remain, or the part says to rest afterwards. */
 export function isBound(part: PartView): boolean {
   return cueOf(part) !== null || part.rests;
 }

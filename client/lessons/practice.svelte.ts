@@ -1,6 +1,6 @@
 /**
- * How much the guided level writes for a player: all of an act, until acts of its kind were right twice in a row at the
- * first attempt; then nothing, unless it is asked for. A wrong attempt brings it back.
+ * Decides how much the guided level fills in for a player. At first it fills in the whole command. After two correct
+ * first attempts in a row, it fills in that kind of command only on request. A wrong attempt turns the help on again.
  */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
@@ -13,21 +13,21 @@ export function practisedBy(command: PlayerCommand | null, view: PlayerView): Pr
   return command === null ? null : (actIn(command, view)?.act ?? null);
 }
 
-/** Of one sheet. Made while a component is. */
+/** Tracks practice on one form. Create it during component initialization. */
 export class Practice {
   readonly #here = lessonContext();
-  /** The act that was asked for, as text. */
+  /** The command that the player asked to see, as JSON. */
   #shown = $state<string | null>(null);
   #missed = false;
 
-  /** It is written, or said, for the player. */
+  /** True if the game fills in or names the command for the player. */
   helps(command: PlayerCommand | null, view: PlayerView): boolean {
     if (this.#shown === JSON.stringify(command)) return true;
     const act = practisedBy(command, view);
     return act === null || (!progress.can(act) && !this.decides(command, view));
   }
 
-  /** A lesson leaves it to the player. */
+  /** True if the lesson leaves the command to the player. */
   decides(command: PlayerCommand | null, view: PlayerView): boolean {
     return this.#here?.decides(command, view) === true;
   }
@@ -36,14 +36,14 @@ export class Practice {
     this.#shown = JSON.stringify(command);
   }
 
-  /** The referee has objected to it. */
+  /** Records that the referee objected to the command. */
   missed(command: PlayerCommand, view: PlayerView): void {
     const act = practisedBy(command, view);
     this.#missed = true;
     if (act !== null) progress.practised(act, false);
   }
 
-  /** It is in the log. What had to be shown, or went wrong before, proves nothing. */
+  /** Called when the command is in the log. It does not count if it was shown, or followed a wrong attempt. */
   done(command: PlayerCommand, view: PlayerView): void {
     const act = practisedBy(command, view);
     if (act !== null && !this.#missed && this.#shown === null) progress.practised(act, true);

@@ -1,4 +1,7 @@
-/** How far a learner has come, in this browser: kept with every change, and read anew before one, as another tab may have changed it. */
+/**
+ * Stores a learner's progress in this browser. Each change first reads the storage, because another tab may have
+ * written to it.
+ */
 import { RULES, type RuleId } from '../../shared/paxos/rules.ts';
 import { forget, recall, remember } from '../browser/storage.ts';
 import {
@@ -13,10 +16,10 @@ import {
 } from './stored-progress.ts';
 
 const KEY = 'progress';
-/** So many right acts in a row, and a player needs no more help with that kind of act. */
+/** After this many correct commands in a row, a player needs no more help with that kind. */
 export const ENOUGH = 2;
 
-/** What came of a lesson, once. */
+/** The result of one game of a lesson. */
 export interface Result {
   readonly lesson: string;
   readonly session: string;
@@ -24,12 +27,12 @@ export interface Result {
   readonly goals: number;
   /** Rules that the player broke, each as often as it was broken. */
   readonly broken: readonly RuleId[];
-  /** How many messengers the red army had to stop; null where nobody counts them. */
+  /** How many messengers the red army had to stop; null if they are not counted. */
   readonly stopped: number | null;
 }
 
 export class LearnerProgress {
-  /** What was stored when this page last looked: where that is stored still, what this page has is newer. */
+  /** The stored text that this page last saw. If the storage still matches it, the page's own copy is the newest. */
   #seen = recall(KEY);
   #kept = $state.raw<Progress>(progressIn(this.#seen ?? '') ?? NO_PROGRESS);
 
@@ -41,13 +44,16 @@ export class LearnerProgress {
     return this.#kept.lessons[lesson] ?? null;
   }
 
-  /** All its goals were reached in one game. */
+  /** True if the learner reached all the lesson's goals in one game. */
   isDone(lesson: string): boolean {
     const climbed = this.climbed(lesson);
     return climbed !== null && climbed.best === climbed.goals;
   }
 
-  /** Each game counts once, but a decision that was mended afterwards may reach one goal more. A rule that was not broken this time weighs less from now on. */
+  /**
+   * Records a result. Each game counts once, but a decision corrected later may add a reached goal. The mistake count
+   * drops by one for each rule that was not broken in this game.
+   */
   note({ lesson, session, reached, goals, broken, stopped }: Result): void {
     this.#change((kept) => {
       const before = kept.lessons[lesson];
@@ -89,7 +95,7 @@ export class LearnerProgress {
     }));
   }
 
-  /** Nothing is written for the player any more. */
+  /** True if the player no longer needs this kind of command filled in. */
   can(act: Practised): boolean {
     return (this.#kept.streaks[act] ?? 0) >= ENOUGH;
   }
@@ -101,7 +107,7 @@ export class LearnerProgress {
     });
   }
 
-  /** What the text of a file says is added; false where it is no progress. */
+  /** Merges progress from a file's text. Returns false if the text is not a progress file. */
   add(text: string): boolean {
     const brought = progressIn(text);
     if (brought !== null) this.#change((kept) => merged(kept, brought));

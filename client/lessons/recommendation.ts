@@ -12,7 +12,7 @@ export function lessonAfter(id: string): Lesson | null {
   return step === -1 ? null : (LADDER[step + 1] ?? null);
 }
 
-/** The rule that was broken most, of those the gravest, as the table has them; and the first lesson that is about it. */
+/** The most often broken rule, and the first lesson about it. In a tie, the gravest wins, by the order of RULES. */
 export function toPractise(
   mistakes: Readonly<Partial<Record<RuleId, number>>>,
 ): { readonly rule: RuleId; readonly lesson: Lesson | null } | null {

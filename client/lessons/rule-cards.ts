@@ -1,4 +1,4 @@
-/** Which rules a player needs by now. They come onto the card one by one, as what they speak of first happens at this table. */
+/** Decides which rules a player needs so far. A rule appears on the card when its situation first occurs. */
 import type { PlayerView } from '../../shared/game/view.ts';
 import { RULES, type RuleId } from '../../shared/paxos/rules.ts';
 import { isAcceptor } from '../../shared/paxos/seats.ts';
@@ -13,7 +13,7 @@ const sent =
   (kind: string): Need =>
   (view) =>
     view.sent.some((letter) => letter.kind === kind);
-/** Some request bears a number below what is promised by now. */
+/** A received request has a ballot number below the current promise. */
 const low =
   (kind: 'prepare' | 'accept'): Need =>
   ({ received, acceptor }) =>
@@ -28,7 +28,7 @@ const report: Need = ({ received }) =>
   [...received.values()].some(({ letter }) => letter.kind === 'promise' && letter.accepted !== null);
 const secondAccept: Need = ({ received, acceptor }) =>
   acceptor.accepted !== null && [...received.values()].filter(({ letter }) => letter.kind === 'accept').length > 1;
-/** Somebody speaks of a time, or the last orders are near. */
+/** The player knows or was told a time, or the last orders are near. */
 const orders: Need = (view) => view.ends !== null || view.knowledge.known.size > 0 || view.knowledge.told.size > 0;
 
 const OF_GENERALS: Readonly<Partial<Record<RuleId, Need>>> = {
@@ -66,7 +66,7 @@ function needsOf({ seat, header }: Table): Readonly<Partial<Record<RuleId, Need>
   return { ...(isAcceptor(seat) ? OF_GENERALS : OF_OFFICERS), ...OF_ALL };
 }
 
-/** All that the card of this seat will ever show. */
+/** All rules that this seat's card can show. */
 export function rulesOf(table: Table): readonly RuleId[] {
   const needs = needsOf(table);
   return RULES.map(({ id }) => id).filter((id) => needs[id] !== undefined);

@@ -1,4 +1,4 @@
-/** One click: a room that plays a lesson, with its learner on a seat and bots on all others. */
+/** Opens a room for a lesson in one click, with the learner in one seat and bots in the others. */
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import type { Role } from '../../shared/lessons/goals.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
@@ -7,7 +7,7 @@ import { recallName } from '../net/credentials.ts';
 import type { Reply } from '../net/response.ts';
 import { playWithBots } from '../net/join-requests.ts';
 
-/** `own`: it does not come with the game. */
+/** `own`: the lesson is not built in. */
 export function beginLesson(lesson: Lesson, role: Role, own: boolean, name = recallName()): Promise<Reply<'open'>> {
   const player = name.trim() === '' ? m.home_player() : name;
   return playWithBots(player, role === 'red' ? null : role, settingsOf(lesson, own));

@@ -1,13 +1,13 @@
 /**
- * What a learner has come to, as it is kept and written to a file: no name, no account. Whatever lies in the storage or
- * in a file that somebody brings, only what makes sense of it comes out.
+ * The format of a learner's progress, in storage and in files. It holds no name and no account. Parsing keeps only
+ * valid data, from storage or from an imported file.
  */
 import { DECISION_ACTS, type DecisionAct } from '../../shared/lessons/lesson.ts';
 import { RULES, type RuleId } from '../../shared/paxos/rules.ts';
 
 export const PROGRESS_FORMAT = 'three-armies.progress/1';
 
-/** Acts that the guided level writes for a player until they have shown that they can. */
+/** Kinds of command that the guided level fills in until the player has mastered them. */
 export const PRACTISED = DECISION_ACTS;
 export type Practised = DecisionAct;
 
@@ -24,11 +24,11 @@ export interface Climbed {
 export interface Progress {
   readonly format: typeof PROGRESS_FORMAT;
   readonly lessons: Readonly<Record<string, Climbed>>;
-  /** How often each rule was broken, less the games since in which it was not. */
+  /** How often each rule was broken, minus the later games in which it was not. */
   readonly mistakes: Readonly<Partial<Record<RuleId, number>>>;
   /** Rules that were shown on the card. */
   readonly rules: readonly RuleId[];
-  /** Right acts in a row, up to as many as it takes. */
+  /** Correct commands in a row, capped at the number required. */
   readonly streaks: Readonly<Partial<Record<Practised, number>>>;
   /** Games that are counted, newest last. */
   readonly sessions: readonly string[];
@@ -43,15 +43,15 @@ export const NO_PROGRESS: Progress = {
   sessions: [],
 };
 
-/** Of games that are counted so many are remembered, so that a reload counts none of them twice. */
+/** The number of counted games to remember, so that a reload does not count a game twice. */
 export const SESSIONS = 60;
-/** Lessons of one's own come and go. */
+/** The most lessons read. The limit is needed because custom lessons can be added and removed. */
 const LESSONS = 200;
-/** Nobody plays more often, and nothing larger is a count. */
+/** The largest valid count. Nobody plays more often. */
 const MOST = 1_000_000;
 const ID = /^[A-Za-z0-9-]{1,80}$/;
 
-/** Null where the text is no progress at all. */
+/** Null if the text is not in the progress format. */
 export function progressIn(text: string): Progress | null {
   const given = parsed(text);
   if (given === null || given['format'] !== PROGRESS_FORMAT) return null;
@@ -78,7 +78,7 @@ export function progressIn(text: string): Progress | null {
   };
 }
 
-/** Both together, the better of each: the same file brought twice changes nothing. */
+/** Merges two records, keeping the better of each value. Importing the same file twice changes nothing. */
 export function merged(one: Progress, other: Progress): Progress {
   const lessons = new Map(Object.entries(one.lessons));
   for (const [id, climbed] of Object.entries(other.lessons)) {
@@ -105,7 +105,7 @@ function better(one: Climbed, other: Climbed): Climbed {
   };
 }
 
-/** The better of two scores, of which there may be none. */
+/** The lowest of the scores. Any of them may be missing. */
 export function fewestOf(...scores: readonly (number | null | undefined)[]): Pick<Climbed, 'fewest'> {
   const counts = scores.filter(isCount);
   return counts.length === 0 ? {} : { fewest: Math.min(...counts) };

@@ -6,10 +6,10 @@
   import type { PlayerGame } from '../play/player-game.svelte.ts';
   import { unopenedWords } from '../words/letters.ts';
 
-  /** A screen reader hears each messenger arrive. */
+  /** Announces each arriving messenger to screen readers. */
   let { play, unopened }: { play: PlayerGame; unopened: number } = $props();
 
-  /** How often each letter had arrived when this was last looked at; what was there before is no news. */
+  /** Each letter's arrival count at the last check. Only later arrivals are announced. */
   let known = untrack(arrivals);
   let news = $state.raw<{ readonly letter: Letter; readonly again: boolean }[]>([]);
 
@@ -37,7 +37,7 @@
   });
 </script>
 
-<!-- A new element each time: the same words twice are said twice. -->
+<!-- A new element each time, so that screen readers also announce repeated text. -->
 <div class="hidden" role="status" aria-live="polite">
   {#key news}<p>{words}</p>{/key}
 </div>

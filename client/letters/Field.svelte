@@ -1,10 +1,10 @@
 <script lang="ts">
   interface Props {
     value: string;
-    /** Heard; what is seen is the placeholder and the words around the field. */
+    /** For screen readers. Sighted players see the placeholder and the text around the field. */
     label: string;
     placeholder: string;
-    /** What is wrong with what is written, in words. */
+    /** The validation error message. */
     wrong: string | null;
     /** Wide enough for a time. */
     wide?: boolean;
@@ -15,7 +15,7 @@
 
   const id = $props.id();
 
-  /** Enter ends the writing; a letter is sealed by pressing the seal, never by a slip of the finger. */
+  /** Enter only finishes the field. Sending needs the seal button, so that no letter is sent by accident. */
   function keydown(event: KeyboardEvent): void {
     if (event.key !== 'Enter') return;
     event.preventDefault();

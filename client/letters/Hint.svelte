@@ -4,7 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
 
-  /** `blocks`: the act is not possible at this level of help, so the right one is named. */
+  /** Shows a referee's hint. `blocks`: this level of help forbids the command, so the hint names the correct one. */
   let { hint, blocks = false }: { hint: Hint; blocks?: boolean } = $props();
 
   const { rule, severity } = $derived(hint);

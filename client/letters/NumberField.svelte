@@ -7,11 +7,11 @@
     value: string;
     label: string;
     placeholder?: string;
-    /** 0 is a promise too: of nothing. */
+    /** The smallest valid number. 0 means that nothing is promised. */
     least?: 0 | 1;
-    /** Somebody has tried to submit it. */
+    /** The player has tried to submit the form. */
     tried?: boolean;
-    /** It must not stay blank, and somebody has tried to seal it. */
+    /** The field is required, and the player has tried to submit the form. */
     missing?: boolean;
     disabled?: boolean;
   }
@@ -25,7 +25,7 @@
     disabled = false,
   }: Props = $props();
 
-  /** Nobody is corrected in the middle of a word. */
+  /** The field has lost focus. Errors wait for this, so that they do not interrupt typing. */
   let left = $state(false);
   const bad = $derived(!isBlank(value) && numberIn(value, least) === null);
   const wrong = $derived.by(() => {

@@ -12,28 +12,28 @@
     army: number;
     connected: boolean;
     paused: boolean;
-    /** Back to what is written. */
+    /** Returns the player to the form. */
     onchange: () => void;
-    /** What was warned of is in the log. */
+    /** Called when a command that was sent despite a warning is in the log. */
     onsent: (command: PlayerCommand) => void;
   }
   let { submission, army, connected, paused, onchange, onsent }: Props = $props();
 
   let change = $state<HTMLButtonElement | null>(null);
 
-  // The button that was pressed is gone: the keyboard goes on where the choice is.
+  // The pressed button is gone, so the focus moves to the "change" button.
   $effect(() => {
     if (submission.objection !== null) void tick().then(() => change?.focus());
   });
 
-  // Said once: whoever comes back to the sheet is warned anew when it is sealed.
+  // Leaving the form clears the warning. Sealing the form later shows the warning again.
   onDestroy(() => {
     if (!submission.pending) submission.dismiss();
   });
 
   async function goOn(): Promise<void> {
     const { objection } = submission;
-    // The sheet may be gone by then.
+    // The form may be unmounted after the await.
     const tell = onsent;
     if ((await submission.sealAnyway()) && objection !== null) tell(objection.command);
   }

@@ -10,7 +10,7 @@
     pending: boolean;
     connected: boolean;
     paused: boolean;
-    /** Next to a better choice. */
+    /** Uses the plain style, for when a better choice is beside it. */
     plain?: boolean;
     /** Without it, the button submits its form. */
     onclick?: (() => void) | undefined;

@@ -7,14 +7,14 @@
 
   interface Props {
     letter: Letter;
-    /** Messengers that came with this letter. */
+    /** The number of messengers that delivered this letter. */
     arrivals?: number;
-    /** Whoever opens a letter reads on from here. */
+    /** The heading that gets the focus when the letter is opened. */
     heading?: HTMLElement | undefined;
   }
   let { letter, arrivals = 1, heading = $bindable() }: Props = $props();
 
-  /** In Chinese, a letter's own words do not say of which kind it is. */
+  /** In Chinese, a letter's usual text does not show its kind. */
   const words = $derived(
     letter.kind === 'prepare'
       ? m.slip_prepare({ n: letter.n })

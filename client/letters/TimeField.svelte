@@ -7,15 +7,15 @@
     value: string;
     label: string;
     placeholder?: string;
-    /** Somebody has tried to submit it. */
+    /** The player has tried to submit the form. */
     tried?: boolean;
-    /** It must not stay blank, and somebody has tried to seal it. */
+    /** The field is required, and the player has tried to submit the form. */
     missing?: boolean;
     disabled?: boolean;
   }
   let { value = $bindable(), label, placeholder, tried = false, missing = false, disabled = false }: Props = $props();
 
-  /** Nobody is corrected in the middle of a word. */
+  /** The field has lost focus. Errors wait for this, so that they do not interrupt typing. */
   let left = $state(false);
   const wrong = $derived.by(() => {
     if (!isBlank(value)) return (left || tried || missing) && timeIn(value) === null ? m.field_time_bad() : null;

@@ -1,13 +1,13 @@
-/** What is written in a field by hand, as the number or the time that it means. */
+/** Parses the text of an input field as a number or a time. */
 
-/** Digits as a Chinese keyboard may give them, and the letters around them. */
+/** Normalizes full-width digits and other characters from a Chinese keyboard, and trims the text. */
 const plain = (text: string): string => text.normalize('NFKC').trim();
 
 export function isBlank(text: string): boolean {
   return plain(text) === '';
 }
 
-/** Null where no number of the kind is written: whole, safe, and `least` or more. */
+/** Null unless the text is a safe integer of at least `least`. */
 export function numberIn(text: string, least: 0 | 1 = 1): number | null {
   const digits = plain(text);
   if (!/^\d+$/.test(digits)) return null;
@@ -15,7 +15,7 @@ export function numberIn(text: string, least: 0 | 1 = 1): number | null {
   return Number.isSafeInteger(n) && n >= least ? n : null;
 }
 
-/** As HH:MM, from 6, 6:00, 06:00, 0600 or 600: a phone's number pad may have no colon. Null where it is no time of day. */
+/** Converts 6, 6:00, 06:00, 0600 or 600 to HH:MM: a phone's number pad may have no colon. Null for an invalid time. */
 export function timeIn(text: string): string | null {
   const [, hour = '', minute = '00'] = /^(\d{1,2})(?:\s*[:.]?\s*(\d{2}))?$/.exec(plain(text)) ?? [];
   if (hour === '' || Number(hour) > 23 || Number(minute) > 59) return null;

@@ -1,6 +1,6 @@
 /**
- * What a player has typed and not sent, and which letters are open: kept in this browser for the game and the seat, so
- * that neither a lost connection nor a reload takes it away.
+ * Stores a player's unsent drafts and opened letters in this browser, by game and seat. They survive a lost connection
+ * and a reload.
  */
 import type { Seat } from '../../shared/paxos/seats.ts';
 import { browserMemory, type Memory } from '../browser/storage.ts';
@@ -9,7 +9,7 @@ import { browserMemory, type Memory } from '../browser/storage.ts';
 type Texts = Readonly<Record<string, string>>;
 type Sheets = Readonly<Record<string, Texts>>;
 
-/** Of games that this browser never saw the end of, so many are kept. */
+/** The most games whose drafts are kept when this browser did not see the game end. */
 const GAMES = 12;
 const INDEX = 'drafts';
 
@@ -24,7 +24,7 @@ export class FormDrafts {
     this.#sheets = sheetsIn(memory.recall(this.#key));
   }
 
-  /** What is kept under a name, field by field; a field that was never typed in is as `blank` has it. */
+  /** Returns the draft with this name. Missing fields come from `blank`. */
   read<Sheet extends { readonly [Field in keyof Sheet]: string }>(name: string, blank: Sheet): Sheet {
     return { ...blank, ...this.#sheets[name] };
   }
@@ -37,7 +37,7 @@ export class FormDrafts {
     this.#keep({ ...this.#sheets, [name]: sheet });
   }
 
-  /** It is in the log, or no longer wanted. */
+  /** Deletes a draft that is in the log or no longer wanted. */
   drop(name: string): void {
     if (this.has(name)) this.#keep(Object.fromEntries(Object.entries(this.#sheets).filter(([key]) => key !== name)));
   }
@@ -64,7 +64,7 @@ export class FormDrafts {
 
 const keysIn = (index: string | null): string[] => (index ?? '').split(' ').filter((key) => key !== '');
 
-/** Whatever lies in the storage, only texts come out. */
+/** Parses stored drafts, and keeps only string fields. */
 function sheetsIn(text: string | null): Sheets {
   const kept = parsed(text);
   return Object.fromEntries(

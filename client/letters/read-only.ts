@@ -1,4 +1,4 @@
-/** Whoever looks over a shoulder reads all that lies on the table, and seals nothing. */
+/** Read-only mode for a viewer of another player's table. The viewer can read everything but send nothing. */
 import { getContext, setContext } from 'svelte';
 
 const BESIDE = Symbol('beside');
@@ -7,7 +7,7 @@ export function makeReadOnly(isBeside: () => boolean): void {
   setContext(BESIDE, isBeside);
 }
 
-/** What the table was told, if it was told anything. */
+/** The table's read-only state; false if it was never set. */
 export function isReadOnly(): () => boolean {
   return getContext<(() => boolean) | undefined>(BESIDE) ?? (() => false);
 }

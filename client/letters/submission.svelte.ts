@@ -1,6 +1,6 @@
 /**
- * Submits one command. The level of help decides what happens before: guided
- * stops what is certainly wrong, coached warns and lets the player go on, exam is silent.
+ * Submits one command. The level of help decides how the command is checked first. Guided blocks a command that is
+ * certainly wrong. Coached warns and lets the player continue. Exam gives no hints.
  */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import { hintsOn } from '../../shared/game/help.ts';
@@ -19,7 +19,7 @@ export class Submission {
   objection = $state.raw<Objection | null>(null);
   /** Sealed, and not in the log yet. */
   pending = $state(false);
-  /** Why the last act did not get into the log. */
+  /** Why the last command was refused. */
   refused = $state.raw<Refused | null>(null);
   readonly #play: PlayerGame;
   readonly #act: SendCommand;
@@ -29,7 +29,7 @@ export class Submission {
     this.#act = act;
   }
 
-  /** True once the act is in the log. */
+  /** Resolves to true once the command is in the log. */
   seal(command: PlayerCommand): Promise<boolean> {
     if (this.pending) return Promise.resolve(false);
     this.refused = null;
@@ -41,14 +41,14 @@ export class Submission {
     return Promise.resolve(false);
   }
 
-  /** Sends what was warned of, as it was then. */
+  /** Sends the command despite the warning, exactly as it was when checked. */
   sealAnyway(): Promise<boolean> {
     const { objection } = this;
     if (this.pending || objection === null || objection.blocks) return Promise.resolve(false);
     return this.#send(objection.command);
   }
 
-  /** The sheet has changed: what was said of it no longer holds. */
+  /** Clears the objection and the refusal, because the form has changed. */
   dismiss(): void {
     this.objection = null;
     this.refused = null;

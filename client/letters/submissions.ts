@@ -1,7 +1,7 @@
 import type { SendCommand, PlayerGame } from '../play/player-game.svelte.ts';
 import { Submission } from './submission.svelte.ts';
 
-/** One for each sheet, by its name, so that an act under way stays so while another sheet lies on the table. */
+/** One Submission for each form name, so that a command stays pending while the table shows another form. */
 export function submissionsFor(play: PlayerGame, act: SendCommand): (name: string) => Submission {
   const made = new Map<string, Submission>();
   return (name) => {

@@ -4,7 +4,7 @@
   import Icon from '../parts/Icon.svelte';
   import type { Case } from '../judge/judged-files.svelte.ts';
 
-  /** What became of the files that were brought. */
+  /** The status of each imported file. */
   let { incoming }: { incoming: readonly Case[] } = $props();
 </script>
 

@@ -7,7 +7,7 @@
   import { placeFor } from './share/credential-for.ts';
   import Later from '../parts/Later.svelte';
 
-  /** For a game that was played where this browser has a place; `named` where many such buttons stand together. */
+  /** Shown if this browser has a credential for the game's room or class. Set `named` in a list of such buttons. */
   let { card, named = false }: { card: SessionSummary; named?: boolean } = $props();
 
   const place = $derived(placeFor(card.about?.codes ?? []));

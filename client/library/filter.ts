@@ -1,4 +1,4 @@
-/** Which of the kept sessions are listed, and in which order. */
+/** Filters and sorts the stored sessions. */
 import type { Quadrant } from '../../shared/judge/verdict.ts';
 import { ORIGINS, type SessionSummary, type Origin } from './stored-session.ts';
 
@@ -11,7 +11,7 @@ export interface Filter {
   text: string;
   quadrant: Quadrant | 'any';
   origin: Origin | 'any';
-  /** Only games of one's own in which one broke a rule. */
+  /** Only the player's own games in which the player broke a rule. */
   mistaken: boolean;
   sort: Sort;
 }
@@ -24,7 +24,7 @@ export const NO_FILTER: Readonly<Filter> = {
   sort: 'newest',
 };
 
-/** `titleOf` is what stands on the card: a reader searches for what is read. */
+/** `titleOf` gives the title on the card, because users search for the text that they see. */
 export function filterSessions(
   cards: readonly SessionSummary[],
   filter: Readonly<Filter>,
@@ -44,14 +44,14 @@ export function filterSessions(
   return left.sort(ORDERS[filter.sort](titleOf));
 }
 
-/** Only origins of which there is something. */
+/** Only the origins that have at least one session. */
 export function originsIn(cards: readonly SessionSummary[]): readonly Origin[] {
   return ORIGINS.filter((origin) => cards.some((card) => card.origin === origin));
 }
 
 function isFound(card: SessionSummary, word: string, titleOf: (card: SessionSummary) => string): boolean {
   const { codes = [], times = [], rules = [] } = card.about ?? {};
-  // A rule is meant whole: O1 is not X01, and G1 is not G10.
+  // A rule id must match exactly: O1 is not X01, and G1 is not G10.
   if (rules.some((rule) => rule.toLowerCase() === word)) return true;
   const texts = [titleOf(card), card.name, card.id, ...codes, ...times];
   return texts.some((text) => text.toLowerCase().includes(word));

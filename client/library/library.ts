@@ -1,11 +1,11 @@
 /**
- * The sessions that this browser keeps, in IndexedDB: nothing of it goes to any server. What it does not take, because
- * it is full or forbids it, is held as long as the page lasts.
+ * Stores this browser's sessions in IndexedDB. Nothing goes to a server. If storage is full or forbidden, sessions stay
+ * in memory until the page closes.
  */
 import { createStore, del, entries, get, set, type UseStore } from 'idb-keyval';
 import type { StoredBody, SessionSummary, StoredSession } from './stored-session.ts';
 
-/** Why something is only held as long as the page lasts. */
+/** The reason why a session is held only in memory. */
 export type Trouble = 'full' | 'closed';
 
 export interface Library {
@@ -13,14 +13,14 @@ export interface Library {
   list(): Promise<readonly SessionSummary[]>;
   /** Null where there is none. */
   find(id: string): Promise<StoredSession | null>;
-  /** One with the same id is replaced. */
+  /** Replaces a session with the same id. */
   keep(kept: StoredSession): Promise<void>;
   remove(id: string): Promise<void>;
-  /** Null while everything that is kept lasts. */
+  /** Null while all sessions are stored durably. */
   trouble(): Trouble | null;
 }
 
-/** Apart, so that a list of hundreds reads no record. */
+/** Separate stores, so that listing hundreds of sessions reads no record. */
 interface Shelves {
   readonly cards: UseStore;
   readonly bodies: UseStore;
@@ -33,7 +33,7 @@ export function browserLibrary(): Library {
   };
   const spare = new Map<string, StoredSession>();
   let closed = false;
-  /** What is asked of storage that is closed is answered by what the page holds alone. */
+  /** Returns `otherwise` if storage is unavailable. Then only the sessions in memory are used. */
   const orElse = async <T>(ask: () => Promise<T>, otherwise: T): Promise<T> => {
     try {
       return await ask();
@@ -87,5 +87,5 @@ function newestFirst(cards: readonly SessionSummary[]): readonly SessionSummary[
   return [...cards].sort((a, b) => b.savedAt - a.savedAt);
 }
 
-/** This browser's own. */
+/** This browser's library. */
 export const library = browserLibrary();

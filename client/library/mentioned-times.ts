@@ -1,4 +1,4 @@
-/** The times of which a text of events speaks, each once. A rare one late in a very long game may be left out. */
+/** The distinct times that a text of events mentions. A rare time late in a very long game may be missed. */
 const VALUE = /"value":\s*"((?:[^"\\]|\\.){1,40})"/g;
 const LOOKED_AT = 1 << 20;
 const TIMES = 12;

@@ -1,4 +1,4 @@
-/** Sessions as the library takes them in: what it lists of each, and under which name it keeps it. */
+/** Builds library entries: the summary that is listed for each session, and the id under which it is stored. */
 import type { Extent } from '../../shared/judge/judge.ts';
 import type { Verdict } from '../../shared/judge/verdict.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
@@ -10,7 +10,7 @@ import type { VerdictFrame } from '../../shared/wire/wire.ts';
 import { timesIn } from './mentioned-times.ts';
 import type { SessionSummary, StoredSession, Origin } from './stored-session.ts';
 
-/** What the judge said of a record, as the server sends it and as this browser's own judge does. */
+/** The judge's result for a record. The server and this browser's judge use the same shape. */
 export interface Judgement {
   readonly verdict: Verdict;
   readonly extent: Extent;
@@ -66,14 +66,14 @@ export function ownId({ header, seat }: Pick<PlayerLog, 'header' | 'seat'>): str
   return `${nameFor(header.id)}.${seat}`;
 }
 
-/** A record names itself, and may do so with anything: what stands in an address, and is no seat's own view. */
+/** A record's id can be any text. Returns a name that is safe in a URL and differs from any seat view's id. */
 export function nameFor(id: string): string {
   const name = id.replaceAll(/[^A-Za-z0-9_-]+/g, '_').slice(0, 64) || '_';
-  // What links to shared replays lead to is an address of its own.
+  // The name "shared" is reserved for the URL of shared replays.
   return /^shared$/i.test(name) ? `_${name}` : name;
 }
 
-/** What its server calls the game that is kept there as well. */
+/** The server's id for a game that the server stores too. */
 export function sessionOf({ id, seat }: Pick<SessionSummary, 'id' | 'seat'>): string {
   const name = seat === null ? id : id.slice(0, -`.${seat}`.length);
   return name.replace(/~\d+$/, '');

@@ -1,4 +1,4 @@
-/** How sessions come to be kept: each is judged first, stays beside others of its name, and is found by the id returned. */
+/** Stores judged sessions and returns their ids. Different sessions with the same name are all kept. */
 import type { JudgedFile } from '../judge/judged-files.svelte.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
@@ -6,12 +6,12 @@ import { keptOwn, keptRecord, nameFor, ownId, type Judgement, type Source } from
 import type { SessionSummary, StoredSession } from './stored-session.ts';
 import type { Library } from './library.ts';
 
-/** More games of one's own than this, and the oldest go. What was brought here is never let go. */
+/** Above this many own games, the oldest are deleted. Imported records are never evicted. */
 export const OWN_LIMIT = 200;
 
 export type From = Omit<Source, 'savedAt'>;
 
-/** A record that was read and judged. The same text again is the same session; another of its name gets another id. */
+/** Stores a judged record. The same text is the same session. A different record with the same name gets a new id. */
 export async function keepRecord(library: Library, text: string, judged: Judgement, from: From): Promise<string> {
   const name = nameFor(judged.verdict.record);
   const id = await freeId(library, name, (kept) => isSame(kept, text, from));
@@ -27,7 +27,7 @@ export function keeperOf(library: Library, origin: From['origin'] = 'file') {
   };
 }
 
-/** What this browser played. As it comes again after a reload, it is known already. */
+/** Stores a game that this browser played. A log that arrives again after a reload is not stored twice. */
 export async function keepOwn(
   library: Library,
   log: PlayerLog,
@@ -59,7 +59,7 @@ async function freeId(library: Library, name: string, mayReplace: (kept: StoredS
   }
 }
 
-/** A game's record only grows: as its server sends it again, it takes the place of what was sent before. */
+/** A game's record only grows. So a record that the server sends again replaces the earlier one. */
 function isSame({ card, body }: StoredSession, text: string, { origin }: From): boolean {
   if (body.kind !== 'record') return false;
   return body.text === text || (card.origin === origin && (origin === 'room' || origin === 'class'));

@@ -5,25 +5,25 @@ import type { Seat } from '../../shared/paxos/seats.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
 
-/** Where it comes from. */
+/** The source of a session. */
 export const ORIGINS = ['room', 'class', 'file', 'example', 'link', 'fork'] as const;
 export type Origin = (typeof ORIGINS)[number];
 
-/** What a search finds it by, and what it weighs. */
+/** A session's search terms and size. */
 export interface About {
-  /** Of the room, and of the class; empty where it was played elsewhere. */
+  /** The codes of the room and the class. Empty if the game was played elsewhere. */
   readonly codes: readonly string[];
   /** Times that were asked for, voted or ordered. */
   readonly times: readonly string[];
-  /** Rules that were broken: in a whole record by anybody, in an own one by this player. */
+  /** Broken rules: by any player in a whole record, by this player in an own log. */
   readonly rules: readonly RuleId[];
   /** Characters of its text. */
   readonly size: number;
 }
 
-/** What the list of them shows. */
+/** The data that the list of sessions shows. */
 export interface SessionSummary {
-  /** The session's, and the seat's where it is what one player saw: `ID` or `ID.A2`. */
+  /** The session's id, plus the seat for one player's view: `ID` or `ID.A2`. */
   readonly id: string;
   readonly origin: Origin;
   /** A file's name, a room's code, an example's name. */
@@ -38,7 +38,7 @@ export interface SessionSummary {
   /** Null until it is judged. */
   readonly outcome: Outcome | null;
   readonly quadrant: Quadrant | null;
-  /** Left out by whoever keeps a session without reading it. */
+  /** Absent if the session was stored without being read. */
   readonly about?: About;
 }
 

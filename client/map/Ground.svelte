@@ -11,23 +11,23 @@
   interface Props {
     outlook: Outlook;
     frame: Frame;
-    /** The own hill lies on the left. */
+    /** The viewer's hill is on the left. */
     wide?: boolean;
-    /** Whoever looks has an army there. */
+    /** The viewer belongs to an army. */
     seated?: boolean;
-    /** What goes through the dark. */
+    /** Content drawn in the valley, such as messengers. */
     children?: Snippet;
   }
   let { outlook, frame, wide = false, seated = true, children }: Props = $props();
 
-  /** Lower than this, the red camp has no room. */
+  /** Below this frame height, the red camp does not fit. */
   const LOW = 225;
-  /** The hills cover the edges of the ground: none of it may shine through there. */
+  /** The ground is inset by this much, so that it does not show through the hills at the edges. */
   const EDGE = 12;
 
   const { own, others, scale, scales } = $derived(outlook);
 
-  /** Bends at each point, and runs through the middle between two. */
+  /** The river's path. It curves at each point, and passes through the midpoints between them. */
   const river = $derived(
     outlook.river
       .map(({ x, y }, i, all) => {

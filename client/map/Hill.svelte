@@ -2,10 +2,10 @@
   import { onMount } from 'svelte';
   import { contour, foot, hachures, outline, type Point } from './hill.ts';
 
-  /** Corners run clockwise. `low`: too flat for a line around its height. */
+  /** Draws a hill. Corners run clockwise. `low`: the hill is too flat for a contour line. */
   let { corners, seed, low = false }: { corners: readonly Point[]; seed: number; low?: boolean } = $props();
 
-  /** All those strokes take longer than the rest of the page. They come row by row, and it answers in between. */
+  /** The strokes take longer to draw than the rest of the page. Drawing row by row keeps the page responsive. */
   let rows = $state(0);
   const ROWS = 4;
   onMount(() => {

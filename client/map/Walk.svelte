@@ -9,7 +9,7 @@
     army: number;
     from: Point;
     via: Point;
-    /** Where it is seen last: on its way, or captured. */
+    /** The messenger's final position: still walking, or captured. */
     to: Point;
     captured?: boolean;
     /** What the letter says, and on which side of the messenger. */
@@ -18,7 +18,7 @@
   }
   let { army, from, via, to, captured = false, plate, above = false }: Props = $props();
 
-  /** Once, as evenly as the game's messengers walk; for whoever wants no motion it has happened already. */
+  /** Plays once, at constant speed like the game's messengers. With reduced motion, it starts at the end. */
   const way = new Tween(prefersReducedMotion.current ? 1 : 0, { duration: 6000, easing: linear });
   onMount(() => {
     if (way.current < 1) void way.set(1);

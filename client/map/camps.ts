@@ -1,4 +1,4 @@
-/** Where the camps of a game stand: army 1 to the left above, the others clockwise around the valley. */
+/** Positions the camps: army 1 at the top left, the others clockwise around the valley. */
 import { armiesOf } from '../../shared/paxos/seats.ts';
 import type { Point } from './hill.ts';
 
@@ -40,9 +40,9 @@ function around({ x, y }: Point, wide: number, high: number, army: number): read
   });
 }
 
-/** Where somebody is who has come this far from one camp to another, from 0 to 1. */
+/** The position at fraction `t`, from 0 to 1, of the path between two camps. */
 export function alongTheWay(from: Point, to: Point, t: number): Point {
-  // Both ways bend to their own side, so that who goes does not run into who comes back.
+  // Each direction bends to its own side, so that opposite messengers do not overlap.
   const bend = 0.48 * t * (1 - t);
   return {
     x: from.x + (to.x - from.x) * t - (to.y - from.y) * bend,
@@ -55,7 +55,9 @@ export interface Way {
   readonly end: Point;
 }
 
-/** A way that stops well before the other camp: nobody sees how far a messenger came. It bends to its left, or its right. */
+/**
+ * A path that stops well before the other camp, as the sender cannot see a messenger's fate. It bends left or right.
+ */
 export function wayIntoTheDark(from: Point, to: Point, reach: number, left: boolean): Way {
   const aside = left ? 0.1 : -0.1;
   const bend = { x: (to.y - from.y) * aside, y: -(to.x - from.x) * aside };

@@ -1,6 +1,6 @@
 /**
- * Hills as old maps draw them: hachures, short strokes down the slope, thick above and ending in a point. Drawn by rule
- * rather than by hand, so that any valley with any number of armies can have them.
+ * Draws hills with hachures, as on old maps: short strokes down the slope, thick above and pointed below. The strokes
+ * are generated, so they work for a valley with any number of armies.
  */
 export interface Point {
   readonly x: number;
@@ -44,7 +44,7 @@ export function outline(corners: readonly Point[], gap: number): readonly Step[]
   });
 }
 
-/** The same curve as a path: an eighth of the length, and nothing to work out on the way. */
+/** The same curve as an SVG path. It is an eighth as long, and needs no points in between. */
 export function foot(corners: readonly Point[]): string {
   const at = (i: number) => corners[(i + corners.length) % corners.length] ?? { x: 0, y: 0 };
   const arcs = corners.map((b, i) => {
@@ -68,7 +68,7 @@ export function contour(steps: readonly Step[], height: number): string {
   return pathOf(steps.filter((_, i) => i % 4 === 0).map((step) => moved(step, height)));
 }
 
-/** One row of hachures. `foot`: how far up its point ends, negative for beyond the foot of the hill. */
+/** One row of hachures. `foot`: how far up the hill the tips are; negative means outside the hill. */
 export function hachures(steps: readonly Step[], foot: number, length: number, width: number, seed: number): string {
   const next = chance(seed);
   const strokes = steps.map((step) => {

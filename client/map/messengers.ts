@@ -1,4 +1,4 @@
-/** Messengers on the map of the valley, each as far as it has come. */
+/** The progress of each messenger on the map of the valley. */
 import { progressOf, type MessengerProgress } from '../../shared/diagram/messenger-progress.ts';
 import type { Seat } from '../../shared/paxos/seats.ts';
 

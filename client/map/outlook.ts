@@ -1,6 +1,6 @@
 /**
- * The valley as one army sees it: its own hill lies below, or on the left where the screen is wide, and the others stand
- * opposite, clockwise. Hills keep their size; only the dark between them grows.
+ * Lays out the valley as one army sees it. Its own hill is at the bottom, or on the left on a wide screen. The other
+ * armies stand opposite, clockwise. Hills keep their size, and only the gap between them grows.
  */
 import { armiesOf } from '../../shared/paxos/seats.ts';
 import type { Frame } from './camps.ts';
@@ -20,19 +20,19 @@ export interface Outlook {
   readonly gate: Point;
   readonly red: Point;
   readonly river: readonly Point[];
-  /** Of the own camp, and of the others. */
+  /** The scale of the army's own camp, and of the other camps. */
   readonly scale: number;
   readonly scales: number;
-  /** Where sealed letters lie, one beside the other. */
+  /** The positions of unopened letters, side by side. */
   readonly slope: (place: number) => Point;
 }
 
-/** As deep as this, both hills have room. */
+/** The valley depth at which both hills fit. */
 const ROOMY = 215;
 const OUTSIDE = 70;
-/** Between two letters that lie on the slope. */
+/** The distance between two letters on the slope. */
 const SPACE = 54;
-/** In parts of the valley, along and across. */
+/** The river's points, as fractions of the valley's length and depth. */
 const RIVER: readonly Place[] = [
   [-0.04, 0.6],
   [0.12, 0.57],
@@ -43,14 +43,14 @@ const RIVER: readonly Place[] = [
   [1.04, 0.52],
 ];
 
-/** Along the hills, and across the valley: from the far hill, 0, to the own one. */
+/** A position along the hills and across the valley. `across` is 0 at the far hill and grows towards the near one. */
 type Place = readonly [along: number, across: number];
 
 export function outlookOf(armies: number, own: number, { width, height }: Frame, wide: boolean): Outlook {
   const [long, deep] = wide ? [height, width] : [width, height];
   const size = (wide ? 1.75 : 1) * Math.min(1, Math.max(0.5, deep / ROOMY));
   const lift = Math.min(0, deep - ROOMY * size);
-  // A quarter turn makes one picture of the other.
+  // The wide layout is the narrow layout rotated by 90 degrees.
   const at = ([along, across]: Place): Point => (wide ? { x: deep - across, y: along } : { x: along, y: across });
   const far = (along: number, across: number): Point => at([along, across * size + lift]);
   const near = (along: number, across: number): Point => at([along, deep - across * size]);
@@ -99,7 +99,7 @@ export function outlookOf(armies: number, own: number, { width, height }: Frame,
   };
 }
 
-/** From the left to the right, which is clockwise from the own camp. */
+/** The other armies from left to right, which is clockwise from the army's own camp. */
 function othersOf(armies: number, own: number): readonly number[] {
   const all = armiesOf(armies);
   return [...all.slice(own), ...all.slice(0, own - 1)];

@@ -1,14 +1,14 @@
-/** What crosses the valley as far as one player can tell: its own letters that went out, and those that came in. */
+/** The letters that one player knows about in the valley: those it sent and those it received. */
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
 import { armyOf, type Seat } from '../../shared/paxos/seats.ts';
 
-/** Ids of the letters that an answer has come to: all that a player ever learns of them. */
+/** Ids of the sent letters that got a reply. A reply is all that a player ever learns about a sent letter. */
 export function answeredIds({ received }: Pick<PlayerView, 'received'>): ReadonlySet<string> {
   return new Set([...received.values()].flatMap(({ letter }) => ('re' in letter ? [letter.re] : [])));
 }
 
-/** To each addressee across the valley the last letter, unless it was answered. */
+/** The last letter to each recipient across the valley, unless it was answered. */
 export function lettersOut(view: PlayerView): readonly Letter[] {
   const answered = answeredIds(view);
   const last = new Map<Seat, Letter>();

@@ -1,4 +1,4 @@
-/** The very host that a server runs, in the browser of whoever plays alone. Nothing of it goes anywhere else. */
+/** A worker that runs the server's host code in the browser, for solo games. No data leaves the browser. */
 import { sha256 } from '../../shared/game/chance.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
@@ -13,7 +13,7 @@ import type { WorkerConnect } from './alone-worker-messages.ts';
 import { AloneSession, type AloneDeps } from './alone-request-handlers.ts';
 
 const SWEEP_MS = 60_000;
-/** A page that is being shown comes first. */
+/** Delays the deletion of old games, so that the page loads first. */
 const DELETE_OLD_MS = 30_000;
 const MEGA = 1024 * 1024;
 
@@ -26,7 +26,7 @@ const LIMITS = {
 const nothing = (): void => undefined;
 const tokenHash = (token: string): string => btoa(sha256(token));
 
-/** Where the browser keeps nothing, a game lasts as long as its page. */
+/** Falls back to memory if the browser has no storage. A game then lasts only as long as its page. */
 async function storeOf(): Promise<Store> {
   const store = browserStore(Date.now);
   return store.lastAt('').then(

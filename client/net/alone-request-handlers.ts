@@ -1,4 +1,4 @@
-/** One line of the page to the games that it keeps itself: what a session of the server is there. */
+/** Serves the page's requests for games that run in this browser. It is the counterpart of the server's session. */
 import { Json } from '../../shared/host/base/json-text.ts';
 import type { Host } from '../../shared/host/host.ts';
 import { joinRoom, type JoinDeps } from '../../shared/host/requests/join-room.ts';
@@ -87,7 +87,7 @@ export class AloneSession implements RoomSession {
       respond(refused('store-down'));
     };
     try {
-      // Nobody else can come here, and so there is nothing else to ask.
+      // No other player can join a local game, so all other requests are refused.
       const result = isServed(name) ? this.#result(name, payload) : refused('unknown-room', { code: '' });
       if (result instanceof Promise) result.then((late) => give(late, respond)).catch(failed);
       else Promise.resolve(give(result, respond)).catch(failed);
@@ -96,7 +96,7 @@ export class AloneSession implements RoomSession {
     }
   }
 
-  /** The page that asks is ours: what it asks was checked when the page was built. */
+  /** The payload is not validated: it comes from our own page, which was type-checked at build time. */
   #result<Name extends keyof Payloads>(name: Name, payload: unknown): Served | Promise<Served> {
     return HANDLERS[name](this, payload as Payloads[Name]);
   }
@@ -107,7 +107,7 @@ export class AloneSession implements RoomSession {
     return joinRoom(tidy, newToken(), await this.#host.rooms.open(settings), this.#join);
   }
 
-  /** The game as it is, also while it is on: whoever wants company takes it to a server. */
+  /** Returns the game's record, even while it is running. A player can take it to a server to play with others. */
   async record(): Promise<Served> {
     const room = this.places.in(undefined)?.room ?? null;
     if (room === null || room.game === null) return refused('no-game');

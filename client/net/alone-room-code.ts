@@ -1,4 +1,4 @@
-/** Codes of rooms that run in this browser alone. No server gives one that begins with a zero. */
+/** Codes of rooms that run only in this browser. They begin with a zero, and server codes never do. */
 const LETTERS = '23456789ABCDEFGHJKMNPQRSTVWXYZ';
 const LENGTH = 6;
 

@@ -1,4 +1,4 @@
-/** What a page and the worker say to each other in which its own games run. */
+/** Messages between a page and the worker that runs its local games. */
 import type { ServerFrames } from './socket-interface.ts';
 
 export interface WorkerRequest {
@@ -11,7 +11,7 @@ export type WorkerMessage =
   | { readonly id: number; readonly answer: unknown }
   | { readonly frame: keyof ServerFrames; readonly args: readonly unknown[] };
 
-/** What the page begins with: a line of its own. On it, null is the end. */
+/** The page's first message. It passes a port for one connection. Sending null on the port ends the connection. */
 export interface WorkerConnect {
   readonly port: MessagePort;
 }

@@ -1,4 +1,4 @@
-/** A line to the games that run in this very browser, in the shape of a line to a server. */
+/** A socket to the games that run in this browser. It has the same interface as a socket to the server. */
 import type { Fork, Opened } from '../../shared/host/room/fork.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { ClientSocket, SocketEvents } from './socket-interface.ts';
@@ -10,21 +10,21 @@ let worker: Worker | null = null;
 function startWorker(): Worker {
   const started = new Worker(new URL('./alone-host.worker.ts', import.meta.url), { type: 'module' });
   started.addEventListener('error', () => {
-    // The next line gets a new one; the games are in the browser's own storage.
+    // The next socket starts a new worker. The games are kept in the browser's storage.
     if (worker === started) worker = null;
     started.terminate();
   });
   return started;
 }
 
-/** The first line will not have to wait for it. */
+/** Starts the worker early, so that the first socket does not wait for it. */
 export function readyAlone(): void {
   worker ??= startWorker();
 }
 
 type Listener = (...args: readonly unknown[]) => void;
 
-/** A game of this browser that goes on from a moment of another one. */
+/** Forks a local game from a moment of another game. */
 export function forkAlone(fork: Fork): Promise<({ readonly ok: true } & Opened) | Refused | Offline> {
   return new Promise((resolve) => {
     const line = aloneSocket();
@@ -37,7 +37,7 @@ export function forkAlone(fork: Fork): Promise<({ readonly ok: true } & Opened) 
 }
 
 interface AloneSocket extends ClientSocket {
-  /** For what no socket is asked. */
+  /** Sends a request that is not part of the socket protocol. */
   readonly ask: (name: string, payload: unknown, answer: (reply: unknown) => void) => void;
 }
 
@@ -45,7 +45,7 @@ export function aloneSocket(): AloneSocket {
   const listeners = new Map<string, Listener[]>();
   const waiting = new Map<number, (answer: unknown) => void>();
   let port: MessagePort | null = null;
-  /** Whoever listens has been told of it. Only then is it there: what was asked before is sent now. */
+  /** True only once the connect event fires. Earlier requests are sent at that point. */
   let connected = false;
   let lastId = 0;
 
@@ -69,7 +69,7 @@ export function aloneSocket(): AloneSocket {
       }
     };
     mine.postMessage({ port: port2 }, [port2]);
-    // Whoever has asked for the line is yet to listen.
+    // Defers the event, because the caller has not added its listeners yet.
     queueMicrotask(() => {
       if (port !== port1) return;
       connected = true;

@@ -1,13 +1,13 @@
-/** Where there are several servers, all that has the same home is at the same one: a class, and its rooms with it. */
+/** A home is the load balancer's routing key. A class and its rooms share one home, and so one server. */
 import { recall, remember } from '../browser/storage.ts';
 import { newId } from './new-id.ts';
 
-/** For what is yet to be opened. What is asked again goes to the same server. */
+/** The home for rooms and classes that are not opened yet. It is fixed, so a retry goes to the same server. */
 export const HERE = newId();
 
 export const homeOf = (code: string): string => recall(`home/${code}`) ?? code;
 
-/** A room that is at home in a class. */
+/** Remembers the class that a room belongs to. */
 export function rememberHome(room: string, home: string): void {
   if (home !== room) remember(`home/${room}`, home);
 }

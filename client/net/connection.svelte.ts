@@ -1,4 +1,4 @@
-/** The page's connection to the server: its state, and requests that are always answered, by the server or with `offline`. */
+/** The page's connection to the server, and its status. Every request resolves, with a response or with `offline`. */
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { ServerFrames, ClientSocket } from './socket-interface.ts';
 import { OFFLINE, type Reply } from './response.ts';
@@ -7,7 +7,7 @@ export type Status =
   | { readonly state: 'connecting' | 'online' }
   /** The server speaks a newer version of the wire: only a reload helps. */
   | { readonly state: 'outdated' }
-  /** `since`: by performance.now(), which nobody can set. */
+  /** `since`: from performance.now(), which clock changes do not affect. */
   | { readonly state: 'offline'; readonly since: number };
 
 export type Frames = ServerFrames & {
@@ -59,7 +59,7 @@ export class Connection {
     document.addEventListener('visibilitychange', this.#hurry);
   }
 
-  /** One more who takes frames that come down, until the function that this returns is called. */
+  /** Adds a listener for frames from the server. Returns a function that removes it. */
   listen(frames: Partial<Frames>): () => void {
     this.#listeners = [...this.#listeners, frames];
     return () => (this.#listeners = this.#listeners.filter((one) => one !== frames));
@@ -111,7 +111,7 @@ export class Connection {
     this.#again = setTimeout(() => this.#line.connect(), PAUSE_MS);
   }
 
-  /** The network is back, or the phone awake: no reason to wait for the next try. */
+  /** Reconnects at once when the network is back or the phone wakes up. */
   readonly #hurry = (): void => {
     if (this.status.state !== 'offline' || document.visibilityState === 'hidden') return;
     this.#line.disconnect();

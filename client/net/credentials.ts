@@ -1,4 +1,4 @@
-/** This browser's places in rooms and classes: the token that lets it in again, kept where a reload finds it. */
+/** This browser's credentials for rooms and classes. Their tokens are stored, so they survive a reload. */
 import { forget, recall, remember, tabMemory } from '../browser/storage.ts';
 
 export interface Credential {
@@ -6,7 +6,7 @@ export interface Credential {
   readonly token: string;
 }
 
-/** A code, however it was typed: case, spaces and hyphens do not count. Null where it is none. */
+/** Normalizes a typed code, ignoring case, spaces and hyphens. Returns null if the text is not a code. */
 export function codeFrom(text: string): string | null {
   const code = text.replaceAll(/[\s-]/g, '').toUpperCase();
   return /^[A-Z0-9]{6,10}$/.test(code) ? code : null;
@@ -18,27 +18,27 @@ export function formatCode(code: string): string {
   return `${code.slice(0, half)} ${code.slice(half)}`;
 }
 
-/** A place, and the name under which somebody came in at this browser; it may be called another one by now. */
+/** A credential, and the name used to join from this browser. The member may have been renamed since. */
 export interface OwnPlace extends Credential {
   readonly name: string | null;
 }
 
 export interface CredentialStore {
-  /** This tab's place there. */
+  /** This tab's credential for the code. */
   readonly recall: (code: string) => Credential | null;
-  /** Every place that people at this browser have there. */
+  /** All of this browser's credentials for the code. */
   readonly all: (code: string) => readonly OwnPlace[];
-  /** This tab's from now on. Nobody else at this browser loses theirs. */
+  /** Stores the credential as this tab's. Other people in this browser keep theirs. */
   readonly remember: (place: Credential, name?: string) => void;
-  /** This tab's place there is given up. */
+  /** Deletes this tab's credential for the code. */
   readonly forget: (code: string) => void;
-  /** It opens nothing any more. */
+  /** Deletes a credential that is no longer valid. */
   readonly drop: (place: Credential) => void;
 }
 
-/** A browser has one list of places for each code. A new tab has the first one; a tab with another one remembers which. */
+/** A browser has one credential list per code. A new tab uses the first entry. A tab using another one remembers it. */
 export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
-  /** Tokens of this page, by code: where nothing may be stored, they last until it is closed. */
+  /** This page's tokens, by code. If storage is unavailable, they last until the page is closed. */
   const held = new Map<string, string>();
   const keyOf = (code: string): string => `${kind}/${code}`;
   const stored = (code: string): readonly OwnPlace[] => readPlaces(code, recall(keyOf(code)) ?? '');
@@ -77,7 +77,7 @@ export function credentialsIn(kind: 'room' | 'class'): CredentialStore {
   };
 }
 
-/** Each is a token, and behind a slash its name; a space stands between them. */
+/** Entries are separated by spaces. Each is a token, optionally followed by a slash and a name. */
 function readPlaces(code: string, text: string): readonly OwnPlace[] {
   return text
     .split(' ')
@@ -95,7 +95,7 @@ function writePlaces(places: readonly OwnPlace[]): string {
 export const roomCredentials = credentialsIn('room');
 export const { recall: recallPlace, remember: rememberPlace, forget: forgetPlace } = roomCredentials;
 
-/** The room of the last attempt that this browser has begun, as long as it has a place there. */
+/** The room of this browser's last attempt, if the browser still has a credential for it. */
 export function recallAttempt(code: string, assignment: number): string | null {
   const room = recall(`attempt/${code}/${assignment}`);
   return room !== null && recallPlace(room) !== null ? room : null;

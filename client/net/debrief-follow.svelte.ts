@@ -1,6 +1,7 @@
 /**
- * A debrief as this browser takes part in it: where the cursor is that leads a class or a room, and what this page makes
- * of it. Whoever leads sends it: a few times a second at most, the last move always, and anew after entering again.
+ * This page's state in a debrief: the cursor of the class or room, and whether the page leads or follows. The
+ * presenter's page sends the cursor at most a few times a second. It always sends the last move, and sends it again
+ * after re-entering.
  */
 import { RETRY, type Refused } from '../../shared/wire/refusal.ts';
 import {
@@ -21,14 +22,14 @@ const NOBODY: Followers = { follow: 0, wander: 0 };
 const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 export class DebriefFollow {
-  /** As the server has shown it; null while nobody leads. */
+  /** The cursor as the server last sent it. Null while nobody leads. */
   cursor = $state.raw<DebriefCursor | null>(null);
-  /** It is this page that leads. */
+  /** True if this page leads. */
   leading = $state(false);
   followers = $state.raw<Followers>(NOBODY);
-  /** Why this page does not lead, though it was asked to. */
+  /** The refusal, if this page tried to lead and was refused. */
   refusal = $state.raw<Refused | null>(null);
-  /** Where there is something to ask or to say, ascending; known once this page has judged that game. */
+  /** The stops with a question or a remark, in ascending order. They are known once this page has judged the game. */
   halts = $state.raw<{ readonly session: string; readonly places: readonly DebriefPlace[] } | null>(null);
   readonly #request: Connection['request'];
   /** Null for the class. */
@@ -38,9 +39,9 @@ export class DebriefFollow {
   #wanted: DebriefCursor | null = null;
   #sent: DebriefCursor | null = null;
   #sending = false;
-  /** A move is on its way to the server: what comes from there meanwhile is older. */
+  /** True while a move is in flight. Cursors that arrive from the server meanwhile are older. */
   #flying = false;
-  /** The move of this page that everyone was shown last, and those it has sent since: any other is another page's. */
+  /** This page's last broadcast move, and the moves it has sent since. Any other move comes from another page. */
   #own: readonly DebriefCursor[] = [];
 
   /** `named`: the room has to be named in requests, because the connection is in several. */
@@ -50,10 +51,10 @@ export class DebriefFollow {
     this.#named = room !== null && named ? { room } : {};
   }
 
-  /** What the server said of it as this place was entered. */
+  /** Takes the cursor that the server reported when this page entered the room or class. */
   entered(led: DebriefCursor | undefined): void {
     if (this.leading && (led === undefined || this.#isOwn(led))) {
-      // It may have forgotten, or missed the last move.
+      // Sends the cursor again. The server may have lost it, or missed the last move.
       this.#sent = null;
       void this.#pump();
       return;
@@ -66,9 +67,9 @@ export class DebriefFollow {
   take({ room, cursor }: DebriefFrame): void {
     if (room !== this.#room) return;
     this.cursor = cursor;
-    // The move that is on its way would begin it again, with nobody to end it.
+    // The move in flight would restart the debrief, and nobody would end it.
     if (cursor === null && this.#flying) this.stop();
-    // Another page that moves has relieved this one.
+    // A move from another page means that it has taken over as presenter.
     if (cursor === null || (this.leading && !this.#isOwn(cursor) && !this.#flying)) this.#end();
   }
 
@@ -76,7 +77,7 @@ export class DebriefFollow {
     if (room === this.#room) this.followers = { follow, wander };
   }
 
-  /** From now on this page leads, from here. */
+  /** Makes this page the presenter, starting at this cursor. */
   begin(cursor: DebriefCursor): void {
     this.leading = true;
     this.refusal = null;
@@ -91,13 +92,13 @@ export class DebriefFollow {
     void this.#pump();
   }
 
-  /** A game is led, and it is not known to be at its last halt. */
+  /** True if a debrief is running and is not known to be at its last halt. */
   get goesOn(): boolean {
     const { cursor, halts } = this;
     return cursor !== null && (halts?.session !== cursor.session || halts.places.some(({ seq }) => seq > cursor.seq));
   }
 
-  /** To the next halt, or the one before. From then on this page leads. */
+  /** Moves to the next or previous halt. This page then leads. */
   step(by: 1 | -1): void {
     const from = this.#wanted ?? this.cursor;
     if (from === null || this.halts?.session !== from.session) return;
@@ -112,7 +113,7 @@ export class DebriefFollow {
     if (this.leading) this.finish();
   }
 
-  /** Ends it, whichever page leads. */
+  /** Ends the debrief, even if another page leads. */
   finish(): void {
     this.#end();
     void this.#request('lead', { cursor: null, ...this.#named });
@@ -124,12 +125,12 @@ export class DebriefFollow {
     if (this.cursor !== null) void this.#say();
   }
 
-  /** The game that is led. */
+  /** Fetches the game that is being presented. */
   fetch(): Promise<Reply<'debrief'>> {
     return this.#request('debrief', this.#named);
   }
 
-  /** Of its own moves, those before the one that is shown are past. */
+  /** Whether this page sent the cursor. If so, drops the page's earlier moves from the list. */
   #isOwn(cursor: DebriefCursor): boolean {
     const index = this.#own.findIndex((one) => isSame(one, cursor));
     if (index !== -1) this.#own = this.#own.slice(index);
@@ -151,7 +152,7 @@ export class DebriefFollow {
     if (this.#stance === stance && this.cursor !== null) await this.#say();
   }
 
-  /** Who follows is taken in at once: a frame that comes right after it counts anew. */
+  /** Applies the follower counts at once, so that they do not overwrite a newer frame that arrives right after. */
   async #send(cursor: DebriefCursor): Promise<Reply<'lead'>> {
     this.#own = [...this.#own, cursor];
     this.#flying = true;
@@ -169,7 +170,7 @@ export class DebriefFollow {
       const [reply] = await Promise.all([this.#send(cursor), pause(GAP_MS)]);
       if (reply.ok) this.#sent = cursor;
       else if (reply.code === 'too-fast' || reply.code === 'store-down') await pause(10 * GAP_MS);
-      // Without a connection, entering again sends it again.
+      // When offline, the cursor is sent again after re-entering.
       else if (reply.code === 'offline' || RETRY.has(reply.code)) break;
       else {
         this.refusal = reply;
@@ -184,7 +185,7 @@ function isSame(one: DebriefCursor, other: DebriefCursor): boolean {
   return one.session === other.session && one.seq === other.seq && one.at === other.at && one.eyes === other.eyes;
 }
 
-/** Where a debrief begins, seen by nobody in particular. */
+/** The first cursor of a debrief, with the view of no particular seat. */
 export function startOf(session: string, { seq, at } = BEGINNING): DebriefCursor {
   return { session, seq, at, eyes: 'all' };
 }

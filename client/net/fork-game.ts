@@ -1,6 +1,6 @@
 /**
- * A room that goes on with a game from one of its moments: in this browser with bots, or at the server with others. The server is
- * asked by a plain request, for a record is no small message.
+ * Opens a room that continues a game from a chosen moment: in this browser with bots, or on the server with others. The
+ * server request uses HTTP, because a record is large.
  */
 import type { Seat } from '../../shared/paxos/seats.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
@@ -19,12 +19,12 @@ export interface ForkRequest {
   readonly text: string;
 }
 
-/** What was asked without an answer, and the token with it. Asked again, it is the same room. */
+/** The last request without a successful response, and its token. A retry reuses the token and gets the same room. */
 let unanswered: { readonly wish: string; readonly token: string } | null = null;
 
 export type ForkReply = ({ readonly ok: true } & Credential) | Refused | Offline;
 
-/** Whoever opens the room has the host's place in it from then on, in this browser. */
+/** Opens the room, and stores the host's credential in this browser. */
 export async function openFork(wish: ForkRequest, withOthers = false): Promise<ForkReply> {
   const asked = JSON.stringify(wish);
   if (unanswered?.wish !== asked) unanswered = { wish: asked, token: newToken() };

@@ -1,4 +1,4 @@
-/** A plain request, for what is too large for a socket or needs none. */
+/** Sends HTTP requests, for payloads that are too large for a socket or need no socket. */
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { BASE } from '../browser/base.ts';
 import { OFFLINE, type Offline } from './response.ts';
@@ -13,7 +13,7 @@ export async function post<Answer extends object>(
       headers: { 'Content-Type': 'application/json' },
       body: JSON.stringify(body),
     });
-    // Whoever stands between may answer with anything.
+    // A proxy may respond with something other than JSON.
     if (response.headers.get('content-type')?.includes('json') !== true) return refused('store-down');
     return (await response.json()) as ({ readonly ok: true } & Answer) | Refused;
   } catch {

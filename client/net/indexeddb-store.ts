@@ -1,4 +1,4 @@
-/** Games of this browser alone, in IndexedDB. All that is appended at once is one transaction. */
+/** Stores this browser's local games in IndexedDB. All appends of one commit are one transaction. */
 import { createStore, promisifyRequest as done } from 'idb-keyval';
 import { checkAppends } from '../../shared/host/base/check-appends.ts';
 import type { Append, Kept, Store, Stretch } from '../../shared/host/base/store.ts';
@@ -15,7 +15,7 @@ interface Head {
 type Names = ReadonlyMap<string, string>;
 type Section = 'head' | 'lines' | 'names';
 
-/** All keys that begin so: an array is larger than any number or text. */
+/** The range of all keys with this prefix. An array sorts after any number or string. */
 const all = (...start: readonly string[]): IDBKeyRange => IDBKeyRange.bound(start, [...start, []]);
 
 /** `now`: milliseconds since 1970. */

@@ -1,4 +1,4 @@
-/** The classes that this browser leads: the instructor's token of each, kept where a reload finds it. */
+/** The instructor tokens of the classes that this browser leads. They are stored, so they survive a reload. */
 import { BASE } from '../browser/base.ts';
 import { newToken } from './new-token.ts';
 import type { Credential } from './credentials.ts';
@@ -7,13 +7,13 @@ import { once } from './join-requests.ts';
 import { openSocket } from './open-socket.ts';
 import { forget, recall, remember } from '../browser/storage.ts';
 
-/** Tokens of this page, by code, and those it has asked for: where nothing may be stored, they last until it is closed. */
+/** This page's current and requested tokens, by code. Without storage, they last until the page is closed. */
 const held = new Map<string, string>();
 const asked = new Map<string, string>();
-/** So many are listed. */
+/** The maximum number of listed classes. */
 const MOST = 12;
 
-/** What is stored goes first: another tab may have replaced the link. */
+/** Prefers the stored token, because another tab may have replaced the link. */
 export function recallOwnClass(code: string): Credential | null {
   const token = recall(`desk/${code}`) ?? held.get(code) ?? null;
   return token === null ? null : { code, token };
@@ -30,7 +30,7 @@ export function ownClasses(): readonly string[] {
   return (recall('desks') ?? '').split(' ').filter((code) => code !== '');
 }
 
-/** A class that is no more. */
+/** Removes a class that no longer exists from the list. */
 export function forgetOwnClass(code: string): void {
   remember(
     'desks',
@@ -40,7 +40,7 @@ export function forgetOwnClass(code: string): void {
   );
 }
 
-/** The instructor's link, with an address that leads here from other machines. What stands behind # is in no server log. */
+/** The instructor's link, with a host that other machines can reach. The part after # never reaches a server log. */
 export function linkOf({ code, token }: Credential, host = location.host + BASE): string {
   return `${location.protocol}//${host}/desk/${code}#${token}`;
 }
@@ -49,7 +49,9 @@ export function tokenIn(fragment: string): string | null {
   return /^#([\w-]{32})$/.exec(fragment)?.[1] ?? null;
 }
 
-/** From the link that was opened, else as remembered. The token does not stay in the address bar, which a class may see. */
+/**
+ * Takes the token from the opened link, or else from storage. Removes it from the address bar, which students may see.
+ */
 export function arriveAt(code: string): Credential | null {
   const token = tokenIn(location.hash);
   if (token === null) return recallOwnClass(code);
@@ -60,11 +62,11 @@ export function arriveAt(code: string): Credential | null {
 
 export interface Secrets {
   readonly passphrase: string;
-  /** The server's. */
+  /** The server's password. */
   readonly password: string;
 }
 
-/** The token that was asked with, until there is an answer. Asked again, it is the same class. */
+/** The token of a request without a successful response. A retry reuses it and gets the same class. */
 let unanswered: string | null = null;
 
 export async function openClass({ passphrase, password }: Secrets): Promise<Reply<'openClass'>> {
@@ -88,8 +90,8 @@ export async function recoverDesk(code: string, passphrase: string): Promise<Rep
 }
 
 /**
- * The token that a class is to have instead of its own. It is remembered before it is asked for: should the answer be
- * lost, either the old one or this one opens the dashboard.
+ * Returns the replacement token for a class. It is stored before the request is sent. If the response is lost, either
+ * the old token or this one opens the dashboard.
  */
 export function nextToken(code: string): string {
   const token = asked.get(code) ?? recall(`desk-next/${code}`) ?? newToken();
@@ -98,7 +100,7 @@ export function nextToken(code: string): string {
   return token;
 }
 
-/** The new token is the class's, or nothing else is left to try. Null where none was asked for. */
+/** Switches to the replacement token, once it is accepted or is the last option. Null if none was requested. */
 export function takeNext(code: string): Credential | null {
   const token = asked.get(code) ?? recall(`desk-next/${code}`);
   asked.delete(code);

@@ -1,4 +1,4 @@
-/** Where others find the server: students their class, players a room. */
+/** The server addresses to give to others: to students for a class, and to players for a room. */
 import { BASE } from '../browser/base.ts';
 import { recall, remember } from '../browser/storage.ts';
 
@@ -7,8 +7,8 @@ const OWN_MACHINE = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 type Here = Pick<Location, 'host' | 'hostname' | 'port'>;
 
 /**
- * Each with the path under which the server stands. On the server's own machine the page's address leads nobody else in: then
- * the network's, with the same port.
+ * Returns hosts, each with the base path. On the server's own machine, the page's address is useless to others. It then
+ * returns the network addresses, with the same port.
  */
 export function hostsFor(here: Here, lan: readonly string[]): readonly string[] {
   if (!OWN_MACHINE.test(here.hostname) || lan.length === 0) return [here.host + BASE];
@@ -16,12 +16,12 @@ export function hostsFor(here: Here, lan: readonly string[]): readonly string[] 
   return lan.map((address) => (address.includes(':') ? `[${address}]` : address) + port + BASE);
 }
 
-/** Nobody else can open such an address. */
+/** Whether the host is a loopback address, which other machines cannot open. */
 export function isOwnMachine(host: string): boolean {
   return OWN_MACHINE.test(host.replace(/(:\d+)?(\/.*)?$/, ''));
 }
 
-/** A machine may be in several networks, and only its owner knows in which the students are. */
+/** A machine may be on several networks. Only its owner knows which one the students use. */
 export function chosenHost(hosts: readonly string[]): string {
   const chosen = recall('desk-host');
   return hosts.find((host) => host === chosen) ?? hosts[0] ?? location.host + BASE;

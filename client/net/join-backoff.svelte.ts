@@ -1,25 +1,22 @@
-/**
- * The way in where many come at once. Whoever has to wait for that is let in by itself: what was asked is asked again,
- * until there is another answer.
- */
+/** Retries a rate-limited join automatically when many people join at once. It stops at any other response. */
 import type { Refusal } from './retry-when-busy.ts';
 
-/** Those who wait do not all come back in the same moment. */
+/** Random jitter, so that waiting clients do not all retry at the same moment. */
 const SPREAD_S = 4;
-/** Nobody waits for longer without asking. */
+/** The longest wait before a retry, without the jitter. */
 const LONGEST_S = 60;
-/** Before asking again, where the connection was gone. */
+/** The wait before a retry after the connection was lost. */
 const OFFLINE_S = 3;
 
 export class JoinBackoff {
-  /** Asked, and not answered yet, or waiting to be asked again. */
+  /** True while a request is pending or waits for a retry. */
   busy = $state(false);
-  /** When it is asked again, by performance.now(); null while nothing has to wait. */
+  /** The time of the next retry, by performance.now(). Null if no retry is waiting. */
   again = $state<number | null>(null);
   #closed = false;
   #wake: (() => void) | null = null;
 
-  /** Null once nobody wants to know any more. */
+  /** Resolves to null after `close`. */
   async ask<Reply extends { readonly ok: true } | Refusal>(ask: () => Promise<Reply>): Promise<Reply | null> {
     this.busy = true;
     let reply = await ask();
@@ -53,7 +50,7 @@ export class JoinBackoff {
   }
 }
 
-/** How long, in seconds; null where waiting does not help. Whoever waits already is not sent away by a gap in the line. */
+/** Seconds to wait, or null if waiting does not help. A client that is already waiting also retries when offline. */
 function waitAfter(reply: { readonly ok: true } | Refusal, waited: boolean): number | null {
   if (reply.ok) return null;
   if (waited && reply.code === 'offline') return OFFLINE_S;

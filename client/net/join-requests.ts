@@ -1,4 +1,4 @@
-/** What can be asked before one is in a room or a class. Each has a connection of its own, for as long as it lasts. */
+/** Requests that are sent before entering a room or a class. Each uses its own short-lived connection. */
 import type { Seat } from '../../shared/paxos/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
@@ -24,7 +24,7 @@ import type { Reply } from './response.ts';
 import type { Refusal } from './retry-when-busy.ts';
 import { forget, recall, remember } from '../browser/storage.ts';
 
-/** A connection for what `use` asks, closed again afterwards. What is not there yet may be opened anywhere. */
+/** Opens a connection for `use`, and closes it afterwards. A new room or class may be opened on any server. */
 export async function once<Result>(
   use: (connection: Connection) => Promise<Result>,
   line = connectSocket(HERE, true),
@@ -37,7 +37,7 @@ export async function once<Result>(
   }
 }
 
-/** What has such a code. */
+/** The room or class that a code belongs to. */
 export type Found = Extract<Reply<'look'>, { ok: true }>;
 
 export async function lookAt(code: string): Promise<Reply<'look'>> {
@@ -46,10 +46,10 @@ export async function lookAt(code: string): Promise<Reply<'look'>> {
   return reply;
 }
 
-/** By code: the token that was asked with, until there is an answer. Asked again, it is the same place. */
+/** Tokens of requests without a successful response, by code. A retry reuses the token and gets the same membership. */
 const unanswered = new Map<string, string>();
 
-/** Whoever joins has a place in the room from then on, in this browser. */
+/** Joins a room, and stores the credential in this browser. */
 export async function joinRoom(code: string, name: string): Promise<Reply<'join'>> {
   return comeIn('join', roomCredentials, code, name, async (connection, place) => {
     const reply = await connection.request('enter', { ...place, session: null, have: 0 });
@@ -57,7 +57,7 @@ export async function joinRoom(code: string, name: string): Promise<Reply<'join'
   });
 }
 
-/** Whoever attends a class waits in it for a seat. */
+/** Joins a class. The student then waits there for a seat. */
 export async function attendClass(code: string, name: string): Promise<Reply<'attend'>> {
   return comeIn('attend', classCredentials, code, name, async (connection, place) => {
     const reply = await connection.request('enterClass', place);
@@ -67,8 +67,8 @@ export async function attendClass(code: string, name: string): Promise<Reply<'at
 }
 
 /**
- * Whoever had a place there under this name at this browser has it still. Under another name somebody sits down beside
- * them, in this tab, and takes nothing from them.
+ * Reuses this browser's credential for the same name, if there is one. A different name joins as a new member in this
+ * tab, and the other credentials stay.
  */
 async function comeIn(
   request: 'join' | 'attend',
@@ -110,7 +110,7 @@ async function asking<Answered extends { readonly ok: boolean }>(
   return reply;
 }
 
-/** One with which a place is claimed outlasts a reload: the instructor may let it in meanwhile. */
+/** The token of a claim survives a reload, because the instructor may admit it meanwhile. */
 function tokenFor(code: string): string {
   const token = unanswered.get(code) ?? recall(`claim/${code}`) ?? newToken();
   unanswered.set(code, token);
@@ -123,8 +123,8 @@ function forgetToken(code: string): void {
 }
 
 /**
- * Asks the instructor, or the host, for the place that somebody of this name has lost, or to be let in. `again`: this page
- * has asked before. Once it is let in, the place is this browser's.
+ * Asks the instructor or host to restore this name's lost membership, or to grant admission. `again`: this page has
+ * asked before. After admission, this browser stores the credential.
  */
 export async function claimPlace(
   of: 'class' | 'room',
@@ -146,12 +146,12 @@ export async function claimPlace(
   return reply;
 }
 
-/** What whoever has the link of an assignment sees of it. */
+/** Fetches the details of an assignment that anyone with its link may see. */
 export function lookAtAssignment(code: string, assignment: number): Promise<Reply<'assignment'>> {
   return once((connection) => connection.request('assignment', { code, assignment }), openSocket(code, true));
 }
 
-/** Whoever begins an attempt has a place in its room, where the game is on. */
+/** Begins an attempt, and stores the credential for its room. The game there is already running. */
 export async function beginAttempt(wish: Omit<Requests['attempt'], 'token'>): Promise<Reply<'attempt'>> {
   const reply = await asking(`${wish.code}/${wish.assignment}`, (token) =>
     once((connection) => connection.request('attempt', { ...wish, token }), openSocket(wish.code, true)),
@@ -169,12 +169,12 @@ export async function openRoom(name: string): Promise<Reply<'open'>> {
   return reply;
 }
 
-/** Whoever is alone has nobody to ask. */
+/** Solo games use the guided level, because the player has nobody to ask. */
 const ALONE: RoomSettings = { ...ROOM_DEFAULTS, level: 'guided' };
 
 /**
- * A room of this browser, with bots on all other seats, and its game begun. Without a seat one watches everything, and may play the red
- * army. Where only the opening succeeds, the lobby has the rest.
+ * Opens a local room, fills all other seats with bots, and starts the game. A player without a seat sees everything,
+ * and may play the red army. If only the opening succeeds, the player can do the rest in the lobby.
  */
 export function playWithBots(name: string, seat: Seat | null, settings = ALONE): Promise<Reply<'open'>> {
   return once(async (connection) => {

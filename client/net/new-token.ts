@@ -1,4 +1,4 @@
-/** A secret that lets its bearer in: 192 random bits, as the wire wants them. */
+/** A new token: 192 random bits, in the encoding that the wire protocol expects. */
 export function newToken(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(24));
   return btoa(String.fromCharCode(...bytes))

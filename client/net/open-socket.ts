@@ -1,4 +1,4 @@
-/** The line to a room or a class: to the server, or to this browser's own games. */
+/** Opens the socket for a room or a class: to the server, or to this browser's local games. */
 import { aloneSocket } from './alone-worker-socket.ts';
 import { isAlone } from './alone-room-code.ts';
 import { homeOf } from './balancer-key.ts';

@@ -23,7 +23,7 @@ export function outboxStorage<Kind extends Sendable>({ code, token }: Credential
   };
 }
 
-/** Whether a command that an older page has written still makes sense is the server's to judge. */
+/** Checks only the shape. The server decides whether a command from an older page is still valid. */
 function commandsIn<Command>(text: string | null): readonly Command[] {
   try {
     const commands: unknown = JSON.parse(text ?? '[]');

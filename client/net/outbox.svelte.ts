@@ -1,6 +1,6 @@
 /**
- * Commands that the server has not acknowledged yet, in order. Each keeps the id that it was given at first, here and
- * in the browser's storage, so that it is sent until it is answered and yet has at most one effect.
+ * Commands that the server has not acknowledged yet, in order. Each keeps its original id, in memory and in the
+ * browser's storage. So a command is retried until it is answered, but takes effect at most once.
  */
 import { refused, RETRY, type Refused, type WireRefusal } from '../../shared/wire/refusal.ts';
 import { newId } from './new-id.ts';
@@ -10,9 +10,9 @@ import type { OutboxStorage } from './outbox-storage.ts';
 
 export interface SendQueued<Kind extends Sendable> {
   readonly send: (queued: Kind & QueuedCommand) => Promise<{ readonly ok: true } | Refused | Offline>;
-  /** The server wants this place entered again before anything else. */
+  /** Called when the server requires the page to enter the room or class again first. */
   readonly enterAgain: () => void;
-  /** Said of what was meant for an earlier session. */
+  /** The refusal for a command that was meant for an earlier session. */
   readonly late: WireRefusal;
 }
 
@@ -21,14 +21,14 @@ interface Asker {
   readonly tell: (refusal: Refused | null) => void;
 }
 
-/** Where the server does not say how long. */
+/** The retry delay if the server gives none. */
 const PAUSE_S = 1;
 
 export class Outbox<Kind extends Sendable> {
   waiting = $state.raw<readonly (Kind & QueuedCommand)[]>([]);
   readonly #storage: OutboxStorage<Kind>;
   readonly #post: SendQueued<Kind>;
-  /** Those who wait for an answer, in this page. */
+  /** Callers in this page that wait for a response. */
   #askers: readonly Asker[] = [];
   #open = false;
   #busy = false;
@@ -42,8 +42,8 @@ export class Outbox<Kind extends Sendable> {
   }
 
   /**
-   * Resolves once the command is carried out, or with why it is not; never, while nobody answers. The same once more,
-   * while it still waits, is the same one: after a reload the form looks as if it was never submitted.
+   * Resolves to null when the command is carried out, or to its refusal. It stays pending until the server responds. A
+   * repeat of the last waiting command is not queued twice: after a reload, the form looks unsubmitted.
    */
   add(order: Kind, session: string | null): Promise<Refused | null> {
     const last = this.waiting.at(-1);
@@ -61,7 +61,7 @@ export class Outbox<Kind extends Sendable> {
     return queued;
   }
 
-  /** The place is entered, and this session is on: what waits for it is sent, what was for an earlier one is dropped. */
+  /** Called after entering. Sends the commands for this session, and drops those for an earlier session. */
   open(session: string | null): void {
     for (const queued of this.waiting) {
       if (queued.session !== null && queued.session !== session) this.#settle(queued, refused(this.#post.late));

@@ -1,12 +1,12 @@
-/** What a page has asked for and nobody has acknowledged yet: an order in a wrapping that says which one it is. */
+/** Types for a command that the server has not acknowledged yet. A wrapper gives the command its id. */
 
-/** `kind`: by which request it goes. */
+/** `kind`: the request that carries the command. */
 export interface Sendable {
   readonly kind: string;
   readonly command: object;
 }
 
-/** `session`: the game, or the question, that it is meant for; it must not reach the next one. Null: for any. */
+/** `session`: the game or question that the command is for. It must not reach the next one. Null: any session. */
 export interface QueuedCommand {
   readonly id: string;
   readonly session: string | null;

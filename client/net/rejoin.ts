@@ -1,4 +1,4 @@
-/** The way into a place on the server: tried again for as long as waiting helps, and again whenever somebody asks for it. */
+/** Enters a room or a class on the server. It retries after temporary failures, and enters again on demand. */
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
 import type { Connection } from './connection.svelte.ts';
@@ -9,17 +9,17 @@ type Door = 'enter' | 'enterClass';
 interface Behind<Name extends Door> {
   readonly ask: () => Promise<Reply<Name>>;
   readonly entered: (answer: Extract<Answer<Name>, { ok: true }>) => void;
-  /** There is no place for this token, and waiting does not help. */
+  /** Called when the token is refused and a retry would not help. */
   readonly refused: (refusal: Refused) => void;
 }
 
-/** Before the next try, where the last one has brought nothing. */
+/** The delay before a retry. */
 const PAUSE_S = 1;
 /** Refusals after which waiting helps. */
 const PASSING: ReadonlySet<string> = new Set(['store-down', 'moved', 'too-fast']);
 
 export class Rejoin<Name extends Door> {
-  /** Asked, and not answered yet. */
+  /** True while a request is pending. */
   entering = false;
   readonly #connection: Connection;
   readonly #behind: Behind<Name>;
@@ -52,7 +52,7 @@ export class Rejoin<Name extends Door> {
     this.entering = false;
     if (this.#closed) return;
     if (reply.ok) this.#behind.entered(reply);
-    // Without a connection, coming online is what enters.
+    // When offline, no retry is scheduled. The page enters again when it comes online.
     else if (reply.code !== 'offline' && !PASSING.has(reply.code)) this.#behind.refused(reply);
     else if (this.#connection.status.state === 'online') this.soon(Number(reply.params['seconds'] ?? PAUSE_S));
   }

@@ -1,4 +1,4 @@
-/** Links to replays. A link stands behind the # of an address, which no browser sends to any server. */
+/** Replay links. The link is in the URL fragment (after #), which browsers do not send to servers. */
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { ShareAnswers, ShareRequests } from '../../shared/wire/shares.ts';
 import { BASE } from '../browser/base.ts';

@@ -8,7 +8,7 @@ const PAUSE_S = 2;
 /** Refusals after which waiting helps. */
 const PASSING: ReadonlySet<string> = new Set(['too-fast', 'too-many', 'store-down', 'moved']);
 
-/** Asks again, a few times, where waiting may help, or where what comes is not finished yet. */
+/** Retries a few times after a temporary refusal, or while the result is unfinished. */
 export async function withRetry<Reply extends { readonly ok: true } | Refusal>(
   ask: () => Promise<Reply>,
   unfinished: (reply: Reply) => boolean = () => false,

@@ -1,4 +1,4 @@
-/** What the connection needs of a socket, so that a test can replace it. */
+/** The socket interface that the connection uses, so that a test can replace the socket. */
 import type { Socket } from 'socket.io-client';
 import { BASE } from '../browser/base.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
@@ -11,14 +11,14 @@ interface OwnEvents {
   readonly connect_error: (error: Error) => void;
 }
 
-/** The frames that a page takes. */
+/** The frames that a page handles. */
 export type ServerFrames = Omit<ServerToClient, 'refused'>;
 
 export type SocketEvents = OwnEvents & ServerFrames;
 
 export interface ClientSocket {
   readonly connected: boolean;
-  /** It connects again by itself. */
+  /** True if the socket reconnects by itself. */
   readonly active: boolean;
   on: <Name extends keyof SocketEvents>(event: Name, listener: SocketEvents[Name]) => void;
   emit: <Name extends RequestName>(name: Name, request: Requests[Name], answer: Answered<Name>) => void;
@@ -26,21 +26,21 @@ export interface ClientSocket {
   disconnect: () => void;
 }
 
-/** Most pages show something before they need a line. */
+/** Loads the library lazily, because most pages show something before they need a socket. */
 const library = (): Promise<typeof import('socket.io-client')> => import('socket.io-client');
 
 /**
- * To the page's own origin, by whatever transport the way there lets through. A `brief` line is not worth a WebSocket:
- * it would be closed again while that is still being tried. Where there are many servers, those with the same `home` have the same one.
+ * Connects to the page's own origin, with any transport that works. A `brief` socket skips the WebSocket upgrade,
+ * because it would close before the upgrade finishes. In a cluster, sockets with the same `home` reach the same server.
  */
 export function connectSocket(home: string, brief = false): ClientSocket {
   let socket: Socket | null = null;
   let wanted = false;
-  /** What was to be heard before there was a socket. */
+  /** Listeners to attach once the socket exists. */
   const listening: ((line: Socket) => void)[] = [];
   const failing: ((error: Error) => void)[] = [];
 
-  /** While the library came, it may have been closed, or opened again. */
+  /** The socket may have been closed or opened again while the library was loading. */
   const isSettled = (): boolean => !wanted || socket !== null;
 
   async function connect(): Promise<void> {

@@ -1,4 +1,4 @@
-/** This browser's places in classes, as a student. */
+/** This browser's student credentials for classes. */
 import { credentialsIn } from './credentials.ts';
 
 export const classCredentials = credentialsIn('class');

@@ -10,7 +10,7 @@
   import { route } from '../browser/navigation.ts';
   import AssignmentStart from '../class/AssignmentStart.svelte';
 
-  /** What an assignment is, for whoever has its link; they need not be in the class. */
+  /** Describes an assignment to anyone who has its link. The visitor need not be in the class. */
   const code = $derived(codeFrom(String(route.params.code ?? '')));
   const number = $derived(Number(route.params.number ?? 0));
   const isAddress = $derived(code !== null && Number.isInteger(number) && number > 0);

@@ -16,7 +16,7 @@
     if (next !== null && next.token !== place?.token) place = next;
   }
 
-  /** Another link was opened here, or another tab has replaced it. */
+  /** Reads the credential again. Another link was opened here, or another tab has replaced the link. */
   function lookAgain(): void {
     if (code !== null) lead(arriveAt(code));
   }
@@ -25,13 +25,13 @@
     place = code === null ? null : arriveAt(code);
   });
 
-  /** Of a class with another code the address must say so, too. */
+  /** If the recovered class has a different code, the URL must change too. */
   async function recovered(next: Credential): Promise<void> {
     if (next.code === code) lead(next);
     else await goToDesk(next.code);
   }
 
-  /** Either the server has done what it was asked for and could not say so, or another tab has asked. */
+  /** The token is invalid. Either the server replaced it and the response was lost, or another tab replaced it. */
   function lost(): void {
     if (code !== null) lead(takeNext(code) ?? recallOwnClass(code));
   }

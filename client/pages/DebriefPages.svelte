@@ -6,17 +6,17 @@
   import Later from '../parts/Later.svelte';
 
   /**
-   * What somebody sees who may be led: the debrief while they follow one, else what they see anyway. Nobody is torn out of
-   * a game: there it is offered, and what lies under the debrief stays as it is, half written or not.
+   * Shows the debrief while the user follows one, and the normal page otherwise. A debrief never interrupts a game.
+   * During a game it is only offered. The hidden page keeps its state, including unfinished input.
    */
   interface Props {
     line: DebriefFollow;
     name: string;
-    /** A game is on where this one is; null while that is not known. */
+    /** True if the user's room is playing a game. Null while that is unknown. */
     playing: boolean | null;
-    /** Said where it is offered. */
+    /** The text of the offer to follow the debrief. */
     offered: () => string;
-    /** Is given the offer, to show it among what else there is to say. */
+    /** Receives the offer, to show it among the other notices. */
     children: Snippet<[Snippet]>;
   }
   let { line, name, playing, offered, children }: Props = $props();
@@ -39,7 +39,7 @@
     if (playing === true) joined = false;
   });
 
-  /** What was pressed is gone, or out of sight: whoever uses a keyboard goes on at the top of what is there now. */
+  /** When the view switches, scrolls to the top. Restores the focus if the focused button is gone or hidden. */
   let before = false;
   $effect(() => {
     if (before === follows) return;

@@ -11,7 +11,7 @@
 
   const ALL = RULES.map(({ id }) => id);
 
-  // The page comes after the address: its part that the address names is not found by the browser.
+  // The page renders after navigation, so the browser cannot scroll to the URL fragment itself.
   onMount(() => {
     const part = document.getElementById(location.hash.slice(1));
     part?.scrollIntoView({ block: 'start' });
@@ -71,7 +71,7 @@
   .name {
     font: 700 var(--text-3) / 1.3 var(--font-display);
   }
-  /* All of it on one sheet, to be handed out. */
+  /* Fits the whole glossary on one sheet, as a handout. */
   @media print {
     .glossary {
       display: block;

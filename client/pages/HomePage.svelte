@@ -1,5 +1,5 @@
 <script module lang="ts">
-  /** The code is still there for whoever has looked elsewhere. */
+  /** Keeps the typed code while the user visits other pages. */
   let typed = '';
 </script>
 
@@ -28,7 +28,7 @@
 
   type Way = 'play' | 'open';
 
-  /** Only then is the map seen, and the doors may be in sight. The styles have the same width. */
+  /** Only a wide page shows the map, and may have the entry cards in view. The CSS uses the same width. */
   const wide = new MediaQuery('min-width: 1241px', true);
 
   let name = $state(recallName());
@@ -54,7 +54,7 @@
   const play = (seat: Seat): Promise<void> =>
     go('play', () => playWithBots(name.trim() === '' ? m.home_player() : name, seat));
 
-  /** At once; where the server wants more, the form below says so. */
+  /** Opens a class at once. If the server refuses, scrolls to the form below. */
   async function teach(): Promise<void> {
     const reply = await openClass({ passphrase: '', password: '' });
     if (reply.ok) await goToDesk(reply.code);
@@ -74,7 +74,7 @@
     {#if wide.current}<Valley />{/if}
     <div class="pitch">
       <h1 id="pitch">{m.home_heading()}</h1>
-      <!-- Most who come have a code: from a wall or from a friend. -->
+      <!-- Most visitors have a code, from the wall or from a friend. -->
       {#if HAS_SERVER}<JoinForm bind:name bind:nameMissing bind:code />{/if}
       <StartHere {name} hasCode={code.trim() !== ''} />
       <Story />
@@ -167,14 +167,14 @@
     margin: 0 auto;
     padding: 1.35rem var(--s-5) var(--s-2);
   }
-  /* The foot of the page does not come into sight before they are made. */
+  /* Keeps the footer out of view until the entry cards are rendered. */
   .doors:not(:has(:global(li))) {
     min-height: 100vh;
   }
   .said {
     flex-basis: 100%;
   }
-  /* On a wide page the ways in lie on the hill, and the story is a band below the map. */
+  /* On a wide page the join form and the start controls lie over the hill. The story is a band below the map. */
   @media (min-width: 1241px) {
     .hero {
       display: grid;
@@ -216,7 +216,7 @@
       margin-bottom: 0;
     }
   }
-  /* Narrower, the hill with the first flag would come under the words. */
+  /* On a narrower page the text would cover the hill with the first flag. */
   @media (max-width: 1240px) {
     .hero > :global(.map) {
       display: none;

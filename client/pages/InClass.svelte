@@ -14,7 +14,7 @@
 
   let { place, onlost }: { place: Credential; onlost: () => void } = $props();
 
-  // Another place makes another component.
+  // A different credential creates a new component.
   const model = untrack(() => new ClassModel(new Connection(openSocket(place.code)), place));
   onDestroy(() => model.close());
 

@@ -26,16 +26,16 @@
 
   interface Props {
     place: Credential;
-    /** The class is led with another token from now on. */
+    /** Called when the instructor's token is replaced. */
     onplace: (place: Credential) => void;
-    /** This one opens nothing any more. */
+    /** Called when the token is no longer valid. */
     onlost: () => void;
   }
   let { place, onplace, onlost }: Props = $props();
 
   const uid = $props.id();
 
-  // Another place makes another component.
+  // A different credential creates a new component.
   const model = untrack(() => new ClassModel(new Connection(openSocket(place.code)), place));
   const requests = new DashboardRequests(model);
   const where = new DashboardAddress(untrack(() => place.code));
@@ -51,7 +51,7 @@
   const lost = $derived(trouble === 'removed' || trouble?.code === 'bad-token');
 
   const debrief = $derived(where.debrief);
-  /** With whom one goes through it. */
+  /** The debrief to present: the class's or one room's. */
   const line = $derived(ledIn(debrief?.room ?? null));
 
   function ledIn(room: string | null) {
@@ -80,12 +80,12 @@
     where.tab = tab;
   }
 
-  /** What belongs to the new step is to be seen, and a game of the last one no more. */
+  /** When the plan's step changes, shows the new step and stops presenting the previous step's game. */
   $effect.pre(() => {
     if (view === null || !first.follow(view.plan)) return;
-    // The address may not know yet of a debrief that has just begun.
+    // The URL may not yet show a debrief that has just begun.
     const wasPresenting = untrack(() => model.debrief.leading);
-    // The server ends it, too. But its beginning may still be on the way there.
+    // The server also ends the debrief, but the request that starts it may still be in flight.
     untrack(() => model.debrief.stop());
     if (wasPresenting || untrack(() => first.due || (debrief !== null && debrief.room === null))) showTab('now');
   });
@@ -166,7 +166,7 @@
                 <span>{m.desk_round({ round: view.round })}</span>
               </p>
             </div>
-            <!-- What a tab shows. -->
+            <!-- The content of the selected tab. -->
             <div
               class="panel stack-4 pad-4 no-outline"
               id="{uid}-panel"
@@ -266,10 +266,10 @@
     .desk {
       grid-template-columns: minmax(0, 1fr);
     }
-    /* The button that leads on lies over the foot of the page. */
+    /* The Next button covers the bottom of the page. */
     .board {
       --foot: 6.5rem;
-      /* At a question it says most. */
+      /* Its text is longest during a question. */
       padding-bottom: 12rem;
     }
   }

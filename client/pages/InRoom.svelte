@@ -17,7 +17,7 @@
 
   let { place, onlost }: { place: Credential; onlost: () => void } = $props();
 
-  // Another place makes another component.
+  // A different credential creates a new component.
   const model = untrack(() => new RoomModel(new Connection(openSocket(place.code)), place));
   onDestroy(() => model.close());
 
@@ -25,7 +25,7 @@
   const trouble = $derived(model.trouble);
   const view = $derived(model.view);
   const play = $derived(view?.phase === 'playing' ? model.play : null);
-  /** The game that a host leads through from here. */
+  /** The game whose debrief the host presents from this page. */
   const debrief = $derived(view?.you.host === true ? searchOf('debrief') : null);
 </script>
 

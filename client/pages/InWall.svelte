@@ -22,10 +22,10 @@
   import WallResult from '../dashboard/wall/WallResult.svelte';
   import WallSeats from '../dashboard/wall/WallSeats.svelte';
 
-  /** What a projector shows the class. It follows the desk, and has no controls. */
+  /** The projector view for the class. It follows the dashboard and has no controls. */
   let { place }: { place: Credential } = $props();
 
-  // Another place makes another component.
+  // A different credential creates a new component.
   const model = untrack(() => new ClassModel(new Connection(openSocket(place.code)), place));
   onDestroy(() => model.close());
 
@@ -64,14 +64,14 @@
     return view === null || game === undefined ? '' : roomWords(view, game.room);
   }
 
-  /** A debrief that the clicker leads ends with its step. */
+  /** A debrief led with the clicker ends when the plan's step changes. */
   const at = $derived(view?.plan.at);
   $effect(() => {
     void at;
     untrack(() => model.debrief.stop());
   });
 
-  /** The desk takes a moment to find the game worth showing. */
+  /** The dashboard needs a moment to find a game worth showing. */
   const FINDING_MS = 10_000;
   const isComing = $derived(
     cursor === null && (orders !== null || (view?.plan.elapsed ?? 0) + clock.now - seenAt < FINDING_MS),
@@ -82,7 +82,7 @@
     else if (command !== null && (scene !== 'question' || ask?.guesses.length === 0)) void model.teach(command);
   }
 
-  /** The buttons of a presenter's clicker: through the debrief first, then on in the plan. */
+  /** Handles a presenter's clicker. It steps through the debrief first, then through the plan. */
   function press(event: KeyboardEvent): void {
     if (event.repeat || view === null) return;
     if (event.key === 'PageUp') goBack(stepBack(view));

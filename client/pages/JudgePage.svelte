@@ -14,7 +14,7 @@
   import { judgeInWorker } from '../judge/judge-in-worker.ts';
 
   const judgedFiles = new JudgedFiles(judgeInWorker());
-  /** Made anew in each language, so that what was said last can be read again after a switch. */
+  /** A function, so that the last announcement is translated again after a language switch. */
   let say = $state.raw<() => string>(() => '');
   let verdicts = $state<HTMLElement>();
 
@@ -31,14 +31,14 @@
     await tick();
     const first = done[0];
     const heading = first && verdicts?.querySelector<HTMLElement>(`#case-${first.id}`);
-    // Who has moved on meanwhile is not called back.
+    // Moves the focus only if the user has not moved it in the meantime.
     if (heading && (document.activeElement === asker || document.activeElement === document.body)) {
       heading.focus({ preventScroll: true });
       heading.closest('article')?.scrollIntoView({ block: 'start' });
     }
   }
 
-  /** Whoever worked by keyboard goes on where the card was: at the next one, or at the heading. */
+  /** Removes a card. The focus moves to the next card, or to the heading. */
   async function putAway({ id, name }: Case): Promise<void> {
     const place = judgedFiles.cases.findIndex((one) => one.id === id);
     judgedFiles.putAway(id);
@@ -48,7 +48,7 @@
     verdicts?.querySelector<HTMLElement>(next ? `#case-${next.id}` : '#verdicts-heading')?.focus();
   }
 
-  /** What is replayed is kept first, as everything that is. */
+  /** Stores the record in the library first, as for every replay. */
   async function replay(one: Case): Promise<void> {
     if (one.finding.state === 'judged') await goToReplay(await keeperOf(library)(one, one.finding));
   }
@@ -112,7 +112,7 @@
     position: absolute;
     inset: 0 0 auto;
     width: 100%;
-    /* Of one height, however long the slip grows: the map must not slide under the words. */
+    /* The height is fixed, however tall the drop zone grows. The map must not shift under the text. */
     height: 37.5rem;
     border-bottom: 1px solid var(--edge);
   }
@@ -145,7 +145,7 @@
     font-size: var(--text-3);
     line-height: var(--leading);
   }
-  /* Narrower, the hill with the first flag would come under the words. */
+  /* On a narrower page the text would cover the hill with the first flag. */
   @media (max-width: 1240px) {
     .hero {
       display: block;

@@ -7,18 +7,18 @@
   import LeadReplay from '../replay/debrief/LeadReplay.svelte';
   import OpenDebrief from '../replay/debrief/OpenDebrief.svelte';
 
-  /** The page of whoever leads. Leaving it is the end of the debrief; loading it again is not. */
+  /** The presenter's page of a debrief. Leaving the page ends the debrief. Reloading it does not. */
   interface Props {
     line: DebriefFollow;
-    /** The game, by its id. */
+    /** The game's id. */
     session: string;
-    /** What it is called. */
+    /** The game's display name. */
     name: string;
     onleave: () => void;
   }
   let { line, session, name, onleave }: Props = $props();
 
-  /** A page that was loaded again goes on; one that another page has relieved goes along with that one. */
+  /** A reloaded page resumes presenting. If another page has taken over, this page follows it. */
   let resumed = $state(false);
   const leads = $derived(resumed && line.cursor?.session === session);
   $effect(() => {
@@ -34,7 +34,7 @@
   }
 </script>
 
-<!-- Not each move, but that it goes on or does not. -->
+<!-- Tells screen readers whether the debrief is running. It does not announce each step. -->
 <p class="hidden" role="status">{leads ? m.debrief_you_lead({ name }) : ''}</p>
 {#if leads}
   {@const { follow, wander } = line.followers}

@@ -58,7 +58,7 @@
 </Page>
 
 <style>
-  /* In sight, however long the story is. */
+  /* Stays in view, however long the story is. */
   .start {
     position: sticky;
     bottom: 0;

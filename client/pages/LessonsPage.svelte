@@ -52,7 +52,7 @@
               <span class="eyebrow">{stepWords(lesson.id)}</span>
               <a href="/lessons/{lesson.id}"><Said text={lesson.title} /></a>
             </h2>
-            <!-- Before, it would give the answer away. -->
+            <!-- Before the lesson is done, this text would reveal the answer. -->
             {#if isDone}<p class="muted"><Said text={lesson.idea} /></p>{/if}
             <p class="facts muted line-0">
               {#if lesson === next}<span class="chip here">{m.lessons_next()}</span>{/if}
@@ -139,7 +139,7 @@
     display: block;
     font-size: var(--text-1);
   }
-  /* The whole rung leads to its lesson. */
+  /* The whole list item is a link to its lesson. */
   a[href*='/lessons/'] {
     color: var(--ink);
   }

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  /** An example is kept by its name alone: its title is said in the reader's language. */
+  /** An example is stored under its bare name. Its title is shown in the reader's language. */
   function unnamed({ name, content }: JudgedFile): JudgedFile {
     return { name: name.replace(/\.jsonl$/, ''), content };
   }
@@ -27,7 +27,7 @@
 
   const intake = new JudgedFiles(judgeInWorker());
 
-  /** Null until they are read. */
+  /** Null until they are loaded. */
   let cards = $state.raw<readonly SessionSummary[] | null>(null);
   let trouble = $state.raw(library.trouble());
   let filter = $state<Filter>({ ...NO_FILTER });
@@ -52,7 +52,7 @@
     if (submissions.length === 0) return;
     const [only] = await intake.submit(submissions, keeperOf(library, origin));
     await load();
-    // One that was asked for by its name is what somebody wants to see.
+    // The user picked this example to watch it, so open its replay.
     const kept = only?.finding.state === 'judged' ? only.finding.kept : undefined;
     if (origin === 'example' && kept !== undefined) await goToReplay(kept);
   }
@@ -89,7 +89,7 @@
   }
 </script>
 
-<!-- Another tab may have kept or deleted something meanwhile. -->
+<!-- Another tab may have stored or deleted a session. -->
 <svelte:window onfocus={() => void load()} />
 
 <Page title={m.library_title()}>

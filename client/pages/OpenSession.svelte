@@ -20,14 +20,14 @@
   import Soon from '../parts/Soon.svelte';
 
   interface Props {
-    /** Under which the library keeps it; null where it does not. */
+    /** The session's id in the library. Null if it is not stored there. */
     id: string | null;
     session: Session;
     name: string;
-    /** Beside the choice of perspective. */
+    /** Shown beside the choice of perspective. */
     beside?: Snippet;
   }
-  /** One session on a page of its own; its address leads back to where it stands. */
+  /** One session on its own page. The URL stores the current position. */
   let { id, session, name, beside }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
@@ -53,7 +53,7 @@
     as = place.as;
   }
 
-  // A link to a moment leads to where it can be seen.
+  // If the link points to an event, scrolls that event into view.
   onMount(() => (head.seq > 0 ? inOwnFrame(() => void showCursor()) : undefined));
   $effect(() => () => head.pause());
 </script>
@@ -116,7 +116,7 @@
     min-width: 0;
     white-space: nowrap;
   }
-  /* A long name is cut, and stands whole in the heading. */
+  /* A long name is truncated. The heading has the full name. */
   b {
     min-width: 0;
     overflow: hidden;

@@ -64,7 +64,7 @@
   }
 </script>
 
-<!-- Another tab may have changed something meanwhile. -->
+<!-- Another tab may have changed the lessons. -->
 <svelte:window onfocus={() => own.look()} />
 
 <Page title={m.own_lessons_title()}>

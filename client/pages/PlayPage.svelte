@@ -11,7 +11,7 @@
   const beside = $derived(view.you.role === 'partner');
   makeReadOnly(() => beside);
 
-  /** Milliseconds of game time for the last orders, where this player's own one is given. */
+  /** Milliseconds of game time for the last orders, if this player has already given an order. */
   const SOON = 8000;
 
   function dawn(): void {

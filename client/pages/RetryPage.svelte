@@ -9,14 +9,14 @@
   import type { Task } from '../replay/retry/retry-session.svelte.ts';
   import { tasksIn } from '../replay/retry/tasks.ts';
 
-  /** Mistakes of one session; without an id, of every game that this browser played. */
+  /** The mistakes of one session. Without an id, the mistakes of every game played in this browser. */
   const id = $derived(route.params.id);
   const title = $derived(id === undefined ? m.retry_practise() : m.retry_title());
   const found = $derived(id === undefined ? gather() : tasksOf(id, searchOf('as') ?? ''));
 
   let rule = $state<RuleId | 'any'>('any');
 
-  /** `as`: in a whole record, from whose perspective. */
+  /** `as`: the perspective to use in a full record. */
   async function tasksOf(session: string, as: string): Promise<readonly Task[] | null> {
     const kept = await library.find(session);
     return kept === null ? null : tasksIn(session, kept.body, as);

@@ -14,7 +14,7 @@
   interface Props {
     model: RoomModel;
     height: number;
-    /** What there is to say besides. */
+    /** Additional notices. */
     children?: Snippet | undefined;
   }
   let { model, height = $bindable(), children }: Props = $props();
@@ -23,7 +23,7 @@
   const playing = $derived(view?.phase === 'playing');
   const game = new Ticking(() => model.now());
 
-  /** A bot acts for the seat of whoever reads this. */
+  /** The user's own seat, if a bot is acting for it. */
   const keptSeat = $derived(
     view?.you.role === 'player'
       ? (view.seats.find(({ seat, bot }) => bot && seat === view.you.seat)?.seat ?? null)
@@ -38,7 +38,7 @@
   {#if playing && view?.game?.running === false}
     <Notice icon="pause">{m.room_paused()}</Notice>
   {/if}
-  <!-- A player's own table says it. -->
+  <!-- A player's own table already shows this countdown. -->
   {#if playing && untilDawn !== null && model.play === null}
     <Notice icon="dawn" kind="dawn">
       {m.room_dawn()} <b class="bold" aria-hidden="true">{m.room_seconds({ seconds: untilDawn })}</b>

@@ -13,18 +13,18 @@
   import PlayPage from './PlayPage.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
 
-  /** What a room that one is in shows: before, during and after a game. Another room makes another component. */
+  /** The pages of a joined room: before, during and after a game. A different room creates a new component. */
   interface Props {
     model: RoomModel;
     notices?: Snippet;
-    /** Of the room in its class. */
+    /** The room's number in its class. */
     number?: number | null;
-    /** Its class plays another game. */
+    /** True if the room's class will play another game. */
     more?: boolean;
   }
   let { model, notices, number = null, more = true }: Props = $props();
 
-  /** The table has all that it needs. */
+  /** After this delay the table has loaded all that it needs. */
   const SETTLED_MS = 5000;
 
   let height = $state(0);
@@ -54,7 +54,7 @@
       : '',
   );
 
-  /** The network may be gone by the end of the game. */
+  /** Preloads the verdict page during the game, because the network may be down at the end. */
   const playing = $derived(model.view?.phase === 'playing');
   $effect(() => {
     if (!playing) return undefined;
@@ -62,7 +62,7 @@
     return () => clearTimeout(soon);
   });
 
-  /** The game begins, or is over: whoever pressed a button that is gone goes on at the top of what is there now. */
+  /** When a game starts or ends, scrolls to the top. Restores the focus if the focused button is gone. */
   let phase: string | null = null;
   $effect(() => {
     const before = phase;
@@ -75,7 +75,7 @@
   });
 </script>
 
-<!-- Who looks elsewhere on the page hears what came of it. -->
+<!-- Announces the verdict to screen readers, wherever the focus is. -->
 <p class="hidden" role="status">{said}</p>
 <RoomNotices {model} bind:height children={notices} />
 {#if model.view === null}

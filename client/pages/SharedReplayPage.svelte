@@ -8,7 +8,7 @@
   import { openBody } from '../replay/open-session.ts';
   import { dayWords, troubleOf } from '../library/share/share-words.ts';
 
-  /** A replay that somebody has shared: behind the # stands what opens it. */
+  /** A shared replay. The URL fragment (after the #) holds the data needed to open it. */
   let found = $state.raw(open());
 
   async function open() {
@@ -28,7 +28,7 @@
   }
 </script>
 
-<!-- Another link in the same tab. -->
+<!-- The user may open another link in the same tab. -->
 <svelte:window onhashchange={again} />
 
 {#await found}

@@ -7,7 +7,7 @@
   import SeatBoard from '../room/SeatBoard.svelte';
   import WatcherList from '../room/WatcherList.svelte';
 
-  /** From the hills: that a game is on, and who plays it. */
+  /** The spectator's view. It shows only that a game is running, and who plays. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 </script>
 

@@ -22,7 +22,7 @@
   const room = $derived(view.place === null ? undefined : model.rooms.get(view.place.room));
   const asked = $derived(view.ask?.on === true && !view.ask.closed);
   const acts = $derived(room?.pending.some(({ kind }) => kind === 'act') === true);
-  /** The sheet of a question says itself why an answer was not taken. */
+  /** While a question is open, its sheet shows why an answer was refused. */
   const refusal = $derived(asked ? null : model.refusal);
 
   $effect(() => {
@@ -42,18 +42,20 @@
   });
 
   const placeIn = ({ place }: StudentView): string => `${place?.room} ${place?.seat}`;
-  /** Where this student was when the page opened. */
+  /** This student's room and seat when the page opened. */
   const first = untrack(() => placeIn(view));
   const seatIn = $derived(`${room?.play?.header.id} ${room?.play?.seat}`);
   const kept = untrack(() => `new-seat/${view.code}`);
-  /** The game and seat that this student has taken over, or knows by now: a page that is loaded again goes on from it. */
+  /** The game and seat that this student has taken over or already knows. It survives a reload. */
   let told = $state(tabMemory.recall(kept));
   function tell(what: 'taken' | 'known'): void {
     told = `${what} ${seatIn}`;
     tabMemory.remember(kept, told);
   }
 
-  /** Where this student has not played yet; null once they have acted there. `taken`: somebody else has. */
+  /**
+   * A seat that is new to this student. Null once they have acted in it. `taken`: another player acted in it before.
+   */
   const newSeat = $derived.by(() => {
     const play = room?.play ?? null;
     if (play === null || acts || told === `known ${seatIn}` || room?.view?.phase !== 'playing') return null;
@@ -68,14 +70,14 @@
     else if (newSeat?.taken === true) tell('taken');
   });
 
-  /** The debrief of the whole class goes before that of the room. */
+  /** The class's debrief takes priority over the room's. */
   const line = $derived(model.debrief.cursor === null && room !== undefined ? room.debrief : model.debrief);
-  /** Unknown while the room is being entered. */
+  /** Null while the room is being entered. */
   const playing = $derived(
     room === undefined || room.trouble !== null ? false : room.view === null ? null : room.view.phase === 'playing',
   );
 
-  /** Whoever pressed a button that is gone with the old place goes on at the top of what is there now. */
+  /** When the student changes rooms, scrolls to the top. Restores the focus if the focused button is gone. */
   let before: string | null = null;
   $effect(() => {
     const now = view.place?.room ?? '';
@@ -92,7 +94,7 @@
 {#snippet said(offer: Snippet)}
   {#if newSeat !== null}<NewSeat {...newSeat} onclose={() => tell('known')} />{/if}
   {@render offer()}
-  <!-- It was about a game that is on. -->
+  <!-- A nudge applies only to a running game. -->
   {#if room?.view?.phase !== 'over'}
     {#key room?.view?.game?.session}<NudgeNotice nudges={model.nudges} done={asked || acts} />{/key}
   {/if}

@@ -25,18 +25,18 @@
   import WatcherList from '../room/WatcherList.svelte';
   import { QUADRANTS } from '../words/quadrants.ts';
 
-  /** First the game as a film, and what decided it; then what to do next. All else is a fold away. */
+  /** Shows the game as a film, the reason for its outcome, and the next action. The rest is in collapsible sections. */
   let { model, view, more = true }: { model: RoomModel; view: RoomView; more?: boolean } = $props();
 
   const verdict = $derived(model.verdict?.verdict ?? null);
   const lesson = $derived(lessonPlayed(view));
   const seat = $derived(model.play?.seat ?? null);
 
-  /** Of the record; null where this player may not have it. Undefined while it is on its way. */
+  /** The record's index. Null if this player may not have the record. Undefined while it loads. */
   let fetched = $state.raw<SessionIndex | null>();
   const index = $derived(view.record ? fetched : null);
 
-  // It may be released later than the game is over.
+  // The record may be released some time after the game ends.
   const released = $derived(view.record);
   $effect(() => {
     if (released) void untrack(fetch);
@@ -146,7 +146,7 @@
     .film {
       display: none;
     }
-    /* What is folded away is on paper all the same. */
+    /* Collapsed sections are printed too. */
     .page-body :global(details::details-content) {
       content-visibility: visible;
       block-size: auto;

@@ -1,14 +1,14 @@
-/** What whoever stays on the first pages needs next: a lesson, or a room with others. */
+/** Prefetches the code that a visitor of the first pages needs next: a lesson, or a multiplayer room. */
 import { HAS_SERVER } from '../browser/base.ts';
 import { readyRoom } from '../browser/navigation.ts';
 import { readyAlone } from '../net/alone-worker-socket.ts';
 
-/** Many are elsewhere by then, and need nothing of it. */
+/** Many visitors have left by this time, and need no prefetch. */
 const STAYS_MS = 3000;
 
 let waiting: ReturnType<typeof setTimeout> | undefined;
 
-/** Then there is nothing to wait for. Whoever shows a part says that it is missing. */
+/** Loads the code early, to avoid a wait later. Failures are ignored: the component that shows a part reports them. */
 async function fetchAll(): Promise<void> {
   readyAlone();
   readyRoom();
@@ -16,7 +16,7 @@ async function fetchAll(): Promise<void> {
   await Promise.allSettled([import('../../shared/lessons/ladder.ts'), ...line]);
 }
 
-/** The home page names the files that a game needs. They come while the page is made, and are not read yet. */
+/** Prefetches the game files that the home page lists. They download while the page renders, and do not run yet. */
 export function fetchFiles(): void {
   for (const { content } of document.querySelectorAll<HTMLMetaElement>('meta[name="soon"]')) {
     document.head.append(Object.assign(document.createElement('link'), { rel: 'prefetch', href: content }));

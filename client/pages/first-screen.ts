@@ -1,4 +1,4 @@
-/** What tools/first-screen.ts needs of the page, in one module: each of these holds on to the others. */
+/** Exports what tools/first-screen.ts needs from the page. It is one module because these exports share state. */
 export { render } from 'svelte/server';
 export { default as HomePage } from './HomePage.svelte';
 export { SYMBOLS } from '../parts/symbols.ts';

@@ -2,7 +2,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { chooseHost } from '../net/invite-address.ts';
 
-  /** In which of the networks of this machine the others are: its owner knows. Nothing where there is no choice. */
+  /** Lets the user choose the address of this machine that the others can reach. Hidden if there is no choice. */
   let { hosts, host = $bindable() }: { hosts: readonly string[]; host: string } = $props();
 
   const uid = $props.id();

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import Icon from './Icon.svelte';
 
-  /** What is right now. */
+  /** Shows the correct action for this moment. */
   let { heading, children }: { heading: string; children: Snippet } = $props();
 
   const uid = $props.id();

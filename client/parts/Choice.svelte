@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ChoiceOption } from './choice-option.ts';
 
-  /** `inline`: in one row with other things, where there is no room for what it is about. */
+  /** `inline`: shares a row with other elements, so there is no room for the legend. */
   let {
     legend,
     options,

@@ -4,7 +4,7 @@
   import { formatCode } from '../net/credentials.ts';
   import Icon from './Icon.svelte';
 
-  /** In the bar: where one is, and whether the server is there. `crowded`: where space is short, the code gives way. */
+  /** Shows the code and the connection status in the header bar. `crowded`: hides the code on a narrow screen. */
   let { code, status, crowded = false }: { code: string; status: Status; crowded?: boolean } = $props();
 
   const online = $derived(status.state === 'online');
@@ -44,7 +44,7 @@
       clip-path: inset(50%);
     }
   }
-  /* What is below names it as well. */
+  /* The content below also shows the code. */
   @media (max-width: 420px) {
     .crowded {
       display: none;

@@ -4,14 +4,14 @@
 
   interface Props {
     title: string;
-    /** What its closing button is called. */
+    /** The label of the close button. */
     close: string;
     onclose: () => void;
-    /** On a phone it is drawn out from below. */
+    /** On a phone, the dialog is a bottom sheet. */
     low?: boolean;
     children: Snippet;
   }
-  /** Over the page, as long as it is there. */
+  /** A modal dialog. It opens when it is mounted. */
   let { title, close, onclose, low = false, children }: Props = $props();
 
   const uid = $props.id();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { goToOffered } from './event-target.ts';
 
-  /** Words that name an event. */
+  /** Text that refers to an event. */
   let { seq, words }: { seq: number; words: string } = $props();
 
   const goTo = goToOffered();

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** A card that is closed until it is asked for. What is in it is made only then, and each time anew, or `kept`. */
+  /** A collapsible card. Its content is created each time it opens. With `kept`, the content always exists. */
   interface Props {
     heading: string;
-    /** Beside the heading, whether it is open or not. */
+    /** Text beside the heading, shown both open and closed. */
     beside?: string;
     open?: boolean;
     kept?: boolean;

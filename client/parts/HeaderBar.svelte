@@ -6,7 +6,7 @@
   import Emblem from './Emblem.svelte';
   import Icon from './Icon.svelte';
 
-  /** `seat`: who sits at the table below; then all else is in a menu. */
+  /** `seat`: shows the player's seat at the table below. With it, all other items move into a menu. */
   let { bar, seat }: { bar?: Snippet | undefined; seat?: Snippet | undefined } = $props();
 
   const uid = $props.id();
@@ -85,7 +85,7 @@
     right: var(--s-2);
     padding: var(--s-2) var(--s-3);
   }
-  /* The paper of the far hill: no line under it. */
+  /* No bottom border: the header blends into the far hill, which has the paper colour. */
   .seated {
     min-height: 3.25rem;
     padding: 0 0.25rem 0 1rem;
@@ -134,7 +134,7 @@
       padding: 0 var(--s-2) 0 var(--s-4);
     }
   }
-  /* The emblems are the name where there is room for nothing else; it is still heard. */
+  /* On a narrow page the emblems replace the name. Screen readers still read the name. */
   @media (max-width: 700px) {
     .filled .name {
       position: absolute;
@@ -149,7 +149,7 @@
     .filled .bar {
       padding-left: var(--s-2);
     }
-    /* A switch of the wall is too wide to stand beside anything. */
+    /* In projector mode, a switch is too wide to share a row. */
     :global([data-projector]) .filled {
       flex-wrap: wrap;
     }

@@ -2,10 +2,10 @@
   import { tick, untrack, type Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
 
-  /** What is fetched when it is first shown: most who open a page never see it. */
+  /** Loads a component when it is first shown. Most visitors of a page never see it. */
   interface Props {
     part: () => Promise<{ readonly default: Part }>;
-    /** It is shown now. */
+    /** Called once the component is shown. */
     oncome?: () => void;
     children: Snippet<[Part]>;
   }
@@ -14,7 +14,7 @@
   let asked = $state.raw(untrack(() => part()));
 
   $effect(() => {
-    // Where it does not come, the page says so below.
+    // If loading fails, the markup below reports it.
     Promise.resolve(asked)
       .then(tick)
       .then(oncome, () => undefined);

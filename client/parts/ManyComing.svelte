@@ -2,7 +2,10 @@
   import { m } from '../i18n/generated/messages.js';
   import { Ticking } from './ticking.svelte.ts';
 
-  /** Many come in at once: nothing has to be pressed. `again`: when the page asks again, by performance.now(). */
+  /**
+   * Tells the user that many people are joining, and that the page retries by itself.
+   * `again`: the time of the next retry, by performance.now().
+   */
   let { again }: { again: number } = $props();
 
   const clock = new Ticking(() => performance.now());

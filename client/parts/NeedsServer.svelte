@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
 
-  /** Where plain files are served: how to get what cannot be done here. */
+  /** Shown on the static site. It explains how to start a server for the features that need one. */
 </script>
 
 <div class="stack-2">

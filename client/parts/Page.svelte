@@ -4,13 +4,13 @@
   import HeaderBar from './HeaderBar.svelte';
 
   interface Props {
-    /** Of the page, without the name of the game. */
+    /** The page's title, without the name of the game. */
     title: string;
-    /** What stands in the bar between the name and the settings. */
+    /** The header bar's content between the game's name and the settings. */
     bar?: Snippet;
-    /** Who sits at the table that the page shows. */
+    /** Shows the player's seat at the table on this page. */
     seat?: Snippet | undefined;
-    /** A table that is played at wants the whole height. */
+    /** False during play, because the table needs the full height. */
     footer?: boolean;
     children: Snippet;
   }

@@ -5,7 +5,7 @@
   interface Props {
     heading: string;
     words: string;
-    /** What else can be done here than going home. */
+    /** Other actions, besides the link to the home page. */
     children?: Snippet;
   }
   let { heading, words, children }: Props = $props();

@@ -2,7 +2,7 @@
   import type { RuleId, Severity } from '../../shared/paxos/rules.ts';
   import { m } from '../i18n/generated/messages.js';
 
-  /** Filled for what can break agreement, an outline for the rest. */
+  /** Filled for a violation that can break agreement, outlined for the others. */
   let { rule, severity }: { rule: RuleId; severity: Severity } = $props();
 </script>
 

@@ -2,7 +2,7 @@
   import { onMount, type Snippet } from 'svelte';
   import { inOwnFrame } from '../browser/frame-queue.ts';
 
-  /** Made a moment after what is looked at first: a slow phone answers in between. `now`: it is in sight. */
+  /** Renders its content in a later frame, so a slow phone stays responsive. `now`: it is in view, render at once. */
   let { now = false, children }: { now?: boolean; children: Snippet } = $props();
 
   let due = $state(false);

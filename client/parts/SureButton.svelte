@@ -1,15 +1,15 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** What cannot be undone is done when it is pressed a second time; the button says so meanwhile. */
+  /** A button for irreversible actions. The first press asks for confirmation. The second press runs the action. */
   interface Props {
-    /** What is heard, where the words on it are not enough. */
+    /** The label for screen readers, if the visible text is not enough. */
     label?: string;
-    /** What it says once it was pressed, and is to be pressed again. */
+    /** The text shown while the button waits for confirmation. */
     sure: string;
-    /** What is heard then, where that is not enough either. */
+    /** The label for screen readers during confirmation, if `sure` is not enough. */
     sureLabel?: string;
-    /** Before it is pressed there is only a picture on it. */
+    /** The button shows only an icon before the first press. */
     icon?: boolean;
     disabled?: boolean;
     describedby?: string;
@@ -31,7 +31,7 @@
   aria-describedby={describedby}
   aria-disabled={disabled}
   onclick={({ detail }) => {
-    // A double click is one answer, not two.
+    // A double click counts as one press.
     if (detail > 1 || disabled) return;
     if (asked) onsure();
     asked = !asked;

@@ -5,9 +5,9 @@
     id: string;
     label: string;
     value: string;
-    /** What is wrong with it, in words; null while nothing is. */
+    /** The error message. Null if there is no error. */
     error?: string | null;
-    /** The id of what speaks of it elsewhere on the page. */
+    /** The id of another element that describes this field. */
     note?: string | null;
   }
   let { id, label, value = $bindable(), error = null, note = null, ...rest }: Props = $props();

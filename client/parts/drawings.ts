@@ -2,7 +2,7 @@
 
 export interface Drawing {
   readonly line?: string;
-  /** Filled, too. */
+  /** A path that is also filled. */
   readonly solid?: string;
   /** A line that is wider than the others. */
   readonly thick?: { readonly width: number; readonly path: string };
@@ -80,7 +80,7 @@ export type IconName = keyof typeof ICONS;
 
 interface EmblemDrawing {
   readonly shape: string;
-  /** Where its number stands, and how large. */
+  /** The position and size of the army's number. */
   readonly x?: number;
   readonly y: number;
   readonly size: number;
@@ -118,5 +118,5 @@ export const EMBLEMS: readonly EmblemDrawing[] = [
   },
 ];
 
-/** Of every army that has no drawing of its own. */
+/** The emblem of every army that has no drawing of its own. */
 export const SHIELD: EmblemDrawing = { shape: 'M3 2.5h18v10.5c0 5-4 8.5-9 10.5c-5-2-9-5.5-9-10.5z', y: 16, size: 11.5 };

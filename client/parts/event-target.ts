@@ -1,4 +1,4 @@
-/** Where events can be shown, whatever names one leads there; elsewhere it is plain words. */
+/** Context key for the function that jumps to an event. Without that context, an event reference is plain text. */
 import { getContext, setContext } from 'svelte';
 
 const KEY = Symbol('go to an event');

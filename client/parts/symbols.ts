@@ -1,4 +1,7 @@
-/** Drawn once, used everywhere by <use href="#…">. As one text: that takes a browser a tenth of the time. */
+/**
+ * SVG symbols, defined once and used by <use href="#…">. They are one string, which takes a browser a tenth of the
+ * time.
+ */
 import { armiesOf, MAX_ARMIES } from '../../shared/paxos/seats.ts';
 import { EMBLEMS, ICONS, SHIELD, type Drawing } from './drawings.ts';
 
@@ -8,7 +11,7 @@ const SEAL =
 const symbol = (id: string, size: number, drawn: string): string =>
   `<symbol id="${id}" viewBox="0 0 ${size} ${size}">${drawn}</symbol>`;
 
-/** They carry their army's number, so that colour is never alone. */
+/** Emblems show their army's number, so colour is never the only cue. */
 function emblem(army: number, index: number): string {
   const { shape, x = 12, y, size } = EMBLEMS[index] ?? SHIELD;
   const number = `<text class="emblem-number${x === 12 ? '' : ' outside'}" x="${x}" y="${y}" font-size="${size}">${army}</text>`;

@@ -1,4 +1,4 @@
-/** A reading that is taken again four times a second, for as long as the component that made it is on the page. */
+/** A value that is read again four times a second, while the component that created it is mounted. */
 export class Ticking {
   now = $state(0);
 

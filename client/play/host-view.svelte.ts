@@ -1,11 +1,11 @@
-/** What a host without a seat sees of the game: everything. */
+/** The game view of a host without a seat. It shows everything. */
 import type { GameEvent } from '../../shared/game/events.ts';
 import type { PlayerHeader } from '../../shared/game/header.ts';
 import { newWatchedGame, watchEvent, type WatchedGame } from '../../shared/diagram/watched-game.ts';
 
 export class HostView {
   readonly #game: WatchedGame;
-  /** The fold is advanced in place: it is read through here each time, and kept nowhere else. */
+  /** Makes reads reactive. The fold changes in place, so always read it through the getter and keep no reference. */
   #step = $state(0);
 
   constructor(header: PlayerHeader) {

@@ -1,4 +1,4 @@
-/** This place's own log of one game, folded as far as it is held. Another place, or another game, has a log of its own. */
+/** This member's own log of one game, folded as far as received. Each seat, role and game has its own log. */
 import type { GameEvent } from '../../shared/game/events.ts';
 import type { PlayerEvent, RedEvent } from '../../shared/game/redact.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
@@ -16,7 +16,9 @@ export class OwnLog {
   readonly red: RedGame | null;
   /** Game time at which the last orders close; null until they are called for. */
   ends = $state.raw<number | null>(null);
-  /** What a player's page was sent, event for event: to be kept once the game is over. A partner's is the player's. */
+  /**
+   * All events sent to a player's page, to be saved when the game is over. Null for a partner: the log is the player's.
+   */
   readonly kept: PlayerEvent[] | null;
   /** How many events are held. */
   have = 0;
@@ -31,18 +33,18 @@ export class OwnLog {
     this.red = you.role === 'red' ? new RedGame() : null;
   }
 
-  /** The whole of it, once there is no more to come; null before, and for whoever did not play. */
+  /** The complete log of a finished game. Null before the end, and for a member who did not play. */
   get finished(): PlayerLog | null {
     const { play, kept, ended } = this;
     return ended && play !== null && kept !== null ? { header: play.header, seat: play.seat, events: kept } : null;
   }
 
-  /** Whoever changes seats for the next game still sees the last one from the old seat. */
+  /** A member who changes seats for the next game still sees the last game from the old seat. */
   isOf({ session }: GameView, you: You): boolean {
     return session === this.session && (this.ended || placeOf(you) === this.#place);
   }
 
-  /** False where the frame does not follow what is held; then the room has to be entered again. */
+  /** Returns false if the frame does not continue the received events. The caller must then enter the room again. */
   take({ session, from, events }: LogFrame): boolean {
     if (this.ended) return true;
     if (session !== this.session || from > this.have) return false;

@@ -1,4 +1,4 @@
-/** What a notebook says, and said before: a changed entry is struck out, never replaced. */
+/** A notebook's current and earlier entries. A changed entry is struck out, never replaced. */
 import type { Notebook } from '../../shared/paxos/notebook.ts';
 
 export interface Column {
@@ -19,12 +19,12 @@ export const BLANK_NOTEBOOK_HISTORY: NotebookHistory = { promised: BLANK, accept
 /** How many struck-out entries there is room for. */
 const SHOWN = 2;
 
-/** `notebooks` as they stood, one after the other. */
+/** `notebooks` are the successive states of one notebook. */
 export function notebookHistory(notebooks: readonly Notebook[]): NotebookHistory {
   return notebooks.reduce(withPage, BLANK_NOTEBOOK_HISTORY);
 }
 
-/** What the columns look like once the notebook says this. */
+/** The columns after the notebook changes to this state. */
 export function withPage({ promised, accepted }: NotebookHistory, notebook: Notebook): NotebookHistory {
   return {
     promised: withEntry(promised, notebook.promised === 0 ? '' : String(notebook.promised)),

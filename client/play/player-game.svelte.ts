@@ -8,34 +8,36 @@ import type { RuleId } from '../../shared/paxos/rules.ts';
 import type { Seat } from '../../shared/paxos/seats.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 
-/** Where a player's acts go. Resolves once the act is in the log, or with why it is not. */
+/** Sends a player's command. Resolves to null once it is in the log, or to the refusal. */
 export type SendCommand = (command: PlayerCommand) => Promise<Refused | null>;
 
-/** What a player's table shows, be it the game that is on or one that is replayed. */
+/** The data for a player's table, in a live or a replayed game. */
 export interface PlayerGame {
   readonly header: PlayerHeader;
   readonly seat: Seat;
-  /** Advanced in place; whoever reads it here is told of each step. */
+  /** Updated in place. Reading it through this property is reactive. */
   readonly view: PlayerView;
-  /** A general's notebook after each act, oldest first: what was changed is struck out, not gone. */
+  /** A general's notebook after each act, oldest first. Changed entries are shown struck out, not removed. */
   readonly notebooks: readonly Notebook[];
-  /** Told of each act that the player is about to seal, before the referee has looked at it. */
+  /** Called with each act that the player is about to seal, before the referee checks it. */
   readonly tried?: ((command: PlayerCommand) => void) | undefined;
-  /** Told of the rule by which the referee objects to an act; null once one is in the log without that. */
+  /**
+   * Called with the rule when the referee objects to an act. Called with null once an act is logged without objection.
+   */
   readonly objected?: ((rule: RuleId | null) => void) | undefined;
-  /** How many letters lie unopened on the table, for whoever is not part of it. */
+  /** The number of unopened letters on the table, for code outside the table. */
   unopened?: number;
 }
 
-/** A game that is replayed is only looked at: nothing can be written or sent, and no draft of it is touched. */
+/** A replayed game is read-only. Nothing can be written or sent, and its drafts stay unchanged. */
 export interface Past {
-  /** The letter that the replay stands at, to be laid open. */
+  /** The letter at the replay's current position. It is shown open. */
   readonly letter: string | null;
-  /** From here one may act again, and nothing of it is remembered or sent. */
+  /** The player may act again from this point. These acts are not saved or sent. */
   readonly retried?: boolean;
 }
 
-/** Of the game that is on. */
+/** One player's state of the running game. */
 export class LivePlayerGame implements PlayerGame {
   readonly header: PlayerHeader;
   readonly seat: Seat;

@@ -4,7 +4,7 @@ import { followRedView, newRedView, type RedView } from './red-army-view.ts';
 
 export class RedGame {
   readonly #march = newRedView();
-  /** The fold is advanced in place: it is read through here each time, and kept nowhere else. */
+  /** Makes reads reactive. The fold changes in place, so always read it through the getter and keep no reference. */
   #step = $state(0);
 
   get march(): RedView {

@@ -1,4 +1,7 @@
-/** What the red army sees of the valley, folded from its own log: who walks, and who was caught. What they carry it never sees. */
+/**
+ * The red army's view of the valley, folded from its own log: walking and captured messengers. The red army never sees
+ * the content of their letters.
+ */
 import type { RedEvent } from '../../shared/game/redact.ts';
 import { CALM_VALLEY } from '../../shared/game/network.ts';
 import type { Seat } from '../../shared/paxos/seats.ts';
@@ -11,14 +14,14 @@ export interface Walker {
   readonly to: Seat;
   /** When it set out. */
   readonly left: number;
-  /** How far it seemed to have come at this game time, from 0 to 1; from then on it walks or stands. */
+  /** The estimated progress (`gone`, 0 to 1) at game time `since`. From then on the messenger walks or stands. */
   readonly since: number;
   readonly gone: number;
   readonly held: boolean;
   readonly slowed: boolean;
 }
 
-/** The last thing that befell a messenger. */
+/** The latest event that happened to a messenger. */
 export interface News {
   readonly what: 'departed' | 'held' | 'goes' | 'slowed' | 'delivered' | 'captured';
   readonly walker: Walker;
@@ -52,7 +55,7 @@ export function followRedView(state: RedView, event: RedEvent): void {
       const before = state.walkers.get(`${event.letter} ${event.copy}`);
       if (before === undefined) return;
       const { held, at } = event;
-      // Whoever stood is let go; whoever walked on is only slower from now on.
+      // A held messenger is released. A walking messenger that is not held now is only slowed.
       const slowed = !held && !before.held;
       const walker = { ...before, since: at, gone: progressOf(before, at), held, slowed };
       step(state, walker, held ? 'held' : slowed ? 'slowed' : 'goes');
@@ -83,10 +86,10 @@ function step(state: RedView, walker: Walker, what: News['what']): void {
 
 /** The longest that a messenger usually walks, in milliseconds of game time. */
 const [, WALK_MS] = CALM_VALLEY.walk;
-/** Nobody knows that it is there before it is. */
+/** The cap on estimated progress. An arrival is not known until it happens. */
 const SHORT_OF_CAMP = 0.85;
 
-/** How far it may have come by now: its pace is not known. */
+/** Estimates a messenger's progress. Its real pace is not known. */
 export function progressOf({ since, gone, held }: Walker, now: number): number {
   if (held) return gone;
   return Math.min(SHORT_OF_CAMP, gone + Math.max(0, now - since) / WALK_MS);

@@ -1,6 +1,6 @@
 /**
- * A room as this browser holds it: what the server shows of it, and the fold of this place's own log. It enters the
- * room, and enters again with what it has whenever the connection comes back, a frame is missing, or the place changes.
+ * This browser's model of a room: the server's room view, and the fold of this member's own log. It enters the room. It
+ * enters again with its log position after a reconnect, a missing frame, or a seat or role change.
  */
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
@@ -22,7 +22,7 @@ import { DebriefFollow } from '../net/debrief-follow.svelte.ts';
 import { OwnLog } from './own-log.svelte.ts';
 import type { HostView } from './host-view.svelte.ts';
 
-/** Why this browser has no place in the room, or none any more. */
+/** Why this browser has no access to the room, or has lost it. */
 export type Trouble = 'removed' | Refused;
 
 type RoomOrder =
@@ -34,11 +34,11 @@ export class RoomModel {
   view = $state.raw<RoomView | null>(null);
   verdict = $state.raw<VerdictFrame | null>(null);
   trouble = $state.raw<Trouble | null>(null);
-  /** Another browser was let in to this place: that is why it was `removed` here. */
+  /** The trouble is `removed` because another browser was admitted as this member. */
   elsewhere = $state(false);
-  /** Why what was last asked of the room was not done: buttons have no place of their own to say it. */
+  /** The refusal of the last room command. Buttons have no space of their own to show it. */
   refusal = $state.raw<Refused | null>(null);
-  /** Under which name the library keeps what this player saw of the last game; null while it does not. */
+  /** The library's id for this player's log of the last game. Null until that log is saved. */
   ownSession = $state.raw<string | null>(null);
   /** The debrief of this room. */
   readonly debrief: DebriefFollow;
@@ -49,11 +49,11 @@ export class RoomModel {
   readonly #rejoin: Rejoin<'enter'>;
   readonly #stopListening: () => void;
   #log = $state.raw<OwnLog | null>(null);
-  /** The log as it was when the room was last asked to let this place in. */
+  /** The log at the time of the last `enter` request. */
   #asked: OwnLog | null = null;
   #seenAt = 0;
 
-  /** `beside`: the connection is somebody else's, and other places are entered on it as well. */
+  /** `beside`: another object owns the connection, and uses it for other rooms too. */
   constructor(connection: Connection, place: Credential, beside = false) {
     this.#connection = connection;
     this.#place = place;
@@ -74,7 +74,7 @@ export class RoomModel {
         if (room.code === place.code && this.#show(room)) this.#enterAgain();
       },
       log: (frame) => {
-        // Of another room, or of a game that the next view of this one is yet to tell of.
+        // Ignores frames of another room, or of a game that the room view does not show yet.
         if (frame.session === this.view?.game?.session && !this.#take(frame)) this.#enterAgain();
       },
       verdict: (frame) => this.#judge(frame),
@@ -98,17 +98,17 @@ export class RoomModel {
     return this.#connection.status;
   }
 
-  /** Of whoever has a seat. */
+  /** The game state for a member with a seat. */
   get play(): LivePlayerGame | null {
     return this.#log?.play ?? null;
   }
 
-  /** Of a host without one. */
+  /** The game state for a host without a seat. */
   get watch(): HostView | null {
     return this.#log?.watch ?? null;
   }
 
-  /** Of whoever commands the red army. */
+  /** The game state for the commander of the red army. */
   get red(): RedGame | null {
     return this.#log?.red ?? null;
   }
@@ -132,7 +132,7 @@ export class RoomModel {
   /** A command of the host to the referee. */
   readonly rule = (command: WireCommand): Promise<Refused | null> => this.#noting(this.act(command));
 
-  /** Whoever waits at the door is let in, or turned down. */
+  /** Admits or rejects a person who is waiting for admission. */
   answerKnock(answer: { readonly claim: number; readonly admit: boolean }): Promise<Reply<'answerClaim'>> {
     return this.#connection.request('answerClaim', { ...answer, room: this.#place.code });
   }
@@ -155,7 +155,7 @@ export class RoomModel {
     if (!this.#beside) this.#connection.close();
   }
 
-  /** Which room a request is meant for, where the connection is in several. */
+  /** Names the room in a request, if the connection is in several rooms. */
   get #named(): { readonly room?: string } {
     return this.#beside ? { room: this.#place.code } : {};
   }
@@ -173,7 +173,7 @@ export class RoomModel {
       return this.#connection.request('arrange', { id, command: queued.command, ...this.#named });
     }
     const reply = await this.#connection.request('act', { id, command: queued.command, ...this.#named });
-    // What the act has brought about stands here before whoever acted is told.
+    // Applies the command's events before the caller gets the response.
     if (reply.ok && reply.log !== null && !this.#take(reply.log)) this.#enterAgain();
     return reply;
   }
@@ -196,7 +196,7 @@ export class RoomModel {
     if (verdict !== null) this.#judge(verdict);
     this.debrief.entered(led);
     if (this.#continues(log)) this.#outbox.open(room.game?.session ?? null);
-    // What was asked for belonged to another place or game; the next answer starts from nothing.
+    // The request was for another seat, role or game. The next response starts from the beginning of the log.
     else if (this.#log !== before) this.#enterAgain();
     else this.#rejoin.soon();
   }
@@ -211,7 +211,7 @@ export class RoomModel {
     this.close();
   }
 
-  /** True where this place's log is another one now, of which nothing is held yet. */
+  /** Returns true if this member now has a new, empty log. */
   #show(room: RoomView): boolean {
     this.view = room;
     this.#seenAt = performance.now();
@@ -229,9 +229,9 @@ export class RoomModel {
     void this.#keepOwn();
   }
 
-  /** False where the room has to be entered again. */
+  /** Returns false if the room has to be entered again. */
   #take(frame: LogFrame): boolean {
-    // What comes before the answer to `enter` is in that answer.
+    // Events that arrive before the response to `enter` are also in that response.
     if (this.#rejoin.entering) return true;
     const before = this.#log?.ended ?? false;
     const taken = this.#log?.take(frame) ?? false;
@@ -239,7 +239,7 @@ export class RoomModel {
     return taken;
   }
 
-  /** A game that is over stays with whoever played it: at once, and with its verdict as soon as there is one. */
+  /** Saves a finished game in the player's library at once, and again when its verdict arrives. */
   async #keepOwn(): Promise<void> {
     const log = this.#log;
     const finished = log?.finished ?? null;

@@ -19,9 +19,9 @@
   let list = $state<HTMLElement>();
   let heading = $state<HTMLElement>();
 
-  /** A messenger that is there, or caught, takes its buttons along: the keyboard goes on with the next one. */
+  /** When a messenger arrives or is captured, its buttons disappear. The focus then moves to the next row. */
   $effect.pre(() => {
-    // With each change of those who walk.
+    // Runs on every change of `walkers`.
     void walkers;
     const rows = [...(list?.children ?? [])];
     const at = rows.findIndex((row) => row.contains(document.activeElement));
@@ -65,7 +65,7 @@
         <span class="state small">{stateWords(walker)}</span>
         <div class="stack-1">
           {@render act(walker, m.watch_capture(), { type: 'capture', ...one })}
-          <!-- One button, so that whoever works it by keyboard stays on it. -->
+          <!-- One button for hold and release, so that it keeps the keyboard focus. -->
           {@render act(walker, walker.held ? m.watch_release() : m.watch_hold(), {
             type: walker.held ? 'release' : 'hold',
             ...one,

@@ -10,7 +10,7 @@
   import { progressOf, type News } from '../play/red-army-view.ts';
   import RedMessengers from './RedMessengers.svelte';
 
-  /** For a student who commands the red army. */
+  /** The table of a student who commands the red army. */
   let { model, view }: { model: Pick<RoomModel, 'red' | 'rule' | 'now'>; view: RoomView } = $props();
 
   const clock = new Ticking(() => model.now());

@@ -11,7 +11,7 @@
   import OfficerBoard from './OfficerBoard.svelte';
   import Soon from '../parts/Soon.svelte';
 
-  /** All that held at one moment, whoever knew it. Each is looked up, and none is worked out anew. */
+  /** The full game state at one moment, whether or not a player knew it. Values are looked up, not recomputed. */
   interface Props {
     index: SessionIndex;
     facts: BoardData;

@@ -6,7 +6,7 @@
   import { xOf, type Scale } from './scale.ts';
   import type { Track } from './track.ts';
 
-  /** How long each time could be chosen: a bar ends once, and the one that is chosen turns gold. */
+  /** Shows how long each time could be chosen. A bar ends only once. The chosen time's bar turns gold. */
   interface Props {
     facts: BoardData;
     track: Track;
@@ -17,7 +17,7 @@
   let { facts, track, scale, place }: Props = $props();
 
   const uid = $props.id();
-  /** Where there is no room beside a bar, its name stands above it. */
+  /** If there is no room beside a bar, its name goes above it. */
   const beside = $derived(scale.start > 80);
   const gap = $derived(beside ? 20 : 34);
   const height = $derived(facts.bars.length * gap + 4);

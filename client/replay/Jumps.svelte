@@ -17,7 +17,7 @@
     mistake: m.replay_jump_mistake,
   };
 
-  /** Which of them the cursor stands at, from 1; 0 where it stands elsewhere. */
+  /** The number of the jump target at the cursor, from 1. It is 0 if the cursor is elsewhere. */
   const nth = ({ seqs }: Jump) => seqs.indexOf(seq) + 1;
 </script>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
 
-  /** `hasPresenter`: there is somebody to come back to. */
+  /** `hasPresenter`: the viewer can return to a presenter. */
   let { open = $bindable(), hasPresenter = false }: { open: boolean; hasPresenter?: boolean } = $props();
 
   const uid = $props.id();

@@ -5,7 +5,7 @@
   import WayMap from '../map/WayMap.svelte';
   import { waysOf } from '../map/messengers.ts';
 
-  /** The valley with all who walk in it. */
+  /** A map of the valley with the messengers under way. */
   let { index, seq, moment }: { index: SessionIndex; seq: number; moment: number } = $props();
 
   /** More do not fit on a line. */

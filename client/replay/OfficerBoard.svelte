@@ -5,7 +5,7 @@
   import Board from '../parts/Board.svelte';
   import SeatName from '../parts/SeatName.svelte';
 
-  /** What each officer's highest number has brought it: counted by nobody in the game, but by its tally. */
+  /** Each officer's progress under its highest ballot number. In the game, only the officer's tally counts this. */
   interface Props {
     rows: readonly { readonly seat: Proposer; readonly standing: OfficerStanding }[];
     quorum: number;

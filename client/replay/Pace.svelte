@@ -5,10 +5,10 @@
   import type { Order } from './keys.ts';
   import { SPEEDS, type Playhead } from './playhead.svelte.ts';
 
-  /** How the replay goes on, and how far it has come. */
+  /** The replay's speed, step size and position. */
   interface Props {
     head: Playhead;
-    /** Which event of how many. */
+    /** The current event's number, and the number of events. */
     at: number;
     of: number;
     /** Game time. */

@@ -31,21 +31,21 @@
 
   interface Props {
     session: Session;
-    /** What a picture of it is called. */
+    /** The name of an exported picture. */
     name?: string;
-    /** Brought by whoever leads or follows; else the desk's own. */
+    /** The presenter's or follower's playhead. Without it, the desk uses its own. */
     head?: Playhead;
     /** From whose perspective it is shown. */
     as?: Viewpoint;
-    /** Another perspective was chosen. Without it, there is no choice. */
+    /** Called when the viewer chooses another perspective. Without it, no choice is offered. */
     onas?: ((as: Viewpoint) => void) | undefined;
-    /** Of whoever may follow somebody else: where that one stands, if elsewhere, and the way back there. */
+    /** For a viewer who can follow a presenter: the presenter's position, if it differs, and a handler to rejoin. */
     presenter?: { readonly seq: number | null; readonly hushed: boolean; readonly onrejoin: () => void };
     /** Beside the choice of perspective. */
     bar?: Snippet;
-    /** Above the diagram: what somebody tells of what it shows. */
+    /** Above the diagram: commentary on what it shows. */
     caption?: Snippet;
-    /** Below all else: what the judge says, what somebody may try. */
+    /** At the bottom: the judge's verdict, and things to try. */
     below?: Snippet;
   }
   let { session, name = '', head: given, as = 'all', onas, presenter, bar, caption, below }: Props = $props();
@@ -62,7 +62,7 @@
   const facts = $derived(session.kind === 'record' ? boardDataOf(session.index) : null);
   const whole = $derived(session.kind === 'record' && seen.log === null ? session.index : null);
 
-  /** Whoever follows sees what all see: what led to this moment, and nothing of what comes. */
+  /** A follower sees the same as the class: the events up to this moment, and no later ones. */
   const follows = $derived(presenter?.hushed === true);
 
   let width = $state(0);
@@ -71,12 +71,12 @@
   let listing = $state(false);
   let filter = $state.raw<Filter>(EVERYTHING);
   let stretch = $state.raw<Viewport | null>(null);
-  /** The slider says itself where it goes. */
+  /** Mutes the live region, because the slider announces its own position. */
   let hushed = $state(false);
 
   const of = $derived(track.seqs.length);
   const at = $derived(countUpTo(track.seqs, head.seq));
-  /** The last of these events. A player does not know of later ones. */
+  /** The track's last event so far. A player does not know of later ones. */
   const seq = $derived(track.seqs[at - 1] ?? 0);
   const place = $derived(timeAfter(track.drawn, seq, whole === null ? 0 : head.moment));
   const scale = $derived(scaleFor(width, track.total, whole !== null));
@@ -103,7 +103,7 @@
     head.seek(to);
   }
 
-  /** A thumb that is dragged may stand between two events, unless they are one player's. */
+  /** A dragged thumb may stop between two events, except in one player's perspective. */
   function drag(to: number, moment: number | null): void {
     head.pause();
     hand.moved();
@@ -348,14 +348,14 @@
       padding: 0 var(--s-2);
     }
   }
-  /* On a screen that low it would cover too much. */
+  /* On such a low screen, the controls would cover too much. */
   @media (max-height: 400px) {
     .helm {
       position: static;
     }
   }
   @media (min-height: 401px) {
-    /* What gets the focus is not covered by it. */
+    /* Keeps the controls from covering the focused element. */
     :global(:root:has(.helm)) {
       scroll-padding-bottom: 6rem;
     }

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import Page from '../parts/Page.svelte';
 
-  /** Where there is no replay to show, or not yet. */
+  /** Shown when there is no replay, or none yet. */
   let { title, children }: { title: string; children: Snippet } = $props();
 </script>
 

@@ -8,32 +8,32 @@
   import { placeAtX, xOf, type Scale } from './scale.ts';
   import { pointAt, type Track } from './track.ts';
 
-  /** The whole session as a line: what is worth a look is marked on it, and the thumb goes anywhere. */
+  /** A slider over the whole session, with marks at notable moments. The thumb can go anywhere. */
   interface Props {
     track: Track;
     scale: Scale;
-    /** Which event of how many, and where the cursor is drawn. */
+    /** The current event's number, the number of events, and the cursor's position in drawn time. */
     at: number;
     of: number;
     place: number;
     words: string;
-    /** Where somebody else stands who leads; null where nobody does. */
+    /** The presenter's position. Null if there is no presenter. */
     presenterSeq?: number | null;
-    /** To an event, and maybe to a moment after it. */
+    /** Seeks to an event, and optionally to a moment after it. */
     onseek: (seq: number, moment: number | null) => void;
   }
   let { track, scale, at, of, place, words, presenterSeq = null, onseek }: Props = $props();
 
   const HEIGHT = 76;
   const LINE = 50;
-  /** Whoever presses this close to a mark means it. */
+  /** A press within this many pixels of a mark snaps to the mark. */
   const NEAR = 9;
   const APART = 90;
-  /** Closer to it, a clock would be cut off. */
+  /** A time label closer than this to the edge would be cut off. */
   const EDGE = 20;
 
   let slider: HTMLElement;
-  /** While it is dragged: where it begins on the page, and where the pointer is. */
+  /** During a drag: the slider's left edge on the page, and the pointer's position. */
   let left = 0;
   let pointer = 0;
   let frame = 0;
@@ -66,7 +66,7 @@
     reach(true);
   }
 
-  /** A mouse may move many times a frame, and what each move changed would be laid out for the next. */
+  /** Seeks at most once a frame. A mouse may move many times a frame, and each move would force a layout. */
   function drag(event: PointerEvent): void {
     if (!slider.hasPointerCapture(event.pointerId) || event.buttons === 0) return;
     pointer = event.clientX;
@@ -127,7 +127,7 @@
       </g>
     {/each}
   </svg>
-  <!-- Apart from what never moves, which is not painted anew for each place of the thumb. -->
+  <!-- A separate SVG, so that moving the thumb does not repaint the static parts. -->
   <svg class="moving" viewBox="0 0 {scale.width} {HEIGHT}" width={scale.width} height={HEIGHT} aria-hidden="true">
     <path class="gone" d="M{scale.start} {LINE}H{x}" />
     {#if presenterSeq !== null}
@@ -149,7 +149,7 @@
     min-width: 0;
     border-radius: var(--r-control);
     cursor: pointer;
-    /* A finger along it moves the thumb, across it the page. */
+    /* A horizontal swipe moves the thumb. A vertical swipe scrolls the page. */
     touch-action: pan-y;
     user-select: none;
   }

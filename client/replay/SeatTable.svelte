@@ -4,7 +4,7 @@
   import type { Perspective } from '../../shared/replay/perspective.ts';
   import { PastPlayerGame } from './past-game.svelte.ts';
 
-  /** A player's table as it was, with its own letters and notebook and nothing else; one can only look at it. */
+  /** A read-only view of a player's table at a past moment, with only that player's letters and notebook. */
   interface Props {
     log: Perspective;
     seq: number;

@@ -6,7 +6,7 @@
 
   interface Props {
     head: Playhead;
-    /** Which event of how many. */
+    /** The current event's number, and the number of events. */
     at: number;
     of: number;
     /** Steps stop at each letter, and not only at each act. */
@@ -75,7 +75,7 @@
     .transport {
       gap: 0;
     }
-    /* The ends of the line beside them lead there as well. */
+    /* The ends of the slider beside these buttons do the same. */
     .end {
       display: none;
     }

@@ -8,7 +8,9 @@
   import { keeperOf } from '../library/store-session.ts';
   import { goToReplay } from '../browser/navigation.ts';
 
-  /** Nothing of this name is kept here: somebody else's address, perhaps, or a session that was deleted. */
+  /**
+   * Shown when the library has no session with this id. The URL may be another person's, or the session was deleted.
+   */
   const intake = new JudgedFiles(judgeInWorker());
 
   async function take(submissions: readonly JudgedFile[]): Promise<void> {

@@ -1,4 +1,4 @@
-/** The place of a replay in its address, so that a link leads back to it: `?at=46&as=P1`. */
+/** Stores a replay's position in the URL, so that a link returns to it: `?at=46&as=P1`. */
 import { seatsOf } from '../../shared/paxos/seats.ts';
 import type { Session } from './open-session.ts';
 import type { Viewpoint } from './track.ts';
@@ -8,7 +8,7 @@ export interface ReplayPlace {
   readonly as: Viewpoint;
 }
 
-/** A wrong address leads to the nearest right one. */
+/** An invalid URL gives the nearest valid position. */
 export function placeIn(search: string, session: Session): ReplayPlace {
   const query = new URLSearchParams(search);
   const at = Number(query.get('at') ?? 0);
@@ -18,7 +18,7 @@ export function placeIn(search: string, session: Session): ReplayPlace {
   return { seq, as: as ?? 'all' };
 }
 
-/** What else the address holds stays. */
+/** Keeps the other query parameters. */
 export function searchWith(search: string, { seq, as }: ReplayPlace): string {
   const query = new URLSearchParams(search);
   if (seq === 0) query.delete('at');

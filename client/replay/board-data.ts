@@ -1,4 +1,4 @@
-/** What stands beside the diagram, laid out once for a session so that the cursor only has to look it up. */
+/** Data for the boards beside the diagram. It is computed once for a session, so moving the cursor only looks it up. */
 import { acceptorsOf, seatsOf, type Acceptor, type Seat } from '../../shared/paxos/seats.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import { valueAt, newTimeline, note, type ValueTimeline } from '../../shared/replay/value-timeline.ts';
@@ -9,7 +9,7 @@ import { owedOf, type NotebookRow } from '../room/game-boards.ts';
 export interface Bar {
   /** "open" stands for every value that nobody has named. */
   readonly value: string;
-  /** The event that ended it; null where the session ends first. */
+  /** The event after which the value could not be chosen. Null if the session ends first. */
   readonly until: number | null;
   /** The event that made it chosen. */
   readonly chosen: number | null;
@@ -17,9 +17,9 @@ export interface Bar {
 
 export interface BoardData {
   readonly notebooks: ReadonlyMap<Acceptor, ValueTimeline<NotebookRow>>;
-  /** "open" first, then by name; where there are too many, those that were never chosen are left out first. */
+  /** "open" first, then by name. If there are too many, values that were never chosen are dropped first. */
   readonly bars: readonly Bar[];
-  /** Values of which there is no room for a bar. */
+  /** The number of values that got no bar. */
   readonly more: number;
   /** The event with which a seat first knew a value, or was told of it. */
   readonly since: (seat: Seat, value: string, how: 'known' | 'told') => number;

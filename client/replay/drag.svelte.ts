@@ -1,7 +1,7 @@
-/** A hand on the thumb: while it moves, whoever looks sees where it goes, and reads at a glance now and then. */
+/** Tracks a drag of the slider's thumb. During a drag, the position updates at once and texts only at intervals. */
 import { untrack } from 'svelte';
 
-/** Without a move for so long, it rests; between two glances lies as much at least. In milliseconds. */
+/** Milliseconds. REST: the idle time that ends a drag. GLANCE: the minimum time between two text updates. */
 const REST = 250;
 const GLANCE = 250;
 
@@ -31,7 +31,7 @@ export class Drag {
     this.#moving = false;
   }
 
-  /** What is read, for use in a `$derived`: at each change while nothing is dragged, now and then while something is. */
+  /** For use in a `$derived`. Calls `read` on every change, but only at intervals during a drag. */
   glance<T>(read: () => T): T {
     if (!this.#moving) return read();
     void this.#glances;

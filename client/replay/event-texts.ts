@@ -1,4 +1,4 @@
-/** Each event of a session in words, as everybody sees it now, or as one player saw it then. */
+/** Describes each event of a session, from the full record or from one player's perspective. */
 import type { GameEvent } from '../../shared/game/events.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
@@ -10,7 +10,7 @@ import { eventWords } from '../words/events.ts';
 
 type Find = (id: string) => Letter | null;
 
-/** Whoever steps from event to event hears of each, of those as well that are not worth a line in a list. */
+/** Describes every event for stepping, including minor events that lists leave out. */
 export function wordsOf(event: GameEvent, find: Find): string {
   const words = eventWords(event, find);
   if (words !== null) return words;
@@ -20,7 +20,7 @@ export function wordsOf(event: GameEvent, find: Find): string {
   return m.replay_event_departed({ letter: letterLabel(letter), to: seatLabel(letter.to) });
 }
 
-/** What a player did, or what reached it. */
+/** Describes an event that a player caused or received. */
 export function ownWords(event: PlayerEvent, seat: Seat, find: Find): string {
   const own = { seq: 0, at: event.at };
   switch (event.type) {

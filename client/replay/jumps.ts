@@ -1,4 +1,4 @@
-/** What somebody who replays a game wants to get to at once. */
+/** The moments that a viewer of a replay can jump to. */
 import type { Viewpoint, Mark } from './track.ts';
 
 export type JumpKind = 'chosen' | 'violation' | 'knows' | 'mistake';
@@ -9,7 +9,7 @@ export interface Jump {
   readonly seqs: readonly number[];
 }
 
-/** Viewpoint one player saw it there is nothing but its own. */
+/** A player's perspective offers only that player's own moments. */
 export function jumpsOf(marks: readonly Mark[], as: Viewpoint): readonly Jump[] {
   const seqs = (type: Mark['type']) => [...new Set(marks.filter((mark) => mark.type === type).map(({ seq }) => seq))];
   const all: readonly Jump[] =
@@ -26,7 +26,7 @@ export function jumpsOf(marks: readonly Mark[], as: Viewpoint): readonly Jump[] 
   return all.filter((jump) => jump.seqs.length > 0);
 }
 
-/** The next one from here; after the last one the first. */
+/** The next target after `seq`. Wraps around to the first. */
 export function jumpFrom({ seqs }: Jump, seq: number): number {
   return seqs.find((each) => each > seq) ?? seqs[0] ?? seq;
 }

@@ -1,4 +1,4 @@
-/** The replay by keyboard, as video players have it. */
+/** Keyboard shortcuts for the replay, like those of video players. */
 export type Order =
   | { readonly type: 'toggle' | 'first' | 'last' | 'rejoin' | 'keys' }
   | { readonly type: 'step' | 'other-step' | 'ten' | 'moment' | 'speed'; readonly by: 1 | -1 }
@@ -25,13 +25,13 @@ const ORDERS: Readonly<Record<string, Order>> = {
   '?': { type: 'keys' },
 };
 
-/** On the slider only: elsewhere they move the page. */
+/** These keys work only on the slider. Elsewhere they scroll the page. */
 const SLIDER = new Set(['ArrowUp', 'ArrowDown', 'PageUp', 'PageDown']);
-/** A button is pressed with it, radio buttons and ranges are moved with them. */
+/** Keys that buttons, radio buttons and ranges handle themselves. */
 const OF_BUTTONS = new Set([' ']);
 const OF_INPUTS = new Set([' ', 'ArrowLeft', 'ArrowRight', 'Home', 'End']);
 
-/** What a key asks for; null where it is meant for something else. */
+/** The order for a key press. Null if the key is meant for something else. */
 export function orderOf(event: KeyboardEvent): Order | null {
   const { key, target } = event;
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return null;

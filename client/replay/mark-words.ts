@@ -1,4 +1,4 @@
-/** What a mark on the scrubber stands for. Each call reads the language anew. */
+/** The label of a mark on the scrubber. Each call reads the current language. */
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from '../words/judge.ts';
 import type { Mark } from './track.ts';

@@ -1,4 +1,4 @@
-/** What a replay shows: a whole session, or what one player saw of it. */
+/** The input of a replay: a whole session, or one player's view of it. */
 import { readRecord, type SessionRecord } from '../../shared/game/record.ts';
 import type { RecordError } from '../../shared/game/record-error.ts';
 import type { Verdict } from '../../shared/judge/verdict.ts';
@@ -8,7 +8,7 @@ import type { StoredBody } from '../library/stored-session.ts';
 
 export interface FullSession {
   readonly kind: 'record';
-  /** As it was read, for saving it again, sharing it, or forking it. */
+  /** The original text, for saving, sharing or forking. */
   readonly text: string;
   readonly record: SessionRecord;
   readonly index: SessionIndex;
@@ -17,7 +17,7 @@ export interface FullSession {
 export interface OwnSession {
   readonly kind: 'own';
   readonly log: PlayerLog;
-  /** What the server said of the whole game when it was over. */
+  /** The server's verdict on the whole game, sent when the game ended. */
   readonly verdict: Verdict | null;
 }
 
@@ -37,7 +37,7 @@ export function openBody(body: StoredBody): Opened {
   return { ok: true, session: { kind: 'record', text: body.text, record, index: sessionIndexOf(record) } };
 }
 
-/** When each of its events was, for whoever goes along them. */
+/** The seq and game time of each event, for the playhead. */
 export function stampsOf(session: Session): readonly { readonly seq: number; readonly at: number }[] {
   return session.kind === 'record' ? session.index.events : session.log.events.map(({ at }, i) => ({ seq: i + 1, at }));
 }

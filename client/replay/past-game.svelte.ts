@@ -1,4 +1,6 @@
-/** A player's game as its own browser held it at any moment: the fold of its own log, up to where the replay stands. */
+/**
+ * A player's game as the player's browser held it at any moment. Folds the player's log up to the replay's position.
+ */
 import type { PlayerHeader } from '../../shared/game/header.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
 import { newView, viewEvent, type PlayerView } from '../../shared/game/view.ts';

@@ -5,11 +5,11 @@ import { mistakesOf, trackOfAll, trackOfOne, type Viewpoint, type Track } from '
 
 export interface ReplayPerspective {
   readonly track: Track;
-  /** Null for who sees everything. */
+  /** Null for the perspective that shows everything. */
   readonly log: Perspective | null;
 }
 
-/** Made once for each: what one has chosen before comes back at once. */
+/** Caches each perspective, so that switching back is instant. */
 export function replayPerspective(session: Session): (as: Viewpoint) => ReplayPerspective {
   if (session.kind === 'own') {
     const { log } = session;

@@ -1,12 +1,12 @@
-/** Where a replay stands: an event of the session, and between two of them a moment of game time. */
+/** A replay's position: an event of the session, and a game time between that event and the next. */
 import { prefersReducedMotion } from 'svelte/motion';
 import { countUpTo } from '../../shared/replay/value-timeline.ts';
 import { stepFrom } from '../../shared/replay/steps.ts';
 
-/** How many times as fast as it was played. */
+/** Playback speeds, as multiples of the original speed. */
 export const SPEEDS = [0.5, 1, 2, 4, 8, 16] as const;
 
-/** Nobody waits longer than this for the next event, in milliseconds of game time: as the diagram folds time. */
+/** The longest wait for the next event, in milliseconds of game time. The diagram folds time in the same way. */
 const LONGEST_WAIT = 8000;
 
 interface Stamped {
@@ -25,7 +25,7 @@ export class Playhead {
   readonly #times: readonly number[];
   #frame = 0;
   #before = 0;
-  /** Game time while it plays: `moment`, unless that waits for the next event. */
+  /** Game time during playback. It equals `moment`, unless `moment` waits for the next event. */
   #clock = 0;
 
   constructor(events: readonly Stamped[]) {
@@ -41,23 +41,23 @@ export class Playhead {
     return this.#times.at(-1) ?? 0;
   }
 
-  /** To right after an event. */
+  /** Seeks to right after an event. */
   seek(seq: number): void {
     this.#goTo(countUpTo(this.#seqs, seq));
   }
 
-  /** To a moment: whatever has happened by then has happened. */
+  /** Seeks to a game time. All events up to that time count as past. */
   seekTime(moment: number): void {
     const by = Math.min(Math.max(0, moment), this.ends);
     this.#goTo(countUpTo(this.#times, by), by);
   }
 
-  /** To between an event and the next one. */
+  /** Seeks to a time between an event and the next one. */
   seekBetween(seq: number, moment: number): void {
     this.#goTo(countUpTo(this.#seqs, seq), moment);
   }
 
-  /** To the next or last one of some events, given by their seqs, ascending. */
+  /** Seeks to the next or previous event in `steps`, an ascending list of seqs. */
   step(steps: readonly number[], by: 1 | -1): void {
     this.pause();
     this.seek(stepFrom(steps, this.seq, by));
@@ -68,7 +68,7 @@ export class Playhead {
     else this.play();
   }
 
-  /** From the end it begins anew. */
+  /** At the end, playback restarts from the beginning. */
   play(): void {
     if (this.playing) return;
     if (this.seq >= this.last) this.seek(0);
@@ -82,7 +82,7 @@ export class Playhead {
     cancelAnimationFrame(this.#frame);
   }
 
-  /** To the next faster speed, or the next slower one. */
+  /** Selects the next faster or slower speed. */
   hasten(by: 1 | -1): void {
     const at = SPEEDS.findIndex((speed) => speed >= this.speed);
     this.speed = SPEEDS[at + by] ?? this.speed;
@@ -99,7 +99,7 @@ export class Playhead {
     this.#before = now;
     const next = this.#times[countUpTo(this.#seqs, this.seq)] ?? this.ends;
     const clock = Math.min(Math.max(this.#clock + passed, next - LONGEST_WAIT), this.ends);
-    // Whoever wants no motion is shown each event, and nobody walking in between.
+    // With reduced motion, the replay jumps from event to event and does not animate messengers.
     if (!prefersReducedMotion.current) this.seekTime(clock);
     else {
       if (clock >= next) this.#goTo(countUpTo(this.#times, clock));

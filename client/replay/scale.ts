@@ -1,4 +1,4 @@
-/** Where drawn time stands across the page: as in the diagram above it, where that shows the whole game. */
+/** Maps drawn time to x on the page. Matches the diagram above when that shows the whole game. */
 import { marginsFor, TURNED_BELOW } from '../../shared/diagram/picture.ts';
 import { wholeOf } from '../../shared/diagram/viewport.ts';
 
@@ -11,7 +11,7 @@ export interface Scale {
   readonly whole: number;
 }
 
-/** On either side, so that a thumb at the very end can be seen. */
+/** A margin on each side, so that the thumb is visible at the ends. */
 const SIDE = 14;
 
 /** `beside`: below a diagram. */

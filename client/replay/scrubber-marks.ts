@@ -1,9 +1,9 @@
-/** Which marks of a session have room on a line: of many at one spot the first of each kind. */
+/** Selects the marks that fit on the scrubber. Where marks crowd, keeps the first of each kind. */
 import { timeOfSeq } from '../../shared/diagram/time-scale.ts';
 import { xOf, type Scale } from './scale.ts';
 import type { Mark, Track } from './track.ts';
 
-/** `row`: what decides a game above, what only happens below. */
+/** `row`: decisive events go in the upper row, others in the lower row. */
 export type PlacedMark = Mark & { readonly x: number; readonly row: 0 | 1 };
 
 const ROWS: Readonly<Record<Mark['type'], 0 | 1>> = {

@@ -1,9 +1,9 @@
-/** Whatever names an event, on whichever part of the page, leads to where the diagram shows it. */
+/** Shows an event in the diagram. Links to events anywhere on the page use this. */
 import { tick } from 'svelte';
 import { prefersReducedMotion } from 'svelte/motion';
 import type { Playhead } from './playhead.svelte.ts';
 
-/** The id of what the diagram stands in. */
+/** The id of the diagram's container. */
 export const STAGE = 'stage';
 
 export async function showThere(head: Playhead, seq: number): Promise<void> {

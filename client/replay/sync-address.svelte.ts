@@ -1,14 +1,14 @@
-/** Writes where a replay stands into the address: once it stands, and now and then while it moves. */
+/** Writes the replay's position into the URL: when it stops, and at intervals while it moves. */
 import { searchWith, type ReplayPlace } from './address.ts';
 
-/** Each time the browser looks for the page's icon anew, and it refuses too many. */
+/** On each URL change, the browser looks up the page's icon again. It also refuses too many changes. */
 const STANDS_MS = 300;
 const MOVES_MS = 2000;
 
-/** For as long as the component that asks for it is on the page. */
+/** Runs while the calling component is mounted. */
 export function keepAddress(read: () => ReplayPlace): void {
   let timer: ReturnType<typeof setTimeout> | null = null;
-  /** Since when the address is behind, if it is. */
+  /** The time at which the URL became out of date, if it is. */
   let behind = 0;
 
   function write(): void {

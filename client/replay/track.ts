@@ -1,6 +1,6 @@
 /**
- * The events that a replay goes along, as everybody sees them now or as one player saw them: where each is drawn, what
- * it says, and which are worth a look. Made once for a session and a seat; the cursor only looks things up in it.
+ * The events of a replay, from the full record or from one player's perspective. Holds their positions, texts and
+ * marks. It is built once for each session and seat; the cursor only reads it.
  */
 import { newTimeScale, passTime, type TimeScale } from '../../shared/diagram/time-scale.ts';
 import { binarySearch } from '../../shared/diagram/binary-search.ts';
@@ -27,12 +27,12 @@ export interface Track {
   /** Ascending, each once. */
   readonly seqs: readonly number[];
   readonly drawn: TimeScale;
-  /** All of it, in drawn time. */
+  /** The total length, in drawn time. */
   readonly total: number;
   readonly steps: Steps;
   /** In order. */
   readonly marks: readonly Mark[];
-  /** The event with this seq in words; each call reads the language anew. */
+  /** Describes the event with this seq. Each call reads the current language. */
   readonly words: (seq: number) => string;
 }
 
@@ -65,14 +65,14 @@ export function trackOfAll({ events, seqs, drawing, seen, moments }: SessionInde
     steps: stepsOf(events),
     marks: inOrder([...votes, ...marks]),
     words: (seq) => {
-      // What was made up for a record without messengers comes after what is written there.
+      // Events added to a record without messengers come after the original event with the same seq.
       const event = events[binarySearch(events, (each) => each.seq >= seq)];
       return event === undefined ? '' : wordsOf(event, find);
     },
   };
 }
 
-/** `mistakes`: what else is told of this player, once the game is over. */
+/** `mistakes`: extra marks for this player, shown once the game is over. */
 export function trackOfOne({ header, seat, events, seqs }: Perspective, mistakes: Track['marks'] = []): Track {
   const drawn = newTimeScale();
   const view = newView(header, seat);
@@ -110,7 +110,7 @@ export function mistakesOf(marks: readonly Mark[], seat: Seat): readonly Mark[] 
   return marks.filter((mark) => mark.type === 'violation' && mark.seat === seat);
 }
 
-/** What had happened where something is drawn, and the moment between that and what comes next. */
+/** Maps a position in drawn time to the last event before it, and a game time before the next event. */
 export function pointAt(
   { drawn: { moments } }: Track,
   place: number,

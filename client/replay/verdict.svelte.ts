@@ -1,4 +1,4 @@
-/** The verdict on a session, judged away from the page; null until it is there. */
+/** The verdict on a session, computed in a worker. Null until it arrives. */
 import type { Verdict } from '../../shared/judge/verdict.ts';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
 import type { Session } from './open-session.ts';

@@ -4,8 +4,8 @@
   import Icon from '../parts/Icon.svelte';
 
   /**
-   * Questions, asked while time stands still. They lie over the lower end of the table, which stays as it is and can be
-   * looked at: what one answers with is what lies there.
+   * A sheet of questions, shown while the game is paused. It covers only the lower end of the table.
+   * The table stays unchanged and visible, because the player needs it to answer.
    */
   let { heading, children }: { heading: string; children: Snippet } = $props();
 
@@ -15,7 +15,7 @@
   let folded = $state(false);
 
   onMount(() => {
-    /** Where somebody was before they were asked. */
+    /** The element that had the focus before the sheet opened. */
     const back = document.activeElement;
     sheet?.focus({ preventScroll: true });
     return () => {
@@ -47,7 +47,7 @@
       </span>
     </button>
   </h2>
-  <!-- Folded away, it keeps what was answered. -->
+  <!-- The folded sheet keeps its answers. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, and may hold nothing that takes the focus) -->
   <div class="body stack-3" id="{uid}-body" hidden={folded} tabindex="0" role="region" aria-labelledby="{uid}-heading">
     {@render children()}
@@ -71,7 +71,7 @@
     color: var(--ink);
     box-shadow: var(--lift-2);
   }
-  /* All of it folds the sheet away and brings it back. */
+  /* The whole heading folds and unfolds the sheet. */
   h2 button {
     display: flex;
     align-items: center;
@@ -101,7 +101,7 @@
     min-height: 0;
     padding: 0 var(--s-4) var(--s-4);
     overflow: auto;
-    /* The button that sends does not cover what has the focus. */
+    /* Keeps the send button from covering the focused element. */
     scroll-padding-bottom: 5rem;
   }
   .body[hidden] {

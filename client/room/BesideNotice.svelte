@@ -3,7 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Notice from './Notice.svelte';
 
-  /** To whoever looks over a shoulder: who writes. */
+  /** Tells a partner, who only watches a seat, which player acts for that seat. */
   let { view }: { view: RoomView } = $props();
 
   const writer = $derived(view.seats.find(({ seat }) => seat === view.you.seat));

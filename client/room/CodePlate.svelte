@@ -6,7 +6,7 @@
   import { Copying } from '../browser/clipboard.svelte.ts';
   import Icon from '../parts/Icon.svelte';
 
-  /** `share`: with the link that others need. `lan`: the server's addresses in its network, where they are known. */
+  /** `share`: also shows the join link. `lan`: the server's addresses in its local network, if known. */
   interface Props {
     code: string;
     share?: boolean;

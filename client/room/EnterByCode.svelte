@@ -15,7 +15,7 @@
   type Looked = Reply<'look'>;
   type Params = { readonly code: string };
 
-  /** What stands on the page, of a room or of a class. */
+  /** The page's texts, for a room or for a class. */
   interface Words {
     readonly title: (params: Params) => string;
     readonly looking: (params: Params) => string;
@@ -31,11 +31,11 @@
     code: string;
     of: 'class' | 'room';
     words: Words;
-    /** Where whoever has such a code belongs instead of here; null where it is here. */
+    /** Returns a redirect if the code belongs on another page. Null if it belongs on this page. */
     elsewhere: (found: Found) => (() => unknown) | null;
     enter: (code: string, name: string) => Promise<Reply<'join'>>;
     onentered: () => void;
-    /** What has been found. */
+    /** Shows the room or class that was found. */
     card: Snippet<[Found]>;
   }
   let { code, of, words, elsewhere, enter, onentered, card }: Props = $props();
@@ -45,13 +45,13 @@
   let looked = $state.raw<Looked | null>(null);
   let name = $state(recallName());
   let error = $state<(() => string) | null>(null);
-  /** A door that somebody else opens. */
+  /** Set when the host or instructor must approve the admission. */
   let door = $state.raw<Pick<ComponentProps<typeof WayBack>, 'name' | 'why'> | null>(null);
-  /** They have been asked. */
+  /** True while the admission request waits for an answer. */
   let waiting = $state(false);
   const atDoor = $derived(name === door?.name);
   const asked = $derived(waiting && atDoor);
-  /** There is one way in: to ask. */
+  /** The only way to join is to ask the host. */
   const mustAsk = $derived(door?.why === 'ask-host' && atDoor);
   const coming = new JoinBackoff();
   onDestroy(() => coming.close());

@@ -25,7 +25,7 @@
   }
 </script>
 
-<!-- Students of a class are seated by it. -->
+<!-- A class code redirects to the class, which assigns its students' seats. -->
 <EnterByCode
   {code}
   of="room"

@@ -8,7 +8,7 @@
 
   let { watch }: { watch: HostView } = $props();
 
-  /** The newest come first; older ones only when they are asked for. */
+  /** Events per page, newest first. Older events are shown on request. */
   const PAGE = 60;
   let shown = $state(PAGE);
 

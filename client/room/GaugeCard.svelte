@@ -1,9 +1,9 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
 
-  /** Which times can still be chosen, whatever anybody knows. */
+  /** The times that can still be chosen, regardless of what any player knows. */
   interface Props {
-    /** Sorted, and "open" last where any other time can be chosen as well. */
+    /** Sorted. "open" comes last if any other time can be chosen too. */
     reading: readonly string[];
     chosen: readonly string[];
   }

@@ -10,14 +10,14 @@
   import PersonName from './PersonName.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
 
-  /** While a game is on. */
+  /** The host's controls during a game. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
   const uid = $props.id();
 
   const running = $derived(view.game?.running === true);
   const within = $derived(view.settings?.dawn ?? 60_000);
-  /** Seats of people: a bot may stand in for whoever is away, and gives the seat back. */
+  /** Seats of human players who are away or replaced by a bot. The host can put a bot in, or give the seat back. */
   const seats = $derived(view.seats.filter(({ member, bot, here }) => member !== null && (bot || !here)));
 </script>
 

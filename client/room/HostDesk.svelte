@@ -4,7 +4,7 @@
   import Icon from '../parts/Icon.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
 
-  /** Before a game, the first one or the next. */
+  /** The host's controls before a game, either the first or the next. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
   const uid = $props.id();

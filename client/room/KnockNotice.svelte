@@ -4,7 +4,7 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import Notice from './Notice.svelte';
 
-  /** To whoever may answer: somebody waits at the door. */
+  /** Shows a pending admission request to a member who may answer it. */
   let { model, knock }: { model: RoomModel; knock: KnockView } = $props();
 
   const uid = $props.id();

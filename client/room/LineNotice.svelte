@@ -9,7 +9,7 @@
     /** How many commands wait to be sent. */
     pending: number;
     stalled: boolean;
-    /** What is said while there is no connection. */
+    /** The text shown while there is no connection. */
     offline?: () => string;
   }
   let { status, pending, stalled, offline = m.room_reconnecting }: Props = $props();
@@ -21,7 +21,7 @@
 {#if status.state === 'outdated'}
   <Notice icon="warn" kind="bad">{m.room_outdated()}</Notice>
 {:else if away !== null}
-  <!-- What ticks is not read out; that it has begun is. -->
+  <!-- Screen readers announce the notice, but not the ticking seconds. -->
   <Notice icon="offline" kind="bad">
     {offline()} <b class="bold" aria-hidden="true">{m.room_seconds({ seconds: away })}</b>
     {#if pending > 0}<br />{m.room_pending({ count: pending })}{/if}

@@ -6,7 +6,7 @@
   import { openReplay } from './open-replay.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
 
-  /** What it names leads into the replay, for whoever may have the record. */
+  /** The verdict. Its events link to the replay if the user may have the record. */
   interface Props {
     model: RoomModel;
     view: RoomView;

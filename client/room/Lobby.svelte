@@ -14,7 +14,7 @@
   interface Props {
     model: RoomModel;
     view: RoomView;
-    /** Of the room in its class. */
+    /** The room's number in its class. */
     number?: number | null;
   }
   let { model, view, number = null }: Props = $props();

@@ -12,7 +12,7 @@
     model: RoomModel;
     walkers: readonly MessengerProgress[];
     now: number;
-    /** The game is: whoever was on the way then is told of, and nothing is laid hands on. */
+    /** True if the game is over. The list then shows the messengers that were still on the way, without controls. */
     over: boolean;
   }
   let { model, walkers, now, over }: Props = $props();

@@ -7,7 +7,7 @@
   import type { NotebookRow } from './game-boards.ts';
   import { notebookWords } from '../words/events.ts';
 
-  /** What each general has written, what it has struck out, and what it owes where that is something else. */
+  /** Each general's notebook, with struck-out entries. It also shows the required state if the notebook differs. */
   let { rows }: { rows: readonly NotebookRow[] } = $props();
 </script>
 
@@ -75,7 +75,7 @@
   tbody th {
     width: 1%;
   }
-  /* A long history goes on below, between two entries. */
+  /* A long history wraps between entries. */
   s,
   .standing {
     display: inline-block;

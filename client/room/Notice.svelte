@@ -6,7 +6,7 @@
     icon: 'warn' | 'offline' | 'store' | 'pause' | 'dawn' | 'bot' | 'tabs' | 'eye' | 'wait' | 'fork';
     kind?: 'bad' | 'dawn' | null;
     children: Snippet;
-    /** What can be done about it. */
+    /** A control for acting on the notice. */
     action?: Snippet;
   }
   let { icon, kind = null, children, action }: Props = $props();

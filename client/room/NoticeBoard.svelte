@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** `height`: what sticks to the top of a table has to stay below the notices. */
+  /** `height`: the height of the notices. A table's sticky elements must stay below them. */
   let { height = $bindable(0), children }: { height?: number; children: Snippet } = $props();
 </script>
 

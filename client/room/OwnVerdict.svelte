@@ -8,7 +8,7 @@
   import Fold from '../parts/Fold.svelte';
   import Icon from '../parts/Icon.svelte';
 
-  /** First what one did oneself; orders are an army's, and so both its players'. */
+  /** The player's own part of the verdict. An order belongs to an army, so it counts for both of its players. */
   interface Props {
     verdict: Verdict;
     seat: Seat;

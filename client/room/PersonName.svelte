@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
 
-  /** A name may hold anything, and is forgotten after a while. */
+  /** A name may contain any characters. It is deleted after a while, and is then null. */
   let { name }: { name: string | null } = $props();
 </script>
 

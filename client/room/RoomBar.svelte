@@ -13,6 +13,6 @@
 </script>
 
 {#if isAlone(code)}<span class="quiet">{m.alone_here()}</span>{:else}<CodeAndLine {code} status={model.status} />{/if}
-<!-- Whoever plays has a menu, with room for it. -->
+<!-- During play the header bar is a menu, which has room for these controls. -->
 {#if hosting}<HostControls {model} view={hosting} />{/if}
 {#if playing && !hosting && model.view?.attempt === null}<LeaveButton {model} {code} />{/if}

@@ -12,7 +12,7 @@
   ]);
 
   let faults = $state.raw<readonly ScriptFault[]>([]);
-  /** As it is being written; null while it shows what the room has. */
+  /** The text being edited. Null while the field shows the room's script. */
   let text = $state<string | null>(null);
   let applied = $state(false);
 

@@ -11,7 +11,7 @@
   const free = $derived(view.seats.filter(({ member, bot }) => member === null && !bot).length);
   const bots = $derived(view.seats.filter(({ member }) => member === null).length);
   const playing = $derived(view.phase === 'playing');
-  /** During a game the host sees too much to take a seat; in a class nobody seats themselves. */
+  /** During a game the host sees too much to take a seat. In a class, students cannot choose their seats. */
   const mayChoose = $derived(
     view.class === null && view.you.seat === null && (playing ? !view.you.host && bots > 0 : free > 0),
   );

@@ -14,9 +14,9 @@
   const who = $derived(seatLabel(seat));
   const playing = $derived(view.phase === 'playing');
   const yours = $derived(one.member === view.you.member);
-  /** In a class nobody seats themselves. */
+  /** In a class, students cannot choose their seats. */
   const free = $derived(view.class === null);
-  /** During a game the host sees too much to take a seat, and whoever has one keeps to it. */
+  /** During a game the host sees too much to take a seat, and a seated player cannot change seats. */
   const maySit = $derived(free && one.member === null && (!playing || (!view.you.host && view.you.seat === null)));
 </script>
 

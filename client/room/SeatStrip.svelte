@@ -6,7 +6,7 @@
   import SeatName from '../parts/SeatName.svelte';
   import PersonName from './PersonName.svelte';
 
-  /** Who plays, and nothing else. */
+  /** A plain list of the players. */
   let { view }: { view: RoomView } = $props();
 </script>
 

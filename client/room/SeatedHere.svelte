@@ -3,10 +3,10 @@
   import { m } from '../i18n/generated/messages.js';
   import SeatName from '../parts/SeatName.svelte';
 
-  /** In a room that a class seats, while no game is on: which place one has, as the wall calls it, and what comes next. */
+  /** Shown in a class's room between games: the student's seat, named as on the wall, and what comes next. */
   interface Props {
     view: RoomView;
-    /** Of the room in its class; null where somebody else says it. */
+    /** The room's number in its class. Null if another component shows it. */
     number?: number | null;
     /** The class plays another game. */
     more?: boolean;

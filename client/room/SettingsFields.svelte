@@ -8,7 +8,7 @@
 
   interface Props {
     draft: EditableSettings;
-    /** How many there are may be chosen here: a room of a class leaves that to the class. */
+    /** True if the number of armies can be chosen here. For a room of a class, the class sets it. */
     armies?: boolean;
   }
   let { draft, armies = true }: Props = $props();

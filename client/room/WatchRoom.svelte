@@ -20,12 +20,12 @@
   import { Ticking } from '../parts/ticking.svelte.ts';
   import type { HostView } from '../play/host-view.svelte.ts';
 
-  /** For a host without a seat: everything. */
+  /** The view of a host without a seat. It shows the whole game. */
   interface Props {
     model: RoomModel;
     view: RoomView;
     watch: HostView;
-    /** Part of a page that has its own heading. */
+    /** True if embedded in a page that has its own heading. */
     within?: boolean;
   }
   let { model, view, watch, within = false }: Props = $props();
@@ -33,7 +33,7 @@
   const clock = new Ticking(() => model.now());
 
   const over = $derived(view.phase !== 'playing');
-  /** Who plays a lesson without a seat has the red army: then its messengers come first. */
+  /** A lesson's player without a seat commands the red army. The messengers are then shown first. */
   const commanding = $derived(view.lesson !== null && view.class === null);
 
   const walkers = $derived([...watch.game.walkers.values()]);
@@ -127,7 +127,7 @@
       grid-template-columns: minmax(0, 1fr);
       padding: var(--s-3) var(--s-4);
     }
-    /* The valley has the first screen, whether or not anybody walks there. */
+    /* The valley fills the first screen, even without messengers. */
     .commanding .diagram + .column {
       align-content: start;
       min-height: calc(100dvh - 10rem);

@@ -5,22 +5,22 @@
   import type { Refusal } from '../net/retry-when-busy.ts';
   import { refusalWords } from '../words/refusals.ts';
 
-  /** Past a door that somebody else opens: the instructor of a class, or the host of a room. */
+  /** Requests admission from the instructor of a class or the host of a room. */
   interface Props {
     of: 'class' | 'room';
     code: string;
     name: string;
-    /** Why they are not in yet: somebody there has the name, or nobody comes in without the host. */
+    /** Why approval is needed: a member already has this name, or the host must admit everyone. */
     why: 'name-taken' | 'ask-host';
-    /** Whether they have been asked, and have not answered: nothing else has to be done meanwhile. */
+    /** Reports whether the request is waiting for an answer. The user has nothing to do meanwhile. */
     onwaiting: (waiting: boolean) => void;
-    /** They are in: the place is this browser's. */
+    /** Called after admission. This browser then holds the membership. */
     onback: () => unknown;
   }
   let { of, code, name, why, onwaiting, onback }: Props = $props();
 
   const EVERY_MS = 3000;
-  /** Refusals after which they may still be let in. */
+  /** Temporary refusals. The request may still succeed after one of them. */
   const PASSING: ReadonlySet<string> = new Set(['offline', 'too-many', 'too-fast', 'store-down', 'moved']);
 
   const WORDS = {
@@ -43,7 +43,7 @@
   async function ask(again: boolean): Promise<{ readonly ok: true } | Refusal | null> {
     const reply = await claimPlace(of, code, name, again);
     if (reply.ok) return reply.in ? reply : null;
-    // The name is free by now, or the door is open.
+    // The name is now free, or approval is no longer needed.
     if (reply.code === 'unknown-student') return attendClass(code, name);
     if (reply.code === 'unknown-member') return joinRoom(code, name);
     return PASSING.has(reply.code) ? null : reply;

@@ -9,7 +9,7 @@
 
   const uid = $props.id();
 
-  /** The first officer whose time, as it was typed, is none. */
+  /** The index of the officer whose typed time is invalid. */
   let wrong = $state<number | null>(null);
 
   function write(i: number, typed: string): void {

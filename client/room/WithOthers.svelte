@@ -5,7 +5,7 @@
   import { goToRoom } from '../browser/navigation.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
 
-  /** A game of this browser goes on at the server, from where it stands: others can come in there. */
+  /** Continues a local game on the server, from its current state, so that other people can join. */
   let { model }: { model: RoomModel } = $props();
 
   let opening = $state(false);

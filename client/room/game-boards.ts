@@ -1,4 +1,4 @@
-/** What the boards of a game that is on show, read off its referee. */
+/** Data for the boards of a running game, read from its referee. */
 import { choosable } from '../../shared/paxos/choosable.ts';
 import { samePair } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
@@ -6,15 +6,15 @@ import { roundsIn, type Referee } from '../../shared/paxos/referee.ts';
 import { acceptorOf, type Acceptor } from '../../shared/paxos/seats.ts';
 import { notebookHistory, type NotebookHistory } from '../play/past-notebook-entries.ts';
 
-/** What a general has written, against what it owes for what it has sent and voted. */
+/** A general's notebook, compared with the state that its sent letters and votes require. */
 export interface NotebookRow {
   readonly seat: Acceptor;
   readonly history: NotebookHistory;
-  /** Null where the notebook says what it should. */
+  /** The required state. Null if the notebook is correct. */
   readonly owed: Notebook | null;
 }
 
-/** Sorted, and "open" last where any other time can be chosen as well. */
+/** The times that can still be chosen, sorted. "open" comes last if any other time can be chosen too. */
 export function gaugeNow(referee: Referee): readonly string[] {
   const { generals, quorum, chosenValues } = referee;
   const { values, open } = choosable(

@@ -1,4 +1,4 @@
-/** From a room whose game is over into its replay: the record is kept in this browser, and opened there. */
+/** Opens the replay of a room's finished game. The record is first stored in this browser. */
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import { keepRecord } from '../library/store-session.ts';
 import { library } from '../library/library.ts';
@@ -6,7 +6,7 @@ import { refusalWords } from '../words/refusals.ts';
 import { goToReplay } from '../browser/navigation.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
 
-/** At an event, or at the beginning. Returns why it did not work. */
+/** Opens it at event `seq`, or at the beginning. Returns an error message, or null. */
 export async function openReplay(model: RoomModel, view: RoomView, seq = 0): Promise<string | null> {
   const judged = model.verdict;
   const reply = await model.record();

@@ -1,11 +1,11 @@
-/** The valley's script as a host writes it, JSON, and what is wrong with it: checked by the very schema of the wire. */
+/** Reads and writes the valley's script as JSON. It validates the script with the same schema as the wire protocol. */
 import * as v from 'valibot';
 import type { ScriptLine } from '../../shared/game/network.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import { REQUESTS } from '../../shared/wire/schemas.ts';
 
 export interface ScriptFault {
-  /** Counts from 1; null where the text is no list at all. */
+  /** Counts from 1. Null if the fault concerns the whole text. */
   readonly line: number | null;
   /** The field, as it is written in JSON: `match.from`. Empty for the line as a whole. */
   readonly field: string;

@@ -1,4 +1,4 @@
-/** What a host may choose, in plain steps. A room that was opened with other values keeps them until one is chosen. */
+/** The preset values that a host can choose. A room opened with other values keeps them until a preset is chosen. */
 import { HELP_LEVELS, type HelpLevel } from '../../shared/game/header.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
 import type { ChoiceOption } from '../parts/choice-option.ts';
@@ -53,7 +53,7 @@ export function walks(draft: EditableSettings): readonly ChoiceOption[] {
   );
 }
 
-/** Of a hundred messengers: nobody, fifteen, forty. */
+/** The share of messengers affected: 0, 15 or 40 percent. */
 export function chances(draft: EditableSettings, of: 'capture' | 'delay' | 'copy'): readonly ChoiceOption[] {
   return steps(
     draft.settings.valley[of],

@@ -1,19 +1,21 @@
-/** Settings as somebody is changing them. Every change is sent at once, and built upon before it is back. */
+/**
+ * Settings that are being edited. Each change is sent at once. Later changes build on it before the response arrives.
+ */
 import { ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
 
-/** Of one room, of several, or of a class. */
+/** The settings of one room, of several rooms, or of a class. */
 export interface EditableSettings {
   readonly settings: RoomSettings;
   change(part: Partial<RoomSettings>): void;
   changeValley(part: Partial<RoomSettings['valley']>): void;
 }
 
-/** Whose settings they are. */
+/** The owner of the settings. */
 export interface Settled {
-  /** What it has now; null where that is not known. */
+  /** The current settings. Null if they are unknown. */
   readonly settings: () => RoomSettings | null;
-  /** Something that was asked is not answered yet. */
+  /** True while a request is unanswered. */
   readonly waits: () => boolean;
   readonly settle: (settings: RoomSettings) => void;
 }
@@ -32,7 +34,7 @@ export class SettingsEditor implements EditableSettings {
 
   constructor(of: Settled) {
     this.#of = of;
-    // What is shown counts again as soon as everything is answered.
+    // Drops the local copy once all requests are answered.
     $effect(() => {
       if (of.settings() !== null && !of.waits()) this.#own = null;
     });

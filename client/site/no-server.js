@@ -1,4 +1,4 @@
-// A site of plain files: it stands wherever this script was found, and has no server.
+// Configures the static site. It has no server, and its base path is the folder of this script.
 {
   const { dataset } = document.documentElement;
   dataset.base = new URL('.', document.currentScript.src).pathname.replace(/\/$/, '');

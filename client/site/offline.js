@@ -1,6 +1,6 @@
 /**
- * Keeps the whole site in the browser: after the first visit it needs no network. A new version is fetched beside the old one,
- * and takes over once no page of the old one is open: no game loses its files.
+ * Service worker that caches the whole site, so it needs no network after the first visit. A new version is cached
+ * beside the old one. It takes over once no page of the old version is open, so no game loses its files.
  */
 /* global FILES, VERSION -- npm run site writes them at the top of this file */
 const NAME = `three-armies-${VERSION}`;
@@ -22,7 +22,7 @@ self.addEventListener('fetch', (event) => {
   event.respondWith(answer(request));
 });
 
-/** Every address but the first is the same file. */
+/** The root URL serves index.html. All other URLs serve page.html. */
 const pageAt = (url) => SCOPE + (new URL(url).pathname === SCOPE ? 'index.html' : 'page.html');
 
 async function answer(request) {

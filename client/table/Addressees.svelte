@@ -8,9 +8,9 @@
 
   interface Props {
     armies: number;
-    /** Seats, parted by spaces. */
+    /** Seats, separated by spaces. */
     to: string;
-    /** Somebody has tried to send a letter to nobody. */
+    /** The player tried to send a letter with no recipient. */
     missing: boolean;
     onchange: (to: string) => void;
   }

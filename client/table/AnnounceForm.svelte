@@ -14,7 +14,7 @@
   import SheetForm from './SheetForm.svelte';
   import TimeChips from './TimeChips.svelte';
 
-  /** "We attack at …", to whoever should hear of it. */
+  /** The form for an announcement ("We attack at …") and its recipients. */
   interface Props {
     play: PlayerGame;
     drafts: FormDrafts;
@@ -28,7 +28,7 @@
   const DRAFT = 'announce';
 
   const id = $props.id();
-  /** Among armies that have nothing but announcements, their officers write to each other. */
+  /** In a game with announcements only, the officers write only to each other. */
   const alone = $derived(play.header.letters === 'announcements');
   const others = $derived(
     seatsOf(play.header.armies).filter((seat) => seat !== play.seat && (!alone || isProposer(seat))),

@@ -15,13 +15,13 @@
   import ReplyChoice from './ReplyChoice.svelte';
   import SheetForm from './SheetForm.svelte';
 
-  /** A general answers: notebook and reply are one act. */
+  /** The form in which a general answers a letter. The notebook entry and the reply are one command. */
   interface Props {
     play: PlayerGame;
     letter: Request;
     history: NotebookHistory;
     drafts: FormDrafts;
-    /** Under which the sheet is kept. */
+    /** The name under which the draft is stored. */
     name: string;
     submission: Submission;
     practice: Practice;
@@ -31,7 +31,7 @@
   }
   let { play, letter, history, drafts, name, submission, practice, connected, paused, onsent }: Props = $props();
 
-  /** Asked again once the act is in the log: the sheet may be gone by then, and what it derived with it. */
+  /** A function, because it runs again after the command is logged. The form's derived state may be gone by then. */
   const isGuided = (): boolean => play.header.level === 'guided';
   const texts = $derived(drafts.read(name, BLANK_ANSWER));
   let tried = $state(false);

@@ -1,12 +1,12 @@
 <script lang="ts">
   import Icon from '../parts/Icon.svelte';
 
-  /** One of several. What is chosen has a tick and a thick border: never a colour alone. */
+  /** A radio option. The selected option has a tick and a thick border, so colour is never the only sign. */
   interface Props {
     group: string;
     checked: boolean;
     words: string;
-    /** What it means. */
+    /** Explains the option. */
     hint?: string;
     disabled?: boolean;
     onchoose: () => void;

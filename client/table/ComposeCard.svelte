@@ -10,7 +10,7 @@
   import KindChoice from './KindChoice.svelte';
   import { timesIn } from './rounds.ts';
 
-  /** An officer writes; what it writes rests on the last replies. */
+  /** The card on which an officer writes. Its defaults come from the latest replies. */
   interface Props {
     play: PlayerGame;
     mail: Correspondence;
@@ -18,11 +18,11 @@
     practice: Practice;
     connected: boolean;
     paused: boolean;
-    /** What comes next by the rules, or the lesson; null where nobody says so. */
+    /** The next command that the rules or the lesson suggest; null if there is no suggestion. */
     wanted: PlayerCommand | null;
-    /** It is a step of a story that is told, and no decision. */
+    /** The command is a scripted step of the lesson, not a decision. */
     told: boolean;
-    /** The lesson leaves it to the player: what a claim rests on is for them to find. */
+    /** The lesson leaves this decision to the player, who must also find the evidence for a claim. */
     decides: boolean;
     onsent: (command: PlayerCommand) => void;
   }
@@ -35,7 +35,7 @@
   const kept = $derived(mail.drafts.read<Partial<Record<keyof ComposeTexts, string>>>(DRAFT, {}));
   const announces = $derived(play.header.letters === 'announcements');
   const kind = $derived(announces ? 'announce' : kindIn({ kind: kept.kind ?? kindOf(wanted) ?? '' }, round));
-  /** Whom it goes to is never the question, and neither is the number that the story gives it. */
+  /** Prefilled fields: the recipients, and the ballot number of a scripted prepare. */
   const given = $derived.by((): Partial<ComposeTexts> => {
     if (wanted === null || !('to' in wanted) || wanted.type !== kind) return {};
     const to = wanted.to.join(' ');
@@ -52,7 +52,7 @@
     return [...new Set([...wish, ...(round === null ? [] : timesIn(round))])];
   });
 
-  /** With its kind: what was begun stays what it is when letters come. */
+  /** Saves the kind too, so that a started draft keeps its kind when letters arrive. */
   function write(changed: Partial<ComposeTexts>): void {
     mail.drafts.write(DRAFT, { kind: kind ?? '', ...kept, ...changed });
   }

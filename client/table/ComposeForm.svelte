@@ -17,12 +17,12 @@
   import SheetForm from './SheetForm.svelte';
   import TimeChips from './TimeChips.svelte';
 
-  /** One sheet: a prepare, an accept or a claim. */
+  /** The form for a prepare, an accept or a claim. */
   interface Props {
     play: PlayerGame;
     kind: Exclude<Kind, 'announce'>;
     texts: ComposeTexts;
-    /** Times that lie on the table, and the officer's wish. */
+    /** Suggested times: those in the replies, and the officer's wish. */
     times: readonly string[];
     isOpened: (id: string) => boolean;
     submission: Submission;
@@ -37,11 +37,11 @@
 
   const WORDS = { prepare: m.compose_prepare, accept: m.compose_accept, claim: m.compose_claim };
 
-  /** Asked again once the act is in the log: the sheet may be gone by then, and what it derived with it. */
+  /** A function, because it runs again after the command is logged. The form's derived state may be gone by then. */
   const isGuided = (): boolean => play.header.level === 'guided';
   const count = $derived(listIn(texts.to).length);
   let tried = $state(false);
-  /** No rule is broken yet. But the owner of the number may use it, too. */
+  /** The ballot number belongs to another officer. This is no violation yet, but its owner may use it too. */
   const isOthers = $derived.by(() => {
     const n = numberIn(texts.n);
     const { level, armies } = play.header;

@@ -2,7 +2,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { Ticking } from '../parts/ticking.svelte.ts';
 
-  /** Until the last orders close, in game time. */
+  /** Counts down to the deadline for the last orders, in game time. */
   let { ends, now }: { ends: number; now: () => number } = $props();
 
   // svelte-ignore state_referenced_locally

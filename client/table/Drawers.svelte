@@ -11,12 +11,12 @@
     readonly content: Snippet;
   }
 
-  /** At the foot of the table, closed until one is wanted. */
+  /** The drawers at the bottom of the table. They stay closed until the player opens one. */
   interface Props {
     drawers: readonly Drawer[];
-    /** The one that is drawn out; -1 for none. */
+    /** The index of the open drawer; -1 for none. */
     open: number;
-    /** One that opens by itself. */
+    /** An extra drawer that handles its own opening. */
     children?: Snippet;
   }
   let { drawers, open = $bindable(), children }: Props = $props();
@@ -55,7 +55,7 @@
     font-size: 0.875rem;
     line-height: 1.3;
   }
-  /* How many are new. */
+  /* The badge for new items. */
   nav > :global(.button b) {
     position: absolute;
     top: 0.15rem;

@@ -8,11 +8,11 @@
   import { listIn, toggled } from './compose-sheet.ts';
   import Pick from './Pick.svelte';
 
-  /** Letters that go with a claim: only what was read can prove anything. */
+  /** Selects the letters to attach to a claim. Only opened letters can be evidence. */
   interface Props {
     view: PlayerView;
     isOpened: (id: string) => boolean;
-    /** Ids, parted by spaces. */
+    /** Letter ids, separated by spaces. */
     evidence: string;
     onchange: (evidence: string) => void;
   }
@@ -44,7 +44,7 @@
   legend {
     padding: 0 0 0.25rem;
   }
-  /* A long correspondence is leafed through in its own place. */
+  /* A long list of letters scrolls in its own box. */
   ul {
     display: flex;
     flex-wrap: wrap;

@@ -3,7 +3,7 @@
   import Choice from './Choice.svelte';
   import { KINDS, type Kind } from './compose-sheet.ts';
 
-  /** First what makes sense next; one press shows all. */
+  /** Selects the kind of command. It shows the likely kinds first, and a button shows all kinds. */
   interface Props {
     kind: Kind | null;
     likely: readonly Kind[];

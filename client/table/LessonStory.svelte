@@ -4,7 +4,7 @@
   import Icon from '../parts/Icon.svelte';
   import { aimWords, stepWords } from '../words/lessons.ts';
 
-  /** What a lesson is about, and what to reach in it. */
+  /** A lesson's story and goals. */
   let { lesson }: { lesson: LessonForPlayers } = $props();
 
   const step = $derived(stepWords(lesson.id));

@@ -8,7 +8,7 @@
   import { stateWords, type InLetter } from './inbox.ts';
   import { isReply } from './rounds.ts';
 
-  /** Letters that came, to be read again; and what this player has said to all. */
+  /** Lists received letters for rereading, and this player's claims and announcements. */
   interface Props {
     view: PlayerView;
     letters: readonly InLetter[];

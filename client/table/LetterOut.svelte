@@ -3,20 +3,20 @@
   import type { Point } from '../map/hill.ts';
   import Messenger from '../map/Messenger.svelte';
 
-  /** A letter that has gone out: its way fades, and nobody sees where it ends. */
+  /** Draws a sent letter. Its path fades out, because the sender cannot see whether it arrives. */
   interface Props {
     army: number;
-    /** Where it left the camp. */
+    /** The point where the letter left the camp. */
     gate: Point;
     way: Way;
-    /** It left just now. */
+    /** The letter was just sent, so it is animated. */
     moves: boolean;
   }
   let { army, gate, way, moves }: Props = $props();
 
   const uid = $props.id();
 
-  /** Beyond the end of the way. */
+  /** The position of the question mark, just past the end of the path. */
   const dark = $derived({
     x: way.end.x + (way.end.x - gate.x) * 0.1,
     y: way.end.y + (way.end.y - gate.y) * 0.1 + 6,
@@ -74,7 +74,7 @@
       opacity: 0;
     }
   }
-  /* Evenly, as messengers walk; the dark takes it before anybody could see where it ends. */
+  /* Moves at constant speed, like a messenger. The letter fades out before its destination is visible. */
   @keyframes leave {
     from {
       opacity: 0;

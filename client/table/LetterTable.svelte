@@ -6,7 +6,7 @@
   import { kindWords, letterLabel } from '../words/letters.ts';
   import type { Round } from './rounds.ts';
 
-  /** What an officer has asked, number by number, with a column for each general. */
+  /** A table of an officer's requests and their replies, by ballot number, with a column for each general. */
   let { rounds, armies }: { rounds: readonly Round[]; armies: number } = $props();
 
   const numbers = $derived([...new Set(rounds.map(({ letter }) => letter.n))]);

@@ -10,12 +10,12 @@
   interface Props {
     history: NotebookHistory;
     texts: EntryTexts;
-    /** Lines that lie open to be written in; a press opens the other. */
+    /** The lines that start open for writing. A button opens the other line. */
     lines: readonly ('promised' | 'accepted')[];
-    /** Somebody has tried to submit it: what is half written is marked. */
+    /** The player tried to submit, so incomplete fields are marked. */
     tried: boolean;
     disabled: boolean;
-    /** Without it, the notebook is only read. */
+    /** Without this handler, the notebook is read-only. */
     onwrite?: (changed: Partial<EntryTexts>) => void;
   }
   let { history, texts, lines, tried, disabled, onwrite }: Props = $props();

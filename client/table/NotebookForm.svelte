@@ -10,7 +10,7 @@
   import Notebook from './Notebook.svelte';
   import SheetForm from './SheetForm.svelte';
 
-  /** The notebook by itself: writing in it without a letter. */
+  /** The form for writing in the notebook without answering a letter. */
   interface Props {
     play: PlayerGame;
     history: NotebookHistory;

@@ -5,19 +5,19 @@
   import type { Column } from '../play/past-notebook-entries.ts';
   import { YES } from './answer-sheet.ts';
 
-  /** What stands there, what stood there before, and room for what is written now. */
+  /** One line of the notebook: the current entry, earlier entries, and fields for a new entry. */
   interface Props {
     label: string;
     column: Column;
-    /** On the button that opens the fields. */
+    /** The label of the button that opens the fields. */
     change: string;
     open: boolean;
     writes: boolean;
-    /** What stands there is struck out with this act. */
+    /** This command strikes out the current entry. */
     struck?: boolean;
     disabled?: boolean;
     onstrike?: (strike: string) => void;
-    /** Its fields. */
+    /** The input fields. */
     children: Snippet;
   }
   let { label, column, change, open, writes, struck = false, disabled = false, onstrike, children }: Props = $props();

@@ -15,9 +15,9 @@
   import type { InLetter } from './inbox.ts';
   import Notebook from './Notebook.svelte';
 
-  /** The letter that lies open, and the sheet to answer it; nothing but the letter where none is wanted. */
+  /** Shows the open letter, with an answer form if the letter needs an answer. */
   interface Props {
-    /** Null while it is put aside: this component is asked once more before it goes. */
+    /** Null while the letter is closing: Svelte evaluates this component once more before removing it. */
     entry: InLetter | null;
     play: PlayerGame;
     mail: Correspondence;
@@ -25,7 +25,7 @@
     practice: Practice;
     connected: boolean;
     paused: boolean;
-    /** Nothing is written any more. */
+    /** The player can no longer write. */
     over: boolean;
     onsent: (command: PlayerCommand) => void;
     onclose: () => void;
@@ -52,13 +52,13 @@
     return last;
   });
   const { letter, answered, reply } = $derived(shown as InLetter);
-  /** A second answer has a sheet of its own. */
+  /** A second answer has its own draft. */
   const name = $derived(answered ? `again ${letter.id}` : `answer ${letter.id}`);
   const submission = $derived(submissionOf(name));
   let again = $state(false);
   const here = lessonContext();
 
-  /** What is right; what a lesson asks for goes first. */
+  /** The correct answer. An answer that the lesson asks for takes priority. */
   const right = $derived.by((): Answering => {
     const asked = here?.asked(play.view);
     return asked?.type === 'answer' && asked.re === letter.id

@@ -13,7 +13,7 @@
   import SheetForm from './SheetForm.svelte';
   import TimeChips from './TimeChips.svelte';
 
-  /** Attack at a time, or hold: for the whole army, from either of its two players. */
+  /** The form for the army's order: attack at a time, or hold. Either of the army's two players may give it. */
   interface Props {
     play: PlayerGame;
     drafts: FormDrafts;
@@ -83,7 +83,7 @@
         onchange={() => write({ choice: 'attack' })}
       />{m.order_attack()}
     </label>
-    <!-- Whoever writes a time means to attack. -->
+    <!-- Typing a time also selects "attack". -->
     <TimeField
       bind:value={
         () => texts.time,

@@ -2,7 +2,7 @@
   import type { PlayerView } from '../../shared/game/view.ts';
   import { m } from '../i18n/generated/messages.js';
 
-  /** What the army was last ordered to do. `past`: looked at from later on. */
+  /** Shows the army's latest order. `past`: the view shows an earlier moment. */
   let { view, past = false }: { view: PlayerView; past?: boolean } = $props();
 
   const words = $derived.by(() => {

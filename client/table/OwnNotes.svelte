@@ -2,7 +2,7 @@
   import { m } from '../i18n/generated/messages.js';
   import type { FormDrafts } from '../letters/form-drafts.svelte.ts';
 
-  /** Whatever a player likes to write down: kept in this browser, never sent. */
+  /** The player's free-text notes. They are stored in this browser and never sent. */
   let { drafts }: { drafts: FormDrafts } = $props();
 
   const DRAFT = 'notes';

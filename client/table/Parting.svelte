@@ -1,7 +1,7 @@
 <script lang="ts">
   import Seal from '../parts/Seal.svelte';
 
-  /** A letter is folded and sealed, and leaves the table for the valley: seen once, where motion is wanted. */
+  /** Animates a letter being folded, sealed and sent to the valley. It plays once, unless motion is reduced. */
   let { army }: { army: number } = $props();
 </script>
 

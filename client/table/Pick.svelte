@@ -4,7 +4,7 @@
 
   interface Props {
     checked: boolean;
-    /** Heard, where what is shown does not say it. */
+    /** A label for screen readers, if the visible content is not enough. */
     label?: string | undefined;
     onchange: () => void;
     children: Snippet;

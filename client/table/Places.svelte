@@ -7,7 +7,7 @@
   import { kindWords, letterLabel, letterWords } from '../words/letters.ts';
   import type { Round } from './rounds.ts';
 
-  /** The answers to one question as they lie on the table: a place for each general, and a dashed one for no answer. */
+  /** Shows the replies of one round: a slot for each reply, and a dashed slot for generals without one. */
   interface Props {
     round: Round;
     /** The reply that was opened last. */
@@ -20,7 +20,7 @@
     round.places.flatMap(({ general, reply, copied }) => (reply === null ? [] : [{ general, reply, copied }])),
   );
   const empty = $derived(round.places.filter(({ asked, reply }) => asked && reply === null));
-  /** A letter that nobody has opened is an answer, too. */
+  /** Generals without an opened reply. An unopened reply is listed apart from no reply. */
   const without = $derived([
     { places: empty.filter(({ sealed }) => sealed), words: m.table_sealed() },
     { places: empty.filter(({ sealed }) => !sealed), words: m.table_no_answer() },

@@ -31,7 +31,7 @@
   import { partingWords, voiceWords } from './voice-words.ts';
   import { draftOf, writeOut } from './write-out.ts';
 
-  /** The table of a general or an officer: the valley, one card, and drawers at its foot. */
+  /** The table of a general or an officer: the valley, one card, and drawers at the bottom. */
   interface Props {
     play: PlayerGame;
     act: SendCommand;
@@ -41,19 +41,19 @@
     paused: boolean;
     past?: Past | null;
     lesson?: LessonForPlayers | null;
-    /** Ends the night, where nobody else is to be asked. */
+    /** Ends the night. Given only if no other player has to agree. */
     ondawn?: (() => void) | null;
   }
   let { play, act, now, connected, paused, past = null, lesson = null, ondawn = null }: Props = $props();
 
-  /** From here on, in pixels, the own hill lies on the left. */
+  /** From this width in pixels, the player's hill is on the left. */
   const WIDE = 992;
-  /** More letters than these are set smaller. */
+  /** A heading with more characters than this uses a smaller font. */
   const LONG = 60;
 
   const general = $derived(isAcceptor(play.seat));
   const army = $derived(armyOf(play.seat));
-  /** Nothing is written any more. */
+  /** The player can no longer write. */
   const over = $derived(play.view.ended || (past !== null && past.retried !== true));
 
   // svelte-ignore state_referenced_locally (another game makes another table)
@@ -85,23 +85,23 @@
     });
   }
 
-  /** The letters that had come when the player began to write; null while nothing is written. */
+  /** Ids of the letters that had arrived when the player began to write; null while the player is not writing. */
   let known = $state.raw<ReadonlySet<string> | null>(null);
   const pressing = $derived(mail.sealed.filter(({ id }) => known?.has(id) !== false));
 
   const step = $derived(here === null || past !== null ? null : nextStepFor(here, play.view));
   const offered = $derived(step?.button?.does === 'write' ? step.button.act : null);
-  /** Where the player decides alone. */
+  /** Help for a decision that the player makes alone. */
   const help = $derived(step?.help ?? null);
-  /** What the part of a lesson asks for. */
+  /** The command that this seat's part in the lesson asks for. */
   const part = $derived(step === null ? null : (here?.asked(play.view) ?? null));
 
-  /** An officer has asked for paper. */
+  /** The officer has asked to write a letter. */
   let writes = $state(false);
   const card = $derived(
     cardOn({
       view: play.view,
-      // What is right next may be in a letter that nobody has read yet.
+      // The correct next step may depend on an unopened letter.
       asked: step?.button?.does === 'open' ? null : (part ?? offered ?? help?.act ?? null),
       waits: step?.kind === 'wait',
       open: mail.open,
@@ -119,14 +119,14 @@
   });
   const [next] = $derived(mail.sealed);
   const opened = $derived(mail.open?.letter.id ?? '');
-  /** The replies that lie on an officer's table. */
+  /** The round whose replies the officer's table shows. */
   const round = $derived(roundWith(mail.rounds, opened) ?? mail.rounds[0] ?? null);
   const laid = $derived(round !== null && hasReply(round) ? round : null);
 
-  /** One heading says what comes next. */
+  /** The heading that names the next step. */
   const words = $derived.by(() => {
     if (over) return play.view.ended ? m.general_over() : '';
-    // Whoever can do it alone is not told.
+    // A player who no longer needs help is not told the step.
     if (offered !== null && here?.bound === false && !practice.helps(offered, play.view)) return m.lesson_your_move();
     return voiceWords({ card, step, part, view: play.view, sealed: next ?? null, round: mail.rounds[0] ?? null });
   });
@@ -134,9 +134,9 @@
   let width = $state(0);
   let heading = $state<HTMLElement>();
   let letterHeading = $state<HTMLElement>();
-  /** Letters that have left since the page was opened. */
+  /** The number of sends since the page was opened. */
   let parted = $state(0);
-  /** Said to those who do not see them leave. */
+  /** Tells screen readers what was sent. */
   let said = $state('');
   /** Why the last decision was right. */
   let right = $state('');
@@ -173,7 +173,7 @@
     else void close();
   }
 
-  /** Written out at last: that was no choice of the player's own. */
+  /** Fills in the command as the last step of help. The decision then does not count as the player's own. */
   function tell(command: PlayerCommand): void {
     if (here !== null) noteShown(here.decisions, play.header.id, play.view, command);
     write(command);
@@ -185,7 +185,7 @@
       judged && isChosenWell(here.decisions, play.header.id, play.view, command) ? rightWords(command, play.view) : '';
     said = `${partingWords(command, mail.letters)} ${right}`.trim();
     if (!['claim', 'order', 'write'].includes(command.type)) parted += 1;
-    // Whoever has opened another letter meanwhile goes on reading it.
+    // If the player has opened another letter meanwhile, it stays open.
     if (command.type !== 'answer' || opened === command.re) void close();
   }
 
@@ -201,7 +201,7 @@
     onopen={(id: string) => void read(id)}
   />
   <div class="under">
-    <!-- Where the page itself does not say it. -->
+    <!-- Only for a past moment. In a live game, the page shows this bar itself. -->
     {#if past !== null}<header class="row-2"><TableBar {play} /></header>{/if}
     <section class="desk" aria-labelledby={words === '' ? undefined : 'table-voice'}>
       {#if here?.part?.breaks}<SecretOrder rule={here.part.breaks} view={play.view} isOpened={mail.isOpened} />{/if}
@@ -329,7 +329,7 @@
   .past > :global(.valley) {
     min-height: 14rem;
   }
-  /* The drawers stay at hand under a long card, and cover nothing that has the focus. */
+  /* The drawers stay visible under a long card, and never cover the focused element. */
   .table:not(.wide, .past) .under > :global(nav) {
     position: sticky;
     z-index: 1;
@@ -342,7 +342,7 @@
     flex-direction: row-reverse;
     height: calc(100dvh - 3.25rem - var(--notices, 0px));
   }
-  /* Up to the upper edge of the page, unless there are notices in between. */
+  /* The valley extends to the top of the page, unless notices are in between. */
   .wide:not(.past) > :global(.valley) {
     margin-top: min(0px, var(--notices, 0px) * 1000 - 3.25rem);
   }

@@ -8,7 +8,7 @@
   import { toReply } from '../../shared/paxos/answer.ts';
   import { PAIR, replyIn, type AnswerTexts } from './answer-sheet.ts';
 
-  /** What the reply will say, and a way to let it say something else. */
+  /** Shows the text of the reply, and lets the player edit it. */
   interface Props {
     letter: Request;
     texts: AnswerTexts;
@@ -20,15 +20,15 @@
 
   let asked = $state(false);
 
-  /** Null while something is missing: then the fields are there. */
+  /** Null while the reply is incomplete. The fields are shown in that case. */
   const words = $derived.by(() => {
     const reply = replyIn(texts);
-    // The id is only drawn when the reply leaves; its words do not say it.
+    // The reply gets its id only when it is sent. Its text does not include the id.
     return reply === null || reply === 'wrong' ? null : letterWords(toReply(reply, letter, ''));
   });
   const writing = $derived(asked || words === null);
 
-  /** The fields stay while somebody writes in them. */
+  /** Keeps the fields visible while the player types. */
   function write(changed: Partial<AnswerTexts>): void {
     asked = true;
     onwrite(changed);

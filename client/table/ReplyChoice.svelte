@@ -5,14 +5,14 @@
   import Choice from './Choice.svelte';
   import ReplyByHand from './ReplyByHand.svelte';
 
-  /** The replies that a letter may have, each with what it says; whoever means something else writes it. */
+  /** Offers the possible replies to a letter, each with its content. The player can also edit a reply by hand. */
   interface Props {
     letter: Request;
-    /** What the notebook says. */
+    /** The notebook's current entries. */
     promised: number;
     accepted: Pair | null;
     texts: AnswerTexts;
-    /** Somebody has tried to submit it: what is missing is marked. */
+    /** The player tried to submit, so missing fields are marked. */
     tried: boolean;
     disabled: boolean;
     onwrite: (changed: Partial<AnswerTexts>) => void;
@@ -52,7 +52,7 @@
     ];
   });
 
-  /** Where there is nothing to report, every ok is the same choice, whatever is written with it. */
+  /** If the general has accepted nothing, every promise counts as the same option, regardless of its report. */
   const isChosen = ({ texts: { reply, report } }: Reply): boolean =>
     texts.reply === reply && (accepted === null || report === undefined || report === texts.report);
 </script>

@@ -5,11 +5,11 @@
   import Seal from '../parts/Seal.svelte';
   import { seatLabel } from '../words/judge.ts';
 
-  /** A letter has come. */
+  /** Shows an unopened letter. */
   let { letter, onopen }: { letter: Letter; onopen: () => void } = $props();
 </script>
 
-<!-- The button below says it; this is for whoever reaches for the letter itself. -->
+<!-- A second click target. Keyboards and screen readers use the labelled button below. -->
 <button class="envelope bare-button" type="button" tabindex="-1" aria-hidden="true" onclick={onopen}>
   <svg viewBox="0 0 200 120" preserveAspectRatio="none"><path d="M0 0l100 64L200 0M0 120l72-72M200 120l-72-72" /></svg>
   <Seal army={armyOf(letter.from)} />

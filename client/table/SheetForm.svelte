@@ -7,20 +7,20 @@
   import type { Submission } from '../letters/submission.svelte.ts';
   import type { Meant } from './answer-sheet.ts';
 
-  /** A sheet that becomes one act, once it is sealed. */
+  /** A form that sends one command when the player seals it. */
   interface Props {
     label: string;
     submission: Submission;
     army: number;
     connected: boolean;
     paused: boolean;
-    /** On the button. */
+    /** The label of the submit button. */
     seal: string;
-    /** What is on the sheet now. */
+    /** Returns the command that the form currently describes. */
     meant: () => Meant;
-    /** Said where nothing would happen. */
+    /** The message shown if the command would do nothing. */
     idle?: string;
-    /** Somebody has tried to submit it. */
+    /** The player has tried to submit the form. */
     tried: boolean;
     onsent: (command: PlayerCommand) => void;
     children: Snippet;
@@ -42,7 +42,7 @@
   let form: HTMLFormElement;
   let fault = $state<'wrong' | 'idle' | null>(null);
 
-  /** Nothing glows before something is decided. */
+  /** The button is highlighted only when the form holds a complete command. */
   const ready = $derived(typeof meant() === 'object');
 
   async function submit(event: SubmitEvent): Promise<void> {
@@ -55,7 +55,7 @@
 
   async function send(command: PlayerCommand): Promise<void> {
     fault = null;
-    // The sheet may be gone by then.
+    // The form may be unmounted after the await.
     const tell = onsent;
     if (await submission.seal(command)) tell(command);
   }
@@ -73,7 +73,7 @@
     field?.focus();
   }
 
-  // Whoever has changed it: not all of it is typed.
+  // Detects every change to the command, because not all changes come from typing.
   const written = $derived(JSON.stringify(meant()));
   $effect(() => {
     void written;

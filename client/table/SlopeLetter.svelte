@@ -6,14 +6,14 @@
   import Seal from '../parts/Seal.svelte';
   import { seatLabel } from '../words/judge.ts';
 
-  /** It lies sealed at the own camp, and can be opened there. */
+  /** An unopened letter at the player's camp. A click opens it. */
   interface Props {
     letter: Letter;
     /** In pixels. */
     place: Point;
-    /** Where it came out of the dark, seen from there. */
+    /** The start of the arrival animation, relative to `place`. */
     from: Point;
-    /** It came just now. */
+    /** The letter has just arrived, so it is animated. */
     moves: boolean;
     onopen: () => void;
   }

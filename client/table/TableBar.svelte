@@ -5,7 +5,7 @@
   import type { PlayerGame } from '../play/player-game.svelte.ts';
   import { seatLabel } from '../words/judge.ts';
 
-  /** Who sits here, and what it wishes: nobody is rewarded for a wish. */
+  /** Shows the seat and its wished time. A wish earns no reward. */
   let { play }: { play: PlayerGame } = $props();
 </script>
 
@@ -21,7 +21,7 @@
     margin-left: auto;
     font-size: 1rem;
   }
-  /* There the valley lies behind the other end. */
+  /* On wide screens, the valley is behind the other end of the bar. */
   @media (min-width: 62rem) {
     p {
       margin-left: var(--s-3);

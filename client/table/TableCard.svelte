@@ -21,7 +21,7 @@
   import SealedCard from './SealedCard.svelte';
   import WaitCard from './WaitCard.svelte';
 
-  /** The one card that lies on the table. */
+  /** Shows the table's current card. */
   interface Props {
     play: PlayerGame;
     mail: Correspondence;
@@ -30,11 +30,11 @@
     connected: boolean;
     paused: boolean;
     card: Card;
-    /** Nothing is written any more. */
+    /** The player can no longer write. */
     over: boolean;
-    /** Whose replies an officer looks at. */
+    /** The round whose replies the officer sees. */
     round: Round | null;
-    /** As for the card on which an officer writes. */
+    /** This prop and the next two are passed to ComposeCard. */
     wanted: PlayerCommand | null;
     told: boolean;
     decides: boolean;
@@ -68,7 +68,7 @@
   const general = $derived(isAcceptor(play.seat));
   const [next] = $derived(mail.sealed);
   const opened = $derived(mail.open?.letter.id ?? '');
-  /** What was read and put aside, and still waits. */
+  /** Requests that were opened and put aside without an answer. */
   const waiting = $derived(
     general ? mail.letters.filter(({ letter, opened, answered }) => opened && !answered && isRequest(letter)) : [],
   );

@@ -18,7 +18,7 @@
   import OrderForm from './OrderForm.svelte';
   import OwnNotes from './OwnNotes.svelte';
 
-  /** What is not needed with every letter. Before the first one there is nothing to look up. */
+  /** Drawers for things that the player needs only sometimes. A lesson hides them until the first letter. */
   interface Props {
     play: PlayerGame;
     mail: Correspondence;
@@ -29,7 +29,7 @@
     connected: boolean;
     paused: boolean;
     lesson: LessonForPlayers | null;
-    /** Nothing is written any more. */
+    /** The player can no longer write. */
     over: boolean;
     past: boolean;
     onopen: (id: string) => void;
@@ -40,7 +40,7 @@
 
   let open = $state(-1);
 
-  // A question may have come, and a drawer would lie over it.
+  // A pause may bring a question, and an open drawer would cover it.
   $effect(() => {
     if (paused) open = -1;
   });

@@ -12,14 +12,14 @@
   import SlopeLetter from './SlopeLetter.svelte';
 
   /**
-   * The valley as one player knows it: its own letters go out into the dark, others come out of it, and what happens in
-   * between is nowhere to be seen.
+   * Draws the valley as one player knows it. Sent letters fade into the dark, and received letters come out of it. The
+   * player cannot see what happens in between.
    */
   interface Props {
     view: PlayerView;
-    /** The own hill lies on the left. */
+    /** The player's hill is on the left. */
     wide: boolean;
-    /** Letters that lie unopened on the slope, oldest first. */
+    /** Unopened letters to draw on the slope, oldest first. */
     sealed: readonly Letter[];
     onopen: (id: string) => void;
   }
@@ -27,7 +27,7 @@
 
   /** A phone's width, in the units of the drawing. */
   const PHONE = 390;
-  /** So many letters have room on the slope; the rest wait in the list. */
+  /** The most letters shown on the slope. The rest are in the list. */
   const SHOWN = 4;
 
   let width = $state(0);
@@ -35,7 +35,7 @@
 
   const unit = $derived(wide || width === 0 ? 1 : Math.min(1.4, Math.max(0.85, width / PHONE)));
   const frame = $derived({ width: (width || PHONE) / unit, height: (height || 300) / unit });
-  // Of their own, so that the hills are not drawn anew with each letter.
+  // Separate derived values, so that a new letter does not redraw the hills.
   const armies = $derived(view.header.armies);
   const army = $derived(armyOf(view.seat));
   const outlook = $derived(outlookOf(armies, army, frame, wide));
@@ -43,7 +43,7 @@
   const out = $derived(lettersOut(view));
   const arrival = $derived(lastArrival(view));
 
-  /** What was there when it was opened does not move any more. */
+  /** Ids of the letters that existed when the component was created. They are not animated. */
   const seen = openedWith();
 
   function openedWith(): ReadonlySet<string> {

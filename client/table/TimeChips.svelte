@@ -1,13 +1,13 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
 
-  /** Times that somebody has spoken of, to be written with one press; any other is typed. */
+  /** Buttons that fill in a time already mentioned. The player types any other time. */
   interface Props {
     times: readonly string[];
     time: string;
     disabled: boolean;
     onchoose: (time: string) => void;
-    /** None of them: it is to be typed. */
+    /** Called when the player wants to type another time. */
     onother: () => void;
   }
   let { times, time, disabled, onchoose, onother }: Props = $props();

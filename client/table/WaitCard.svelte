@@ -7,7 +7,7 @@
   import { seatLabel } from '../words/judge.ts';
   import type { Round } from './rounds.ts';
 
-  /** While letters are under way: what this player knows, and what nobody here can know. */
+  /** Shown while letters are in transit: what this player knows, and what the player cannot know. */
   let { view, round }: { view: PlayerView; round: Round | null } = $props();
 
   const list = (seats: readonly Seat[]): string => seats.map(seatLabel).join(m.list_comma());

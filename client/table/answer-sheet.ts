@@ -1,4 +1,4 @@
-/** The sheet that a general writes on, as texts, and the act that they mean. */
+/** Converts between the text fields of a general's form and the command that they describe. */
 import type { NotebookChange, PlayerCommand } from '../../shared/game/commands.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { ReplyDraft } from '../../shared/paxos/answer.ts';
@@ -7,7 +7,7 @@ import { isBlank, numberIn, timeIn } from '../letters/field-text.ts';
 
 export type Answering = Extract<PlayerCommand, { type: 'answer' }>;
 
-/** Into the notebook. A field left blank leaves the entry as it is. */
+/** The notebook fields. A blank field leaves its entry unchanged. */
 export interface EntryTexts {
   readonly promised: string;
   readonly acceptedNumber: string;
@@ -18,18 +18,18 @@ export interface EntryTexts {
 
 export interface AnswerTexts extends EntryTexts {
   readonly reply: string;
-  /** What a promise says of earlier: nothing accepted, or a pair. */
+  /** What a promise reports about earlier accepts: nothing, or a pair. */
   readonly report: string;
   readonly reportNumber: string;
   readonly reportTime: string;
-  /** The number that a refusal names. */
+  /** The promised ballot number that a reject reports. */
   readonly named: string;
 }
 
 export const YES = 'yes';
 export const NOTHING = 'nothing';
 export const PAIR = 'pair';
-/** No letter leaves. */
+/** No reply is sent. */
 export const SILENCE = 'silence';
 
 export const BLANK_ENTRY: EntryTexts = { promised: '', acceptedNumber: '', acceptedTime: '', strike: '' };
@@ -42,7 +42,7 @@ export const BLANK_ANSWER: AnswerTexts = {
   named: '',
 };
 
-/** Null where a field is half written or makes no sense. */
+/** Null if a field is incomplete or invalid. */
 export function entryIn(texts: EntryTexts): NotebookChange | null {
   const promised = isBlank(texts.promised) ? undefined : numberIn(texts.promised, 0);
   const accepted = acceptedIn(texts);
@@ -66,14 +66,14 @@ function isEmpty(entry: NotebookChange): boolean {
   return Object.keys(entry).length === 0;
 }
 
-/** `wrong`: something is missing or makes no sense; the fields say what. `idle`: nothing would happen. */
+/** `wrong`: a field is missing or invalid, and shows its own error. `idle`: the command would do nothing. */
 export type Meant = PlayerCommand | 'wrong' | 'idle';
 
 export function answerIn(re: string, texts: AnswerTexts): Meant {
   const entry = entryIn(texts);
   const reply = replyIn(texts);
   if (entry === null || reply === 'wrong') return 'wrong';
-  // Leaving a letter where it lies is no act.
+  // No reply and no notebook entry means no command.
   if (reply === null && isEmpty(entry)) return 'idle';
   return { type: 'answer', re, entry, reply };
 }
@@ -104,7 +104,7 @@ export function replyIn(texts: AnswerTexts): ReplyDraft | null | 'wrong' {
   }
 }
 
-/** An answer, written out. What the notebook says already stays blank. */
+/** Converts an answer to form fields. Entries that the notebook already has stay blank. */
 export function sheetOf(view: PlayerView, { entry, reply }: Pick<Answering, 'entry' | 'reply'>): AnswerTexts {
   return { ...BLANK_ANSWER, ...entryTexts(view, entry), ...replyTexts(reply) };
 }

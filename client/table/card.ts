@@ -1,4 +1,4 @@
-/** Which card lies on a player's table: one at a time. */
+/** Decides which card a player's table shows. It shows one card at a time. */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
@@ -16,18 +16,18 @@ interface Table {
   /** There is nothing to do but wait. */
   readonly waits: boolean;
   readonly open: InLetter | null;
-  /** Letters that are to be opened before anything is written. */
+  /** The number of letters that the player must open before writing. */
   readonly sealed: number;
-  /** An officer's, newest first. */
+  /** An officer's rounds, newest first. */
   readonly rounds: readonly Round[];
-  /** An officer has asked for paper. */
+  /** The officer has asked to write a letter. */
   readonly writes: boolean;
-  /** Something is written already. */
+  /** A draft exists. */
   readonly drafted: boolean;
 }
 
 export function cardOn({ view, asked, waits, open, sealed, rounds, writes, drafted }: Table): Card {
-  // An officer's replies lie on the table, beside what is written next.
+  // An officer's replies need no card: they are shown beside the next form.
   if (open !== null && !isReply(open.letter)) return 'letter';
   if (writes) return 'write';
   if (view.ends !== null && view.order === undefined) return 'order';
@@ -37,14 +37,14 @@ export function cardOn({ view, asked, waits, open, sealed, rounds, writes, draft
   if (sealed > 0) return 'sealed';
   if (hasOrderLeft(view)) return 'order';
   if (waits || isAcceptor(view.seat)) return 'wait';
-  // Announcements have no answers that lie side by side.
+  // Announcements have no replies to show side by side.
   if (view.header.letters === 'announcements') return 'write';
   const [last] = rounds;
   const isSilent = last === undefined ? view.sent.length > 0 : !hasReply(last);
   return isSilent ? 'wait' : 'write';
 }
 
-/** Who has proven a time, was told one, or has confirmed one often enough, has an order left to give. */
+/** True if the player has not given an order, but has claimed, been told, or sufficiently confirmed a time. */
 function hasOrderLeft(view: PlayerView): boolean {
   const isReady =
     view.header.letters === 'announcements' ? isConfirmed(view) : view.claims.length + view.knowledge.told.size > 0;
@@ -63,13 +63,13 @@ function cardFor({ type }: PlayerCommand, { seat }: PlayerView): Card | null {
     case 'accept':
     case 'claim':
       return 'write';
-    // Its letter comes first.
+    // The player must open the letter first.
     case 'answer':
       return null;
   }
 }
 
-/** The player writes, and has all that it takes: a letter that comes now can wait. */
+/** True if the player is writing and has all the needed replies. A new letter can then wait. */
 export function isBusy(card: Card, [last]: readonly Round[]): boolean {
   if (card !== 'write') return card === 'announce' || card === 'notebook' || card === 'order';
   if (last === undefined) return true;
@@ -77,7 +77,7 @@ export function isBusy(card: Card, [last]: readonly Round[]): boolean {
   return agreed.length >= quorumOf(last.places.length);
 }
 
-/** The letter to take up next: unopened, or opened and not answered. */
+/** The next letter to handle: an unopened letter, or an unanswered request. */
 export function nextLetter(letters: readonly InLetter[]): InLetter | null {
   return letters.findLast(({ letter, opened, answered }) => !opened || (isRequest(letter) && !answered)) ?? null;
 }

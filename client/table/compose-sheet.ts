@@ -1,4 +1,4 @@
-/** The sheet that an officer writes on, as texts, and the act that they mean. */
+/** Converts between the text fields of an officer's form and the command that they describe. */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import { acceptorsOf, type Acceptor } from '../../shared/paxos/seats.ts';
 import { numberIn, timeIn } from '../letters/field-text.ts';
@@ -8,17 +8,17 @@ export const KINDS = ['prepare', 'accept', 'claim', 'announce'] as const;
 export type Kind = (typeof KINDS)[number];
 
 export interface ComposeTexts {
-  /** Blank until somebody has chosen. */
+  /** Blank until the player has chosen. */
   readonly kind: string;
   readonly n: string;
   readonly time: string;
-  /** Seats, parted by spaces. */
+  /** Seats, separated by spaces. */
   readonly to: string;
-  /** Ids of the letters that go with a claim, parted by spaces. */
+  /** Ids of the letters attached to a claim, separated by spaces. */
   readonly evidence: string;
 }
 
-/** What may come after a round, the likeliest first. After votes it is the officer who has to say. */
+/** The kinds that may follow a round, likeliest first. After an accept round, the officer must choose. */
 export function likelyKinds(round: Round | null): readonly Kind[] {
   if (round === null) return ['prepare'];
   return round.letter.kind === 'prepare' ? ['accept', 'prepare'] : ['claim', 'prepare'];
@@ -29,12 +29,12 @@ export function kindIn({ kind }: Pick<ComposeTexts, 'kind'>, round: Round | null
   return KINDS.find((known) => known === kind) ?? first;
 }
 
-/** Null for an act that is written elsewhere. */
+/** Null for a command that uses another form. */
 export function kindOf(command: PlayerCommand | null): Kind | null {
   return KINDS.find((kind) => kind === command?.type) ?? null;
 }
 
-/** A new sheet rests on the replies that lie beside it. */
+/** The defaults for a new form, taken from the round and its replies. */
 export function blankFor(kind: Kind | null, round: Round | null, armies: number): ComposeTexts {
   const blank = { kind: '', n: '', time: '', to: acceptorsOf(armies).join(' '), evidence: '' };
   if (kind === 'accept' && round !== null) return { ...blank, n: String(round.letter.n) };
@@ -47,13 +47,13 @@ export function listIn(text: string): readonly string[] {
   return text.split(' ').filter((item) => item !== '');
 }
 
-/** With the item, or without it where it was there. */
+/** Adds the item to the list, or removes it if it is present. */
 export function toggled(text: string, item: string): string {
   const items = listIn(text);
   return (items.includes(item) ? items.filter((other) => other !== item) : [...items, item].sort()).join(' ');
 }
 
-/** Null where something is missing or makes no sense. Announcements have a sheet of their own. */
+/** Null if a field is missing or invalid. Announcements have their own form. */
 export function commandIn(kind: Kind, texts: ComposeTexts): PlayerCommand | null {
   const n = numberIn(texts.n);
   const value = timeIn(texts.time);
@@ -70,7 +70,7 @@ export function commandIn(kind: Kind, texts: ComposeTexts): PlayerCommand | null
   }
 }
 
-/** The sheet on which an act is written already. */
+/** Converts a command to form fields. */
 export function sheetFor(command: Extract<PlayerCommand, { type: 'prepare' | 'accept' | 'claim' }>): ComposeTexts {
   const to = command.type === 'claim' ? '' : command.to.join(' ');
   const time = command.type === 'prepare' ? '' : command.value;

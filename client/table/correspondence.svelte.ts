@@ -1,6 +1,6 @@
 /**
- * A player's letters and notebook as this browser keeps them: what is opened, what lies open, what the notebook said
- * before. The component that makes it keeps it up to date.
+ * A player's letters and notebook in this browser: opened letters, the current letter, and the notebook's history. The
+ * component that creates this object keeps it up to date.
  */
 import { untrack } from 'svelte';
 import { browserMemory, newMemory } from '../browser/storage.ts';
@@ -11,7 +11,7 @@ import { YES } from './answer-sheet.ts';
 import { inboxOf } from './inbox.ts';
 import { roundsOf } from './rounds.ts';
 
-/** Kept next to the sheets. */
+/** Names under which this state is stored with the drafts. */
 const OPENED = 'opened';
 const DESK = 'desk';
 
@@ -30,7 +30,7 @@ export class Correspondence {
   );
   readonly rounds = $derived.by(() => roundsOf(this.#play.view, this.isOpened));
   readonly history = $derived.by(() => notebookHistory(this.#play.notebooks));
-  /** The letter that lies open. */
+  /** The letter that is open now. */
   readonly open = $derived.by(() => this.letters.find(({ letter }) => letter.id === this.#reading) ?? null);
 
   constructor(play: PlayerGame, past: () => Past | null) {
@@ -42,7 +42,7 @@ export class Correspondence {
       const answered = this.letters.filter((entry) => entry.answered);
       untrack(() => {
         const { drafts } = this;
-        // An answer that was sealed before a reload gets into the log without this page asking for it.
+        // An answer sealed before a reload can reach the log without a request from this page.
         for (const { letter } of answered) drafts.drop(`answer ${letter.id}`);
         if (ended) drafts.clear();
       });
@@ -63,7 +63,7 @@ export class Correspondence {
     return laid === '' ? (this.#past()?.letter ?? '') : laid;
   }
 
-  /** After the end there is nothing left to find out, and in a replay neither. */
+  /** All letters count as opened after the game ends, and in a replay. */
   readonly isOpened = (id: string): boolean =>
     this.#play.view.ended || this.#past() !== null || id in this.drafts.read(OPENED, {});
 }

@@ -1,4 +1,4 @@
-/** At the guided level: the next right act of an officer, for whoever asks for it. */
+/** Provides an officer's next correct command at the guided level. */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import { adviceForOfficer } from '../../shared/game/help.ts';
 import { isProposer } from '../../shared/paxos/seats.ts';
@@ -10,13 +10,13 @@ export class Guidance {
   readonly #play: PlayerGame;
   readonly #mail: Pick<TableActions, 'unopened' | 'pressing'>;
   readonly #company: () => boolean;
-  /** What was right before the last letters came, and how many acts its player had done by then. */
+  /** The advice from before the latest letters arrived, and the player's command count at that time. */
   #last: { readonly advice: PlayerCommand | null; readonly acts: number } = { advice: null, acts: 0 };
-  /** None at the other levels: they have no advice to give in time. */
+  /** Null at the other levels, which give no time-dependent advice. */
   readonly #clock: Ticking | null;
-  // As text, so that the same advice, given anew with each tick of the clock, changes nothing.
+  // Serialized, so that the same advice on each clock tick causes no update.
   readonly #advised = $derived.by(() => JSON.stringify(this.#advise()));
-  /** Null while there is nothing to do but wait, or letters lie unopened. */
+  /** Null while the player can only wait, or must open letters first. */
   readonly advice = $derived(JSON.parse(this.#advised) as PlayerCommand | null);
 
   constructor(
@@ -35,7 +35,7 @@ export class Guidance {
     if (this.#clock === null || this.#mail.pressing() > 0) return null;
     const { view } = this.#play;
     const acts = view.sent.length + view.claims.length;
-    // Nothing is told of what is still sealed, and nothing that is done is asked for again.
+    // The advice must not reveal unopened letters, or repeat a command that is already done.
     if (this.#mail.unopened() === 0) {
       this.#last = { advice: adviceForOfficer(view, this.#clock.now, this.#company()), acts };
     }

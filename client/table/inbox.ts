@@ -1,4 +1,4 @@
-/** The letters that a general has, newest first, and what became of each. */
+/** A general's received letters, newest first, with the state of each. */
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
 import { m } from '../i18n/generated/messages.js';
@@ -8,7 +8,7 @@ export interface InLetter {
   readonly letter: Letter;
   readonly arrivals: number;
   readonly opened: boolean;
-  /** There was an act on it: a reply, or an entry without one. */
+  /** The player has answered it, with a reply or with only a notebook entry. */
   readonly answered: boolean;
   /** The last reply to it. */
   readonly reply: Letter | null;
@@ -21,7 +21,7 @@ export function inboxOf({ received, sent }: PlayerView, isOpened: (id: string) =
       letter,
       arrivals,
       answered,
-      // Answered on another device, perhaps, or by a bot in this seat.
+      // The answer may have come from another device, or from a bot in this seat.
       opened: answered || isOpened(letter.id),
       reply: replies.get(letter.id) ?? null,
     }))

@@ -1,22 +1,22 @@
-/** What an officer has asked the generals, and what they answered: a round is one question, to however many. */
+/** Groups an officer's requests and their replies into rounds. A round is one request to any number of generals. */
 import type { PlayerView } from '../../shared/game/view.ts';
 import { isRequest, type Letter, type Reply, type Request } from '../../shared/paxos/letters.ts';
 import { acceptorsOf, type Acceptor } from '../../shared/paxos/seats.ts';
 
-/** A general's place in a round. */
+/** One general's state in a round. */
 export interface Place {
   readonly general: Acceptor;
   readonly asked: boolean;
   /** The last answer that was opened. */
   readonly reply: Reply | null;
-  /** An answer has come, and nobody has opened it. */
+  /** A reply has arrived, and none is opened yet. */
   readonly sealed: boolean;
   /** More than one messenger brought it. */
   readonly copied: boolean;
 }
 
 export interface Round {
-  /** The first of the letters that say the same. */
+  /** The first of the round's identical requests. */
   readonly letter: Request;
   readonly places: readonly Place[];
 }
@@ -49,7 +49,7 @@ export function isReply(letter: Letter): letter is Reply {
   return 're' in letter;
 }
 
-/** One that was opened. */
+/** True if the round has an opened reply. */
 export function hasReply({ places }: Round): boolean {
   return places.some(({ reply }) => reply !== null);
 }
@@ -59,7 +59,7 @@ export function roundWith(rounds: readonly Round[], id: string): Round | null {
   return rounds.find(({ places }) => places.some(({ reply }) => reply?.id === id)) ?? null;
 }
 
-/** Times that the replies of a round speak of. */
+/** The times that a round's replies mention. */
 export function timesIn({ places }: Round): readonly string[] {
   return places.flatMap(({ reply }) => {
     if (reply?.kind === 'accepted') return [reply.value];

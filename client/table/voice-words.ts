@@ -1,4 +1,4 @@
-/** What the table says: what comes next, and what has left it. Each call reads the language anew. */
+/** The table's texts for the next step and for sent commands. Each call reads the current language. */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
@@ -14,22 +14,22 @@ import type { Round } from './rounds.ts';
 interface Moment {
   readonly card: Card;
   readonly step: NextStep | null;
-  /** What the part of a lesson asks for. */
+  /** The command that this seat's part in the lesson asks for. */
   readonly part: PlayerCommand | null;
   readonly view: PlayerView;
   /** The next letter to open. */
   readonly sealed: Letter | null;
-  /** An officer's last question. */
+  /** The officer's latest round. */
   readonly round: Round | null;
 }
 
-/** The lesson's own words go first; where it has none for the moment, the card speaks for itself. */
+/** The heading. The lesson's text takes priority; otherwise the text depends on the card. */
 export function voiceWords({ card, step, part, view, sealed, round }: Moment): string {
-  // A letter asks its question itself.
+  // An open letter shows its own question.
   if (card === 'letter') return step !== null && step.help !== null ? step.words : '';
   if (card === 'order' && view.ends !== null) return m.order_dawn();
   if (card === 'sealed' && sealed !== null) return m.table_has_written({ who: seatLabel(sealed.from) });
-  // The cards speak of proposals, which there are none of among announcements alone.
+  // The cards' texts mention proposals, but a game with announcements only has none.
   const alone = view.header.letters === 'announcements';
   if (step !== null && (alone || part !== null || step.help !== null || step.button !== null)) return step.words;
   if (card === 'order') return m.order_heading();
@@ -39,7 +39,7 @@ export function voiceWords({ card, step, part, view, sealed, round }: Moment): s
   return round.letter.kind === 'prepare' ? m.table_which_time({ n: round.letter.n }) : m.table_what_now();
 }
 
-/** Said to those who do not see it leave. */
+/** Tells screen readers what was sent. */
 export function partingWords(command: PlayerCommand, letters: readonly InLetter[]): string {
   switch (command.type) {
     case 'prepare':
@@ -51,7 +51,7 @@ export function partingWords(command: PlayerCommand, letters: readonly InLetter[
       return m.announce_sent({ value: command.value });
     case 'claim':
       return m.compose_claimed();
-    // The order that stands is on the table.
+    // The table already shows the current order.
     case 'order':
       return '';
     case 'write':

@@ -1,11 +1,11 @@
-/** An act, written out on its sheet in place of whatever stands there. */
+/** Fills a form's draft with a command, replacing the previous content. */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { FormDrafts } from '../letters/form-drafts.svelte.ts';
 import { entryTexts, sheetOf } from './answer-sheet.ts';
 import { sheetFor } from './compose-sheet.ts';
 
-/** Under which the sheet of an act is kept. */
+/** The name under which a command's draft is stored. */
 export function draftOf(command: PlayerCommand): string {
   switch (command.type) {
     case 'prepare':

@@ -1,10 +1,10 @@
-/** The next right act of an officer in words. Each call reads the language anew, so a page that calls it redraws. */
+/** Describes an officer's next correct action. Each call reads the current language, so callers redraw. */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import { m } from '../i18n/generated/messages.js';
 
 export function adviceWords(advice: PlayerCommand | null, { order, sent }: PlayerView, unopened: number): string {
-  // What is right next may be in a letter that nobody has read yet.
+  // The correct action may depend on an unopened letter.
   if (unopened > 0) return m.officer_advice_open();
   switch (advice?.type) {
     case 'prepare':

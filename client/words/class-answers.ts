@@ -1,4 +1,6 @@
-/** What a class was asked while time stood still, what it said, and what was true. Each call reads the language anew. */
+/**
+ * Texts for the questions to a paused class, its answers, and the true answers. Each call reads the current language.
+ */
 import type { GradeCounts, GuessGrade, Question } from '../../shared/class/grade-guess.ts';
 import type { GroundTruth, Guess } from '../../shared/class/events.ts';
 import type { Seat } from '../../shared/paxos/seats.ts';
@@ -14,7 +16,7 @@ const QUESTION_WORDS: Readonly<Record<Question, () => string>> = {
   known: m.class_ask_known,
 };
 
-/** The same on the phones, at the desk and on the wall. */
+/** The text is the same on the phones, the dashboard and the wall. */
 export function questionWords(question: Question): string {
   return QUESTION_WORDS[question]();
 }
@@ -39,7 +41,7 @@ export function truthWords(truth: GroundTruth, question: Question): string {
   }
 }
 
-/** What one student said; null where they were not asked, or left it empty. */
+/** One student's answer. Null if they were not asked, or left it empty. */
 export function guessWords(guess: Guess | null, question: Question): string | null {
   if (guess === null) return null;
   switch (question) {
@@ -54,7 +56,7 @@ export function guessWords(guess: Guess | null, question: Question): string | nu
   }
 }
 
-/** Null of who knows: that is said in too many ways. */
+/** Summarizes the class's answers. Null for `known`, which has too many different answers. */
 export function saidWords(
   { answered, chosen, open, unsure, values }: Omit<Tally, 'asked'>,
   question: Question,
@@ -76,7 +78,7 @@ export function saidWords(
   }
 }
 
-/** How many were right of those who have answered this question. */
+/** How many of the students who answered this question were right. */
 export function rightWords({ right, given, lucky }: GradeCounts, question: Question): string {
   const words = m.board_ask_right({ right: right[question], answered: given[question] });
   return lucky[question] === 0 ? words : [words, m.board_ask_lucky({ count: lucky[question] })].join(m.list_comma());

@@ -1,4 +1,4 @@
-/** A moment, in milliseconds since 1970, by the reader's calendar, language and time zone. */
+/** Formats a time (milliseconds since 1970) in the reader's calendar, language and time zone. */
 import { language } from '../i18n/language.svelte.ts';
 
 export function dateWords(at: number): string {

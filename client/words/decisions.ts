@@ -1,4 +1,4 @@
-/** What is asked where a player decides alone, and help for whoever asks for it. Each call reads the language anew. */
+/** Prompts and help texts for decisions that a player makes alone. Each call reads the current language. */
 import type { PlayerCommand } from '../../shared/game/commands.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { DecisionAct } from '../../shared/lessons/lesson.ts';
@@ -35,7 +35,7 @@ export function helpWords(act: DecisionAct): readonly string[] {
   }
 }
 
-/** Why a decision was right, by the letters at hand; empty for an act that is none. */
+/** Explains from the player's letters why a decision was right. Empty for an action that is not a decision. */
 export function rightWords(command: PlayerCommand, { proposer, notebook, received }: PlayerView): string {
   switch (command.type) {
     case 'prepare':

@@ -1,4 +1,4 @@
-/** What happened, for a host who watches everything. Null for what is not worth a line of its own. */
+/** Event texts for a host who watches the whole game. Null for an event that needs no line of its own. */
 import type { GameEvent } from '../../shared/game/events.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
@@ -39,7 +39,7 @@ export function eventWords(event: GameEvent, find: Find): string | null {
       return event.value === null ? m.watch_ordered_hold({ who }) : m.watch_ordered({ who, value: event.value });
     }
     case 'seated':
-      // Who sits there as the game begins stands beside the list.
+      // The initial players are already shown beside the list.
       return event.bot && event.at > 0 ? m.watch_bot({ who: seatLabel(event.seat) }) : null;
     case 'paused':
       return m.watch_paused();

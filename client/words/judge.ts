@@ -1,4 +1,4 @@
-/** What the judge says, in the reader's language. Each call reads the language anew, so a page that calls it redraws. */
+/** The judge's texts, in the reader's language. Each call reads the current language, so callers redraw. */
 import type { RecordError } from '../../shared/game/record-error.ts';
 import { armyOf, isAcceptor, type Seat } from '../../shared/paxos/seats.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
@@ -6,7 +6,7 @@ import { m } from '../i18n/generated/messages.js';
 
 type Sentence = (params: Readonly<Record<string, string | number>>) => string;
 
-/** Families of messages whose last part is an id: the test of the catalogues holds them complete. */
+/** Looks up a message whose key ends in an id. The catalogue test checks that every id has a message. */
 function sentence(key: string): Sentence | undefined {
   return (m as unknown as Readonly<Record<string, Sentence | undefined>>)[key];
 }
@@ -26,13 +26,13 @@ export function seatLabel(who: Violation['by']): string {
   return isAcceptor(who) ? m.seat_general({ army }) : m.seat_officer({ army });
 }
 
-/** Where there is room for two signs only. */
+/** A short seat label, for spaces that fit only two characters. */
 export function seatSign(seat: Seat): string {
   const army = armyOf(seat);
   return isAcceptor(seat) ? m.seat_sign_general({ army }) : m.seat_sign_officer({ army });
 }
 
-/** Of the events that one thing is about, so many are named. */
+/** The maximum number of events named in one list. */
 export const SHOWN = 12;
 
 /** "event 9", or "events 9, 14, 20", the first dozen of a long list. */

@@ -1,10 +1,10 @@
-/** A lesson's own texts: in the reader's language where it speaks it, in its own otherwise. */
+/** A lesson's own texts. They use the reader's language if the lesson has it, and the lesson's language otherwise. */
 import type { Text } from '../../shared/lessons/lesson.ts';
 import { language } from '../i18n/language.svelte.ts';
 
 interface Said {
   readonly words: string;
-  /** Where it is not the page's language. */
+  /** The language tag, if it differs from the page's language. */
   readonly lang: string | undefined;
 }
 

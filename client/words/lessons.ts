@@ -1,4 +1,4 @@
-/** What a lesson asks for and what its goals are, in the reader's language. */
+/** A lesson's questions and goals, in the reader's language. */
 import type { Answered, CueAction } from '../../shared/game/script.ts';
 import type { NotebookChange } from '../../shared/game/commands.ts';
 import type { Ask, Goal } from '../../shared/lessons/lesson.ts';
@@ -11,7 +11,7 @@ import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
 import { kindWords } from './letters.ts';
 
-/** Which step of the ladder it is; empty for a lesson that is none. */
+/** The lesson's step on the ladder. Empty for a lesson that is not on the ladder. */
 export function stepWords(id: string): string {
   const step = stepOf(id);
   if (step === null) return '';
@@ -49,7 +49,7 @@ export function goalWords(goal: Goal): string {
   }
 }
 
-/** Before the end: which time it will be is for the players to find out. */
+/** A goal's text before the game ends. It hides the time to be chosen, which the players must find out. */
 export function aimWords(goal: Goal): string {
   return goal.kind === 'chosen' ? m.lesson_goal_consensus() : goalWords(goal);
 }
@@ -69,7 +69,7 @@ export function askWords(ask: Ask): string {
   }
 }
 
-/** Why an answer was right, or not: what the player's own letters say. */
+/** Explains from the player's own letters why an answer was right or wrong. */
 export function whyWords(ask: Ask, { evidence, value }: Grade): string {
   if (ask === 'sure') return m.lesson_why_sure();
   if (ask === 'known') return m.lesson_why_known();
@@ -98,7 +98,7 @@ export function cueActionWords(action: CueAction): string {
     case 'write':
       return m.lesson_do_write({ entry: entryWords(action.entry) });
     case 'answer': {
-      // It is this player's own letter: who else would it have gone to?
+      // The letter is always addressed to this player, so the recipient is omitted.
       const { from, kind, n } = action.letter;
       const letter = letterOf({
         ...(from === undefined ? {} : { from }),

@@ -1,9 +1,9 @@
-/** What a letter says, in the reader's language. Each call reads the language anew, so a page that calls it redraws. */
+/** A letter's text, in the reader's language. Each call reads the current language, so callers redraw. */
 import type { Letter, LetterKind } from '../../shared/paxos/letters.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
 
-/** As the slip has it. */
+/** The full text, as shown on the opened letter. */
 export function letterWords(letter: Letter): string {
   switch (letter.kind) {
     case 'prepare':
@@ -25,7 +25,7 @@ export function letterWords(letter: Letter): string {
   }
 }
 
-/** As a list or an envelope has it. */
+/** The short text, for a list or an envelope. */
 export function letterLabel(letter: Letter): string {
   switch (letter.kind) {
     case 'promise': {

@@ -1,4 +1,4 @@
-/** What came of a game, and why, in the reader's language. Each call reads the language anew, so a page that calls it redraws. */
+/** Texts for a game's outcome and its reasons. Each call reads the current language, so callers redraw. */
 import type { Battle } from '../../shared/judge/verdict.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
 import { armyOf, type Acceptor, type Seat } from '../../shared/paxos/seats.ts';
@@ -18,7 +18,7 @@ export function battleWords({ outcome, earned }: Battle): string {
   }
 }
 
-/** Who attacks with whom; and by which guess, where a victory was luck. */
+/** Says which armies attack together. For a lucky victory, it also says what was guessed. */
 export function attackWords({ armies, value: won, earned }: Battle): readonly string[] {
   const times = [...new Set(armies.flatMap(({ value }) => value ?? []))];
   const attacks = times.map((value) => {
@@ -37,7 +37,7 @@ export function attackWords({ armies, value: won, earned }: Battle): readonly st
   return [...attacks, luck].map(begun);
 }
 
-/** `seat` reads it. */
+/** `seat`: the reader's seat. */
 export function reasonWords(reason: Reason, seat: Seat | null): readonly string[] {
   const who = (one: Violation['by']) => (one === seat ? m.valley_you() : seatLabel(one));
   const all = (generals: readonly Acceptor[]) => generalsWords(generals, seat);
@@ -90,7 +90,7 @@ export function insightWords(insight: Insight): string {
   }
 }
 
-/** What is said in a scene of the film. */
+/** The caption of a scene in the film. */
 export function sceneWords({ letter }: Scene): string {
   switch (letter.kind) {
     case 'prepare':
@@ -130,5 +130,5 @@ function listed(names: readonly string[]): string {
   return names.length < 2 ? last : m.list_and({ most: names.slice(0, -1).join(m.list_comma()), last });
 }
 
-/** Names of seats are small within a sentence. */
+/** Capitalizes a sentence. Seat names are lowercase, and may come first. */
 const begun = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);

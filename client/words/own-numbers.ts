@@ -1,4 +1,4 @@
-/** Which numbers are an officer's own. Each call reads the language anew, so a page that calls it redraws. */
+/** Lists an officer's own ballot numbers. Each call reads the current language, so callers redraw. */
 import { firstOwnNumbers } from '../../shared/paxos/own-numbers.ts';
 import type { Seat } from '../../shared/paxos/seats.ts';
 import { m } from '../i18n/generated/messages.js';

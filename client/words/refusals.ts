@@ -6,7 +6,7 @@ import type { FlawRefusal, Offline } from '../net/response.ts';
 
 type Sentence = (params: Readonly<Record<string, string | number>>) => string;
 
-/** A family of messages whose last part is a code: the test of the catalogues holds it complete. */
+/** The message key ends in the refusal code. The catalogue test checks that every code has a message. */
 export function refusalWords({ code, params }: Refused | Offline): string {
   const key = `refusal_${code.replaceAll('-', '_')}`;
   if (!(key in m)) return recordErrorWords({ line: 0, code: code as FlawRefusal, params });

@@ -1,10 +1,12 @@
-/** What a saboteur is asked to do: the act itself, as far as this player can see what it goes against. */
+/**
+ * The text of a saboteur's secret task. It names the exact action, as far as the player can see what it contradicts.
+ */
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
 
-/** `isOpened`: nothing is told of what is still sealed. */
+/** `isOpened`: the text reveals nothing from unopened letters. */
 export function secretWords(rule: RuleId, view: PlayerView, isOpened: (id: string) => boolean): string {
   const { wish } = view.header;
   if (wish === null || (rule !== 'O3' && rule !== 'O4')) {

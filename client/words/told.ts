@@ -1,4 +1,7 @@
-/** A question about what is true: yes, no, or "I cannot tell". Each call reads the language anew, so a page that calls it redraws. */
+/**
+ * The answers to a factual question: yes, no, or "I cannot tell". Each call reads the current language, so callers
+ * redraw.
+ */
 import { m } from '../i18n/generated/messages.js';
 
 export const TOLD = [true, false, 'cannot-tell'] as const;

@@ -10,7 +10,7 @@
   import { choicesOf } from './lesson-choices.ts';
   import LessonOptions from './LessonOptions.svelte';
 
-  /** Hands out a lesson: one of the game's, or one that the class keeps. */
+  /** Assigns a lesson: a built-in one, or one stored in the class. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   const uid = $props.id();
@@ -21,7 +21,7 @@
   let chosen = $state<string | null>(null);
   const picked = $derived(choices.find(({ value }) => value === chosen) ?? choices[0] ?? null);
   let title = $state('');
-  /** As the field has it: local time, without a zone. */
+  /** The input's value: local time, without a time zone. */
   let until = $state('');
   let late = $state(false);
   let busy = $state(false);

@@ -24,14 +24,14 @@
     model: ClassModel;
     view: DeskView;
     assignment: AssignmentView;
-    /** Called by its title. */
+    /** Receives the assignment's title. */
     ondrop: (title: string) => void;
   }
   let { model, view, assignment, ondrop }: Props = $props();
 
   const uid = $props.id();
 
-  /** Null until they have come. */
+  /** Null until the attempts are loaded. */
   let attempts = $state.raw<readonly AttemptView[] | null>(null);
   let error = $state.raw<(() => string) | null>(null);
   let nameless = $state(false);
@@ -43,7 +43,7 @@
   const people = $derived(new Set(attempts?.map(({ person }) => person)).size);
   const done = $derived(peopleDone(attempts ?? []));
   const practise = $derived(toPractise(mistakesIn(assignment.lesson, attempts ?? [])));
-  /** When it closes by itself, this page finds out by its own clock. */
+  /** The page uses its own clock to detect that the deadline has passed. */
   let now = $state(Date.now());
   const over = $derived(assignment.until !== null && assignment.until <= now);
   const taking = $derived(assignment.open && !over);
@@ -53,7 +53,7 @@
     return () => clearInterval(timer);
   });
 
-  /** Whenever an attempt is begun, scored or deleted. */
+  /** Changes whenever an attempt is begun, scored or deleted. */
   const stand = $derived(`${assignment.attempts} ${assignment.scored}`);
   $effect(() => {
     void stand;
@@ -65,7 +65,7 @@
     asked += 1;
     const mine = asked;
     const reply = await withRetry(() => model.request('results', { assignment: number }));
-    // Only the answer to what was asked last.
+    // Use only the response to the latest request.
     if (mine !== asked) return;
     if (reply.ok) attempts = reply.attempts;
     error = reply.ok || reply.code === 'unknown-assignment' ? null : () => refusalWords(reply);

@@ -7,7 +7,7 @@
   import AddressChoice from '../../parts/AddressChoice.svelte';
   import QrCode from '../../parts/QrCode.svelte';
 
-  /** The link that students get, and the same to be scanned. */
+  /** The assignment's link for students, as text and as a QR code. */
   interface Props {
     code: string;
     number: number;

@@ -14,7 +14,7 @@
   import SureButton from '../../parts/SureButton.svelte';
   import { goToOwnLesson } from '../../browser/navigation.ts';
 
-  /** The lessons that a class has of its own. */
+  /** The class's own lessons. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   const uid = $props.id();
@@ -29,7 +29,7 @@
     if (reply.ok) use(writeJson(reply.lesson));
   }
 
-  /** As a draft of this browser; one that says the same is the same. */
+  /** Opens the lesson as a draft in this browser. Reuses an existing draft with the same content. */
   function edit(text: string): void {
     const wanted = written(text);
     const same = wanted === null ? undefined : ownLessons.all.find((one) => written(one.text) === wanted);

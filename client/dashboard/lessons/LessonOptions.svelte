@@ -2,7 +2,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import type { Choice, Source } from './lesson-choices.ts';
 
-  /** Lessons in a select, by where they come from. */
+  /** Lesson options for a select, grouped by source. */
   let { choices }: { choices: readonly Choice[] } = $props();
 
   const GROUPS: readonly (readonly [Source, () => string])[] = [

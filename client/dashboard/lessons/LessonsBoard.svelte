@@ -6,7 +6,7 @@
   import AssignForm from './AssignForm.svelte';
   import AssignmentCard from './AssignmentCard.svelte';
 
-  /** What the class learns outside its rounds: lessons that are handed out. */
+  /** Assignments: lessons that students play outside the class's rounds. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   let heading = $state<HTMLElement>();

@@ -12,7 +12,7 @@ const COLUMNS = [
 type Column = (typeof COLUMNS)[number];
 type Cells = Readonly<Record<Column, string | number>>;
 
-/** Without `named` nobody learns from it who did what. */
+/** If `named` is false, the file has no name column. */
 export function attemptsCsv(assignment: AssignmentView, attempts: readonly AttemptView[], named: boolean): string {
   const columns = COLUMNS.filter((column) => named || column !== 'name');
   const best = bestAttempts(attempts);
@@ -52,7 +52,7 @@ function cellsOf({ assignment, title, lesson }: AssignmentView, attempt: Attempt
   };
 }
 
-/** As the lesson's file has it, with what the kind alone leaves open. */
+/** The goal's kind as in the lesson file, plus its parameter if it has one. */
 function goalName(goal: Goal): string {
   switch (goal.kind) {
     case 'chosen':

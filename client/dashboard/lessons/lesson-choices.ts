@@ -1,4 +1,4 @@
-/** Which lessons an instructor can have played, and which one is. */
+/** The lessons that an instructor can choose from, and the current choice. */
 import { parseLesson } from '../../../shared/lessons/check.ts';
 import { LESSONS, lessonWith } from '../../../shared/lessons/ladder.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
@@ -11,16 +11,16 @@ import { localized } from '../../words/lesson-texts.ts';
 export type Source = 'ladder' | 'class' | 'browser';
 
 export interface Choice {
-  /** As a form has it: `ladder/crossing`; of a browser's own the key of its draft. */
+  /** The form value, such as `ladder/crossing`. A lesson stored in this browser uses its draft's key. */
   readonly value: string;
   readonly from: Source;
   readonly id: string;
   readonly title: string;
-  /** Null where the class has to be asked for it. */
+  /** Null if the lesson must be fetched from the class. */
   readonly lesson: Lesson | null;
 }
 
-/** Every lesson but those of this browser that have faults. */
+/** All lessons except this browser's invalid drafts. */
 export function choicesOf(ofClass: DeskView['lessons'], drafts: readonly OwnLesson[]): readonly Choice[] {
   return [
     ...LESSONS.map((lesson) => choice('ladder', lesson.id, lesson)),
@@ -38,13 +38,13 @@ function choice(from: Source, key: string, lesson: Lesson): Choice {
   return { value: `${from}/${key}`, from, id: lesson.id, title: localized(lesson.title), lesson };
 }
 
-/** The choice that a lesson in a room's settings was; empty for none. */
+/** The form value for the lesson in a room's settings; empty if there is no lesson. */
 export function valueOf(note: LessonNote | undefined): string {
   if (note === undefined) return '';
   return 'title' in note || lessonWith(note.id) === null ? `class/${note.id}` : `ladder/${note.id}`;
 }
 
-/** Null: no lesson, and nothing of one. */
+/** A null `picked` gives the default settings, without a lesson. */
 export function settingsFor(
   picked: { readonly from: Source; readonly lesson: Lesson } | null,
   armies: number,

@@ -5,13 +5,13 @@ import type { LessonNote } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { localized } from '../../words/lesson-texts.ts';
 
-/** Of the lesson that a game was played for; one that the class has dropped is called by its id. */
+/** The title of a played game's lesson. Falls back to the id if the class has dropped the lesson. */
 export function titleWith(id: string, ofClass: DeskView['lessons']): string {
   const title = ofClass.find((one) => one.id === id)?.title ?? lessonWith(id)?.title;
   return title === undefined ? id : localized(title);
 }
 
-/** Of the lesson in a room's settings, which brings its texts along where it does not come with the game. */
+/** The title of the lesson in a room's settings. A lesson that is not built in carries its own texts. */
 export function titleIn(note: LessonNote): string {
   const title = (note['title'] as Text | undefined) ?? lessonWith(note.id)?.title;
   return title === undefined ? note.id : localized(title);

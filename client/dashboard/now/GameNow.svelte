@@ -11,13 +11,13 @@
   import { nameWords } from '../seats/seat-options.ts';
   import RoomTile from './RoomTile.svelte';
 
-  /** While the class plays or is asked: the answers, who needs help, and the rooms in small. */
+  /** Shown during a game or a question: the answers, the students who need help, and room tiles. */
   interface Props {
     model: ClassModel;
     view: DeskView;
     look: BoardView;
     onpeople: () => void;
-    /** To a room in full, by its code. */
+    /** Opens the room with this code. */
     onroom: (code: string) => void;
   }
   let { model, view, look, onpeople, onroom }: Props = $props();

@@ -15,7 +15,7 @@
     model: ClassModel;
     view: DeskView;
     first: FirstShow;
-    /** To go through a game with the whole class. */
+    /** Starts a debrief of a game with the whole class. */
     onlead: (session: string, from: DebriefPlace) => void;
   }
   let { model, view, first, onlead }: Props = $props();

@@ -11,19 +11,19 @@
   import SeatsNow from './SeatsNow.svelte';
   import WhoIsHere from './WhoIsHere.svelte';
 
-  /** What belongs to the step that the class is at. */
+  /** Shows the content for the class's current step. */
   interface Props {
     model: ClassModel;
     view: DeskView;
     look: BoardView;
     first: FirstShow;
-    /** To another part of the dashboard. */
+    /** Switches to another tab of the dashboard. */
     ontab: (tab: Tab) => void;
-    /** To a room in full, by its code. */
+    /** Opens the room with this code. */
     onroom: (code: string) => void;
-    /** To go through a game with the whole class. */
+    /** Starts a debrief of a game with the whole class. */
     onlead: (session: string, from: DebriefPlace) => void;
-    /** Below who has come: whom one waits for, and the way in for another phone of the instructor's. */
+    /** Shown below the arrivals: the roster, and the link for the instructor's other devices. */
     lists: Snippet;
   }
   let { model, view, look, first, ontab, onroom, onlead, lists }: Props = $props();

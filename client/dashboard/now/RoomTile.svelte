@@ -5,10 +5,10 @@
   import OutcomeMark from '../rooms/OutcomeMark.svelte';
   import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
 
-  /** A room in small: how it stands. A press opens it. */
+  /** A small tile with a room's status. Pressing it opens the room. */
   interface Props {
     card: RoomCardModel;
-    /** The screen is seen by the class: outcomes are not. */
+    /** Hides the outcome, because the class can see the screen. */
     hidden: boolean;
     onopen: () => void;
   }

@@ -6,10 +6,10 @@
   import { sittersAt, waitingIn } from '../seats/seat-commands.ts';
   import { nameWords, roomWords } from '../seats/seat-options.ts';
 
-  /** Who sits where, as the wall has it. */
+  /** The seating, as the wall shows it. */
   interface Props {
     view: DeskView;
-    /** To where seats are changed. */
+    /** Opens the tab for changing seats. */
     onchange: () => void;
   }
   let { view, onchange }: Props = $props();

@@ -4,7 +4,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
 
-  /** Everybody who has come, and whom the roster still waits for. Names keep their place, so that gaps stand out. */
+  /** Students who have joined, and roster entries still missing. Names keep their position, so gaps stand out. */
   let { view }: { view: DeskView } = $props();
 
   const people = $derived.by(() => {

@@ -1,10 +1,10 @@
 /**
- * As the class comes to look back, the game most worth showing is shown without a press. An instructor may have several
- * pages open: the one where *Next* was pressed does it, another one only where nobody has.
+ * At the look-back step, the game most worth showing is presented automatically. An instructor may have several pages
+ * open. The page where *Next* was pressed presents it. Another page does so only if no page has.
  */
 import type { PlanView } from '../../../shared/wire/class-view.ts';
 
-/** A press, and the step that it leads to, are seen here at most this long apart. */
+/** The longest time between a press and the resulting step change, as this page sees them. */
 const TOGETHER_MS = 5000;
 const OTHERS_MS = 2000;
 
@@ -20,7 +20,7 @@ export class FirstShow {
     this.#pressed = performance.now();
   }
 
-  /** True where the class has gone on to another step while this page was open. */
+  /** Returns true if the class moved to another step while this page was open. */
   follow({ steps, at }: PlanView): boolean {
     const hasMoved = this.#at !== null && this.#at !== at;
     this.#at = at;
@@ -30,7 +30,7 @@ export class FirstShow {
     return true;
   }
 
-  /** For how long this page leaves it to others, in milliseconds. */
+  /** How long this page waits for another page to present first, in milliseconds. */
   get wait(): number {
     return Math.abs(this.#pressed - this.#came) < TOGETHER_MS ? 0 : this.#others;
   }

@@ -3,7 +3,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import type { DashboardRequests } from '../requests.svelte.ts';
 
-  /** Students who have lost what opened their place, and ask for it: one press lets them in. */
+  /** Requests from students who lost their credential and want to rejoin. One press admits a student. */
   let { view, requests }: { view: DeskView; requests: DashboardRequests } = $props();
 
   const uid = $props.id();

@@ -7,21 +7,21 @@
   import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
   import type { Said, Stuck } from './people.ts';
 
-  /** The one act that helps this student. */
+  /** A button for the one action that helps this student. */
   interface Props {
     model: ClassModel;
     one: Stuck;
     cards: readonly RoomCardModel[];
-    /** Its sign alone. */
+    /** Shows only the icon. */
     small?: boolean;
-    /** What came of it. */
+    /** Reports the action's result. */
     onsaid: (said: Said) => void;
-    /** To the room in full, by its code. */
+    /** Opens the room with this code. */
     onroom?: ((code: string) => void) | undefined;
   }
   let { model, one, cards, small = false, onsaid, onroom }: Props = $props();
 
-  /** After this a reminder has not helped, and there may be another one. */
+  /** After this time a reminder counts as failed, and another one may be sent. */
   const AGAIN_MS = 60_000;
 
   const { trouble, room, seat } = $derived(one);
@@ -65,7 +65,7 @@
     <Icon name={done ? 'check' : 'bell'} />{#if !small}{done ? m.people_reminded() : m.board_nudge()}{/if}
   </button>
 {:else if onroom !== undefined}
-  <!-- A reminder asks to go on, and that is what they do too much. -->
+  <!-- No reminder here: it would ask the student to act, and they already act too often. -->
   <button class="button" class:square={small} aria-label={m.people_open_room(where)} onclick={() => onroom(room.code)}>
     <Icon name="eye" />{#if !small}{m.people_open_room(where)}{/if}
   </button>

@@ -11,14 +11,14 @@
   import { needingHelp, peopleOf, type Said } from './people.ts';
   import { troubleWords } from './people-words.ts';
 
-  /** Who needs help now, the longest first, each with the one button that helps. Nothing while no game goes on. */
+  /** Lists students who need help, longest wait first, each with one help button. Hidden while no game runs. */
   interface Props {
     model: ClassModel;
     view: DeskView;
     cards: readonly RoomCardModel[];
-    /** To the list of all students. */
+    /** Opens the list of all students. */
     oneverybody?: (() => void) | undefined;
-    /** To a room in full, by its code. */
+    /** Opens the room with this code. */
     onroom?: ((code: string) => void) | undefined;
   }
   let { model, view, cards, oneverybody, onroom }: Props = $props();

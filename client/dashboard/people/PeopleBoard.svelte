@@ -4,12 +4,12 @@
   import type { BoardView } from '../rooms/board-view.svelte.ts';
   import PeopleTable from './PeopleTable.svelte';
 
-  /** The students of a class, while the board of rooms is not there to look at them. */
+  /** The students of a class. It polls the rooms itself, because the rooms board is not mounted. */
   interface Props {
     model: ClassModel;
     view: DeskView;
     look: BoardView;
-    /** To a room in full, by its code. */
+    /** Opens the room with this code. */
     onroom?: (code: string) => void;
   }
   let { model, view, look, onroom }: Props = $props();

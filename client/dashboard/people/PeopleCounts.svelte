@@ -3,7 +3,7 @@
   import Icon from '../../parts/Icon.svelte';
   import type { Person } from './people.ts';
 
-  /** How many of these students have something to do, and how many rightly wait. */
+  /** Counts the students who have something to do, and those who are correctly waiting. */
   let { people }: { people: readonly Person[] } = $props();
 
   const busy = $derived(people.filter(({ doing }) => doing === 'reads' || doing === 'writes').length);

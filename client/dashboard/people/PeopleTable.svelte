@@ -12,12 +12,12 @@
   import { doingWords } from './people-words.ts';
   import { inOrder, isStuck, ORDERS, peopleOf, type Doing, type Order, type Said } from './people.ts';
 
-  /** Everybody of the class on one screen. */
+  /** All students of the class on one screen. */
   interface Props {
     model: ClassModel;
     view: DeskView;
     cards: readonly RoomCardModel[];
-    /** To a room in full, by its code. */
+    /** Opens the room with this code. */
     onroom?: ((code: string) => void) | undefined;
   }
   let { model, view, cards, onroom }: Props = $props();

@@ -1,4 +1,4 @@
-/** What somebody does, or is stuck on, in words. Each call reads the language anew. */
+/** Texts for a student's activity or trouble. Each call reads the current language. */
 import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import type { Doing, Person, Trouble } from './people.ts';
@@ -30,7 +30,7 @@ const DOES: Readonly<Record<Doing, () => string>> = {
   unseated: m.people_does_unseated,
 };
 
-/** What goes on from a name: "has a letter, and has not answered it." */
+/** The text that follows a name: "has a letter, and has not answered it." */
 export function troubleWords(trouble: Trouble): string {
   switch (trouble.kind) {
     case 'task':

@@ -1,4 +1,4 @@
-/** The students of a class as its instructor wants to see them: who needs help, who is busy, and who rightly waits. */
+/** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
 import { answersOf } from '../../../shared/class/grade.ts';
 import type { RuleId } from '../../../shared/paxos/rules.ts';
 import { armyOf, isAcceptor, type Seat } from '../../../shared/paxos/seats.ts';
@@ -8,14 +8,17 @@ import { STILL_MS, type RoomSummary } from '../rooms/room-summary.ts';
 import { offered, type SortableRoom } from '../rooms/sort-rooms.ts';
 import type { TaskKind } from '../rooms/seat-task.ts';
 
-/** A room as far as this page has looked. */
+/** A room's state as this page last read it. */
 export interface SeenRoom extends SortableRoom {
   /** Game time. */
   readonly now: number;
   readonly model: { readonly view: Pick<RoomView, 'seats'> | null };
 }
 
-/** gone: away for longer than five minutes. reads: a letter lies there. writes: has something to write. waits: for a letter, as the rules want. */
+/**
+ * gone: away for over five minutes. reads: has a letter to answer. writes: has something to write. waits: waits for a
+ * letter, as the rules require.
+ */
 export type Doing =
   | 'reads'
   | 'writes'
@@ -29,16 +32,16 @@ export type Doing =
   | 'gone'
   | 'unseated';
 
-/** What somebody is stuck on, and what would help. */
+/** The problem that a student is stuck on. Its kind decides which help is offered. */
 export type Trouble = {
   readonly ms: number;
-  /** The same as long as it is the same trouble. */ readonly key: string;
+  /** Stable while the trouble stays the same. */ readonly key: string;
 } & (
   | { readonly kind: 'task'; readonly todo: TaskKind }
   /** `missed`: the others cannot go on without this seat. */
   | { readonly kind: 'away'; readonly missed: boolean }
   | { readonly kind: 'outbids'; readonly over: Seat }
-  /** The referee objects to what they try, again and again. */
+  /** The referee repeatedly objects to the student's attempts. */
   | { readonly kind: 'errs'; readonly rule: RuleId }
 );
 
@@ -49,11 +52,11 @@ export interface Person {
   readonly room: { readonly code: string; readonly number: number } | null;
   readonly seat: Seat | null;
   readonly doing: Doing;
-  /** Null for whoever needs nothing. */
+  /** Null if the student needs no help. */
   readonly trouble: Trouble | null;
-  /** In the game that is on, or was on last. */
+  /** Rules broken in the current or last game. */
   readonly broken: readonly RuleId[];
-  /** Of the class's questions that are over: how many this student has answered rightly, of those asked. */
+  /** For the class's finished questions: how many this student was asked, and how many they got right. */
   readonly answers: { readonly right: number; readonly asked: number };
 }
 
@@ -66,7 +69,7 @@ export function peopleOf(
     const room = rooms.find(({ code }) => code === place?.room) ?? null;
     const seat = place?.seat ?? null;
     const plays = room !== null && seat !== null && place?.role === 'player';
-    // Whoever asks to come back is let in, and needs no bot.
+    // A student who asks to rejoin needs admission, not a bot.
     const isBack = claims.some((claim) => claim.student === student);
     const trouble = plays && !isBack && room.summary !== null ? troubleAt(seat, room, room.summary, one.stuck) : null;
     const { count, all } = answersOf(student, asks);
@@ -95,7 +98,7 @@ function troubleAt(
     const helps = (missed && ms >= STILL_MS) || offered(room).includes(gone);
     return helps ? { kind: 'away', missed, ms, key: key('away', null) } : null;
   }
-  // What they do wrong says more than what they have not done.
+  // A mistake is more informative than an undone task, so it comes first.
   if (stuck !== undefined && stuck.session === session) {
     const { rule, since } = stuck;
     return { kind: 'errs', rule, ms: room.now - since, key: key('errs', since) };
@@ -115,7 +118,7 @@ function doingOf({ place, is }: StudentOfClass, room: SeenRoom | null): Doing {
   const { role, seat } = place;
   if (role === 'player' && room?.model.view?.seats.find((one) => one.seat === seat)?.bot === true) return 'bot';
   if (is !== 'here') return is;
-  // The class is open, and not the room.
+  // The student has the class open, but not the room.
   if (role === 'player' && summary?.away.some((one) => one === seat) === true) return 'away';
   if (summary === null || summary.phase === 'lobby') return 'lobby';
   if (summary.phase === 'over') return 'over';
@@ -130,19 +133,19 @@ function brokenBy(seat: Seat, summary: RoomSummary | null): readonly RuleId[] {
   return (summary?.slips ?? []).flatMap(({ rule, seats }) => (seats.includes(seat) ? [rule] : []));
 }
 
-/** Somebody who needs help; only who has a seat does. */
+/** A student who needs help. Such a student always has a seat. */
 export interface Stuck extends Person {
   readonly trouble: Trouble;
   readonly room: NonNullable<Person['room']>;
   readonly seat: Seat;
 }
 
-/** What came of an act that was to help somebody. */
+/** The result of a help action. */
 export interface Said {
   readonly words: () => string;
-  /** The button says it as well. */
+  /** True if the button also shows the result. */
   readonly shown: boolean;
-  /** The student needs nothing more, and so the button goes. */
+  /** True if the student needs no more help, so the button disappears. */
   readonly gone: boolean;
 }
 
@@ -151,8 +154,8 @@ export function isStuck(one: Person): one is Stuck {
 }
 
 /**
- * Who has waited longest comes first. Those who were listed `before` keep their order: clocks differ by a moment, and a
- * button must not move from under a finger.
+ * Sorts by longest wait first. Students listed in `before` keep their order. Clocks differ slightly, and a button must
+ * not move while the user presses it.
  */
 export function needingHelp(people: readonly Person[], before: readonly string[] = []): readonly Stuck[] {
   const stuck = people.filter(isStuck).sort((a, b) => b.trouble.ms - a.trouble.ms);
@@ -171,7 +174,7 @@ export type Order = (typeof ORDERS)[number];
 /** Those without a seat come last. */
 const LAST = 1000;
 
-/** Who needs no help stands in the order of names, whatever they do: else the list would move all the time. */
+/** Students who need no help are sorted by name, not by activity. Otherwise the list would move constantly. */
 export function inOrder(people: readonly Person[], by: Order, before: readonly string[] = []): readonly Person[] {
   const named = people.toSorted((a, b) => (a.name ?? '').localeCompare(b.name ?? ''));
   switch (by) {
@@ -184,7 +187,7 @@ export function inOrder(people: readonly Person[], by: Order, before: readonly s
   }
 }
 
-/** Room by room and army by army, the officer first. */
+/** Sort key: by room, then by army, with the officer first. */
 function placeOf({ room, seat }: Person): number {
   const at = seat === null ? LAST - 1 : armyOf(seat) * 2 + (isAcceptor(seat) ? 1 : 0);
   return (room?.number ?? LAST) * LAST + at;

@@ -9,15 +9,15 @@
   import { pressWords } from './plan-words.ts';
 
   /**
-   * The one button that leads the class on. For ten seconds it can be taken back, and a question until somebody answers.
-   * The end of a game cannot be undone: it waits for five seconds.
+   * The button that advances the class. A step can be undone for ten seconds, and a question until somebody answers.
+   * Ending a game cannot be undone, so the button waits five seconds first.
    */
   interface Props {
     model: ClassModel;
     view: DeskView;
-    /** It was pressed: what belongs to the step is to be seen. */
+    /** Called after a press, so the page can show the new step. */
     onnext: () => void;
-    /** After the last step. */
+    /** Called on a press after the last step. */
     onresults: () => void;
   }
   let { model, view, onnext, onresults }: Props = $props();
@@ -32,16 +32,16 @@
   const seconds = $derived(press?.does === 'orders' && clock.now > 0 ? lastOrdersLeft(model.rooms) : null);
   const playing = $derived([...model.rooms.values()].some((room) => room.view?.phase === 'playing'));
   const ends = $derived(press !== null && playing && endsGame(press));
-  /** The debrief's own button leads on, and is the bright one. */
+  /** True while the debrief can continue. The debrief's own button is then the highlighted one. */
   const skips = $derived(model.debrief.goesOn);
   let pressing = $state(false);
   /** When the game is to end, by performance.now(). */
   let held = $state<number | null>(null);
   const left = $derived(held === null ? seconds : Math.max(0, Math.ceil((held - clock.now) / 1000)));
-  /** The place in the plan that the last press here led to. */
+  /** The index of the step that this page's last press led to. */
   let undoes = $state<number | null>(null);
 
-  /** While it is held, something else may have led the class on. */
+  /** Something else may advance the class while the press is delayed. */
   const does = $derived(press?.does);
   $effect(() => {
     void does;
@@ -68,7 +68,7 @@
     const refusal = await model.teach(command);
     pressing = false;
     if (refusal !== null) return;
-    // The answer may be here before the class is seen at its new step.
+    // The response may arrive before the view shows the new step.
     if (command.type !== 'step') return;
     const { to } = command;
     undoes = to;
@@ -142,7 +142,7 @@
   .go:hover {
     background: #fffefa;
   }
-  /* Its words change by themselves. A press that began on a line that has gone would be lost. */
+  /* The label changes automatically. A press that began on a removed element would be lost. */
   .go > :global(*) {
     pointer-events: none;
   }

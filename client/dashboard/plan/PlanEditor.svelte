@@ -8,7 +8,7 @@
   import { choicesOf } from '../lessons/lesson-choices.ts';
   import { STEP_NAMES } from './plan-words.ts';
 
-  /** The steps that are still to come: moved, changed, left out, or more of them. */
+  /** Edits the remaining steps of the plan: move, change, remove or add. */
   interface Props {
     model: ClassModel;
     view: DeskView;
@@ -16,11 +16,11 @@
   }
   let { model, view, onclose }: Props = $props();
 
-  /** No lesson is called so. */
+  /** No lesson has this id. */
   const AS_SET = '*';
   const KINDS = Object.keys(STEP_NAMES) as StepKind[];
 
-  // What somebody changes here is not changed under their hands.
+  // A local copy, so that updates do not overwrite the user's edits.
   // svelte-ignore state_referenced_locally
   let steps = $state.raw<readonly PlanStep[]>(view.plan.steps);
   const lessons = $derived(choicesOf(view.lessons, []));
@@ -54,7 +54,7 @@
     steps = [...steps.slice(0, at - 1), other, one, ...steps.slice(at + 1)];
   }
 
-  /** Before the end of the class. */
+  /** Adds a step before the class's end step. */
   function add(): void {
     const at = steps.at(-1)?.kind === 'end' ? steps.length - 1 : steps.length;
     steps = [...steps.slice(0, at), { kind: 'play', minutes: 10, lesson: null }, ...steps.slice(at)];

@@ -12,7 +12,7 @@
   import { STEP_NAMES, stepWords } from './plan-words.ts';
   import WallChoice from './WallChoice.svelte';
 
-  /** Where the class is, and the one button for what comes next. On a phone it is a strip above the page, and its foot. */
+  /** Shows the class's current step and the Next button. On a phone it is a top strip and a footer. */
   interface Props {
     model: ClassModel;
     view: DeskView;
@@ -39,7 +39,7 @@
   const hours = $derived(
     new Intl.DateTimeFormat(language.locale, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }),
   );
-  // To the minute: what says the same is not drawn again.
+  // Precise to the minute, so unchanged times are not rendered again.
   const starts = $derived(
     startTimes(plan, since, Date.now()).map((at) => (at === null ? '' : hours.format(new Date(at)))),
   );
@@ -116,7 +116,7 @@
     background: var(--valley);
     color: var(--on-valley);
   }
-  /* Without the bar above it, so that its foot is always in sight. */
+  /* The height excludes the top bar, so the rail's footer is always visible. */
   .rail {
     position: sticky;
     top: 0;
@@ -237,7 +237,7 @@
     padding: var(--s-3) 0.75rem 1rem;
     border-top: 1px solid var(--valley-line);
   }
-  /* A low screen has the whole plan in sight: only what comes next says more. */
+  /* To fit the whole plan on a short screen, only the current and next steps show details. */
   @media (min-width: 60.01rem) and (max-height: 50rem) {
     li:not(.here, .here + li) small {
       display: none;

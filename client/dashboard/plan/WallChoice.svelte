@@ -5,7 +5,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { SCENE_NAMES } from './plan-words.ts';
 
-  /** What the wall shows now: nobody has to turn round for it. It can be held there, until the next step. */
+  /** Names the wall's current scene, so the instructor need not turn round. A scene can be held until the next step. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   const uid = $props.id();
@@ -14,7 +14,7 @@
   const { held } = $derived(view.plan);
   const isPresented = $derived(model.debrief.cursor !== null);
   const scene = $derived(sceneShown(view.plan.scene, isPresented));
-  /** A question that is open stays on the wall, and so does a game that is led. */
+  /** An open question or a presented game always stays on the wall. */
   const fixed = $derived(isPresented || view.asks.some(({ on }) => on));
 
   function hold(value: string): void {

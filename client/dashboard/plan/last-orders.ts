@@ -1,7 +1,7 @@
-/** How long the last orders of a class are still taken. */
+/** The time left for a class's last orders. */
 import type { Rooms } from '../../class/entered-rooms.ts';
 
-/** In seconds, where it takes longest; null where no room gives its last orders. */
+/** The longest time left in any room, in seconds. Null if no room is taking last orders. */
 export function lastOrdersLeft(rooms: Rooms): number | null {
   const left = [...rooms.values()].flatMap((room) => {
     const { view, ends } = room;

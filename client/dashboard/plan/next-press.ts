@@ -1,12 +1,12 @@
-/** The one button that leads a class on: what it does now, as a command. */
+/** Computes the command that the Next button sends. */
 import type { ClassCommand } from '../../../shared/class/commands.ts';
 import type { StepKind } from '../../../shared/class/plan.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 
 export interface NextPress {
-  /** `show`: the class sees the answers, and the step stays the same. `orders`: the last orders are given before that. */
+  /** `show`: shows the answers without changing the step. `orders`: the last orders, which come before `show`. */
   readonly does: StepKind | 'show' | 'orders';
-  /** Null: it goes on by itself. */
+  /** Null if the class advances automatically. */
   readonly command: ClassCommand | null;
 }
 
@@ -20,12 +20,12 @@ export function nextPress({ plan, asks }: Pick<DeskView, 'plan' | 'asks'>): Next
   return step === undefined ? null : { does: step.kind, command: { type: 'step', from: plan.at, to } };
 }
 
-/** Where a game is on, this ends it: the last orders are given first. */
+/** True if this press ends a running game. The last orders are given first. */
 export function endsGame({ does }: NextPress): boolean {
   return does === 'show' || does === 'look-back' || does === 'end';
 }
 
-/** What takes the last step back; null where that would undo what people have done. */
+/** The command that undoes the last step. Null if it would undo what people have done. */
 export function stepBack({ plan: { steps, at }, asks }: Pick<DeskView, 'plan' | 'asks'>): ClassCommand | null {
   const kind = steps[at]?.kind;
   const isClosed = asks.find(({ on }) => on)?.closed === true;

@@ -1,4 +1,4 @@
-/** The plan of a class in words. */
+/** Texts for a class's plan. */
 import type { PlanStep, StepKind, WallScene } from '../../../shared/class/plan.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../i18n/generated/messages.js';
@@ -16,7 +16,7 @@ export const STEP_NAMES: Readonly<Record<StepKind, () => string>> = {
   end: m.plan_end,
 };
 
-/** What the wall is said to show. */
+/** Names of the wall's scenes. */
 export const SCENE_NAMES: Readonly<Record<WallScene, () => string>> = {
   code: m.plan_wall_code,
   seats: m.plan_wall_seats,
@@ -28,7 +28,7 @@ export const SCENE_NAMES: Readonly<Record<WallScene, () => string>> = {
   rooms: m.plan_wall_rooms,
 };
 
-/** Below the name of a step; empty where that says it all. */
+/** The text below a step's name; empty if the name is enough. */
 export function stepWords({ kind, lesson }: PlanStep, ofClass: DeskView['lessons']): string {
   switch (kind) {
     case 'play':
@@ -52,7 +52,7 @@ export interface PressWords {
   readonly icon: IconName;
 }
 
-/** On the button that leads on. */
+/** The texts and icon of the Next button. */
 export function pressWords({ does }: NextPress, { plan, asks, lessons }: DeskView): PressWords {
   switch (does) {
     case 'arrive':

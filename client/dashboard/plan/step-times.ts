@@ -1,17 +1,20 @@
-/** The plan by the clock. */
+/** Start times and remaining time for the plan's steps. */
 import type { PlanView } from '../../../shared/wire/class-view.ts';
 
 const MINUTE_MS = 60_000;
 
-/** Of this step, in milliseconds; below 0 once it is over its time, null where it has none or the class has not begun. */
+/**
+ * Milliseconds left in the current step; negative if overdue. Null if the step has no duration or the class has not
+ * begun.
+ */
 export function timeLeft({ steps, at, elapsed }: PlanView, since: number): number | null {
   const minutes = steps[at]?.minutes ?? null;
   return minutes === null || elapsed === null ? null : minutes * MINUTE_MS - elapsed - since;
 }
 
 /**
- * When each step begins, in milliseconds since 1970: those to come one after the other, from now on at the earliest. Null for
- * what is over, and after a step without an end. `since`: for how long `plan` has been here.
+ * Each step's start time, in milliseconds since 1970. Future steps follow one another and never start before now. Null
+ * for past steps, and after a step without a duration. `since`: the time since `plan` arrived.
  */
 export function startTimes(plan: PlanView, since: number, now: number): readonly (number | null)[] {
   const { steps, at, elapsed } = plan;
@@ -24,7 +27,7 @@ export function startTimes(plan: PlanView, since: number, now: number): readonly
   });
 }
 
-/** m:ss, as clocks count down. */
+/** Formats as m:ss, rounded up like a countdown. */
 export function formatMinutes(milliseconds: number): string {
   const seconds = Math.ceil(milliseconds / 1000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

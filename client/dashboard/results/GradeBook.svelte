@@ -10,7 +10,7 @@
   import GradeTable from './GradeTable.svelte';
   import { ActivityCache } from './activity-cache.svelte.ts';
 
-  /** One grade for each student of the class, from all games of its rounds that are over. */
+  /** One grade per student, computed from all finished games of the class's rounds. */
   let { model, view }: { model: Pick<ClassModel, 'request' | 'rooms'>; view: DeskView } = $props();
 
   const known = untrack(() => new ActivityCache(model.request));
@@ -19,7 +19,7 @@
 
   const ofRounds = $derived(view.played.filter(({ assignment }) => assignment === undefined));
   const ended = $derived(ofRounds.filter((game) => !game.gone && !isOn(game)));
-  // As one text: the class is shown again much more often than a game ends.
+  // Joined into one string, because the view updates much more often than a game ends.
   const wanted = $derived(ended.map(({ session }) => session).join(' '));
   const over = $derived(ended.filter(({ session }) => !known.unfinished.includes(session)));
   const told = $derived(over.filter(({ session }) => known.games.has(session)));
@@ -28,7 +28,7 @@
 
   const games = $derived(told.map(({ session, round }) => ({ round, activity: known.games.get(session) ?? [] })));
   const rows = $derived(classRows(view, games));
-  /** Who acted, and is not in the class any more. */
+  /** Students who acted but have since left the class. */
   const left = $derived.by(() => {
     const here = new Set(view.students.map(({ student }) => student));
     return new Set(
@@ -42,7 +42,7 @@
   });
 
   async function rename(student: string, name: string): Promise<void> {
-    // The button that had the focus goes.
+    // The focused button disappears.
     if (await requests.ask('nameStudent', { student, name })) heading?.focus();
   }
 

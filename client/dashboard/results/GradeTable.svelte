@@ -9,22 +9,22 @@
   import type { GradeRow } from './grade-rows.ts';
   import NotOnRoster from './NotOnRoster.svelte';
 
-  /** Grades, how each came about, and the files for those who keep them elsewhere. */
+  /** A table of grades and their parts, with file exports for external gradebooks. */
   interface Props {
     rows: readonly GradeRow[];
-    /** What a grade consists of, in the order of the columns. */
+    /** The parts of a grade, in column order. */
     parts: readonly Part['what'][];
-    /** How a grade comes about, in one sentence. */
+    /** One sentence that explains how a grade is computed. */
     rule: string;
-    /** What the grade is called in a gradebook. */
+    /** The grade's name in a gradebook. */
     title: string;
-    /** For whoever does not see where the buttons stand. */
+    /** Context for the buttons' screen reader labels. */
     about: string;
-    /** The files' name, without what makes it another one. */
+    /** The base name of the exported files, without a suffix. */
     file: string;
-    /** Not all is known yet that counts. */
+    /** Progress while data for the grades is still loading. */
     waiting?: { readonly done: number; readonly count: number } | null;
-    /** A student gets a name of the roster. */
+    /** Renames a student to a name from the roster. */
     onname?: (student: string, name: string) => void;
   }
   let { rows, parts, rule, title, about, file, waiting = null, onname }: Props = $props();
@@ -33,7 +33,7 @@
   const nameless = $derived(
     moodle.without.flatMap(({ name, unlisted }) => (name === null || unlisted !== undefined ? [] : [name])),
   );
-  /** In a class all games last equally long: only attempts take each student another time. */
+  /** Only attempts show a time, because a class's games all last equally long. */
   const timed = $derived(parts.includes('goals'));
   const ids = $derived(moodle.without.length < rows.length);
 

@@ -2,10 +2,10 @@
   import { m } from '../../i18n/generated/messages.js';
   import type { GradeRow } from './grade-rows.ts';
 
-  /** Who came under a name that the roster does not have. Each may be one of those who seem to be absent. */
+  /** Students who joined under a name that is not on the roster. Each may be a student listed as absent. */
   interface Props {
     rows: readonly GradeRow[];
-    /** Left out where nobody can be renamed. */
+    /** Omitted if students cannot be renamed. */
     onname?: ((student: string, name: string) => void) | undefined;
   }
   let { rows, onname }: Props = $props();

@@ -1,4 +1,7 @@
-/** What students did in games that are over, as the server found it in the records: asked for once each, some at a time. */
+/**
+ * Caches students' activity in finished games, which the server reads from the records. Fetches each game once, in
+ * batches.
+ */
 import { SvelteMap } from 'svelte/reactivity';
 import type { StudentActivity } from '../../../shared/class/activity-by-person.ts';
 import { SESSIONS_AT_ONCE } from '../../../shared/class/violations-by-person.ts';
@@ -8,7 +11,7 @@ import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
 export class ActivityCache {
   /** By session; null for a game that cannot be read. */
   readonly games = new SvelteMap<string, readonly StudentActivity[] | null>();
-  /** Games that nobody has ended: a room may have been given up in the middle of one. */
+  /** Games that were never ended. A room may have been abandoned during a game. */
   unfinished = $state.raw<readonly string[]>([]);
   refusal = $state.raw<Refusal | null>(null);
   readonly #request: Connection['request'];
@@ -19,7 +22,7 @@ export class ActivityCache {
     this.#request = request;
   }
 
-  /** Those that were not told yet are asked for. */
+  /** Requests the sessions that are not cached yet. */
   async want(sessions: readonly string[]): Promise<void> {
     this.#wanted = sessions;
     if (this.#asking) return;

@@ -1,9 +1,9 @@
-/** What attempts at an assignment come to: each person's best one, and what everyone broke. */
+/** Summarizes an assignment's attempts: each person's best attempt, and the rules broken. */
 import type { Result } from '../../../shared/lessons/result.ts';
 import type { RuleId } from '../../../shared/paxos/rules.ts';
 import type { AssignmentView, AttemptView } from '../../../shared/wire/class-view.ts';
 
-/** The most goals, then the fewest mistakes, then the most right answers, then the first; one that is not over is nobody's best. */
+/** Ranks by most goals, fewest mistakes, most right answers, then earliest. Ignores unfinished attempts. */
 export function bestAttempts(attempts: readonly AttemptView[]): ReadonlySet<AttemptView> {
   const best = new Map<string, AttemptView>();
   for (const attempt of attempts) {
@@ -33,7 +33,7 @@ export function peopleDone(attempts: readonly AttemptView[]): number {
   return [...bestAttempts(attempts)].filter(({ result }) => result?.goals.every(Boolean)).length;
 }
 
-/** How often each rule was broken, but for what the lesson itself asks to be broken. */
+/** Counts violations per rule, except for rules that the lesson asks the player to break. */
 export function mistakesIn(
   { goals }: Pick<AssignmentView['lesson'], 'goals'>,
   attempts: readonly AttemptView[],
@@ -45,7 +45,7 @@ export function mistakesIn(
   return counts;
 }
 
-/** Attempts of one person stand together, in the order in which people first came. */
+/** Groups attempts by person, in order of each person's first attempt. */
 export function byPerson(attempts: readonly AttemptView[]): readonly AttemptView[] {
   const people = [...new Set(attempts.map(({ person }) => person))];
   return people.flatMap((person) => attempts.filter((attempt) => attempt.person === person));

@@ -1,10 +1,10 @@
-/** Grades as files: as Moodle and Canvas import them, and whole. docs/lessons.md has the formats, and where they are told. */
+/** Exports grades for Moodle, for Canvas, and as a full table. docs/lessons.md lists the formats and their sources. */
 import Papa from 'papaparse';
 import type { Part } from '../../../shared/class/grade.ts';
 import { csvText, FORMULA } from '../csv-text.ts';
 import type { GradeRow } from './grade-rows.ts';
 
-/** How Moodle calls what it knows people by: the column of its own exports, and the field that it is mapped to. */
+/** Moodle's names for its user identifiers: the column in its exports, and the field that the column maps to. */
 export const MOODLE = {
   email: { column: 'Email address', field: 'useremail' },
   id: { column: 'ID number', field: 'useridnumber' },
@@ -12,11 +12,11 @@ export const MOODLE = {
 
 export interface ForMoodle {
   readonly by: keyof typeof MOODLE;
-  /** A blank or unknown one would stop the import, or give somebody else the grade. */
+  /** Rows without that identifier. A blank or unknown one would stop the import or grade the wrong student. */
   readonly without: readonly GradeRow[];
 }
 
-/** By whatever more students have. */
+/** Picks the identifier that more students have. */
 export function moodleBy(rows: readonly GradeRow[]): ForMoodle {
   const without = (by: ForMoodle['by']) => rows.filter((row) => row[by] === null);
   const by = without('id').length < without('email').length ? 'id' : 'email';
@@ -29,9 +29,9 @@ export function moodleCsv(rows: readonly GradeRow[], title: string): string {
   return importText([[MOODLE[by].column, title], ...graded.map((row) => [row[by] ?? '', row.grade.grade])]);
 }
 
-/** Canvas looks for the ids first, and then for the name; `ID` is a number of its own, which nobody else knows. */
+/** Canvas matches by the ids first, then by name. `ID` is Canvas's internal number, unknown to other systems. */
 export function canvasCsv(rows: readonly GradeRow[], title: string): string {
-  // "(12)" at the end would be the number of another assignment.
+  // Canvas would read a trailing "(12)" as the number of another assignment.
   const column = title.replace(/\((\d+)\)$/, '$1');
   return importText([
     ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', column],
@@ -42,12 +42,12 @@ export function canvasCsv(rows: readonly GradeRow[], title: string): string {
   ]);
 }
 
-/** Without a byte order mark, which would belong to the name of the first column. */
+/** Writes no byte order mark, because it would become part of the first column's name. */
 function importText(rows: readonly (readonly (string | number)[])[]): string {
   return Papa.unparse(rows as (string | number)[][], { escapeFormulae: FORMULA });
 }
 
-/** What its parts are called in a file, in every language: how many, of how many. */
+/** Untranslated column names for each part of a grade: the count and the total. */
 const PARTS: Readonly<Record<Part['what'], readonly [count: string, all: string | null]>> = {
   part: ['rounds_acted', 'rounds'],
   goals: ['goals_reached', 'goals'],
@@ -55,7 +55,7 @@ const PARTS: Readonly<Record<Part['what'], readonly [count: string, all: string 
   rules: ['rules_broken', null],
 };
 
-/** `parts`: those of which these grades consist. */
+/** `parts`: the parts that make up these grades. */
 export function gradesCsv(rows: readonly GradeRow[], parts: readonly Part['what'][]): string {
   const columns = parts.flatMap((what) => [`${what}_points`, ...PARTS[what].filter((one) => one !== null)]);
   return csvText(

@@ -1,16 +1,16 @@
-/** One row for each student, in order of their names: those of the roster, and whoever came besides. */
+/** One row per student, sorted by name: all roster entries, plus students who are not on the roster. */
 import { assignmentGrade, classGrade, type Grade, type GradedGame } from '../../../shared/class/grade.ts';
 import { entryFinder, matchRoster, type RosterEntry } from '../../../shared/class/roster.ts';
 import type { AssignmentView, AttemptView, DeskView } from '../../../shared/wire/class-view.ts';
 import { bestAttempts } from './best-attempts.ts';
 
 export interface GradeRow {
-  /** Null once it is forgotten. */
+  /** Null after the name is deleted. */
   readonly name: string | null;
   readonly id: string | null;
   readonly email: string | null;
   readonly grade: Grade;
-  /** There is a roster, and it has no line for them: their pseudonym. */
+  /** The student's pseudonym. Set only if there is a roster and the student is not on it. */
   readonly unlisted?: string;
 }
 
@@ -30,7 +30,7 @@ export function classRows(
   return [...listed, ...others].toSorted(byName);
 }
 
-/** At home people write down who they are: a name, or what else the roster has of them. */
+/** For an assignment, students identify themselves by name or by another identifier from the roster. */
 export function assignmentRows(
   roster: readonly RosterEntry[],
   { lesson }: Pick<AssignmentView, 'lesson'>,
@@ -39,7 +39,7 @@ export function assignmentRows(
   const entryOf = entryFinder(roster, 'ids');
   const entries = new Map(attempts.map((one) => [one, entryOf(one.name)]));
   const gradeOf = (own: readonly AttemptView[]): Grade => {
-    // Under two names somebody may have two best ones.
+    // A student who used two names may have two best attempts.
     const [best] = bestAttempts(own.map((attempt) => ({ ...attempt, person: '' })));
     const lasted = own.reduce((sum, { result }) => sum + (result?.lasted ?? 0), 0);
     return assignmentGrade(own.length, best?.result ?? null, lesson.questions, lasted);
@@ -60,7 +60,7 @@ function besides(roster: readonly RosterEntry[], who: string): Omit<GradeRow, 'n
   return { id: null, email: null, ...(roster.length > 0 ? { unlisted: who } : {}) };
 }
 
-/** Chinese names by their sound, as in any list of a class; nameless ones come last. */
+/** Sorts Chinese names by pronunciation, as class lists do. Rows without a name come last. */
 const COLLATOR = new Intl.Collator(['zh-CN', 'en']);
 
 function byName({ name: one }: GradeRow, { name: other }: GradeRow): number {

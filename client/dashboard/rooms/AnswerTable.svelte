@@ -7,14 +7,14 @@
 
   interface Props {
     results: AskResults;
-    /** Of the whole class: their numbers follow from their order. */
+    /** All rooms of the class. Their order gives their numbers. */
     rooms: readonly string[];
   }
   let { results, rooms }: Props = $props();
 </script>
 
 {#snippet cell(said: Said, question: Question)}
-  <!-- Not everybody is asked everything: who says that no time is chosen is not asked which. -->
+  <!-- Some questions are skipped: a student who says that no time is chosen is not asked which. -->
   {#if said.given[question] > 0}
     {@const words = saidWords({ ...said, values: Object.fromEntries(said.values) }, question)}
     {@const all = said.right[question] === said.given[question]}

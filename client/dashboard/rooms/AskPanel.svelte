@@ -13,7 +13,7 @@
   interface Props {
     model: ClassModel;
     view: DeskView;
-    /** The one that is on. */
+    /** The active question. */
     ask: AskView;
     look: BoardView;
   }
@@ -28,7 +28,7 @@
     return view.students.find((one) => one.student === student)?.name ?? m.room_nameless();
   }
 
-  // Time has just been stopped, by a button that is of no use meanwhile: go on here.
+  // The button that just stopped time is now disabled, so move the focus here.
   onMount(() => {
     if (look.asked !== ask.ask) heading?.focus();
     look.asked = ask.ask;
@@ -43,7 +43,7 @@
     {#if !ask.closed}<span class="chip">{m.board_ask_frozen()}</span>{/if}
     {#if ask.shown}<span class="chip"><Icon name="eye" />{m.board_ask_shown()}</span>{/if}
     <span class="acts line-2">
-      <!-- After the last orders the class sees the answers by itself. -->
+      <!-- After the last orders, the class sees the answers automatically. -->
       {#if !ask.closed || ask.shown}
         <button class="button" onclick={() => void model.teach({ type: 'thaw' })}>
           {ask.shown ? m.board_ask_close() : m.board_ask_go_on()}
@@ -62,7 +62,7 @@
   {#if ask.closed}
     <AnswerTable {results} rooms={view.rooms} />
   {:else}
-    <!-- This screen may stand on the wall as well. -->
+    <!-- The class may see this screen on the wall too. -->
     <Fold heading={m.board_ask_peek()}><AnswerTable {results} rooms={view.rooms} /></Fold>
   {/if}
   {#if missing.length === 0}

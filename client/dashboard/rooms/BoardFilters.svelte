@@ -30,7 +30,7 @@
   };
 </script>
 
-<!-- How many there are of each is the switch that shows them. -->
+<!-- Each count is also the button that filters for those rooms. -->
 <div class="filters line-1-2">
   <div class="counts line-1-2" role="group" aria-label={m.board_filter_label()}>
     {#each FILTERS as one (one)}

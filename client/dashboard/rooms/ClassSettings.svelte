@@ -5,7 +5,7 @@
   import { SettingsEditor } from '../../room/settings-editor.svelte.ts';
   import SettingsFields from '../../room/SettingsFields.svelte';
 
-  /** What every room of the class plays, those to come as well. */
+  /** Settings for all rooms of the class, including future rooms. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   let waiting = $state(0);

@@ -5,7 +5,7 @@
   import AnswerTable from './AnswerTable.svelte';
   import { askResults } from './ask-results.ts';
 
-  /** What was asked before, the last one first. */
+  /** Earlier questions, newest first. */
   let { view, asks }: { view: DeskView; asks: readonly AskView[] } = $props();
 
   const all = $derived(asks.toReversed().map((ask) => ({ ask: ask.ask, results: askResults(ask) })));

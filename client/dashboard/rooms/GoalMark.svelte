@@ -3,7 +3,7 @@
   import Icon from '../../parts/Icon.svelte';
   import type { GoalState } from './room-goal.ts';
 
-  /** Whether the goal of the lesson was reached. While it is open there is nothing to say. */
+  /** Shows whether the lesson's goal was reached. Shows nothing while the goal is open. */
   let { goal }: { goal: GoalState | null } = $props();
 </script>
 

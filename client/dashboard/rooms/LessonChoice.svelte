@@ -16,13 +16,13 @@
   import LessonOptions from '../lessons/LessonOptions.svelte';
   import type { LessonNote } from '../../../shared/room/settings.ts';
 
-  /** Which lesson all rooms play, or some of them. */
+  /** Chooses the lesson for all rooms, or for the selected rooms. */
   interface Props {
     model: ClassModel;
     view: DeskView;
     targets: readonly RoomCardModel[];
     everywhere: boolean;
-    /** What they play now. */
+    /** The rooms' current lesson. */
     now: LessonNote | undefined;
   }
   let { model, view, targets, everywhere, now }: Props = $props();
@@ -31,9 +31,9 @@
   const own = ownLessons;
   own.look();
 
-  /** Null while it is what they play. */
+  /** Null while the selection is the current lesson. */
   let chosen = $state<string | null>(null);
-  /** The class's own, as far as they were asked for. */
+  /** The class's own lessons that were fetched so far. */
   let fetched = $state.raw<readonly Lesson[]>([]);
   let said = $state.raw<() => string>(() => '');
   let failed = $state.raw<(() => string) | null>(null);
@@ -46,16 +46,16 @@
     picked === null ? null : (picked.lesson ?? fetched.find(({ id }) => id === picked.id) ?? null),
   );
   const missing = $derived(picked !== null && shown === null ? picked.id : null);
-  /** They play one that the class has no more. */
+  /** True if the rooms play a lesson that the class no longer has. */
   const gone = $derived(value !== '' && picked === null);
-  /** How many armies a room has is the class's to say. */
+  /** Only the class's settings can change a room's number of armies. */
   const unfit = $derived(!everywhere && shown !== null && shown.armies !== view.settings.room.armies);
 
   $effect(() => {
     if (missing !== null) void untrack(() => wholeOf({ id: missing, lesson: null }));
   });
 
-  /** As it is now; null where the class does not have it. */
+  /** The lesson's current version; null if the class does not have it. */
   async function wholeOf({ id, lesson }: Pick<Choice, 'id' | 'lesson'>): Promise<Lesson | null> {
     if (lesson !== null) return lesson;
     const reply = await model.request('lesson', { lesson: id });
@@ -71,7 +71,7 @@
     fetched = [...fetched.filter(({ id }) => id !== lesson.id), lesson];
   }
 
-  /** What goes wrong with the class itself is told above. */
+  /** Stores the lesson in the class. The dashboard's notices show a refusal. */
   async function keep(lesson: Lesson): Promise<boolean> {
     const refusal = await model.teach({ type: 'keep-lesson', lesson });
     if (refusal === null) note(lesson);

@@ -11,14 +11,14 @@
   interface Props {
     model: ClassModel;
     view: DeskView;
-    /** The rooms that it is chosen for. */
+    /** The rooms that the lesson is chosen for. */
     targets: readonly RoomCardModel[];
     everywhere: boolean;
   }
   let { model, view, targets, everywhere }: Props = $props();
 
   const playing = $derived(targets.filter(({ model: room }) => room.view?.phase === 'playing').length);
-  /** Of several rooms the first one's, like their other settings. */
+  /** The current lesson. For several rooms it is the first room's, as with the other settings. */
   const now = $derived<LessonNote | undefined>(
     everywhere ? view.settings.room.lesson : targets[0]?.model.view?.settings?.lesson,
   );

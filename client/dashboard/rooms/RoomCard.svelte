@@ -18,7 +18,7 @@
   interface Props {
     card: RoomCardModel;
     selected: boolean;
-    /** Only looked at: nothing is pressed. */
+    /** Makes the card read-only, without controls. */
     wall?: boolean;
     onselect: (on: boolean) => void;
     onopen: () => void;
@@ -30,7 +30,7 @@
   const view = $derived(card.model.view);
   const summary = $derived(card.summary);
   const lesson = $derived(view !== null && view.lesson !== null ? lessonAt(view.lesson) : null);
-  /** Players look at the wall: it says nothing of a game that is on. */
+  /** Players can see the wall, so it hides the state of a running game. */
   const secret = $derived(wall && (summary?.phase === 'playing' || summary?.phase === 'paused'));
   const outcome = $derived(secret || summary?.phase === 'lobby' ? null : (summary?.outcome?.kind ?? null));
   const words = $derived(secret ? m.board_playing() : outcomeWords(summary));
@@ -115,7 +115,7 @@
   .chosen {
     border-top-color: var(--chosen);
   }
-  /* A time is chosen, and that is no success here. */
+  /* A time is chosen, but the lesson's goal is missed. */
   .missed {
     border-top-color: var(--ink-2);
   }
@@ -131,7 +131,7 @@
   .selected {
     outline: 3px solid var(--action);
   }
-  /* What is painted outside a card that is skipped when it is out of sight would be cut off. */
+  /* `content-visibility` would clip anything painted outside the card. */
   .card:focus-within {
     content-visibility: visible;
   }
@@ -139,7 +139,7 @@
     padding: 0;
     font: var(--slanted) 400 var(--text-2) / 1.2 var(--font-display);
   }
-  /* The whole card opens the room; what lies above this can be pressed by itself. */
+  /* The whole card opens the room. Elements above this overlay can be pressed separately. */
   h3 button::after {
     content: '';
     position: absolute;

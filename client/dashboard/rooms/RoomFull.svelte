@@ -15,7 +15,7 @@
   interface Props {
     card: RoomCardModel;
     onclose: () => void;
-    /** To the one before or after. */
+    /** Opens the previous or next room. */
     onstep: (by: 1 | -1) => void;
     onlead?: ((session: string) => void) | undefined;
   }

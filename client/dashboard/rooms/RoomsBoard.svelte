@@ -24,7 +24,7 @@
   import RunControls from './RunControls.svelte';
   import SharedSettings from './SharedSettings.svelte';
 
-  /** All rooms of a class, run and watched; on the wall they are only looked at. */
+  /** Shows and controls all rooms of a class. On the wall it is read-only. */
   interface Props {
     model: ClassModel;
     view: DeskView;
@@ -32,14 +32,14 @@
     /** The code of the room that is shown in full. */
     opened?: string | null;
     wall?: boolean;
-    /** To go through a game with the room that is shown in full. */
+    /** Starts a debrief of a game with the open room. */
     onlead?: (session: string) => void;
     /** Above everything else, while no room is open. */
     top?: Snippet;
   }
   let { model, view, look = new BoardView(), opened = $bindable(null), wall = false, onlead, top }: Props = $props();
 
-  /** How often the cards look; logs may grow much faster. */
+  /** The cards' polling interval. Logs may grow much faster. */
   const LOOK_MS = 250;
 
   let said = $state('');
@@ -63,7 +63,7 @@
     if (news.length > 0 && !wall) said = news.map(([card]) => announced(card)).join(m.list_comma());
   }
 
-  /** A time was chosen, agreement was broken, or a room is stuck: who does not look at the cards hears it. */
+  /** True if a time was just chosen, agreement broke, or the room got stuck. Screen readers announce it. */
   function isNews(before: RoomSummary | null, now: RoomSummary | null): boolean {
     const kind = now?.outcome?.kind ?? null;
     return before !== null && kind !== null && kind !== 'undecided' && kind !== (before.outcome?.kind ?? null);
@@ -73,7 +73,7 @@
     return m.board_news({ number, outcome: outcomeWords(summary) });
   }
 
-  /** Games that are on, as far as this page sees; of all others the server tells. */
+  /** Violations in running games, as this page sees them. The server reports those of all other games. */
   const live = $derived(
     new Map(
       look.cards.flatMap(({ code, summary }) => {
@@ -107,7 +107,7 @@
 
   let board = $state<HTMLElement>();
 
-  /** Whoever opens a room goes on in it; whoever comes back, at the card that was opened last. */
+  /** Opening a room moves the focus into it. Closing it moves the focus to that room's card. */
   let before = untrack(() => opened);
   let enters = false;
   function enter(): void {
@@ -136,7 +136,7 @@
       {/snippet}
     </Later>
   {/if}
-  <!-- It stays where it was while one room is open. -->
+  <!-- The board stays mounted while a room is open. -->
   <div class="all stack-3" hidden={full !== null}>
     {#if look.cards.length === 0}
       <p class="quiet">{m.board_none()}</p>

@@ -6,7 +6,7 @@
   import SettingsFields from '../../room/SettingsFields.svelte';
   import { SharedSettings } from './shared-settings.ts';
 
-  /** What some rooms play. Other rooms make another component. */
+  /** Settings for the selected rooms. A different selection creates a new component. */
   let { first, others }: { first: RoomModel; others: readonly RoomModel[] } = $props();
 
   const of = (room: RoomModel) => new SettingsEditor(settledRoom(room));

@@ -14,7 +14,7 @@
   interface Props {
     model: ClassModel;
     view: DeskView;
-    /** The rooms that everything here is done in. */
+    /** The rooms that these controls act on. */
     targets: readonly RoomCardModel[];
     everywhere: boolean;
     onselect: (all: boolean) => void;
@@ -205,7 +205,7 @@
       flex: 1 1 100%;
     }
   }
-  /* Words go before pictures. */
+  /* Labels take priority over icons. */
   @media (max-width: 420px) {
     .acts:not(.lesser) :global(.icon) {
       display: none;

@@ -66,7 +66,7 @@
     gap: 0.2rem;
     min-width: 0;
   }
-  /* Nobody can ask a wall for the rest of a name. */
+  /* On the wall, viewers cannot reveal the rest of a truncated name. */
   bdi {
     min-width: 0;
     padding: 0.15rem 0;

@@ -7,14 +7,14 @@
   import { violationsByRound, type RuleBreaksByGame } from './violations-by-round.ts';
   import type { JudgedViolations } from './judged-violations.svelte.ts';
 
-  /** `live`: of the games that are on. */
+  /** `live`: the violations in running games. */
   let { past, live, played }: { past: JudgedViolations; live: RuleBreaksByGame; played: readonly PlayedGame[] } =
     $props();
 
   const STEPS = 5;
 
   const byRound = $derived(violationsByRound(new Map([...past.games, ...live]), played));
-  // As one text: the class is shown anew much more often than a game ends.
+  // Joined into one string, because the view updates much more often than a game ends.
   const over = $derived(
     played
       .filter(({ session, gone }) => !gone && !live.has(session))

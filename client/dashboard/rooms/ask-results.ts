@@ -1,4 +1,4 @@
-/** What a class said while time stood still, held against what was true in each one's room. */
+/** Compares the answers that a class gave while time was frozen with each room's true state. */
 import {
   countGrades,
   gradeGuess,
@@ -8,7 +8,7 @@ import {
 } from '../../../shared/class/grade-guess.ts';
 import type { AskView, Guess, Student, GroundTruth } from '../../../shared/wire/class-view.ts';
 
-/** What a number of students said. */
+/** Answer counts for a group of students. */
 export interface Said extends GradeCounts {
   readonly asked: number;
   readonly answered: number;
@@ -31,7 +31,7 @@ export interface AskResults {
   /** In the order in which they were asked. */
   readonly rooms: readonly RoomAnswers[];
   readonly missing: readonly Student[];
-  /** Whoever has answered rightly whatever they were asked. */
+  /** Students who correctly answered every question they were asked. */
   readonly allRight: readonly Student[];
 }
 
@@ -41,7 +41,7 @@ interface Answer {
   readonly grades: GuessGrades;
 }
 
-/** A guess counts in the room in which it was asked for, wherever its student sits by now. */
+/** A guess counts for the room where the student was asked, even if the student has moved since. */
 export function askResults(ask: AskView): AskResults {
   const guesses = new Map(ask.guesses.map(({ student, guess }) => [student, guess]));
   const groups = ask.rooms.flatMap((room) => {

@@ -1,4 +1,4 @@
-/** How somebody looks at the rooms of a class. It outlives the board, which is not there while another tab is shown. */
+/** The view state of the rooms board. It outlives the board, which is unmounted while another tab is shown. */
 import { untrack } from 'svelte';
 import type { Seat } from '../../../shared/paxos/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
@@ -15,12 +15,12 @@ export class BoardView {
   sort = $state<Sort>('number');
   /** Codes of rooms. */
   selected = $state.raw<readonly string[]>([]);
-  /** What was seen of each room, as far as the board has looked. */
+  /** Each room's card, as of the last poll. */
   cards = $state.raw<readonly RoomCardModel[]>([]);
-  /** The question that was last seen here while it was asked. */
+  /** The last active question that this page showed. */
   asked: number | null = null;
 
-  /** Looks at all rooms once a second, for as long as the component that asks for it is there. */
+  /** Polls all rooms once a second while the calling component is mounted. */
   watch(model: Pick<ClassModel, 'rooms'>, view: () => DeskView): void {
     $effect.pre(() => {
       const { rooms } = model;
@@ -36,7 +36,7 @@ export class BoardView {
     });
   }
 
-  /** A room that is still there keeps what was seen of it. */
+  /** Updates the list of cards. A room that still exists keeps its card. */
   keep({ rooms: codes }: DeskView, rooms: ClassModel['rooms']): void {
     this.cards = codes.flatMap((code) => {
       const room = rooms.get(code);
@@ -45,7 +45,7 @@ export class BoardView {
     });
   }
 
-  /** Each card takes in what is new. Returns them with what they said before. */
+  /** Updates each card. Returns the cards with their previous summaries. */
   lookAgain(view: DeskView): readonly (readonly [card: RoomCardModel, before: RoomSummary | null])[] {
     const at = performance.now();
     return this.cards.map((card) => {

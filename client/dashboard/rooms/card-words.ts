@@ -1,4 +1,4 @@
-/** What a card says in words. */
+/** Texts for a room's card. */
 import { seatsOf, type Seat } from '../../../shared/paxos/seats.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { formatGameTime } from '../../words/events.ts';
@@ -24,7 +24,7 @@ export function outcomeWords(summary: RoomSummary | null): string {
 
 const listed = (words: readonly string[]): string => words.join(m.list_comma());
 
-/** The one thing most worth saying beside the outcome. */
+/** The most important detail to show beside the outcome. */
 export function lineWords(summary: RoomSummary, armies: number, now: number): string {
   const { outcome } = summary;
   if (outcome === null || summary.phase === 'lobby') return botWords(summary.empty, armies);
@@ -43,7 +43,7 @@ export function lineWords(summary: RoomSummary, armies: number, now: number): st
   }
 }
 
-/** Bots take what is empty as the game begins. */
+/** Bots take the empty seats when the game begins. */
 function botWords(empty: number, armies: number): string {
   return empty === 0 ? m.board_line_ready() : m.lobby_bots_play({ bots: empty, seats: 2 * armies });
 }

@@ -1,4 +1,4 @@
-/** Who broke which rule in games that are over, as the server's judge has found: asked for once each, some at a time. */
+/** Caches the violations that the server's judge found in finished games. Fetches each game once, in batches. */
 import { SvelteMap } from 'svelte/reactivity';
 import { SESSIONS_AT_ONCE, type RuleBreak } from '../../../shared/class/violations-by-person.ts';
 import type { Connection } from '../../net/connection.svelte.ts';
@@ -14,7 +14,7 @@ export class JudgedViolations {
     this.#request = request;
   }
 
-  /** What the server does not tell yet is asked for when somebody wants it again. */
+  /** Requests uncached games. If the server omits a game, a later call requests it again. */
   want(sessions: readonly string[]): void {
     const news = sessions.filter((one) => !this.games.has(one) && !this.#asked.includes(one));
     this.#asked = [...this.#asked, ...news];

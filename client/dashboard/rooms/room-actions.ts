@@ -1,4 +1,4 @@
-/** What an instructor does with several rooms at once: in which of them it can be done, and how. */
+/** Instructor actions on several rooms at once: which rooms allow an action, and how it runs. */
 import type { Refused } from '../../../shared/wire/refusal.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A room as its card shows it. The log may grow a hundred times a second; the card looks a few times a second, takes in
- * what is new, and changes only where what it says has changed.
+ * The state of a room's card. The log may grow a hundred times a second. The card reads new events a few times a
+ * second, and updates only the values that changed.
  */
 import { SvelteMap } from 'svelte/reactivity';
 import type { Seat } from '../../../shared/paxos/seats.ts';
@@ -26,15 +26,15 @@ export class RoomCardModel implements SortableRoom {
   number = $state(0);
   summary = $state.raw<RoomSummary | null>(null);
   away = $state.raw<readonly Away[]>([]);
-  /** The log as far as it is drawn; null where there is nothing to draw. It grows at its end, and then comes anew. */
+  /** The drawn part of the log; null if there is nothing to draw. It is replaced after the log grows. */
   drawn = $state.raw<Drawn | null>(null);
   /** Game time. */
   now = $state(0);
-  /** About which troubles somebody here was reminded, by key, and how old each was then. */
+  /** The troubles that this page sent a reminder for, by key, with each trouble's age at that time. */
   readonly reminded = new SvelteMap<string, number>();
   #trace: SummaryFold = newTrace();
   #watched: WatchedGame | null = null;
-  /** By performance.now(), as all that follows. */
+  /** This time and those below come from performance.now(). */
   #drawAgain = 0;
   #gone: GoneSince = [];
 
@@ -44,8 +44,8 @@ export class RoomCardModel implements SortableRoom {
   }
 
   /**
-   * `awayFor`: for how many seconds the class has missed whoever sits there, where this page has not seen them go.
-   * `isPast`: such a game is of an earlier round, and the card waits for the next one.
+   * `awayFor`: seconds that the seat's student has been away, used if this page did not see them leave. `isPast`: true
+   * for a game of an earlier round. The card then waits for the next game.
    */
   look(at: number, awayFor: (seat: Seat) => number, isPast: (session: string) => boolean): void {
     const { view: held } = this.model;
@@ -53,7 +53,7 @@ export class RoomCardModel implements SortableRoom {
     const past = held.phase === 'over' && held.game !== null && isPast(held.game.session);
     const view: RoomView = past ? { ...held, phase: 'lobby', game: null } : held;
     const watched = past ? null : (this.model.watch?.game ?? null);
-    // Another game, or the same one from its beginning.
+    // The game changed, or the same game is read again from its beginning.
     if (watched !== this.#watched) this.#trace = newTrace(view.settings?.stage);
     this.#watched = watched;
     if (watched !== null) follow(this.#trace, watched);
@@ -65,7 +65,7 @@ export class RoomCardModel implements SortableRoom {
     this.away = kept(this.away, awayNow(this.#gone, at));
   }
 
-  /** A picture is dearer than words: at most one a second, the rooms in turn, and none where nothing moves. */
+  /** Drawing is expensive, so it runs at most once a second, staggered across rooms. It is skipped if nothing moves. */
   #draw(watched: WatchedGame | null, at: number): Drawn | null {
     const session = this.model.view?.game?.session;
     if (watched === null || session === undefined) return null;
@@ -80,7 +80,7 @@ export class RoomCardModel implements SortableRoom {
   }
 }
 
-/** What says the same stays the same object: whatever is drawn of it is not drawn again. */
+/** Keeps the old object if the value is equal, so nothing is rendered again. */
 function kept<Value>(before: Value | null, now: Value): Value {
   return before !== null && JSON.stringify(before) === JSON.stringify(now) ? before : now;
 }

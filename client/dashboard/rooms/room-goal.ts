@@ -1,24 +1,24 @@
-/** Whether a room has reached what its lesson is about. What is wanted of one player alone is not asked of the room. */
+/** Decides whether a room has reached its lesson's goals. Goals for a single player are ignored. */
 import type { Goal } from '../../../shared/lessons/lesson.ts';
 import type { RuleId } from '../../../shared/paxos/rules.ts';
 
-/** open: it may still go either way. */
+/** open: the goal can still be reached or missed. */
 export type GoalState = 'reached' | 'missed' | 'open';
 
 export interface RoomFacts {
   /** In order. */
   readonly chosen: readonly string[];
-  /** Game time of the first one; null where none is chosen. */
+  /** Game time when the first value was chosen; null if none is chosen. */
   readonly chosenAt: number | null;
   readonly broken: readonly RuleId[];
   /** Null before the battle. */
   readonly victory: boolean | null;
   readonly over: boolean;
-  /** Game time: of the end, once it is over. */
+  /** The current game time, or the end time once the game is over. */
   readonly now: number;
 }
 
-/** Null where the lesson wants nothing of the room as a whole. */
+/** Null if the lesson has no goal for the whole room. */
 export function goalIn(goals: readonly Goal[], facts: RoomFacts): GoalState | null {
   const states = goals.flatMap((goal) => stateOf(goal, facts) ?? []);
   if (states.length === 0) return null;

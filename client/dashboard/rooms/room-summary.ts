@@ -1,4 +1,4 @@
-/** What a room's card shows. The trace follows the game's log; the summary is computed from both. */
+/** Computes the summary on a room's card. The trace follows the game's log; the summary is computed from both. */
 import type { GameEvent } from '../../../shared/game/events.ts';
 import { samePair, type Letter } from '../../../shared/paxos/letters.ts';
 import { knowledgeOf, type Referee } from '../../../shared/paxos/referee.ts';
@@ -15,9 +15,9 @@ import { NO_STAGE, type Stage } from '../../../shared/game/script.ts';
 import { rests, taskOf, type Task } from './seat-task.ts';
 import { followSeats, newSeatViews, type SeatViews } from './seat-views.ts';
 
-/** Game time without an act after which a room, or a player who has something to do, seems to need help. */
+/** After this much game time without an act, a room or a player with a task may need help. */
 export const STILL_MS = 60_000;
-/** Numbers that may be tried without a vote before it looks like a duel; or one more than there are officers. */
+/** This many ballot numbers without a vote count as a duel. The limit is at least the number of officers plus one. */
 const NUMBERS = 4;
 
 export type RoomPhase = 'lobby' | 'playing' | 'paused' | 'over';
@@ -26,22 +26,22 @@ export type Outcome =
   | { readonly kind: 'undecided' }
   | { readonly kind: 'chosen'; readonly value: string }
   | { readonly kind: 'broken'; readonly values: readonly string[] }
-  /** Nothing moves since this game time; or so many numbers were tried since the last vote. */
+  /** Either nothing has moved since game time `since`, or `numbers` ballot numbers were tried since the last vote. */
   | { readonly kind: 'stuck'; readonly since: number; readonly numbers: number | null };
 
 export interface Slip {
   readonly rule: RuleId;
   readonly times: number;
-  /** Whose acts broke it. */
+  /** The seats that broke the rule. */
   readonly seats: readonly Seat[];
 }
 
-/** Two officers take turns with higher numbers, and nobody accepts a time. */
+/** Two officers take turns with higher ballot numbers, and nobody accepts a time. */
 export interface Outbidding {
-  /** Whose number is the last one, and whose was the one before. */
+  /** `seat` used the latest ballot number, and `over` used the one before. */
   readonly seat: Seat;
   readonly over: Seat;
-  /** Game time of the first number since the last vote. */
+  /** Game time of the first ballot number since the last vote. */
   readonly since: number;
 }
 
@@ -53,39 +53,39 @@ export interface RoomSummary {
   readonly letters: number;
   readonly walking: number;
   readonly held: number;
-  /** How many numbers were used. */
+  /** How many ballot numbers were used. */
   readonly numbers: number;
   /** The most votes that any pair has. */
   readonly votes: { readonly value: string; readonly count: number } | null;
   readonly slips: readonly Slip[];
   readonly knowing: readonly Seat[];
-  /** What people's seats have to do now; those whose part is to wait are not here. Empty while time stands still. */
+  /** The current tasks of human players. Seats that should wait are omitted. Empty while time is stopped. */
   readonly tasks: readonly Task[];
-  /** Those of them that somebody who is here has left undone for a minute, and should do now. */
+  /** The tasks that a present player has left undone for a minute and should do now. */
   readonly idle: readonly Task[];
   readonly outbidding: Outbidding | null;
-  /** Of the lesson that is played; null where it wants nothing of the whole room. */
+  /** The state of the lesson's goal; null if the lesson has no goal for the whole room. */
   readonly goal: GoalState | null;
   /** Seats that have nothing more to do in this lesson. */
   readonly resting: readonly Seat[];
-  /** Seats of people who do not have the room open, with no bot in their stead. */
+  /** Seats whose player does not have the room open, and that no bot has taken over. */
   readonly away: readonly Seat[];
-  /** Seats with nobody, not even a bot. */
+  /** The number of seats with neither a player nor a bot. */
   readonly empty: number;
 }
 
-/** Advanced in place by its one owner. */
+/** Mutated in place by its single owner. */
 export interface SummaryFold {
-  /** How many events are taken in. */
+  /** The number of events processed. */
   read: number;
   /** Game time of the last act of any seat, and of each. */
   lastAct: number;
   readonly acts: Map<Seat, number>;
-  /** Requests that lie before a general, by id. */
+  /** Requests that a general has received but not answered, by id. */
   readonly waiting: Map<string, Letter>;
   readonly answered: Set<string>;
   readonly numbers: Set<number>;
-  /** Who has tried a new number since the last vote, and when. */
+  /** The seat and time of each new ballot number since the last vote. */
   bids: readonly { readonly seat: Seat; readonly at: number }[];
   /** Game time; null while no time is chosen. */
   chosenAt: number | null;
@@ -95,7 +95,7 @@ export interface SummaryFold {
   seats: SeatViews | null;
 }
 
-/** `stage`: what the lesson wants of its seats. */
+/** `stage`: the lesson's instructions for its seats. */
 export function newTrace(stage: Stage = NO_STAGE): SummaryFold {
   return {
     read: 0,
@@ -112,7 +112,7 @@ export function newTrace(stage: Stage = NO_STAGE): SummaryFold {
   };
 }
 
-/** Adds what is new in the watched game. */
+/** Adds the watched game's new events to the trace. */
 export function follow(trace: SummaryFold, { seen, referee }: Pick<WatchedGame, 'seen' | 'referee'>): void {
   const find = (id: string): Letter | null => letterOf(referee.messages, id);
   trace.seats ??= newSeatViews(referee.settings, trace.stage);
@@ -127,7 +127,7 @@ export function follow(trace: SummaryFold, { seen, referee }: Pick<WatchedGame, 
   }
 }
 
-/** Whose act it was; null for what the valley, the room or the host do. */
+/** The seat that acted; null for events caused by the valley, the room or the host. */
 function actorOf(event: GameEvent): Seat | null {
   switch (event.type) {
     case 'sent':
@@ -187,7 +187,7 @@ function slip({ slips }: SummaryFold, rule: RuleId, by: Seat): void {
   slips.set(rule, seats);
 }
 
-/** `watched` is null where no game was begun, or nothing of it has come yet. */
+/** `watched` is null if no game has begun, or none of its data has arrived yet. */
 export function summaryOf(
   view: RoomView,
   watched: Pick<WatchedGame, 'referee' | 'walkers'> | null,
@@ -239,16 +239,17 @@ function phaseOf({ phase, game }: RoomView): RoomPhase {
 }
 
 interface Moment {
-  /** A game is on. */
+  /** True while a game is playing or paused. */
   readonly on: boolean;
-  /** A messenger walks who is not held up with no end in sight. */
+  /** True if some messenger is walking and is not held indefinitely. */
   readonly moving: boolean;
   readonly now: number;
 }
 
 /**
- * Stuck is a room whose game is on and undecided, and which by itself may stay so: either nothing moves and nobody has
- * acted for a while, or more numbers were tried since the last vote than all officers together need to try once.
+ * A room is stuck if its running game is undecided and may stay so without help. Either nothing moves and nobody has
+ * acted for a while, or the officers duel. In a duel, they have tried more ballot numbers since the last vote than
+ * there are officers.
  */
 function outcomeOf({ chosenValues, settings }: Referee, trace: SummaryFold, { on, moving, now }: Moment): Outcome {
   const [value, ...others] = chosenValues;
@@ -281,7 +282,7 @@ function isDuel({ bids }: SummaryFold, armies: number): boolean {
   return bids.length >= Math.max(NUMBERS, armies + 1);
 }
 
-/** Of people only: all that their own pages tell them to do. */
+/** The tasks of human players only, as their own pages show them. */
 function tasksIn(view: RoomView, { seats, acts }: SummaryFold, now: number): readonly Task[] {
   if (seats === null) return [];
   return view.seats.flatMap(({ seat, member, bot }) =>
@@ -290,8 +291,8 @@ function tasksIn(view: RoomView, { seats, acts }: SummaryFold, now: number): rea
 }
 
 /**
- * Nobody is hurried to try a higher number while letters are under way, or somebody else has the next step. Where nobody
- * has it, one officer is enough. An officer who has not written anything yet is asked to begin, whatever the others do.
+ * No officer is asked to try a higher ballot number while letters travel or another seat must act. Otherwise only one
+ * officer is asked. An officer who has not written anything yet is always asked to begin.
  */
 function idleOf(
   tasks: readonly Task[],
@@ -308,7 +309,7 @@ function idleOf(
     .slice(0, 1);
 }
 
-/** Where the lesson tells the officers to do so, or wants no time to be chosen, nobody is to stop them. */
+/** Null if the lesson tells the officers to outbid each other, or wants no time to be chosen. */
 function outbiddingIn({ armies, lesson }: RoomView, trace: SummaryFold): Outbidding | null {
   const { bids, seats } = trace;
   const [first, last] = [bids[0], bids.at(-1)];

@@ -1,7 +1,4 @@
-/**
- * What a seat has to do now, as its own player could find out. Nobody has to hurry somebody whose part is to wait: for
- * such a seat this is null.
- */
+/** Computes a seat's current task from what its own player can see. A seat that should wait has no task. */
 import { honestBot, stageBot } from '../../../shared/game/bots/script-bot.ts';
 import { unanswered } from '../../../shared/game/bots/general-bot.ts';
 import type { PlayerCommand } from '../../../shared/game/commands.ts';
@@ -11,7 +8,9 @@ import type { PlayerView } from '../../../shared/game/view.ts';
 import { isAcceptor, quorumOf, type Seat } from '../../../shared/paxos/seats.ts';
 import type { SeatViews } from './seat-views.ts';
 
-/** letter: answer it. first, again: ask for promises, or with a higher number. accept: write the time. */
+/**
+ * letter: answer a letter. first: ask for promises. again: retry with a higher ballot number. accept: write the time.
+ */
 export type TaskKind = 'letter' | 'first' | 'again' | 'accept' | 'claim' | 'announce' | 'order' | 'write';
 
 export interface Task {
@@ -19,13 +18,13 @@ export interface Task {
   readonly todo: TaskKind;
   /** Since this game time. */
   readonly since: number;
-  /** To begin a round, which any other officer may do as well. */
+  /** True if the task is to begin a round, which any other officer may also do. */
   readonly begins: boolean;
 }
 
 const ANY_TIME = '06:00';
 
-/** `lastAct`: game time of whatever this seat did last. */
+/** `lastAct`: game time of this seat's last act. */
 export function taskOf(seats: SeatViews, seat: Seat, lastAct: number, now: number): Task | null {
   const view = seats.views.get(seat);
   if (view === undefined || view.ended) return null;
@@ -44,7 +43,7 @@ export function taskOf(seats: SeatViews, seat: Seat, lastAct: number, now: numbe
   };
 }
 
-/** Its part in the lesson is over, and it does nothing more. */
+/** True if the seat's part in the lesson is over and the seat does nothing more. */
 export function rests(part: Part): boolean {
   return isOver(part) && part.plan.then === 'rest';
 }
@@ -66,14 +65,14 @@ function taskKindOf({ type }: PlayerCommand, { proposer }: PlayerView): TaskKind
   return type === 'answer' ? 'letter' : type;
 }
 
-/** When the last letter came that this act needed. For a further number: when the wait for answers was over. */
+/** When the last letter that this act needs arrived. For a new ballot number: when the wait for answers ended. */
 function readySince(view: PlayerView, act: PlayerCommand): number {
   const { received, header, proposer, lastSentAt } = view;
   if (act.type === 'prepare') return proposer.highest === 0 ? 0 : lastSentAt + patienceOf(view);
   const needed = [...received.values()].filter(({ letter }) =>
     act.type === 'accept' ? letter.kind === 'promise' && letter.n === act.n : letter.kind !== 'reject',
   );
-  // Further promises change nothing.
+  // Promises beyond the quorum change nothing.
   const last = act.type === 'accept' ? needed[quorumOf(header.armies) - 1] : needed.at(-1);
   return last?.firstAt ?? 0;
 }

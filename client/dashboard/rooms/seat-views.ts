@@ -1,4 +1,4 @@
-/** What each seat of a watched game can see, and how far its part in the lesson has come. */
+/** Tracks each seat's view of a watched game, and the seat's progress in the lesson. */
 import type { GameEvent } from '../../../shared/game/events.ts';
 import { RECORD_FORMAT } from '../../../shared/game/header.ts';
 import { redactForPlayer, type RedactionContext } from '../../../shared/game/redact.ts';
@@ -10,11 +10,11 @@ import { EMPTY_NOTEBOOK, type Notebook } from '../../../shared/paxos/notebook.ts
 import { seatsOf, type Seat } from '../../../shared/paxos/seats.ts';
 import type { RuleSettings } from '../../../shared/paxos/settings.ts';
 
-/** Advanced in place by its one owner. */
+/** Mutated in place by its single owner. */
 export interface SeatViews {
   readonly views: ReadonlyMap<Seat, PlayerView>;
   readonly parts: Parts;
-  /** Since when the next act of a part is due, in game time. */
+  /** The game time when each part's next act became due. */
   readonly due: Map<Seat, number>;
   readonly notebooks: Map<Seat, Notebook>;
   readonly settings: RuleSettings;

@@ -1,4 +1,4 @@
-/** The settings of several rooms, changed as one: each keeps what is not changed here. */
+/** Edits the settings of several rooms together. Each room keeps the settings that are not changed here. */
 import type { RoomSettings } from '../../../shared/room/settings.ts';
 import type { EditableSettings } from '../../room/settings-editor.svelte.ts';
 
@@ -11,12 +11,12 @@ export class SharedSettings implements EditableSettings {
     this.#others = others;
   }
 
-  /** The first one's. */
+  /** The first room's settings. */
   get settings(): RoomSettings {
     return this.#first.settings;
   }
 
-  /** They are not the same in all of them, apart from how many armies there are. */
+  /** True if the rooms' settings differ, ignoring the number of armies. */
   get differ(): boolean {
     const written = (draft: EditableSettings) => JSON.stringify({ ...draft.settings, armies: null });
     return this.#others.some((draft) => written(draft) !== written(this.#first));

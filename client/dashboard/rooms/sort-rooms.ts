@@ -1,4 +1,4 @@
-/** The rooms as the board sorts, filters and counts them. */
+/** Sorts, filters and counts rooms for the board. */
 import { severityOf } from '../../../shared/paxos/rules.ts';
 import type { Seat } from '../../../shared/paxos/seats.ts';
 import type { RoomSummary } from './room-summary.ts';
@@ -8,10 +8,10 @@ export interface Away {
   readonly seconds: number;
 }
 
-/** Since when each seat is away, in milliseconds of the page's own clock. */
+/** When each seat's player went away, in milliseconds on the page's own clock. */
 export type GoneSince = readonly (readonly [seat: Seat, since: number])[];
 
-/** Whoever was away before is so since then; whoever comes back and goes again starts anew. */
+/** A seat that was already away keeps its time. A player who returns and leaves again gets a new time. */
 export function goneSince(before: GoneSince, away: readonly Seat[], sinceNow: (seat: Seat) => number): GoneSince {
   return away.map((seat) => before.find(([one]) => one === seat) ?? [seat, sinceNow(seat)]);
 }
@@ -20,7 +20,7 @@ export function awayNow(gone: GoneSince, at: number): readonly Away[] {
   return gone.map(([seat, since]) => ({ seat, seconds: Math.floor((at - since) / 1000) }));
 }
 
-/** What the board knows of one room. */
+/** The board's data about one room. */
 export interface SortableRoom {
   /** Counts from 1, in order of opening. */
   readonly number: number;
@@ -30,7 +30,7 @@ export interface SortableRoom {
   readonly away: readonly Away[];
 }
 
-/** After this the instructor is offered a bot for the seat. */
+/** After a player is away this many seconds, the instructor is offered a bot for the seat. */
 export const OFFER_S = 120;
 
 export const SORTS = ['number', 'attention', 'outcome'] as const;
@@ -43,7 +43,7 @@ function isOn({ summary }: SortableRoom): boolean {
   return summary?.phase === 'playing' || summary?.phase === 'paused';
 }
 
-/** Those for whom a bot may play, should they stay away. Where the lesson wants nothing more, nobody is missed. */
+/** The away seats for which a bot is offered. Seats with nothing more to do in the lesson are excluded. */
 export function offered(standing: SortableRoom): readonly Away[] {
   const resting = standing.summary?.resting ?? [];
   return isOn(standing)
@@ -53,7 +53,7 @@ export function offered(standing: SortableRoom): readonly Away[] {
 
 const CALM = 9;
 
-/** How urgently somebody should look at it, 0 first. */
+/** How urgently the room needs attention; 0 is most urgent. */
 function urgency(standing: SortableRoom): number {
   const { summary } = standing;
   if (summary === null || !isOn(standing)) return CALM;
@@ -84,7 +84,7 @@ export function passes(standing: SortableRoom, filter: Filter): boolean {
   }
 }
 
-/** How many rooms each filter leaves; of those away, how many players. */
+/** The number of rooms that pass each filter. For `away`, the number of players. */
 export function counts(all: readonly SortableRoom[]): Readonly<Record<Filter, number>> {
   const of = (filter: Filter) => all.filter((one) => passes(one, filter)).length;
   return {
@@ -94,7 +94,7 @@ export function counts(all: readonly SortableRoom[]): Readonly<Record<Filter, nu
   };
 }
 
-/** Equal ones stay in the order of their numbers. */
+/** Ties are sorted by room number. */
 export function sorted<One extends SortableRoom>(all: readonly One[], by: Sort): readonly One[] {
   const rank = (one: SortableRoom): number => {
     if (by === 'number') return 0;

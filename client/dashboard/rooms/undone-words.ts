@@ -1,4 +1,4 @@
-/** What a seat has not done yet, where there is room for some words only. */
+/** Short labels for a seat's undone task. */
 import { m } from '../../i18n/generated/messages.js';
 import type { TaskKind } from './seat-task.ts';
 

@@ -1,4 +1,4 @@
-/** Which rules a class broke, round by round: how many people broke each at least once. */
+/** Counts, per rule and round, the people who broke the rule at least once. */
 import type { RuleBreak } from '../../../shared/class/violations-by-person.ts';
 import { RULES, type RuleId } from '../../../shared/paxos/rules.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
@@ -15,11 +15,11 @@ export interface ViolationRow {
 export interface ViolationTable {
   readonly rounds: readonly number[];
   readonly rows: readonly ViolationRow[];
-  /** The highest number in it; at least 1. */
+  /** The highest count in the table; at least 1. */
   readonly most: number;
 }
 
-/** Rounds of which no game is known have no column; rules that nobody broke have no row. */
+/** A round with no known game has no column. A rule that nobody broke has no row. */
 export function violationsByRound(known: RuleBreaksByGame, played: readonly PlayedGame[]): ViolationTable {
   const games = played.filter(({ session }) => known.has(session));
   const rounds = [...new Set(games.map(({ round }) => round))].sort((a, b) => a - b);
@@ -29,7 +29,7 @@ export function violationsByRound(known: RuleBreaksByGame, played: readonly Play
       .flatMap(({ session }) => known.get(session) ?? [])
       .filter((ruleBreak) => ruleBreak.rule === rule)
       .flatMap((ruleBreak) => ruleBreak.by);
-    // Whoever plays twice in a round counts once; each whom nobody knows is somebody else.
+    // A student who plays twice in a round counts once. Each unknown player counts separately.
     return new Set(by.filter((one) => one !== null)).size + by.filter((one) => one === null).length;
   };
   const rows = RULES.map(({ id }) => ({ rule: id, people: rounds.map((round) => count(id, round)) })).filter(

@@ -11,9 +11,9 @@
     students: readonly StudentOfClass[];
     since: number;
     roster: boolean;
-    /** What it is called. */
+    /** The target's visible name. */
     label: string;
-    /** What stands there while nobody does. */
+    /** Shown while the target has no students. */
     empty: Snippet;
   }
   let { drag, target, students, since, roster, label, empty }: Props = $props();

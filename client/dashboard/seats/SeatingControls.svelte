@@ -13,7 +13,7 @@
   const uid = $props.id();
 
   let rotate = $state(false);
-  /** A change is built upon before it is back. */
+  /** Updated optimistically, so a change can build on one that the server has not confirmed yet. */
   let settings = $derived(view.settings);
 
   const waiting = $derived(waitingIn(view).length);

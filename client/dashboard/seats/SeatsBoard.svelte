@@ -33,7 +33,7 @@
   const menu = $derived(drag.menu === null ? undefined : studentOf(view, drag.menu));
   const dragged = $derived(drag.dragged === null ? undefined : studentOf(view, drag.dragged));
 
-  /** Whoever was moved stands elsewhere now: the focus goes with them. */
+  /** A moved student's button is rendered elsewhere, and the focus follows it. */
   let focused: string | null = null;
   $effect.pre(() => {
     void view;

@@ -9,7 +9,7 @@
   interface Props {
     drag: StudentDrag;
     one: StudentOfClass;
-    /** Seconds since the class was shown like this. */
+    /** Seconds since this view of the class arrived. */
     since: number;
     roster: boolean;
   }

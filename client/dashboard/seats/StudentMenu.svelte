@@ -35,7 +35,7 @@
 
   onMount(() => dialog?.showModal());
 
-  /** Whatever is asked for, its answer is seen on the board. */
+  /** Closes the menu without waiting. The board shows the request's result. */
   function then(asked: Promise<unknown> | null): void {
     void asked;
     dialog?.close();

@@ -2,7 +2,7 @@
 import type { Student } from '../../../shared/class/events.ts';
 import type { Target } from './seat-commands.ts';
 
-/** Nearer than this it is a press, not a drag. */
+/** A movement shorter than this is a press, not a drag. */
 const SLACK_PX = 6;
 
 interface Grip {
@@ -14,7 +14,7 @@ interface Grip {
 export class StudentDrag {
   menu = $state.raw<Student | null>(null);
   dragged = $state.raw<Student | null>(null);
-  /** The place below the pointer, as its `data-target` says it. */
+  /** The `data-target` value of the drop target under the pointer. */
   over = $state.raw<string | null>(null);
   x = $state(0);
   y = $state(0);
@@ -25,7 +25,7 @@ export class StudentDrag {
     this.#drop = drop;
   }
 
-  /** A finger scrolls the page; it has the menu. */
+  /** Touch scrolls the page and does not drag. Touch users use the menu. */
   take(student: Student, { clientX: x, clientY: y, button, pointerType }: PointerEvent): void {
     if (button === 0 && pointerType !== 'touch') this.#grip = { student, x, y };
   }
@@ -54,7 +54,7 @@ export class StudentDrag {
   };
 }
 
-/** What `data-target` says of a place. */
+/** The `data-target` value for a target. */
 export function targetKey(target: Target): string {
   return JSON.stringify(target);
 }

@@ -1,4 +1,4 @@
-/** Where a student can be put, and the command that puts it there: from the menu as from the pointer. */
+/** The targets that a student can be moved to, and the command for each. The menu and dragging both use them. */
 import type { ClassCommand } from '../../../shared/class/commands.ts';
 import type { SeatPlace, Student } from '../../../shared/class/events.ts';
 import type { Seat } from '../../../shared/paxos/seats.ts';
@@ -44,7 +44,7 @@ export function studentOf({ students }: DeskView, student: Student): StudentOfCl
   return students.find((one) => one.student === student);
 }
 
-/** Whoever sits there, the player first. */
+/** The students at a seat, the player first. */
 export function sittersAt({ students }: DeskView, room: string, seat: Seat): readonly StudentOfClass[] {
   const sitters = students.filter(({ place }) => place?.room === room && place.seat === seat);
   return [...sitters].sort((a, b) => Number(b.place?.role === 'player') - Number(a.place?.role === 'player'));

@@ -1,4 +1,4 @@
-/** The places of a class in words, and those where one student could go. */
+/** Labels for the seats and roles in a class, and the options for moving one student. */
 import type { SeatPlace } from '../../../shared/class/events.ts';
 import { seatsOf } from '../../../shared/paxos/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
@@ -21,7 +21,7 @@ export function nameWords({ name }: Pick<StudentOfClass, 'name'>): string {
   return name ?? m.room_nameless();
 }
 
-/** Rooms are counted as they were opened. */
+/** Rooms are numbered in the order they were opened. */
 export function roomWords({ rooms }: DeskView, room: string): string {
   return m.desk_room({ number: rooms.indexOf(room) + 1 });
 }
@@ -45,7 +45,7 @@ function roleWords({ role, seat }: SeatPlace): string {
   }
 }
 
-/** By room: seats that are free, those of others, to sit beside them, and what goes without a seat. */
+/** Options by room: free seats, occupied seats (as a partner), and roles without a seat. */
 export function placesFor(view: DeskView, { student, place }: StudentOfClass): readonly RoomOptions[] {
   return view.rooms.map((room) => ({
     room,
@@ -75,7 +75,7 @@ export function swapsFor(view: DeskView, { student, place }: StudentOfClass): re
     }));
 }
 
-/** For how long somebody has not been here, `since` seconds after that was said; nothing of whoever is here. */
+/** Says how long a student has been away; empty if present. `since`: seconds since `awayFor` was reported. */
 export function presenceWords({ is, awayFor }: StudentOfClass, since: number): string {
   if (is === 'here') return '';
   const minutes = Math.floor((awayFor + since) / 60);

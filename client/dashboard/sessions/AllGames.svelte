@@ -10,13 +10,13 @@
   import type { GamesCache } from './games-cache.svelte.ts';
   import { deletedWords, gamesWords, goneWords, savedWords } from './session-words.ts';
 
-  /** What is done with all games that are over. */
+  /** Bulk actions on all finished games. */
   interface Props {
     cache: GamesCache;
     games: readonly PlayedGame[];
-    /** Others are on. */
+    /** True if other games are still running. */
     more: boolean;
-    /** So many were as old as games get, and are deleted. */
+    /** The number of games deleted because their retention period ended. */
     gone: number;
     nameOf: NameOf | null;
     remove: (game: PlayedGame) => Promise<Refusal | null>;
@@ -24,12 +24,12 @@
   }
   let { cache, games, more, gone, nameOf, remove, onremoved }: Props = $props();
 
-  /** How many are done of how many, while something is under way. */
+  /** The progress of the running bulk action. */
   let progress = $state.raw<{ readonly done: number; readonly count: number } | null>(null);
   let said = $state.raw<() => string>(() => '');
   let failed = $state.raw<(() => string) | null>(null);
 
-  /** One after another; those that cannot be done are told. */
+  /** Runs `step` on each game in turn. Returns the games for which it failed. */
   async function each(step: (game: PlayedGame) => Promise<boolean>): Promise<readonly PlayedGame[]> {
     const all = games;
     const missing: PlayedGame[] = [];

@@ -6,10 +6,10 @@
   import Choice from '../../parts/Choice.svelte';
   import type { SessionsModel } from './sessions-model.ts';
 
-  /** How long games are kept. Choosing less deletes what is older, so nothing is changed before the second step. */
+  /** Chooses how long games are kept. A shorter period deletes older games, so a change needs confirmation. */
   let { teach, keeping }: { teach: SessionsModel['teach']; keeping: Keeping } = $props();
 
-  /** Undefined while nothing else is chosen than what is. */
+  /** Undefined while the selection equals the current setting. */
   let wanted = $state.raw<number | null | undefined>(undefined);
   let error = $state.raw<(() => string) | null>(null);
   let saved = $state(false);

@@ -26,18 +26,18 @@
 
   interface Props {
     game: PlayedGame;
-    /** Of its room, counted from 1; 0 for one that is closed. */
+    /** The room's number, counted from 1; 0 for a closed room. */
     number: number;
-    /** Of the class. */
+    /** The class code. */
     code: string;
-    /** What is held of it; undefined before it is asked for. */
+    /** The game's cache entry; undefined before the game is requested. */
     entry: CachedGame | undefined;
-    /** It is being played. */
+    /** True while the game is being played. */
     on: boolean;
     nameOf: NameOf | null;
-    /** The title of what it was played for; null where that was no lesson. */
+    /** The title of the game's lesson; null if it had no lesson. */
     lesson: string | null;
-    /** Of that lesson. */
+    /** That lesson's goals. */
     goals: readonly Goal[];
     onlead?: (() => void) | undefined;
     onagain: () => void;
@@ -55,7 +55,7 @@
     const from = { origin: 'class', name: game.room, codes: [game.room, code] } as const;
     await goToReplay(await keepRecord(library, text, judged, from));
   }
-  /** As the other pages call it; one that is closed has its code only. */
+  /** The room's name as on the other pages. A closed room has only its code. */
   const room = $derived(
     number === 0 ? m.room_title({ code: formatCode(game.room) }) : m.keep_room({ number, code: formatCode(game.room) }),
   );

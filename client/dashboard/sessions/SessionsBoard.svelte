@@ -19,14 +19,14 @@
   interface Props {
     model: SessionsModel;
     view: DeskView;
-    /** To go through a game with the whole class. */
+    /** Starts a debrief of a game with the whole class. */
     onlead?: (session: string, from?: DebriefPlace) => void;
   }
   let { model, view, onlead }: Props = $props();
 
   const cache = untrack(() => new GamesCache(model.request));
 
-  /** The newest come first; earlier ones are fetched when they are asked for. */
+  /** The page size. The newest games come first, and earlier ones are fetched on demand. */
   const PAGE = 12;
   let shown = $state(PAGE);
 

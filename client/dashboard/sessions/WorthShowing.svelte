@@ -12,16 +12,16 @@
   import type { SessionsModel } from './sessions-model.ts';
   import { worthShowing, type Reason } from './worth-showing.ts';
 
-  /** The games of one round, the one most worth showing to all first, each with the reason. */
+  /** Ranks one round's games by how much they are worth showing, and gives the reason for each. */
   interface Props {
     cache: GamesCache;
     view: DeskView;
     rooms: SessionsModel['rooms'];
-    /** Those that are over. */
+    /** The finished games. */
     games: readonly PlayedGame[];
-    /** The first one is shown by itself, after so many milliseconds; null: by a press. */
+    /** Milliseconds until the first game is presented automatically. If null, the user must press a button. */
     shows?: number | null;
-    /** To go through a game with the whole class, from where it gets interesting. */
+    /** Starts a debrief with the whole class, at the game's interesting moment. */
     onlead: (session: string, from: DebriefPlace) => void;
   }
   let { cache, view, rooms, games, shows = null, onlead }: Props = $props();
@@ -55,7 +55,7 @@
   });
   const nameOf = $derived(namesOf(view.students));
 
-  /** The student, or the seat where nobody knows the name. */
+  /** The student's name, or the seat's label if the name is unknown. */
   function who({ player, by }: Mistake, players: Readonly<Record<string, string>>): string {
     const student = player !== null && Object.hasOwn(players, player) ? players[player] : undefined;
     return (student === undefined ? null : nameOf(student)) ?? seatLabel(by);

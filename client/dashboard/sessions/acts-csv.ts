@@ -3,18 +3,18 @@ import type { ActRow, Broken } from '../../../shared/class/acts-spreadsheet.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { csvText } from '../csv-text.ts';
 
-/** Where a game was played, and by whom: what its acts have in common. */
+/** The data that all acts of a game share: where it was played, and by whom. */
 export interface Setting {
   readonly round: number;
   readonly room: string;
   readonly session: string;
   /** The id of the lesson that it was played for. */
   readonly lesson: string | null;
-  /** Which students stand behind the pseudonyms of the record. */
+  /** Maps the record's pseudonyms to students. */
   readonly players: Players;
 }
 
-/** What a student is called; null where nobody knows, or may. */
+/** Returns a student's name; null if it is unknown or must not be shown. */
 export type NameOf = (student: string) => string | null;
 
 const COLUMNS = [
@@ -43,7 +43,7 @@ export function csvOf(games: readonly (readonly [Setting, readonly ActRow[]])[],
 
 function cellsOf({ round, room, session, lesson, players }: Setting, row: ActRow, nameOf: NameOf | null): Cells {
   const { letter, player, notebook, act, value } = row;
-  // Where a bot stands in, the seat is still its player's, and the act is not.
+  // When a bot stands in, the seat still belongs to the player, but the act does not.
   const student = player === null || row.bot || !Object.hasOwn(players, player) ? null : (players[player] ?? null);
   const reported = letter?.kind === 'promise' ? letter.accepted : null;
   return {
@@ -58,7 +58,7 @@ function cellsOf({ round, room, session, lesson, players }: Setting, row: ActRow
     answers: row.re ?? '',
     to: letter?.to ?? '',
     number: row.n ?? '',
-    // An order without a time is one to hold.
+    // An order without a time means "hold".
     value: value ?? (act === 'ordered' ? 'hold' : ''),
     reported_number: reported?.n ?? '',
     reported_value: reported?.value ?? '',

@@ -1,7 +1,7 @@
 import type { StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { NameOf } from './acts-csv.ts';
 
-/** Names as the class knows them now: whoever has left, or was forgotten, has none, whatever was played before. */
+/** Looks up students' current names. A student who left or whose name was deleted has none, even in earlier games. */
 export function namesOf(students: readonly Pick<StudentOfClass, 'student' | 'name'>[]): NameOf {
   const names = new Map(students.map(({ student, name }) => [student, name]));
   return (student) => names.get(student) ?? null;

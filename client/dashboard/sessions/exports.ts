@@ -1,4 +1,4 @@
-/** What of played games is handed out as files: their records, their verdicts, and the acts of all as a table. */
+/** File exports of played games: their records, their verdicts, and one table of all acts. */
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
 import { readRecord } from '../../../shared/game/record.ts';
@@ -16,12 +16,12 @@ export interface JudgedGame {
   readonly players: Players;
 }
 
-/** Safe as a file's name, and another one for each game of a class. */
+/** A safe file name, unique for each game of a class. */
 export function nameFor({ round, room, session }: PlayedGame): string {
   return safeName(`round-${round}-${room}-${session}`);
 }
 
-/** A record that nobody can read has no acts; the server hands out none. */
+/** An unreadable record gives no acts. The server does not send such records. */
 export function actsCsv(games: readonly JudgedGame[], nameOf: NameOf | null): string {
   return csvOf(
     games.map(({ game, text, verdict, players }) => {
@@ -32,7 +32,7 @@ export function actsCsv(games: readonly JudgedGame[], nameOf: NameOf | null): st
   );
 }
 
-/** A folder for each game, and the acts of all beside them. */
+/** A zip file with one folder per game, plus a table of all acts. */
 export function zipOf(games: readonly JudgedGame[], nameOf: NameOf | null): Uint8Array<ArrayBuffer> {
   const files: Zippable = { 'acts.csv': strToU8(actsCsv(games, nameOf)) };
   for (const { game, text, verdict } of games) {

@@ -1,4 +1,4 @@
-/** What of a game's record makes it worth talking about, beside its verdict. */
+/** Extracts the facts from a game's record that, with its verdict, make it worth discussing. */
 import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
 import type { RecordEvent, SessionRecord } from '../../../shared/game/record.ts';
 import type { Verdict } from '../../../shared/judge/verdict.ts';
@@ -10,17 +10,20 @@ import { BEGINNING, type DebriefPlace } from '../../../shared/wire/debrief.ts';
 
 /** The mistake to talk about. */
 export interface Mistake extends Pick<Violation, 'rule' | 'by'> {
-  /** The pseudonym of whoever made it; null for a bot. */
+  /** The pseudonym of the player who made it; null for a bot. */
   readonly player: string | null;
 }
 
-/** What a game can turn on. `second`: another time is chosen. `number`: the last of several. `end`: nobody writes any more. */
+/**
+ * A game's turning points. `second`: another time is chosen. `number`: the last of several ballot numbers. `end`: the
+ * last letter is written.
+ */
 export type Turn = 'mistake' | 'reuse' | 'chosen' | 'second' | 'number' | 'end';
 
 export interface GameFacts {
   /** Nobody did anything. */
   readonly silent: boolean;
-  /** How many numbers the officers tried. */
+  /** How many ballot numbers the officers tried. */
   readonly numbers: number;
   /** The time that each officer proposed first. */
   readonly firsts: readonly string[];
@@ -28,7 +31,7 @@ export interface GameFacts {
   readonly chosenAt: number | null;
   /** Null where nobody broke a rule that protects agreement. */
   readonly mistake: Mistake | null;
-  /** The moment right before each; null where there was none. */
+  /** The moment right before each turning point; null if the game has no such point. */
   readonly before: Readonly<Record<Turn, DebriefPlace | null>>;
 }
 
@@ -39,7 +42,7 @@ export function factsOf(record: SessionRecord, { blame, violations, chosen }: Ve
   for (const { seat, letter } of asks) {
     if (letter?.kind === 'accept' && isProposer(seat) && !firsts.has(seat)) firsts.set(seat, letter.value);
   }
-  // Nobody is named for what they could not know.
+  // A player is not blamed for something they could not know.
   const unsafe =
     blame[0] ??
     violations.find(({ severity, root, rule }) => severity === 'unsafe' && root && causeOf(rule) !== 'hidden');
@@ -69,7 +72,7 @@ export function factsOf(record: SessionRecord, { blame, violations, chosen }: Ve
   };
 }
 
-/** Right after the last of these events. */
+/** The position right after the last event that satisfies `isBefore`. */
 function placeIn({ events }: SessionRecord, isBefore: (event: RecordEvent) => boolean): DebriefPlace {
   const { seq, at } = events.findLast(isBefore) ?? BEGINNING;
   return { seq, at };

@@ -1,6 +1,6 @@
 /**
- * The played games of a class, fetched once each and a few at a time. A game that is not judged yet is asked for anew:
- * only with its verdict it is what it will stay.
+ * Caches a class's played games. It fetches each game once, a few at a time. A game without a verdict is requested
+ * again, because only a judged game is final.
  */
 import { SvelteMap } from 'svelte/reactivity';
 import { HELP_LEVELS, type HelpLevel } from '../../../shared/game/header.ts';
@@ -15,7 +15,7 @@ export interface Fetched {
   readonly state: 'fetched';
   readonly text: string;
   readonly level: HelpLevel | null;
-  /** How the valley was; null where the record does not say. */
+  /** The valley's settings; null if the record has none. */
   readonly valley: Valley | null;
   /** When it was over, in milliseconds since 1970. */
   readonly ended: number | null;
@@ -49,7 +49,7 @@ export class GamesCache {
     this.#request = request;
   }
 
-  /** As it is held, or as it is once it has come. */
+  /** Resolves to the cached game, and fetches it first if needed. */
   fetch(session: string): Promise<CachedGame> {
     const held = this.entries.get(session);
     if (held?.state === 'fetched') return Promise.resolve(held);

@@ -2,7 +2,7 @@
 import { language } from '../../i18n/language.svelte.ts';
 import { m } from '../../i18n/generated/messages.js';
 
-/** Both in milliseconds since 1970; null where nobody knows. */
+/** Both times are in milliseconds since 1970, or null if unknown. */
 export function playedAtWords(begun: number | null, ended: number | null): string | null {
   const format = new Intl.DateTimeFormat(language.tag, { dateStyle: 'medium', timeStyle: 'short' });
   if (begun === null) return ended === null ? null : m.keep_ended({ time: format.format(ended) });

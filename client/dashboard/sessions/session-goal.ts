@@ -5,7 +5,7 @@ import { goalIn, type GoalState } from '../rooms/room-goal.ts';
 import type { Fetched } from './games-cache.svelte.ts';
 import type { SessionsModel } from './sessions-model.ts';
 
-/** Of a lesson that the instructor has brought, only the rooms that are still set to it know the goals. */
+/** A lesson's goals. For an instructor's own lesson, they are known only while some room is still set to it. */
 export function goalsOf(lesson: string | null, rooms: SessionsModel['rooms']): readonly Goal[] {
   if (lesson === null) return [];
   const own = [...rooms.values()].find(({ view }) => view?.lesson?.id === lesson)?.view?.lesson?.own;

@@ -2,7 +2,7 @@ import type { ClassModel } from '../../class/class-model.svelte.ts';
 import type { Connection } from '../../net/connection.svelte.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 
-/** What of a class's model is used to keep its games. */
+/** The part of the class model that is needed to manage stored games. */
 export interface SessionsModel {
   readonly request: Connection['request'];
   readonly teach: ClassModel['teach'];

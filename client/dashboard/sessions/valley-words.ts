@@ -1,4 +1,4 @@
-/** What the valley of a played game was like, as its record says: that it was calm, or what awaited messengers there. */
+/** Describes a played game's valley from its record: calm, or with hazards for messengers. */
 import { m } from '../../i18n/generated/messages.js';
 
 export interface Valley {
@@ -10,7 +10,7 @@ export interface Valley {
   readonly lines: number;
 }
 
-/** Null for what is none: nobody has checked what a record's header holds beside the rules. */
+/** Returns null for an invalid value. Only the rules in a record's header have been validated. */
 export function valleyIn(held: unknown): Valley | null {
   if (typeof held !== 'object' || held === null) return null;
   const { capture, delay, copy, script } = held as Record<string, unknown>;

@@ -1,6 +1,6 @@
 /**
- * Which game of a round is worth showing to all, and why. Broken agreement comes first, then what surprises, then a mistake
- * without harm, and then the games that went as they should.
+ * Ranks a round's games for showing to the class, with a reason for each. Broken agreement comes first, then surprises,
+ * then harmless mistakes, then normal games.
  */
 import type { Verdict } from '../../../shared/judge/verdict.ts';
 import type { GoalState } from '../rooms/room-goal.ts';
@@ -11,7 +11,7 @@ export interface Showable {
   readonly session: string;
   readonly verdict: Pick<Verdict, 'outcome' | 'chosen'>;
   readonly facts: GameFacts;
-  /** Of its lesson; null where there is none. */
+  /** The state of the lesson's goal; null if there is none. */
   readonly goal: GoalState | null;
   readonly armies: number;
 }
@@ -22,15 +22,15 @@ export type Reason =
   | { readonly kind: 'undecided' }
   /** missed: the lesson wants something else. stranger: every officer had proposed another time at first. */
   | { readonly kind: 'missed' | 'stranger'; readonly value: string }
-  /** Many numbers; after a deadlock no time was chosen. */
+  /** Many ballot numbers were tried. In a deadlock, no time was chosen. */
   | { readonly kind: 'duel' | 'deadlock'; readonly numbers: number }
   /** Somebody broke a rule, and agreement was kept. */
   | { readonly kind: 'harmless'; readonly mistake: Mistake; readonly value: string | null }
-  /** Two officers used one number, and agreement was kept. */
+  /** Two officers used the same ballot number, and agreement was kept. */
   | { readonly kind: 'reused' }
   /** Several officers tried, and one time was chosen. */
   | { readonly kind: 'contested'; readonly numbers: number; readonly value: string }
-  /** One number was enough. */
+  /** One ballot number was enough. */
   | { readonly kind: 'clean'; readonly value: string }
   /** No time was chosen, and the lesson wants none. */
   | { readonly kind: 'planned' }
@@ -54,7 +54,7 @@ const ORDER: readonly Reason['kind'][] = [
   ] as const),
 ];
 
-/** What the class looks at for each reason: the first of these that the game has. */
+/** The turning points to show for each reason. The first one that the game has is used. */
 const TURNS: Readonly<Record<Reason['kind'], readonly Turn[]>> = {
   broken: ['mistake', 'second'],
   harmless: ['mistake'],
@@ -73,11 +73,11 @@ const TURNS: Readonly<Record<Reason['kind'], readonly Turn[]>> = {
 export interface Worth<Game extends Showable> {
   readonly game: Game;
   readonly reason: Reason;
-  /** Right before what the reason is about: the class can be asked what comes next. */
+  /** The moment right before the turning point, so the class can be asked what comes next. */
   readonly from: DebriefPlace;
 }
 
-/** Equal ones stay in their order. */
+/** Games of equal rank keep their order. */
 export function worthShowing<Game extends Showable>(games: readonly Game[]): readonly Worth<Game>[] {
   const rank = ({ reason }: Worth<Game>): number => ORDER.indexOf(reason.kind);
   return games.map(worthOf).sort((a, b) => rank(a) - rank(b));
@@ -96,7 +96,7 @@ function reasonFor({ verdict: { outcome, chosen }, facts, goal, armies }: Showab
   const value = chosen[0]?.value;
   if (mistake !== null) return { kind: 'harmless', mistake, value: value ?? null };
   if (facts.before.reuse !== null) return { kind: 'reused' };
-  // More than each officer needs to try once.
+  // A duel has more ballot numbers than officers.
   const isDuel = numbers > armies;
   if (value === undefined) {
     if (goal === 'reached') return { kind: 'planned' };

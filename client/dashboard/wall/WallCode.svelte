@@ -7,7 +7,7 @@
   import { cellsFor } from './name-size.ts';
   import WallName from './WallName.svelte';
 
-  /** How to come in, and who has. */
+  /** Shows how to join the class, and who has joined. */
   let { view }: { view: DeskView } = $props();
 
   const host = $derived(chosenHost(hostsFor(location, view.lan)));

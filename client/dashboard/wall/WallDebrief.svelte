@@ -3,7 +3,7 @@
   import OpenDebrief from '../../replay/debrief/OpenDebrief.svelte';
   import WallReplay from './WallReplay.svelte';
 
-  /** The game that the class is led through. */
+  /** The game that is presented in the class's debrief. */
   let { line, name }: { line: DebriefFollow; name: string } = $props();
 </script>
 

@@ -4,10 +4,10 @@
   import { m } from '../../i18n/generated/messages.js';
   import Said from '../../lessons/Said.svelte';
 
-  /** True of every game. */
+  /** Takeaways that apply to every game. */
   const WITHOUT_LESSON = [m.wall_remember_promise, m.wall_remember_report, m.wall_remember_chosen];
 
-  /** What to remember of the last lesson that was played. */
+  /** The takeaways of the last lesson played. */
   let { view }: { view: DeskView } = $props();
 
   const last = $derived(view.played.findLast(({ assignment }) => assignment === undefined));

@@ -4,7 +4,7 @@
   import { formatCode } from '../../net/credentials.ts';
   import { chosenHost, hostsFor } from '../../net/invite-address.ts';
 
-  /** What to do now, and the code for latecomers. */
+  /** The current instruction, and the class code for latecomers. */
   let { view, words }: { view: DeskView; words: string } = $props();
 
   const address = $derived(chosenHost(hostsFor(location, view.lan)));

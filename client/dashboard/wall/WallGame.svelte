@@ -6,15 +6,15 @@
   import { titleIn } from '../lessons/lesson-titles.ts';
   import { formatMinutes } from '../plan/step-times.ts';
 
-  /** The task, and how long there still is. Nothing of what happens in any room. */
+  /** Shows the task and the time left. It shows nothing about any room's game. */
   interface Props {
     view: DeskView;
-    /** Of this step, in milliseconds; null where nobody looks at the clock. */
+    /** Milliseconds left in this step; null if the step is not timed. */
     left: number | null;
   }
   let { view, left }: Props = $props();
 
-  /** In the corners, so that they leave room for words. */
+  /** The hills are in the corners, to leave room for the text. */
   const HILLS = [
     [
       { x: -150, y: -150 },

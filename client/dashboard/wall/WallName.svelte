@@ -2,10 +2,10 @@
   import { m } from '../../i18n/generated/messages.js';
   import { nameSize, PARTED, piecesOf } from './name-size.ts';
 
-  /** A name as large as its cell lets it be. It is never cut. */
+  /** A name at the largest size that fits its cell. It is never truncated. */
   interface Props {
     name: string | null;
-    /** Of the cell, in pixels. */
+    /** The cell's size, in pixels. */
     width: number;
     height: number;
     most: number;

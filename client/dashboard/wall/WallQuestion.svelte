@@ -5,7 +5,7 @@
   import Icon from '../../parts/Icon.svelte';
   import { questionWords } from '../../words/class-answers.ts';
 
-  /** The two questions that everybody answers, and how many have. Who said what is not to be seen, and neither is what is true. */
+  /** Shows the two questions and how many students have answered. It hides their answers and the correct ones. */
   let { ask }: { ask: AskView } = $props();
 
   const answered = $derived(ask.guesses.length);

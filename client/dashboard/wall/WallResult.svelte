@@ -6,7 +6,7 @@
   import { askResults } from '../rooms/ask-results.ts';
   import { answerCounts } from './answer-counts.ts';
 
-  /** What the class said, how many of them were right, and one sentence why. */
+  /** Shows the class's answers, how many were right, and a one-sentence explanation. */
   let { ask }: { ask: AskView } = $props();
 
   const counts = $derived(answerCounts(ask));

@@ -7,12 +7,12 @@
   import { nameWords } from '../seats/seat-options.ts';
   import WallName from './WallName.svelte';
 
-  /** Who sits where, like a board of departures: phones say the same room and seat. */
+  /** The seating table. Students' phones show the same room and seat. */
   let { view }: { view: DeskView } = $props();
 
-  /** Names up to this width, in ems, are all as large. */
+  /** Names up to this width, in ems, all have the same font size. */
   const SHORT = 4.5;
-  /** More seats than these take two lines a room. */
+  /** A room with more seats than this takes two rows. */
   const MOST_COLUMNS = 6;
 
   const seats = $derived(armiesOf(view.settings.room.armies).flatMap((army) => [proposerOf(army), acceptorOf(army)]));
@@ -42,7 +42,7 @@
 </script>
 
 <div class="wall">
-  <!-- Where there are two lines a room, each cell says itself whose it is. -->
+  <!-- If a room takes two rows, each cell shows its own seat name. -->
   <div class="board" bind:clientWidth={width} bind:clientHeight={height}>
     <table style:--columns={columns}>
       <thead>

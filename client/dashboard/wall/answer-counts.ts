@@ -1,4 +1,4 @@
-/** What a class said to "Is a time chosen?", held against what each could know. */
+/** Counts a class's answers to "Is a time chosen?", graded against what each student could know. */
 import { gradeGuess, type GuessGrade } from '../../../shared/class/grade-guess.ts';
 import { answerIn, TOLD, type Told } from '../../words/told.ts';
 import type { AskView } from '../../../shared/wire/class-view.ts';
@@ -7,7 +7,7 @@ export interface AnswerCount {
   readonly answer: Told;
   readonly count: number;
   readonly right: number;
-  /** True, though they could not know it. */
+  /** Answers that were true, although the student could not know that. */
   readonly lucky: number;
 }
 

@@ -1,6 +1,6 @@
-/** How large a name can stand in a cell of the wall: whole, on a few lines. */
+/** Computes the largest font size at which a whole name fits a wall cell, on a few lines. */
 
-/** Widths in ems, as bold letters of the widest usual faces have them: for a browser that does not measure. */
+/** Letter widths in ems, for bold text in the widest common fonts. Used if the browser cannot measure text. */
 const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
   [/[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katakana}]/u, 1],
   [/[ijlftr.,'’I-]/, 0.45],
@@ -9,9 +9,9 @@ const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
   [/\p{Lu}/u, 0.8],
 ];
 const LETTER = 0.7;
-/** A word that is longer than this is parted, if it has no place for it. */
+/** A word longer than this is hyphenated if it does not fit. */
 const LONGEST = 11;
-/** Where a word is parted: a hyphen, if the next line begins there. */
+/** The soft hyphen. It is visible only if the line breaks there. */
 export const PARTED = '\u00ad';
 const LINE = 1.15;
 const MOST_LINES = 4;
@@ -19,14 +19,14 @@ const MOST_LINES = 4;
 const guessed = (text: string): number =>
   [...text].reduce((sum, one) => sum + (WIDTHS.find(([letters]) => letters.test(one))?.[1] ?? LETTER), 0);
 
-/** At this size widths are measured. Browsers round somewhat differently while they draw. */
+/** The font size for measuring widths. Browsers round slightly differently when they draw. */
 const MEASURED_AT = 100;
 const SLACK = 1.02;
 
 let ruler: OffscreenCanvasRenderingContext2D | null | undefined;
 const widths = new Map<string, number>();
 
-/** In ems, as this page writes it. */
+/** The text's width in ems, in this page's font. */
 function widthOf(text: string): number {
   const known = widths.get(text);
   if (known !== undefined) return known;
@@ -41,14 +41,14 @@ function widthOf(text: string): number {
 
 const VOWEL = /[aeiouyäöü]/i;
 
-/** The next line begins with one consonant and a vowel, as syllables do in most languages. */
+/** Finds a break near the middle, before a consonant and a vowel. Syllables begin that way in most languages. */
 function middleOf(letters: readonly string[]): number {
   const half = Math.ceil(letters.length / 2);
   const begins = (at: number): boolean => !VOWEL.test(letters[at] ?? 'a') && VOWEL.test(letters[at + 1] ?? '');
   return [half, half + 1, half - 1, half + 2, half - 2].find(begins) ?? half;
 }
 
-/** Where a name may go on in the next line: after a space or a hyphen, before a capital, and in the middle of a long word. */
+/** Splits a name at possible line breaks: after a space or hyphen, before a capital, and inside a long word. */
 export function piecesOf(name: string): readonly string[] {
   const pieces = name.replaceAll(/[\s-](?=.)|\p{Ll}(?=\p{Lu})/gu, '$&\n').split('\n');
   return pieces.flatMap((piece) => {
@@ -66,7 +66,7 @@ const lineOf = (pieces: readonly string[]): string =>
     .replace(/\u00ad$/, '-')
     .replaceAll(PARTED, '');
 
-/** On so many lines or fewer: as short as the longest of them can be. */
+/** The smallest possible width of the longest line, using at most `lines` lines. */
 function widthIn(lines: number, pieces: readonly string[]): number {
   const all = widthOf(lineOf(pieces));
   if (lines === 1) return all;
@@ -76,7 +76,7 @@ function widthIn(lines: number, pieces: readonly string[]): number {
   return Math.min(all, ...ways);
 }
 
-/** In pixels, in a cell of so many; never larger than `most`. */
+/** The font size for a cell of this width and height, all in pixels. Never larger than `most`. */
 export function nameSize(name: string, width: number, height: number, most: number): number {
   const pieces = piecesOf(name);
   const sizes = Array.from({ length: MOST_LINES }, (_, i) =>
@@ -86,15 +86,15 @@ export function nameSize(name: string, width: number, height: number, most: numb
 }
 
 /**
- * The number of columns in which so many names can be read best, and the size of their cells. Small ones count most: they are
- * the hardest to read.
+ * Picks the column count and cell size that make the names most readable. Names in a small font weigh most, because
+ * they are the hardest to read.
  */
 export function cellsFor(
   names: readonly string[],
   width: number,
   height: number,
 ): { readonly columns: number; readonly width: number; readonly height: number } {
-  // Of layouts that serve as well, the first one.
+  // Of equally good layouts, the first one wins.
   const ways = (names.length < 7 ? [1] : [2, 3, 4, 5, 6]).map((columns) => {
     const cell = { columns, width: width / columns, height: height / Math.max(1, Math.ceil(names.length / columns)) };
     const sizes = names.map((name) => nameSize(name, cell.width * 0.92, cell.height * 0.9, height / 12));

@@ -4,7 +4,7 @@
   import FaultList from './FaultList.svelte';
   import type { Brought } from './lesson-intake.svelte.ts';
 
-  /** What became of the files that were brought last. */
+  /** Lists the result for each file of the last import. */
   interface Props {
     brought: readonly Brought[];
     onmend: (one: Brought) => void;

@@ -9,7 +9,7 @@
   import PlainField from './PlainField.svelte';
   import SelectField from './SelectField.svelte';
 
-  /** What players decide alone: nothing is written for them there. */
+  /** Edits the decisions that players make alone. The game fills in nothing for them there. */
   let { editing }: { editing: EditedLesson } = $props();
 
   const SEATS = $derived(seatsOf(editing.settings.armies).map((seat) => [seat, seatLabel(seat)] as const));

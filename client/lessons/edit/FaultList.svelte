@@ -4,7 +4,7 @@
   import Icon from '../../parts/Icon.svelte';
   import { faultWords } from './fault-words.ts';
 
-  /** All that is wrong with a lesson; where it can be gone to, each place is a button. */
+  /** Lists a lesson's faults. With `onshow`, each fault's path is a button that goes to it. */
   interface Props {
     faults: readonly LessonFault[];
     label: string;

@@ -3,7 +3,7 @@
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import type { TextRange } from './json-text.ts';
 
-  /** The whole lesson as its text. */
+  /** Edits the whole lesson as JSON text. */
   let { editing }: { editing: EditedLesson } = $props();
 
   const uid = $props.id();

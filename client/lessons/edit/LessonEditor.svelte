@@ -17,10 +17,10 @@
   import { exportLesson } from './save-lesson.ts';
   import StoryFields from './StoryFields.svelte';
 
-  /** One own lesson: a form for what most lessons need, and its text for everything. Every change is kept at once. */
+  /** Edits a custom lesson, with a form for common fields and JSON text for all. Every change is saved at once. */
   let { own, kept }: { own: OwnLessons; kept: OwnLesson } = $props();
 
-  // Another lesson makes another component.
+  // A different lesson gets a new component.
   const key = untrack(() => kept.key);
   const editing = new EditedLesson(
     () => own.find(key)?.text ?? '',
@@ -35,7 +35,7 @@
     editing.faults.length === 0 ? m.own_lesson_sound() : m.own_lesson_faults({ count: editing.faults.length }),
   );
 
-  /** To the field that has the fault, or to where it stands in the text. */
+  /** Goes to the fault's form field, or else to its position in the text. */
   function show(fault: LessonFault): void {
     const fields = [...(form?.querySelectorAll<HTMLElement>('[data-path]') ?? [])];
     const at = (path: string) => fields.find(({ dataset }) => dataset['path'] === path);

@@ -4,14 +4,14 @@
   import Icon from '../../parts/Icon.svelte';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
 
-  /** A list of a lesson: entries, one button to take each away, and one to add another. */
+  /** Edits a list in a lesson. Each entry has a remove button, and one button adds an entry. */
   interface Props {
     editing: EditedLesson;
     path: string;
     heading: string;
-    /** What an entry is called, by its number. */
+    /** Returns an entry's label from its number. */
     entry: (number: number) => string;
-    /** What is added. */
+    /** The value of a new entry. */
     fresh: unknown;
     children: Snippet<[path: string, i: number]>;
   }

@@ -2,14 +2,14 @@
   import TextField from '../../parts/TextField.svelte';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
 
-  /** A short text or a number of a lesson. */
+  /** Edits a short text or a number in a lesson. */
   interface Props {
     editing: EditedLesson;
     path: string;
     label: string;
-    /** A number is kept as one; in units of so many. */
+    /** If set, the value is stored as a number: the typed number times this unit. */
     unit?: number | null;
-    /** What it is where nothing is written. */
+    /** The value stored when the field is empty. */
     otherwise?: null | undefined;
   }
   let { editing, path, label, unit = null, otherwise = undefined }: Props = $props();
@@ -25,7 +25,7 @@
   function write(typed: string): void {
     const text = typed.trim();
     const n = Number(text.normalize('NFKC'));
-    // What is no number is kept as it was typed, and the list of faults says so.
+    // Text that is not a number is stored as typed, and the fault list reports it.
     const value = text === '' ? otherwise : unit === null ? typed : Number.isFinite(n) ? Math.round(n * unit) : typed;
     editing.set(path, value);
   }

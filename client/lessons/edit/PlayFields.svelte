@@ -9,11 +9,11 @@
   import PlainField from './PlainField.svelte';
   import SelectField from './SelectField.svelte';
 
-  /** What is played: the settings of its room, who may play it, and what comes of it where bots do. */
+  /** Edits how a lesson is played: the room settings, the playable roles, and the expected outcome with bots. */
   let { editing }: { editing: EditedLesson } = $props();
 
   const chosen = $derived(editing.listAt('seats').filter((one): one is Role => typeof one === 'string'));
-  /** A seat of an army that is no more can be taken out. */
+  /** Includes selected seats of removed armies, so that the author can deselect them. */
   const roles = $derived([...new Set<Role>([...seatsOf(editing.settings.armies), 'red', ...chosen])]);
   const outcomes = $derived(editing.listAt('expect.outcome'));
 

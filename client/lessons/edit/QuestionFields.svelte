@@ -12,7 +12,7 @@
   import PlainField from './PlainField.svelte';
   import SelectField from './SelectField.svelte';
 
-  /** What is asked, and at which moment. */
+  /** Edits a lesson's questions and the moments when they are asked. */
   let { editing }: { editing: EditedLesson } = $props();
 
   const LETTERS: readonly LetterKind[] = ['prepare', 'promise', 'accept', 'accepted', 'reject', 'announce'];

@@ -23,7 +23,7 @@
       if (chosen !== undefined) onchoose(chosen[0]);
     }}
   >
-    <!-- What was written by hand and is none of them stays until something else is chosen. -->
+    <!-- A hand-written value that matches no option stays until the author selects another. -->
     {#if !known}<option {value} selected disabled>{value}</option>{/if}
     {#each options as [one, words] (one)}<option value={one} selected={one === value}>{words}</option>{/each}
   </select>

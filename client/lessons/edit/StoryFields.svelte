@@ -9,7 +9,7 @@
   import SelectField from './SelectField.svelte';
   import TextPair from './TextPair.svelte';
 
-  /** What a lesson says. */
+  /** Edits a lesson's texts. */
   let { editing }: { editing: EditedLesson } = $props();
 
   const CITATIONS: readonly (readonly [Citation, string])[] = $derived([

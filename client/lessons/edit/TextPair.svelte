@@ -2,7 +2,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
 
-  /** One text of a lesson in both languages, side by side. What is left empty is not spoken. */
+  /** Edits one lesson text in both languages, side by side. An empty language is omitted. */
   interface Props {
     editing: EditedLesson;
     path: string;
@@ -67,7 +67,7 @@
     background: var(--sunk);
     line-height: 1.45;
     resize: vertical;
-    /* As much as is written, where the browser can. */
+    /* The field grows with its content, if the browser supports that. */
     field-sizing: content;
     max-height: 24rem;
   }

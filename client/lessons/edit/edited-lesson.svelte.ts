@@ -1,4 +1,4 @@
-/** A lesson as it is being written: its text is what counts, and the form changes the text. */
+/** A lesson being edited. Its JSON text is the source of truth, and the form edits that text. */
 import * as v from 'valibot';
 import { armies, span, time, valley } from '../../../shared/game/command-schemas.ts';
 import { CALM_VALLEY } from '../../../shared/game/network.ts';
@@ -17,7 +17,7 @@ export class EditedLesson implements EditableSettings {
   readonly #checked = $derived.by(() => parseLesson(this.#text()));
   readonly #value = $derived.by(() => jsonIn(this.#text()));
 
-  /** `text` is what it is now, `write` changes it. */
+  /** `text` reads the current text, and `write` replaces it. */
   constructor(text: () => string, write: (text: string) => void) {
     this.#text = text;
     this.#write = write;
@@ -31,7 +31,7 @@ export class EditedLesson implements EditableSettings {
     this.#write(text);
   }
 
-  /** Null while something is wrong with it. */
+  /** Null while the lesson has faults. */
   get lesson() {
     return this.#checked.ok ? this.#checked.lesson : null;
   }
@@ -40,7 +40,7 @@ export class EditedLesson implements EditableSettings {
     return this.#checked.ok ? [] : this.#checked.faults;
   }
 
-  /** There is something that a form can show. */
+  /** The text is a JSON object, so the form can show it. */
   get isForm(): boolean {
     return typeof this.#value === 'object' && this.#value !== null && !Array.isArray(this.#value);
   }
@@ -59,7 +59,7 @@ export class EditedLesson implements EditableSettings {
     return Array.isArray(value) ? value : [];
   }
 
-  /** Undefined takes away what was there. */
+  /** Undefined removes the value. */
   set(path: string, value: unknown): void {
     this.#write(withAt(this.#text(), path, value));
   }
@@ -68,20 +68,20 @@ export class EditedLesson implements EditableSettings {
     this.set(path, [...this.listAt(path), value]);
   }
 
-  /** In words; null where nothing is wrong at this very place. */
+  /** The fault message for exactly this path; null if there is none. */
   faultAt(path: string): string | null {
     const fault = this.faults.find((one) => one.path === path);
     return fault === undefined ? null : faultWords(fault);
   }
 
-  /** Where a fault stands in the text. */
+  /** The position of a fault in the text. */
   placeOf({ code, path, params }: LessonFault): TextRange {
     if (code !== 'not-json') return path === '' ? { from: 0, to: 0 } : placeOf(this.text, path);
     const from = offsetOf(this.text, Number(params['line']), Number(params['column']));
     return { from, to: from + 1 };
   }
 
-  /** What has to be sound for a form to be drawn is; of the rest, what is none of the choices is shown as none of them. */
+  /** Settings that the form needs for rendering get valid defaults. Other invalid values show as no option selected. */
   get settings(): RoomSettings {
     const count = this.#sound('armies', armies, MAX_ARMIES);
     const shown = this.#sound('valley', valley, CALM_VALLEY);

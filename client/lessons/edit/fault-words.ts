@@ -1,10 +1,10 @@
-/** What is wrong with a lesson, in the reader's language. */
+/** Describes a lesson's faults in the reader's language. */
 import type { LessonFault } from '../../../shared/lessons/fault.ts';
 import { m } from '../../i18n/generated/messages.js';
 
 type Sentence = (params: Readonly<Record<string, string | number>>) => string;
 
-/** Families of messages whose last part is an id: the test of the catalogues holds them complete. */
+/** Messages looked up by a name that ends in an id. The catalogue test checks that none is missing. */
 const sentences = m as unknown as Readonly<Record<string, Sentence | undefined>>;
 const underscored = (id: string): string => id.replaceAll('-', '_');
 

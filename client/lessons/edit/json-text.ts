@@ -1,7 +1,7 @@
-/** JSON as a person writes it: laid out to be read, changed at one place, and searched for the place of a fault. */
+/** Helpers for hand-written JSON: format it, change one value, and find a fault's position. */
 import { applyEdits, modify, parseTree, type Node } from 'jsonc-parser';
 
-/** What fits in so many characters stands on one line. */
+/** A value that fits in this many characters is written on one line. */
 const WIDE = 100;
 const STEP = '  ';
 
@@ -38,7 +38,7 @@ export function valueAt(value: unknown, path: string): unknown {
   return keysOf(path).reduce<unknown>((within, key) => (isHolder(within) ? within[key] : undefined), value);
 }
 
-/** The text with another value at one place; undefined takes away what was there. The rest keeps its layout. */
+/** Returns the text with a new value at the path. Undefined removes the value. The rest keeps its layout. */
 export function withAt(text: string, path: string, value: unknown): string {
   const whole = JSON.parse(text) as unknown;
   if (value === undefined && valueAt(whole, path) === undefined) return text;
@@ -46,7 +46,7 @@ export function withAt(text: string, path: string, value: unknown): string {
   const last = keys.at(-1);
   const parent = keys.slice(0, -1).join('.');
   const holder = valueAt(whole, parent);
-  // A word or a number has no parts: it gives way.
+  // A primitive parent cannot hold a key, so an object replaces it.
   if (last !== undefined && holder !== undefined && !isHolder(holder)) return withAt(text, parent, { [last]: value });
   const steps = keys.map((key) => (/^\d+$/.test(key) ? Number(key) : key));
   return applyEdits(text, modify(text, steps, value, { formattingOptions: { insertSpaces: true, tabSize: 2 } }));
@@ -65,7 +65,7 @@ export interface TextRange {
   readonly to: number;
 }
 
-/** Where a path leads to in a text that is JSON; where nothing is there, the bracket of what should have it. */
+/** The range of a path in JSON text. If the value is missing, returns the opening bracket of its parent. */
 export function placeOf(text: string, path: string): TextRange {
   const root = parseTree(text);
   if (root === undefined) return { from: 0, to: 0 };
@@ -74,7 +74,7 @@ export function placeOf(text: string, path: string): TextRange {
   return { from: offset, to: offset + (rest === '' || node.children === undefined ? length : 1) };
 }
 
-/** The last node on the way, and what of the path is not there. A key may have dots of its own. */
+/** The deepest node on the path, and the unmatched rest of the path. A key may contain dots. */
 function nodeAt(node: Node, path: string): { readonly node: Node; readonly rest: string } {
   for (const [i, child] of (node.children ?? []).entries()) {
     const isProperty = node.type === 'object';

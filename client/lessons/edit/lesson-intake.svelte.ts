@@ -1,4 +1,4 @@
-/** Files that are brought as lessons. One with faults is not taken in; one whose id is known asks what shall become of it. */
+/** Imports lesson files. A file with faults is not imported. If the id already exists, the user decides what to do. */
 import { parseLesson } from '../../../shared/lessons/check.ts';
 import type { LessonFault } from '../../../shared/lessons/fault.ts';
 import type { JudgedFile } from '../../judge/judged-files.svelte.ts';
@@ -8,7 +8,7 @@ import type { OwnLessons } from './own-lessons.svelte.ts';
 export type Fate =
   | { readonly state: 'kept'; readonly key: string }
   | { readonly state: 'faulty'; readonly text: string; readonly faults: readonly LessonFault[] }
-  /** There is another one with its id. */
+  /** Another lesson has the same id. */
   | { readonly state: 'known'; readonly text: string; readonly id: string }
   /** It could not be read. */
   | { readonly state: 'failed' };
@@ -19,7 +19,7 @@ export interface Brought {
   readonly fate: Fate;
 }
 
-/** More is never a lesson, and is not even read. */
+/** The most bytes read from a file. No lesson is larger. */
 const READ_AT_MOST = 1 << 20;
 
 export class LessonIntake {
@@ -47,7 +47,7 @@ export class LessonIntake {
     this.brought = brought;
   }
 
-  /** In place of the one that is here. */
+  /** Replaces the stored lesson that has the same id. */
   replace({ number, fate }: Brought): void {
     if (fate.state !== 'known') return;
     const key = this.#own.withId(fate.id)?.key ?? this.#own.add(fate.text);
@@ -55,13 +55,13 @@ export class LessonIntake {
     this.#settle(number, { state: 'kept', key });
   }
 
-  /** Beside it, under an id of its own. */
+  /** Keeps the stored lesson, and adds the imported one under a free id. */
   keepBoth({ number, fate }: Brought): void {
     if (fate.state !== 'known') return;
     this.#settle(number, { state: 'kept', key: this.#own.add(withFreeId(fate.text, this.#own)) });
   }
 
-  /** A faulty one becomes a draft; its key. */
+  /** Stores a faulty file as a draft, and returns its key. */
   mend({ number, fate }: Brought): string | null {
     if (fate.state !== 'faulty') return null;
     const key = this.#own.add(fate.text);

@@ -1,4 +1,4 @@
-/** What an own lesson begins as: a copy of another one, or the frame of one that has no texts yet. */
+/** Creates the starting text of a custom lesson: a copy of another lesson, or an empty template. */
 import { CALM_VALLEY } from '../../../shared/game/network.ts';
 import { lessonWith } from '../../../shared/lessons/ladder.ts';
 import { LESSON_FORMAT, type Lesson } from '../../../shared/lessons/lesson.ts';
@@ -43,7 +43,7 @@ export function copyText(lesson: Lesson, own: OwnLessons): string {
   return withFreeId(writeJson(lesson), own);
 }
 
-/** The same lesson under an id that no lesson has here; the same text where its own is free. */
+/** Gives the lesson an unused id. Returns the text unchanged if its id is already free. */
 export function withFreeId(text: string, own: OwnLessons): string {
   const id = idIn(text) ?? FRAME.id;
   const isFree = (one: string): boolean => lessonWith(one) === null && own.withId(one) === null;
@@ -52,7 +52,7 @@ export function withFreeId(text: string, own: OwnLessons): string {
   return next === id ? text : withAt(text, 'id', next);
 }
 
-/** Its title, or what else there is to tell it by. */
+/** The lesson's title, or else its id, or else a placeholder. */
 export function nameOf({ text }: Pick<OwnLesson, 'text'>): string {
   const value = jsonIn(text);
   const given = (path: string): string | undefined => {

@@ -1,6 +1,6 @@
 /**
- * Lessons that somebody writes or has brought, as texts: whole lessons, and drafts with faults. They are kept in this
- * browser with every change, and nowhere else. What it does not take is held as long as the page lasts.
+ * Stores custom lessons, written or imported, as text. This includes drafts with faults. Every change is saved in this
+ * browser only. If saving fails, the lesson stays in memory while the page is open.
  */
 import { SvelteSet } from 'svelte/reactivity';
 import { newId } from '../../net/new-id.ts';
@@ -8,7 +8,7 @@ import { browserMemory, type Memory } from '../../browser/storage.ts';
 import { valueAt } from './json-text.ts';
 
 export interface OwnLesson {
-  /** Its place here: two drafts may have the same id for a while. */
+  /** The storage key. It is not the id, because two drafts may share an id for a while. */
   readonly key: string;
   readonly text: string;
   /** When it was changed last, in milliseconds since 1970. */
@@ -18,9 +18,9 @@ export interface OwnLesson {
 const LIST = 'own-lessons';
 
 export class OwnLessons {
-  /** The one that was changed last comes first. */
+  /** Most recently changed first. */
   all = $state.raw<readonly OwnLesson[]>([]);
-  /** What this page has and could not store as it is now. */
+  /** Keys of the lessons whose latest text could not be stored. */
   readonly #unkept = new SvelteSet<string>();
   readonly #memory: Memory;
   readonly #now: () => number;
@@ -31,12 +31,12 @@ export class OwnLessons {
     this.look();
   }
 
-  /** Everything is kept through a reload. */
+  /** True if all lessons will survive a reload. */
   get lasting(): boolean {
     return this.#unkept.size === 0;
   }
 
-  /** Another tab may have changed something. What only this page holds stays. */
+  /** Reloads from storage, which another tab may have changed. Unsaved lessons stay. */
   look(): void {
     const held = this.all.filter(({ key }) => this.#unkept.has(key));
     const stored = keysIn(this.#memory.recall(LIST))
@@ -53,7 +53,7 @@ export class OwnLessons {
     return this.all.find(({ text }) => idIn(text) === id) ?? null;
   }
 
-  /** The key of what was added. */
+  /** Adds a lesson and returns its key. */
   add(text: string): string {
     const key = newId();
     this.#put({ key, text, at: this.#now() });
@@ -88,14 +88,14 @@ export class OwnLessons {
   }
 }
 
-/** This browser's own. */
+/** The custom lessons of this browser. */
 export const ownLessons = new OwnLessons(browserMemory);
 
 function bodyKey(key: string): string {
   return `own-lesson/${key}`;
 }
 
-/** What a text says as JSON; null where it is none. */
+/** Parses JSON; null if the text is invalid. */
 export function jsonIn(text: string): unknown {
   try {
     return JSON.parse(text);

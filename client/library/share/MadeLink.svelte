@@ -16,7 +16,7 @@
   const address = $derived(addressOf(made.link));
   const alone = /^(localhost|127\..*|\[::1\])$/.test(location.hostname);
 
-  // The button that was pressed is gone; whoever uses the keyboard goes on here.
+  // The pressed button is gone, so the keyboard focus moves here.
   onMount(() => field?.select());
 </script>
 

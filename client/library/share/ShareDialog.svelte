@@ -10,7 +10,7 @@
   import MadeLink from './MadeLink.svelte';
 
   interface Props {
-    /** Who asks, and of which game. */
+    /** The requester's credential, and the game to share. */
     asking: ShareRequests['shares/offer'];
     onclose: () => void;
   }

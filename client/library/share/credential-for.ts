@@ -1,10 +1,13 @@
-/** As whom this browser may ask for a link: the places that it has in the class or the room of a game. */
+/** Finds the credential with which this browser may request a link. It is for the game's class or room. */
 import { isAlone } from '../../net/alone-room-code.ts';
 import { classCredentials } from '../../net/student-credentials.ts';
 import { recallOwnClass } from '../../net/instructor-credentials.ts';
 import { recallPlace, type Credential } from '../../net/credentials.ts';
 
-/** Null for a game of this browser alone: no server has it. `codes`: of the room, and then of its class. A student may sit in another room by now, and is in the class still. */
+/**
+ * Null for a game that ran only in this browser, because no server has it. `codes`: the room's code, then the class's.
+ * A student may have moved to another room, but is still in the class.
+ */
 export function placeFor(codes: readonly string[]): Credential | null {
   for (const code of [...codes].reverse()) {
     if (isAlone(code)) continue;

@@ -1,16 +1,16 @@
-/** What is said of links to replays. */
+/** Texts about links to replays. */
 import { language } from '../../i18n/language.svelte.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { ShareReply } from '../../net/replay-links.ts';
 
-/** By the reader's calendar, language and time zone; `time` in milliseconds since 1970. */
+/** Uses the reader's calendar, language and time zone. `time` is in milliseconds since 1970. */
 export function dayWords(time: number): string {
   return new Intl.DateTimeFormat(language.tag, { dateStyle: 'long', timeStyle: 'short' }).format(time);
 }
 
 type Failure = Exclude<ShareReply<'shared'>, { ok: true }>;
 
-/** What whoever opened the link may do about it; null where it is only to be tried again. */
+/** Advice for the user who opened the link. A failure without advice can only be retried. */
 const ADVICE: Partial<Readonly<Record<Failure['code'], () => string>>> = {
   'bad-link': m.shared_advice_bad,
   'link-expired': m.shared_advice_expired,

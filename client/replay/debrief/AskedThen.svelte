@@ -4,10 +4,10 @@
   import { questionWords, rightWords, saidWords, truthWords, whyClass } from '../../words/class-answers.ts';
   import { m } from '../../i18n/generated/messages.js';
 
-  /** What was asked while time stood still: what was true, and how many said so. Each leads to where it was asked. */
+  /** The questions asked during pauses, with the true answers and how many gave them. Each links to its moment. */
   interface Props {
     asks: readonly DebriefAsk[];
-    /** Where the cursor stands. */
+    /** The cursor's position. */
     seq: number;
     onjump: (seq: number) => void;
   }

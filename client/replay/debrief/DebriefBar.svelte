@@ -7,7 +7,7 @@
   interface Props {
     icon: 'eye' | 'fork' | 'host';
     words: string;
-    /** What a phone has no room for. */
+    /** Extra text that is hidden on a phone. */
     more?: { readonly before: string } | { readonly after: string };
     acts: Snippet;
   }
@@ -50,7 +50,7 @@
     flex: none;
     gap: var(--s-2);
   }
-  /* What else stays at the top stays below it. */
+  /* Other sticky elements stay below this bar. */
   :global(:root:has(.debrief-bar)) {
     --stuck: 3rem;
   }

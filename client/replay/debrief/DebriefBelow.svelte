@@ -10,15 +10,15 @@
   import type { VerdictOn } from '../verdict.svelte.ts';
   import AskedThen from './AskedThen.svelte';
 
-  /** What a debrief comes to: answers against the truth, why agreement broke, the turning points, three lines to take home. */
+  /** A debrief's results: the answers and the truth, why agreement broke, the turning points, and three takeaways. */
   interface Props {
     session: FullSession;
     judged: VerdictOn;
     asks: readonly DebriefAsk[];
     head: Playhead;
-    /** Whoever leads has the turning points elsewhere. */
+    /** Omitted for the presenter, who has the turning points elsewhere. */
     guide?: TourState | undefined;
-    /** What the judge says would tell those who follow what comes next. */
+    /** Hides the verdict from followers, because it would reveal later events. */
     follows?: boolean;
   }
   let { session, judged, asks, head, guide, follows = false }: Props = $props();

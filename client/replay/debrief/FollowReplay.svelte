@@ -22,7 +22,7 @@
     session: FullSession;
     asks: readonly DebriefAsk[];
     name: string;
-    /** Says that something has changed which a screen reader has to tell. */
+    /** Announces a change to a screen reader. */
     onsay: (words: () => string) => void;
     onleave: () => void;
   }
@@ -37,7 +37,7 @@
   let as = $state<Viewpoint>(movePlayhead(head, session, line.cursor));
   const began = head.seq;
   let wanders = $state(false);
-  /** Where the presenter's cursor has moved it. Anywhere else, the viewer has. */
+  /** The position that the presenter's cursor set. Any other position means that the viewer moved the replay. */
   let put = { seq: head.seq, moment: head.moment };
 
   $effect(() => {
@@ -72,7 +72,7 @@
   function rejoin(): void {
     if (!wanders) return;
     wanders = false;
-    // A tour of one's own is over.
+    // Rejoining ends the viewer's own tour.
     guide.leave();
     onsay(m.debrief_came_back);
   }

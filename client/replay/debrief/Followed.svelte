@@ -3,7 +3,7 @@
   import FollowReplay from './FollowReplay.svelte';
   import OpenDebrief from './OpenDebrief.svelte';
 
-  /** The debrief of whoever is led: the game is fetched, and then follows the presenter. */
+  /** A follower's debrief: fetches the game, then follows the presenter. */
   interface Props {
     line: DebriefFollow;
     name: string;

@@ -4,12 +4,12 @@
   import type { Playhead } from '../playhead.svelte.ts';
   import { showThere } from '../show-event.ts';
 
-  /** A debrief mostly begins at the moment that is worth it: said until the replay is moved. */
+  /** A debrief usually begins at a notable moment in mid-game. This note says so until the replay moves. */
   interface Props {
     head: Playhead;
     /** The event at which the page began. */
     began: number;
-    /** Whoever is led stays with the others. */
+    /** A follower stays with the class, and gets no button to go to the beginning. */
     follows?: boolean;
   }
   let { head, began, follows = false }: Props = $props();

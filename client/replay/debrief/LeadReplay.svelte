@@ -30,12 +30,12 @@
   const judged = new VerdictOn(session);
   // svelte-ignore state_referenced_locally
   tellHalts(line, session, judged);
-  // Whoever loads the page again goes on where everyone is.
+  // After a reload, the presenter continues at the shared position.
   // svelte-ignore state_referenced_locally
   let as = $state<Viewpoint>(movePlayhead(head, session, line.cursor));
   const began = head.seq;
   const place = (): string => [head.seq, head.moment, as].join(' ');
-  /** Where another page has moved it, such as the wall with a clicker. A move from there takes the lead back. */
+  /** The position that another page set, such as the wall with a clicker. Moving from there takes the lead back. */
   let put = place();
 
   $effect(() => {
@@ -59,7 +59,7 @@
     style.setProperty('--talk', `${talkHeight}px`);
     return () => void style.removeProperty('--talk');
   });
-  // The picture is drawn and the words stand above it: now the moment has its place.
+  // The diagram and its caption are now laid out, so the cursor can scroll into view.
   $effect(() => {
     if (judged.verdict !== null) void showCursor();
   });
@@ -98,7 +98,7 @@
       top: var(--stuck, 0);
       z-index: 1;
     }
-    /* The event that it tells of is not behind it. */
+    /* Keeps the caption from covering the event that it describes. */
     :global(:root:has(.lead-talk)) {
       --covered: calc(var(--stuck, 0px) + var(--talk, 0px));
       scroll-padding-top: max(15rem, var(--covered) + 4rem);

@@ -9,7 +9,7 @@
   import { showThere } from '../show-event.ts';
   import { stopWords } from '../tour/stop-words.ts';
 
-  /** The turning points for whoever leads: each by one press, and one button that goes through them. */
+  /** The turning points for the presenter: a button for each, and one button that steps through them. */
   interface Props {
     index: SessionIndex;
     verdict: Verdict;
@@ -22,7 +22,7 @@
   const before = $derived(halts.findLast((seq) => seq < head.seq));
   const next = $derived(halts.find((seq) => seq > head.seq));
   const asks = $derived(next !== undefined && talkingPoint(index, stopsOf(index, verdict), next).ask !== null);
-  /** At one moment there may be two of them. */
+  /** One moment may have two stops. */
   const moments = $derived(
     [...new Set(stops.map(({ seq }) => seq))].map((seq) => ({ seq, stops: stops.filter((stop) => stop.seq === seq) })),
   );

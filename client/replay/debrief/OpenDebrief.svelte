@@ -7,7 +7,7 @@
   import { openBody, type FullSession } from '../open-session.ts';
   import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
 
-  /** Fetches the game that is led. Another game makes another component. */
+  /** Fetches the presented game. A different game creates a new component. */
   let { line, children }: { line: DebriefFollow; children: Snippet<[FullSession, readonly DebriefAsk[]]> } = $props();
 
   let found = $state.raw(open());
@@ -17,7 +17,7 @@
     if (!reply.ok) return { state: 'refused', refusal: reply } as const;
     const opened = openBody({ kind: 'record', text: reply.text });
     if (!opened.ok) return { state: 'flawed', flaw: opened.flaw } as const;
-    // Of a text that is a record it always is one.
+    // A body of kind "record" always opens as a FullSession.
     return { state: 'open', session: opened.session as FullSession, asks: reply.asks } as const;
   }
 </script>

@@ -8,11 +8,11 @@
   import type { FullSession } from '../open-session.ts';
   import { stopWords } from '../tour/stop-words.ts';
 
-  /** What a class talks about: the same on the wall, on the desk and on each phone. Its letters are as large as around it. */
+  /** The class's discussion topic. It is the same on the wall, the desk and each phone. It inherits its font size. */
   interface Props {
     session: FullSession;
     verdict: Verdict;
-    /** Where the replay stands. */
+    /** The replay's position. */
     seq: number;
   }
   let { session, verdict, seq }: Props = $props();

@@ -1,4 +1,4 @@
-/** A page that has the led game open tells its debrief where the halts are, once the game is judged. */
+/** Gives the debrief the positions at which the presenter pauses, once the presented game is judged. */
 import { haltsOf } from '../../../shared/replay/talking-point.ts';
 import { tourOf } from '../../../shared/replay/tour.ts';
 import { countUpTo } from '../../../shared/replay/value-timeline.ts';

@@ -30,7 +30,7 @@
 <AdviceNote heading={m.general_advice()}>
   <ul>
     {#each words as line (line)}<li>{line}</li>{:else}<li>{m.general_advice_unchanged()}</li>{/each}
-    <!-- The id is only drawn when the reply leaves; its words do not say it. -->
+    <!-- A reply gets its id only when it is sent. The text does not use the id. -->
     <li>
       {reply === null
         ? m.general_advice_silence()

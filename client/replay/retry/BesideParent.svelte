@@ -6,13 +6,13 @@
   import { openBody, type FullSession } from '../open-session.ts';
   import Compare from './Compare.svelte';
 
-  /** Beside a game that was forked stands the one that it goes on with, where this browser keeps that. */
+  /** Shows a forked game beside its parent game, if this browser has stored the parent. */
   let { session }: { session: FullSession } = $props();
 
   const parent = $derived(parentOf(session));
   const found = $derived(parent === null ? null : find(parent));
 
-  /** A header may say anything. */
+  /** The header is untrusted, so its fields are checked. */
   function parentOf({ record }: FullSession): Parent | null {
     const { parent: said } = record.header;
     if (typeof said !== 'object' || said === null || !('session' in said) || !('seq' in said)) return null;

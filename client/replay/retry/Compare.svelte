@@ -7,7 +7,7 @@
   import { wordsOf } from '../event-texts.ts';
   import { firstDifference, type Side } from './first-difference.ts';
 
-  /** Two games that had the same beginning: what the judge says of each, and where they part. */
+  /** Compares two games with the same beginning: the verdict on each, and their first difference. */
   let { parent, fork }: { parent: FullSession; fork: FullSession } = $props();
 
   const uid = $props.id();

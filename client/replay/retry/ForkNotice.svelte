@@ -6,7 +6,7 @@
   import Notice from '../../room/Notice.svelte';
   import type { RoomModel } from '../../play/room-model.svelte.ts';
 
-  /** What the game of this room goes on with; its host lets time go on. */
+  /** Says which game this room's game was forked from. The host gets a button to resume time. */
   let { model, fork }: { model: RoomModel; fork: Parent } = $props();
 
   const id = $derived(nameFor(fork.session));

@@ -15,7 +15,7 @@
 
   let { tasks }: { tasks: readonly Task[] } = $props();
 
-  // Other tasks make another component.
+  // Different tasks create a new component.
   const rehearsal = untrack(() => new RetrySession(tasks));
 
   let heading = $state<HTMLElement>();
@@ -44,7 +44,7 @@
     result?.focus();
   }
 
-  /** Nothing is sent: it is judged here, and the table stands as it did before. */
+  /** Sends nothing. The command is judged locally, and the table is reset. */
   async function act(command: PlayerCommand): Promise<Refused | null> {
     await attempt(command);
     return null;

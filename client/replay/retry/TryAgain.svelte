@@ -15,17 +15,17 @@
   import type { FullSession, Session } from '../open-session.ts';
   import type { Viewpoint } from '../track.ts';
 
-  /** From here on the whole game, with bots; or the mistakes of one seat alone. */
+  /** Offers two ways to try again: fork the game here with bots, or retry one seat's mistakes. */
   interface Props {
     session: Session;
-    /** Under which the library keeps it; null where it does not. */
+    /** The session's id in the library. Null if it is not stored. */
     id: string | null;
     seq: number;
     as: Viewpoint;
   }
   let { session, id, seq, as }: Props = $props();
 
-  /** The moment at which it was asked. */
+  /** The seq at which the dialog was opened. */
   let asked = $state<number | null>(null);
   let seat = $state<Seat | null>(null);
   let opening = $state(false);

@@ -1,4 +1,4 @@
-/** Where two games part that had the same beginning: the first event in which they differ, whatever else surrounds it. */
+/** Finds the first protocol event in which two games with the same beginning differ. Ignores other events. */
 import type { GameEvent } from '../../../shared/game/events.ts';
 import { isProtocolEvent } from '../../../shared/game/record.ts';
 import type { Letter } from '../../../shared/paxos/letters.ts';
@@ -9,7 +9,7 @@ export interface Side {
   readonly find: (id: string) => Letter | null;
 }
 
-/** Null on the side where nothing more happens; null where they never differ. */
+/** A side is null if that game has no more events. The result is null if the games never differ. */
 export function firstDifference(one: SessionIndex, other: SessionIndex): readonly [Side | null, Side | null] | null {
   const [these, those] = [sidesOf(one), sidesOf(other)];
   for (let i = 0; i < Math.max(these.length, those.length); i += 1) {
@@ -24,7 +24,7 @@ function sidesOf({ events, drawing }: SessionIndex): readonly Side[] {
   return events.filter(isProtocolEvent).map((event) => ({ event, find }));
 }
 
-/** What it says, without what only numbers or names it: a new game gives new names to its letters. */
+/** The event's content without seqs, times and ids. A new game gives its letters new ids. */
 function gist({ event, find }: Side): string {
   const letter = 'letter' in event && typeof event.letter === 'string' ? find(event.letter) : undefined;
   return JSON.stringify(letter === undefined ? event : { ...event, letter }, (key, value: unknown) =>

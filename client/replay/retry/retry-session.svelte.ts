@@ -1,4 +1,4 @@
-/** Mistakes tried again, one at a time; which are solved is remembered in this browser, for each session. */
+/** Lets a player retry mistakes one at a time. This browser remembers the solved ones for each session. */
 import type { PlayerCommand } from '../../../shared/game/commands.ts';
 import type { PlayerLog } from '../../../shared/replay/perspective.ts';
 import { solutionFor, tryAgain, type Attempt, type Mistake, type Trial } from '../../../shared/replay/retry.ts';
@@ -6,7 +6,7 @@ import { LivePlayerGame, type PlayerGame } from '../../play/player-game.svelte.t
 import { recall, remember } from '../../browser/storage.ts';
 
 export interface Task {
-  /** Under which the library keeps the session. */
+  /** The session's id in the library. */
   readonly session: string;
   readonly log: PlayerLog;
   readonly mistake: Mistake;
@@ -15,9 +15,9 @@ export interface Task {
 export class RetrySession {
   readonly tasks: readonly Task[];
   index = $state(0);
-  /** Of the attempt that was made last; null before one. */
+  /** The result of the last attempt. Null before the first. */
   trial = $state.raw<Trial | null>(null);
-  /** Counts attempts: after each one the table stands again as it did before. */
+  /** Counts attempts. The table is reset after each one. */
   tries = $state(0);
   hinted = $state(false);
   shown = $state(false);
@@ -53,7 +53,7 @@ export class RetrySession {
     this.shown = false;
   }
 
-  /** What was shown is no longer found: the mistake stays open. */
+  /** A right attempt does not count once the solution was shown. The mistake stays unsolved. */
   attempt(attempt: Attempt): void {
     const { task } = this;
     if (task === null) return;
@@ -69,7 +69,7 @@ export class RetrySession {
   }
 }
 
-/** The player's table as it stood before the mistake, silent whatever the level of help was. */
+/** The player's table right before the mistake. It shows no help, regardless of the original level. */
 export function playBefore({ log, mistake }: Task): PlayerGame {
   const play = new LivePlayerGame({ ...log.header, level: 'exam' }, log.seat);
   play.take(log.events.slice(0, mistake.count));

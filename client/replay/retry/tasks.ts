@@ -1,4 +1,4 @@
-/** The mistakes of a kept session: of the player who saw it, or of a seat of a whole record. */
+/** The mistakes in a stored session: those of the log's player, or of one seat of a whole record. */
 import { perspectiveOf, type PlayerLog } from '../../../shared/replay/perspective.ts';
 import { mistakesIn } from '../../../shared/replay/retry.ts';
 import { seatsOf } from '../../../shared/paxos/seats.ts';

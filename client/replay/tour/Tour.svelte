@@ -7,11 +7,11 @@
   import type { TourState } from './tour-state.svelte.ts';
   import { stopWords, takeawayWords } from './stop-words.ts';
 
-  /** The session's turning points one after the other, and three lines to take home. Needs no teacher. */
+  /** A tour of the session's turning points, and three takeaways. It needs no teacher. */
   interface Props {
     index: SessionIndex;
     verdict: Verdict;
-    /** Without it there are only the three lines. */
+    /** Without it, only the three takeaways are shown. */
     guide?: TourState | undefined;
   }
   let { index, verdict, guide }: Props = $props();
@@ -21,7 +21,7 @@
 
   let begin = $state<HTMLElement>();
 
-  /** Whoever leaves it is where it was begun, and sees what was seen. */
+  /** When the tour ends, the focus returns to its start button without scrolling. */
   let on = false;
   $effect(() => {
     const before = on;

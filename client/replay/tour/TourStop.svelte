@@ -4,7 +4,7 @@
   import type { TourState } from './tour-state.svelte.ts';
   import { stopReason, stopWords } from './stop-words.ts';
 
-  /** What the tour tells of what the diagram below shows. */
+  /** The tour's commentary on the diagram below. */
   let { guide }: { guide: TourState } = $props();
 
   let next: HTMLElement;
@@ -14,7 +14,7 @@
   const reason = $derived(stop === null ? null : stopReason(stop));
   const last = $derived(guide.stops.length - 1);
 
-  // Whoever has begun it goes on with it, without looking for the button; whoever only comes back to it stays where they are.
+  // Focus the Next button when the tour has just begun. Do not move the focus when the viewer returns to the tour.
   onMount(() => {
     if (guide.fresh) next.focus({ preventScroll: true });
     guide.fresh = false;
@@ -46,7 +46,7 @@
     border-left: 4px solid var(--action);
     background: var(--sunk);
   }
-  /* What stands below does not jump from stop to stop. */
+  /* Keeps the content below from jumping between stops. */
   .stop {
     flex: 1 1 24rem;
     min-height: 6.25rem;
@@ -62,7 +62,7 @@
     }
   }
   @media (min-height: 401px) {
-    /* The event that it tells of is not behind it. */
+    /* Keeps this panel from covering the event that it describes. */
     :global(:root:has(.tour-stop)) {
       scroll-padding-top: 8rem;
     }

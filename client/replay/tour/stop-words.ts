@@ -48,7 +48,7 @@ export function stopWords(stop: Stop): string {
   }
 }
 
-/** Why it matters; null where the fact speaks for itself. */
+/** Explains why a stop matters. Null if it needs no explanation. */
 export function stopReason(stop: Stop): string | null {
   switch (stop.type) {
     case 'violation':

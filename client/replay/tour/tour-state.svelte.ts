@@ -1,4 +1,7 @@
-/** Where a guided tour stands: begun at its heading, told above the diagram, so that both are seen at once. */
+/**
+ * The state of a guided tour. The tour starts at its heading, but its text appears above the diagram, so both are
+ * visible.
+ */
 import type { Stop } from '../../../shared/replay/tour.ts';
 import type { Playhead } from '../playhead.svelte.ts';
 import { showThere } from '../show-event.ts';
@@ -7,7 +10,7 @@ export class TourState {
   stops = $state.raw<readonly Stop[]>([]);
   /** Null while no tour is on. */
   at = $state<number | null>(null);
-  /** It has begun, and nobody has been brought to it yet. */
+  /** The tour has begun, and the focus has not yet moved to it. */
   fresh = false;
   readonly #head: Playhead;
 

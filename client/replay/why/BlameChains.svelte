@@ -7,7 +7,7 @@
   import RuleMark from '../../parts/RuleMark.svelte';
   import { actWordsAt } from './act-words.ts';
 
-  /** From the two chosen times back to the acts that did it. */
+  /** Shows the chains from the two chosen times back to the blamed acts. */
   let { index, verdict }: { index: SessionIndex; verdict: Verdict } = $props();
 
   const pairs = $derived(firstOfEachValue(verdict.chosen));

@@ -12,7 +12,7 @@
   /** The game as it was, and beside it the repaired game. One cursor moves in both. */
   let { session, verdict, head }: { session: FullSession; verdict: Verdict; head: Playhead } = $props();
 
-  /** Of very many, the first ones: the rest follows from them. */
+  /** Only this many changes are listed. The rest follow from them. */
   const SHOWN = 20;
 
   const blamed = $derived(new Set(verdict.blame.map(({ seq }) => seq)));

@@ -10,7 +10,7 @@
   import RepairedGame from './RepairedGame.svelte';
   import Soon from '../../parts/Soon.svelte';
 
-  /** What the judge says of the whole session; whatever it names leads to where it happened. */
+  /** The judge's verdict on the whole session. Each event in it links to its moment in the replay. */
   let { session, verdict, head }: { session: FullSession; verdict: Verdict; head: Playhead } = $props();
 
   let repaired = $state(false);

@@ -1,11 +1,11 @@
-/** An act of a session in words, by the event that holds it. */
+/** Describes an act of a session, given the seq of its event. */
 import type { GameEvent } from '../../../shared/game/events.ts';
 import type { SessionIndex } from '../../../shared/replay/session-index.ts';
 import { countUpTo } from '../../../shared/replay/value-timeline.ts';
 import { eventWords } from '../../words/events.ts';
 
 function eventAt({ events, seqs }: SessionIndex, seq: number): GameEvent | null {
-  // What was made up for an event comes after it, under the same seq.
+  // Added events come after the original event, and share its seq.
   let at = countUpTo(seqs, seq) - 1;
   while (at > 0 && seqs[at - 1] === seq) at -= 1;
   const event = events[at];
