@@ -1,8 +1,8 @@
 /**
  * npm run --silent bench -- class
  *
- * A whole class comes in through one address: how long it takes until the last one is in, with the limits that the server has
- * by itself. Prints a table and, last, one line of JSON.
+ * Measures how long a whole class takes to join from one address, under the server's default limits. Prints a table,
+ * then one line of JSON.
  */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -18,7 +18,7 @@ const MOST_SECONDS = 60;
 const newToken = (): string => randomBytes(24).toString('base64url');
 const newFolder = temporaryFolders('bench-class-');
 
-/** Students come over `seconds`, at an even pace. */
+/** Students join at an even pace over `seconds`. */
 async function comeIn(seconds: number) {
   const server = await ServerProcess.start({
     name: 'three-armies',
@@ -37,7 +37,7 @@ async function comeIn(seconds: number) {
     if (!answer.ok) throw new Error(`${name}: ${text}`);
     return answer;
   };
-  /** As the page does: each question before one is in has a connection of its own. */
+  /** Like the page, uses a new connection for each request before the student has entered. */
   const once = async (name: string, payload: object): Promise<void> => {
     const line = await connect();
     await ask(line, name, payload);

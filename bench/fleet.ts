@@ -1,9 +1,9 @@
 /**
  * npm run --silent bench -- fleet
  *
- * What a server of a fleet does beside one that is alone: the same letters, kept in PostgreSQL and in a file. Both wait for the disk.
- * Then one server, and two, with the same work for each: what each costs, and what the database does for them.
- * Prints tables and, last, one line of JSON. Fails where PostgreSQL carries too few letters beside the file.
+ * Compares a fleet server on PostgreSQL with a single server on a file, under the same load. Both wait for the disk.
+ * Then runs one server and two servers, with equal work per server. Measures the CPU time of servers and database.
+ * Prints tables, then one line of JSON. Fails if the throughput on PostgreSQL is too low compared with the file.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -26,10 +26,10 @@ const PLAN = {
   seconds: 2,
 };
 
-/** Of the letters a second that a server with a file carries. */
+/** The minimum throughput on PostgreSQL, as a fraction of the throughput on a file. */
 const LEAST_RATIO = 0.7;
 
-/** For each server of several. */
+/** The load on each server of a fleet. */
 const SHARE = { boards: 50, rate: 3000, seconds: 5 };
 const PEOPLE_OF_BOARD = 7;
 
@@ -48,7 +48,7 @@ const DATABASE_URL = `postgresql://postgres@127.0.0.1:${port}/postgres`;
 const figures: Record<string, Readonly<Record<string, number>>> = {};
 const shares: Record<string, object> = {};
 
-/** Microseconds of processor time: of a server for a letter and for somebody who only sits there a second, of PostgreSQL for a letter. */
+/** CPU time in microseconds: server per letter, server per idle user and second, and PostgreSQL per letter. */
 async function shareOf(count: number): Promise<object> {
   const contender = { ...alone, env: { ...alone.env, DATABASE_URL } };
   const servers: ServerProcess[] = [];
@@ -80,7 +80,7 @@ async function shareOf(count: number): Promise<object> {
   }
 }
 
-/** Of all its processes, in milliseconds. */
+/** CPU time of all PostgreSQL processes, in milliseconds. */
 function databaseCpu(): number {
   const [first = ''] = readFileSync(path.join(folder, 'data/postmaster.pid'), 'utf8').split('\n');
   const isOurs = (pid: string): boolean =>

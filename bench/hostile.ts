@@ -1,8 +1,8 @@
 /**
  * npm run --silent bench -- hostile
  *
- * How long a class of forty waits for its acts while somebody does everything that anybody may, as fast as it goes. The server has a
- * heap of 256 MB. Prints a table and, last, one line of JSON.
+ * Measures response times for a class of forty while a hostile client floods the server with every public request. The
+ * server has a heap of 256 MB. Prints a table, then one line of JSON.
  */
 import { spawn } from 'node:child_process';
 import { HostileClient } from './support/hostile-client.ts';
@@ -17,7 +17,7 @@ const MOST_MS = 200;
 const [, , ...args] = process.argv;
 const SELF = '--hostile';
 
-/** In a process of its own: who is measured must not wait for who disturbs. */
+/** Runs the hostile client in a separate process, so that it cannot block the measured clients. */
 function disturb(port: number, code: string): () => void {
   const flags = ['tools/run.mjs', 'bench/hostile.ts', SELF, String(port), code];
   const child = spawn(process.execPath, flags, { stdio: 'inherit' });

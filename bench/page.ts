@@ -1,8 +1,8 @@
 /**
  * npm run --silent bench -- page
  *
- * How soon a newcomer on a slow line and a slow phone sees the first page, can press something, and is in the first lesson.
- * Prints a table and, last, one line of JSON.
+ * Measures a new visitor on a slow network and a slow phone. Reports the times to first paint, to a working button, and
+ * to the first lesson. Prints a table, then one line of JSON.
  */
 import { chromium, type BrowserContext, type CDPSession, type Page } from '@playwright/test';
 import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
@@ -19,19 +19,19 @@ const SLOWER = 4;
 const READS_MS = 6000;
 
 interface Visit {
-  /** Milliseconds from asking for the page. */
+  /** Milliseconds since the page was requested. */
   readonly painted: number;
   readonly pressable: number;
   readonly inLesson: number;
-  /** What came over the line until something could be pressed, in kB. */
+  /** Data received until the first button worked, in kB. */
   readonly kilobytes: number;
-  /** How far the page jumped by itself: 0 is not at all. */
+  /** Cumulative layout shift. 0 means none. */
   readonly shift: number;
 }
 
 type Noted = typeof globalThis & { readonly notes?: Partial<Visit> };
 
-/** Runs in the page: it presses the first button as soon as that works, but not before `readsMs`. It notes when. */
+/** Runs in the page. Presses the first button once it works, but not before `readsMs`. Records the times. */
 const watch = (readsMs: number): string => `
   globalThis.notes = { shift: 0 };
   new PerformanceObserver((list) => {
@@ -98,7 +98,7 @@ async function visit(context: BrowserContext, readsMs = 0): Promise<Visit> {
   return { ...times, kilobytes };
 }
 
-/** The best of each: other work on this machine only makes them worse. */
+/** The best value of each metric. Other work on this machine can only make the values worse. */
 function best(visits: readonly Visit[]): Visit {
   const of = (part: keyof Visit): number => Math.min(...visits.map((one) => one[part]));
   return {

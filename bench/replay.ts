@@ -1,8 +1,8 @@
 /**
  * npm run --silent bench -- replay
  *
- * What a game of 5,000 events costs whoever looks at it again, in a real browser: opening it from the library, and dragging
- * the thumb over its beginning, its middle and its end. Prints tables and, last, one line of JSON.
+ * Measures the replay of a game of 5,000 events in a real browser. Opens the game from the library. Then drags the
+ * slider over its beginning, middle and end. Prints tables, then one line of JSON.
  */
 import { setTimeout } from 'node:timers/promises';
 import { chromium } from '@playwright/test';
@@ -80,7 +80,7 @@ async function open(): Promise<number> {
   return performance.now() - begun;
 }
 
-/** The mouse takes the thumb over a third of the game, as evenly as time goes. */
+/** Drags the slider's thumb over a third of the game, at constant speed. */
 async function drag(start: number): Promise<Dragging> {
   const box = await page.locator('[role=slider]').boundingBox();
   if (box === null) throw new Error('there is no slider');
@@ -92,7 +92,7 @@ async function drag(start: number): Promise<Dragging> {
   const smoothness = await framesDuring(page, async () => {
     const begin = performance.now();
     const moves: Promise<unknown>[] = [];
-    // Not by the page's own mouse: with a button down, each of its moves also runs a script in the page.
+    // Avoids `page.mouse`: with a button down, each of its moves also runs a script in the page.
     const type = 'mouseMoved';
     for (let part = 0; part < 1; await setTimeout(MOVE)) {
       part = Math.min(1, (performance.now() - begin) / (SECONDS * 1000));

@@ -1,8 +1,8 @@
 /**
  * npm run --silent bench -- room [--quick]
  *
- * How many letters a second the server judges, keeps and delivers, how soon, and what that costs, against bare relays of the
- * same letters. Prints tables and, last, one line of JSON.
+ * Measures how many letters a second the server judges, stores and delivers, with latency and cost. Compares it with
+ * bare relays of the same letters. Prints tables, then one line of JSON.
  */
 import { buildIfStale } from '../tools/build.ts';
 import { longGames, memoryPerConnection, speedOf, type Point, type Speed } from './support/measures.ts';
@@ -25,7 +25,7 @@ const PLAN = quick
 await buildIfStale();
 const newFolder = temporaryFolders('bench-room-');
 
-/** Contenders take turns, so that whatever else the machine does slows them alike. The best round of each counts. */
+/** Contenders take turns, so that other work on the machine slows them equally. The best round of each counts. */
 const speeds = new Map<string, Speed>();
 for (let round = 1; round <= PLAN.rounds; round += 1) {
   for (const contender of [wsRelay, ours(newFolder()), socketIoRelay]) {

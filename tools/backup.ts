@@ -1,4 +1,4 @@
-/** npm run backup -- FILE: all games in one file, also while the server runs. DATA says where they are. */
+/** npm run backup -- FILE: writes all games to one file, even while the server runs. DATA names their folder. */
 import { backUp } from '../server/store/backup.ts';
 import { argumentsOf, end } from './backup-arguments.ts';
 

@@ -1,10 +1,13 @@
-/** npm run build, where anything has changed: the client as static files in dist/client, the server as plain JavaScript in dist/server. */
+/**
+ * npm run build: builds if a source has changed. The client goes to dist/client as static files. The server goes to
+ * dist/server as plain JavaScript.
+ */
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { ROOT, run } from './command.ts';
 
-/** Everything that the build is made of. */
+/** All inputs of the build. */
 const SOURCES = [
   'client',
   'server',
@@ -21,10 +24,10 @@ const SOURCES = [
   'package-lock.json',
 ];
 const MADE = path.join('client', 'i18n', 'generated');
-/** They stand where their loaders stand in the source. */
+/** Worker entry points. Their built files take the place of their loaders in the source. */
 const THREADS = ['judge-thread', 'sqlite-thread'];
 const STAMP = path.join(ROOT, 'dist', 'build.stamp');
-/** The home page where there is no server: tools/site.ts. */
+/** The home page of the static site, which has no server. See tools/site.ts. */
 export const SITE_HOME = path.join(ROOT, 'dist', 'site-home.html');
 export const BUILT_SERVER = path.join(ROOT, 'dist', 'server', 'main.js');
 
@@ -43,7 +46,7 @@ function fingerprint(): string {
   return hash.digest('hex');
 }
 
-/** Whether `dist` is made of what is there now. */
+/** Whether `dist` was built from the current sources. */
 export function isBuilt(print = fingerprint()): boolean {
   try {
     return readFileSync(STAMP, 'utf8') === print;
@@ -55,16 +58,16 @@ export function isBuilt(print = fingerprint()): boolean {
 async function build(): Promise<void> {
   const print = fingerprint();
   if (isBuilt(print)) return;
-  // Whoever asks for it may be a test.
+  // The caller may be a test with a different NODE_ENV.
   process.env['NODE_ENV'] = 'production';
-  // Not above: the server's process is to know nothing of Vite.
+  // Imported here and not at the top, so that the server's process never loads Vite.
   const { build: viteBuild } = await import('vite');
   await viteBuild({ configFile: path.join(ROOT, 'vite.config.ts'), mode: 'production', logLevel: 'warn' });
   await viteBuild({
     configFile: false,
     root: ROOT,
     logLevel: 'warn',
-    // All packages go into the bundle, but for the one with a part that is no JavaScript.
+    // All packages go into the bundle, except the one with native code.
     ssr: { noExternal: true, external: ['better-sqlite3'] },
     build: {
       ssr: true,
@@ -82,12 +85,12 @@ async function build(): Promise<void> {
       },
     },
   });
-  // Last: it makes this process look like a browser.
+  // This step comes last, because it makes this process look like a browser.
   await (await import('./first-screen.ts')).writeFirstScreens(SITE_HOME);
   writeFileSync(STAMP, print);
 }
 
-/** In a process of its own: the builder takes several times the memory that the server needs. */
+/** Builds in a separate process, because the build needs several times as much memory as the server. */
 export async function buildIfStale(): Promise<void> {
   if (isBuilt()) return;
   console.error('Building …');

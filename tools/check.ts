@@ -1,6 +1,6 @@
 /**
- * npm run check: types, lint and tests of what changed since main, for the time while one works. Of the tests it runs those
- * that mirror the change; npm run verify runs all.
+ * npm run check: a quick check during development. It runs types, lint and tests for the changes since main. It runs
+ * only the test folders that mirror the changed files. npm run verify runs all tests.
  */
 import { spawnSync } from 'node:child_process';
 import { packageStep, ROOT, runAll, type Step } from './command.ts';
@@ -20,7 +20,7 @@ function testsOf(file: string): string {
   return top === 'shared' || top === 'test' ? `test/${folder}/` : `test/${top}/`;
 }
 
-// Where there is no main, what is not committed.
+// Without a main branch, check the uncommitted changes.
 const [since = 'HEAD'] = git('merge-base', 'HEAD', 'main');
 const changed = [
   ...git('diff', '--name-only', '--diff-filter=d', since),

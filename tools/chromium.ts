@@ -1,9 +1,9 @@
-/** The browser tests use the system's Chromium; where there is none, Debian's package, if we may install it. */
+/** Finds the system's Chromium for the browser tests. If there is none, installs Debian's package where permitted. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 
-/** The first is Chromium without its own window: it does a third less for the same page. */
+/** The headless shell comes first, because it does a third less work for the same page. */
 const NAMES = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
 const MAC = [
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
@@ -28,7 +28,7 @@ function aptGet(): readonly string[] | null {
   return works('sudo', ['-n', 'true']) ? ['sudo', '-n', 'apt-get'] : null;
 }
 
-/** Null when a browser is there, if need be after installing it; otherwise what the reader can do. */
+/** Installs a browser if needed. Returns null if one is available, or else instructions for the user. */
 export function ensureChromium(): string | null {
   const found = chromiumPath();
   if (found !== null) {

@@ -1,6 +1,6 @@
 /**
- * npm run dev: the page with instant reload. It judges without a server of ours; rooms need one, started next to this
- * with npm start: SERVER_PORT says where it listens, if not on 3000.
+ * npm run dev: serves the page with instant reload. The judge works without our server. Rooms need the server, so run
+ * npm start as well. Set SERVER_PORT if the server does not listen on 3000.
  */
 import path from 'node:path';
 import { createServer } from 'vite';
@@ -11,7 +11,7 @@ const server = await createServer({
   configFile: path.join(ROOT, 'vite.config.ts'),
   server: {
     port: Number(process.env['PORT'] ?? 5173),
-    // The page's own origin is passed on, as the server asks for it.
+    // The proxy passes on the page's origin, because the server requires it.
     proxy: { '/socket.io': { target: rooms, ws: true }, '/forks': { target: rooms }, '/shared': { target: rooms } },
   },
 });

@@ -1,8 +1,8 @@
 /**
- * The built page has its sentences in dictionaries: for each part that is loaded by itself, one file a language. While we
- * develop and test, all sentences are there at once (tools/messages.ts).
+ * Splits the built page's sentences into dictionaries: one file per language for each separately loaded part.
+ * Development and tests load all sentences at once (tools/messages.ts).
  *
- * Which sentences a part needs is read from its source and from all that it imports.
+ * The plugin scans a part's source and all its imports to find the sentences that it needs.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -13,16 +13,16 @@ import { catalogueOf, type Catalogue } from './messages.ts';
 
 const CLIENT = path.join(ROOT, 'client');
 const GENERATED = path.join(CLIENT, 'i18n/generated/messages.js');
-/** What stands in the place of the generated module. */
+/** The module that replaces the generated one. */
 const SENTENCES = path.join(CLIENT, 'i18n/sentences.ts');
-/** It has the version. */
+/** The module that exports the dictionaries' version. */
 const NAMES = path.join(CLIENT, 'i18n/dictionaries.ts');
 const LANGUAGES = ['en', 'zh'] as const;
 
 interface Source {
-  /** Files of the client that come with this one. */
+  /** Client files that this file imports statically. */
   readonly imports: readonly string[];
-  /** Files of the client that come when they are asked for. */
+  /** Client files that this file imports dynamically. */
   readonly later: readonly string[];
   readonly keys: readonly string[];
 }
@@ -65,7 +65,7 @@ class Sources {
     );
   }
 
-  /** A file and all that comes with it. */
+  /** A file and all its transitive static imports. */
   with(file: string, found = new Set<string>()): ReadonlySet<string> {
     if (!found.has(file)) {
       found.add(file);
@@ -78,12 +78,12 @@ class Sources {
 const isOurs = (file: string): boolean =>
   file.startsWith(CLIENT + path.sep) && /\.(ts|svelte)$/.test(file) && !file.includes('generated');
 
-/** By part: what it says that is not there before it. `main` is the first. */
+/** For each part: the keys of its sentences that no earlier part has loaded. `main` is the first part. */
 export function sentencesByPart(): ReadonlyMap<string, readonly string[]> {
   const sources = new Sources(Object.keys(catalogueOf('en')));
   const said = new Map<string, ReadonlySet<string>>();
   const there = new Map<string, ReadonlySet<string>>();
-  /** `before`: what has been said by those who ask for this part. Several may, and then only what they share is there. */
+  /** `before` holds the keys that this part's importer has loaded. With several importers, only shared keys count. */
   const add = (file: string, before: ReadonlySet<string>): void => {
     const known = there.get(file);
     const now = known === undefined ? before : new Set([...known].filter((key) => before.has(key)));
@@ -103,7 +103,7 @@ export function sentencesByPart(): ReadonlyMap<string, readonly string[]> {
   );
 }
 
-/** Of a file of a part: no two have the same name. */
+/** A part's name is the name of its file. No two parts have the same name. */
 const partName = (file: string): string => path.parse(file).name;
 
 const dictionaryOf = (catalogue: Catalogue, keys: readonly string[]): string =>
@@ -141,7 +141,7 @@ export function dictionaries(): Plugin {
           });
       return `export const VERSION = '${version}';`;
     },
-    /** Whoever asks for a part gets its sentences with it. */
+    /** Wraps each dynamic import of a part, so that it also loads the part's sentences. */
     transform(code, id) {
       if (!isOurs(id) || id === SENTENCES) return null;
       const changed = code.replaceAll(LATER, (asked: string, _quote: string, name: string) => {

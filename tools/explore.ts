@@ -1,7 +1,7 @@
 /**
  * npm run explore -- [--numbers N]
  *
- * Checks every reachable state of a small Paxos. Exit code 1: an invariant failed; 2: the command makes no sense.
+ * Checks every reachable state of a small Paxos. Exit code 1: an invariant failed. Exit code 2: invalid arguments.
  */
 import { parseArgs } from 'node:util';
 import { explore, type Exploration } from '../shared/explore/explore.ts';
@@ -32,7 +32,7 @@ function main(args: string[]): number {
   return 1;
 }
 
-/** Null where the command makes no sense. */
+/** Null if the arguments are invalid. */
 function numbersIn(args: string[]): number | null {
   try {
     const { values } = parseArgs({ args, options: { numbers: { type: 'string', default: DEFAULT_NUMBERS } } });

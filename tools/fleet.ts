@@ -1,6 +1,6 @@
 /**
- * npm run fleet: three servers on one PostgreSQL, behind nginx, all on this machine. PORT is their one address. A server that is
- * ended begins again, so that one can see what becomes of the games. Nothing of it is kept.
+ * npm run fleet: runs three servers on one PostgreSQL, behind nginx, all on this machine. PORT is their shared port. A
+ * stopped server restarts, so you can see what happens to the games. No data is kept.
  */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

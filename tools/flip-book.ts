@@ -1,15 +1,15 @@
 /**
- * Many pictures as one that moves, in SVG with CSS alone. What several pictures have in common is written once. Each part is
- * seen while its pictures are.
+ * Combines many pictures into one SVG that is animated with CSS only. Parts that several pictures share are written
+ * once. Each part is visible during the pictures that contain it.
  */
 interface Part {
-  /** Its first tag. If it has no parts that can be told apart, then all of it. */
+  /** The opening tag, or the whole element if it has no separate parts. */
   readonly open: string;
   readonly close: string;
   readonly parts: readonly Part[];
 }
 
-/** A part of the whole, and in which pictures it is. */
+/** A part of the animation, and the pictures that contain it. */
 interface Layer {
   readonly part: Part;
   readonly shown: number[];
@@ -18,7 +18,7 @@ interface Layer {
 
 const TAG = /<(\/?)(\w+)[^>]*?(\/?)>/g;
 
-/** Elements with words in them stay whole. */
+/** Elements that contain text are not split. */
 function partsOf(svg: string): readonly Part[] {
   const parts: Part[] = [];
   let depth = 0;
@@ -38,7 +38,7 @@ function partsOf(svg: string): readonly Part[] {
   return parts;
 }
 
-/** What lies over another part in one picture does so in the whole. */
+/** Merges the parts into layers, and keeps the stacking order of each picture. */
 function layersOf(pictures: readonly (readonly Part[])[], numbers: readonly number[]): readonly Layer[] {
   const layers: Layer[] = [];
   pictures.forEach((parts, i) => {
@@ -55,7 +55,7 @@ function layersOf(pictures: readonly (readonly Part[])[], numbers: readonly numb
   return layers;
 }
 
-/** `still` is the picture for whoever wants no motion. */
+/** `still` is the index of the picture for users who prefer reduced motion. */
 export function flipBook(pictures: readonly string[], seconds: number, still: number): { drawn: string; css: string } {
   const names = new Map<string, string>();
 

@@ -32,7 +32,7 @@ function upToDate() {
   );
 }
 
-/** All that npm says goes to stderr, so that a script's own output stays clean. */
+/** All npm output goes to stderr, so that a script's own output stays clean. */
 export function install() {
   if (upToDate()) return;
   console.error(

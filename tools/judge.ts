@@ -1,8 +1,8 @@
 /**
  * npm run --silent judge -- [--timeline] FILE.jsonl [FILE.jsonl …]
  *
- * Prints one line of JSON for each record (its verdict), or with --timeline one for each event. What is not a record
- * gets its error in that place, and the exit code is 2.
+ * Prints one line of JSON for each record (its verdict), or with --timeline one for each event. For an invalid record
+ * it prints the error instead, and the exit code is 2.
  */
 import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
@@ -56,10 +56,10 @@ function answerFor(file: string, asTimeline: boolean): { lines: Iterable<object>
   return { lines: asTimeline ? timeline(read.record) : [judgeRecord(read.record)], failed: false };
 }
 
-/** Line 0: there is no text to point into. */
+/** An unreadable file is reported as line 0, because it has no text to point to. */
 function readFile(file: string): ReadResult | { readonly unreadable: string } {
   try {
-    // npm runs scripts in the package's folder; names are meant from where the reader stands.
+    // npm runs scripts in the package's folder. File names are relative to the user's working directory.
     return readRecordBytes(readFileSync(path.resolve(process.env['INIT_CWD'] ?? '.', file)), decodeUtf8);
   } catch (error) {
     return { unreadable: `cannot read ${file}: ${error instanceof Error ? error.message : String(error)}` };
@@ -74,7 +74,7 @@ function failure(line: number, reason: string) {
   return { lines: [{ error: { line, reason } }], failed: true };
 }
 
-// Whoever reads may have seen enough: `… | head -1` is no failure.
+// The reader may close the pipe early, as in `… | head -1`. That is not a failure.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
   process.exit();

@@ -1,15 +1,15 @@
-/** The real nginx with a configuration of our own, in a folder. */
+/** Runs the real nginx with our own configuration, in a folder. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** Debian has it where not everybody looks. */
+/** Debian installs nginx in /usr/sbin, which is not on every user's PATH. */
 const ENV = { ...process.env, PATH: `${process.env['PATH'] ?? ''}:/usr/sbin` };
 
 export const hasNginx = spawnSync('nginx', ['-v'], { env: ENV }).status === 0;
 
-/** `http`: what its block of that name has. Resolves to how it is ended. */
+/** `http` is the content of the `http` block. Returns a function that stops nginx. */
 export function nginxIn(folder: string, http: string): () => Promise<void> {
   const places = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
     (name) => `${name}_temp_path ${folder}/${name};`,
@@ -30,7 +30,7 @@ export function nginxIn(folder: string, http: string): () => Promise<void> {
   };
 }
 
-/** The first recipe for nginx on a page. */
+/** The first nginx code block in a Markdown page. */
 export function recipeIn(page: string): string {
   return /```nginx\n(.*?)```/s.exec(page)?.[1] ?? '';
 }

@@ -1,9 +1,11 @@
-/** A PostgreSQL of our own in a folder, for tests and for `npm run fleet`. It needs the programs, and no service. */
+/**
+ * Runs a private PostgreSQL in a folder, for tests and `npm run fleet`. It needs the binaries, but no system service.
+ */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, chownSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 
-/** Debian has the programs where not everybody looks. */
+/** Debian installs the binaries here, outside the usual PATH. */
 const DEBIAN = '/usr/lib/postgresql';
 const VERSIONS = existsSync(DEBIAN) ? readdirSync(DEBIAN).sort((a, b) => Number(b) - Number(a)) : [];
 const ENV = {
@@ -12,11 +14,11 @@ const ENV = {
   PATH: [process.env['PATH'], ...VERSIONS.map((version) => `${DEBIAN}/${version}/bin`)].join(':'),
 };
 
-/** It refuses to be run by root. The package has made a user for it. */
+/** PostgreSQL refuses to run as root. Its package creates a user for it. */
 const isRoot = process.getuid?.() === 0;
 const idOf = (flag: '-u' | '-g'): number => Number(spawnSync('id', [flag, 'postgres'], { encoding: 'utf8' }).stdout);
 
-/** What went wrong; null where nothing did. */
+/** Runs a program. Returns the error message, or null on success. */
 function trouble(program: string, ...args: readonly string[]): string | null {
   const asItsUser = ['--reuid=postgres', '--regid=postgres', '--clear-groups', program];
   const [command, rest] = isRoot ? ['setpriv', [...asItsUser, ...args]] : [program, args];
@@ -33,16 +35,16 @@ export const hasPostgres = trouble('initdb', '--version') === null;
 
 export interface Cluster {
   readonly start: () => void;
-  /** At once, as when the power goes. */
+  /** Stops immediately, like a power failure. */
   readonly stop: () => void;
 }
 
-/** In this folder; made anew where there is none. `settings`: such as `fsync=off`. */
+/** The cluster in this folder. Creates it if it does not exist. `settings` has entries such as `fsync=off`. */
 export function clusterIn(folder: string, port: number, settings: readonly string[] = []): Cluster {
   const data = path.join(folder, 'data');
   if (!existsSync(data)) {
     mkdirSync(folder, { recursive: true });
-    // Its user has to find the way there.
+    // The postgres user needs access to the parent folder.
     chmodSync(path.dirname(folder), 0o755);
     if (isRoot) chownSync(folder, idOf('-u'), idOf('-g'));
     run('initdb', '-D', data, '-U', 'postgres', '-A', 'trust', '-E', 'UTF8', '--locale=C', '--no-sync');

@@ -5,7 +5,7 @@ import { ROOT } from './command.ts';
 
 const FOLDER = path.join(ROOT, 'client/i18n/generated');
 
-/** All sentences at once. The built page has client/i18n/sentences.ts in its place. */
+/** A module that loads all sentences at once. The built page uses client/i18n/sentences.ts instead. */
 const MODULE = `import en from '../../../messages/en.json';
 import zh from '../../../messages/zh.json';
 import { messagesOf } from '../message-functions.ts';

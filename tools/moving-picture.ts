@@ -28,9 +28,9 @@ const FRAME = { width: 480, height: 300 };
 const CAPTION = 36;
 /** Pictures a second. */
 const PACE = 20;
-/** In pictures. */
+/** The lengths of a scene and of the battle, in pictures. */
 const [SCENE, BATTLE] = [1.8 * PACE, 2.8 * PACE];
-/** Of the battle: from then on the words say who attacks. */
+/** After this fraction of the battle, the caption says who attacks. */
 const OUTCOME = 0.4;
 
 function picturesOf({ render, Captioned, attackWords, sceneWords, m }: Page): readonly string[] {
@@ -38,7 +38,7 @@ function picturesOf({ render, Captioned, attackWords, sceneWords, m }: Page): re
   if (!read.ok) throw new Error(`${GAME} is no record`);
   const { battle } = judgeRecord(read.record);
   const film = filmOf(sessionIndexOf(read.record), Infinity);
-  // That all accept is seen on their hills.
+  // `accepted` letters get no scene, because the generals' hills already show the acceptance.
   const scenes = film.scenes.filter(({ letter }) => letter.kind !== 'accepted');
   const draw = (rest: object): string =>
     render(Captioned, {
@@ -61,7 +61,7 @@ function picturesOf({ render, Captioned, attackWords, sceneWords, m }: Page): re
   ];
 }
 
-/** Those that the drawing needs, in the light theme. */
+/** The CSS rules that the drawing needs, in the light theme. */
 function stylesFor(drawn: string, all: string): string {
   const used = (name: string) =>
     name.startsWith('.')

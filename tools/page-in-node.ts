@@ -1,14 +1,14 @@
-/** Parts of the page drawn without a browser: what tools/first-screen.ts and tools/moving-picture.ts need. */
+/** Renders parts of the page without a browser, for tools/first-screen.ts and tools/moving-picture.ts. */
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { ROOT } from './command.ts';
 
-/** What modules of the page ask a browser for as they are loaded. */
+/** Stubs for the browser globals that the page's modules use while they load. */
 const browser = (server: 'some' | 'none') => ({
   addEventListener: () => undefined,
   document: { documentElement: { dataset: { base: '.', server } } },
-  // One who leads a class: others do not see the way back to it (styles/base.css).
+  // Pretend that the user leads a class. For other users, styles/base.css hides the link back to the class.
   localStorage: { getItem: (key: string) => (key.endsWith('desks') ? 'AAAAAA' : null) },
   location: { pathname: '/', search: '', hash: '' },
   matchMedia: () => ({ matches: false, addEventListener: () => undefined }),
@@ -20,24 +20,24 @@ export function standInForBrowser(server: 'some' | 'none'): void {
     Object.defineProperty(globalThis, name, { value, configurable: true });
 }
 
-/** Gives the address of the module. Its styles lie beside it, in `page.css`. */
+/** Builds the module and returns its URL. Its styles are next to it, in `page.css`. */
 export async function buildForNode(entry: string, folder: string): Promise<string> {
   await build({
     configFile: path.join(ROOT, 'vite.config.ts'),
     mode: 'production',
     logLevel: 'warn',
-    // Its libraries come along: the folder has none.
+    // Bundle the libraries, because the output folder has none.
     ssr: { noExternal: true },
     build: {
       ...{ ssr: entry, outDir: folder, copyPublicDir: false, ssrEmitAssets: true },
-      // One file: what is loaded anew is new as a whole.
+      // Emit one file, so that importing it again reloads all of its modules.
       rolldownOptions: { output: { codeSplitting: false, entryFileNames: 'page.js', assetFileNames: 'page[extname]' } },
     },
   });
   return pathToFileURL(path.join(folder, 'page.js')).href;
 }
 
-/** Those that the page shows, and those in them. */
+/** The SVG symbols that the page uses, including nested ones. */
 export function symbolsOf(all: string, page: string): string {
   const symbols = [...all.matchAll(/<symbol id="([^"]+)".*?<\/symbol>/gs)];
   const names = new Set<string>();

@@ -1,4 +1,4 @@
-/** npm run restore -- FILE: the games of a backup, in place of those that are there. DATA says where. */
+/** npm run restore -- FILE: replaces the current games with those of a backup. DATA names their folder. */
 import { restore } from '../server/store/backup.ts';
 import { argumentsOf, end } from './backup-arguments.ts';
 

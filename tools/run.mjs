@@ -1,8 +1,8 @@
 /**
  * node tools/run.mjs SCRIPT.ts [ARGUMENT…]
  *
- * Runs a TypeScript file in this very process, so that its exit code and the flags given to node are its own, after
- * installing the packages where they are missing or stale.
+ * Installs missing or stale packages, then runs a TypeScript file in this same process. So the script sets the exit
+ * code, and node's flags apply to it.
  */
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,4 +1,7 @@
-/** npm run scenes: writes the scenes of test/scenarios into examples/, as session records. The tests do it, as they compare. */
+/**
+ * npm run scenes: writes the scenes of test/scenarios into examples/, as session records. It runs the tests that
+ * compare them, in update mode.
+ */
 import { runPackage } from './command.ts';
 
 process.exitCode = await runPackage('vitest/vitest.mjs', [

@@ -1,4 +1,7 @@
-/** npm run screens: pictures of every page, taken by the tests that look at it, in test-results/screens; README.md's anew from them. */
+/**
+ * npm run screens: runs the visual tests, which save screenshots of every page in test-results/screens. Then
+ * regenerates the pictures of README.md from them.
+ */
 import { ensureChromium } from './chromium.ts';
 import { runPackage } from './command.ts';
 import { writeMovingPicture } from './moving-picture.ts';

@@ -1,4 +1,4 @@
-/** The sentences of the command line: the English messages, filled in as they stand. */
+/** Messages for the command line. Fills the parameters into the English messages, without further formatting. */
 import { readFileSync } from 'node:fs';
 import type { RecordError } from '../shared/game/record-error.ts';
 

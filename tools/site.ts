@@ -18,7 +18,7 @@ const filesIn = (folder: string): readonly string[] =>
     .filter((entry) => entry.isFile())
     .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, '/'));
 
-/** As many steps up as the address has steps down. */
+/** Rewrites relative URLs with one `../` for each path segment of the address. */
 const pageAt = (html: string, address: string): string =>
   html.replaceAll('="./', `="${'../'.repeat(address.split('/').length - 1)}`);
 

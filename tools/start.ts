@@ -1,8 +1,8 @@
 /**
- * npm start: builds what is stale, then serves.
+ * npm start: builds if the build is stale, then starts the server.
  *
- * npm sends signals to its shell alone. So in package.json the shell gives its place to Node, with `exec`. Windows has no
- * `exec`, and runs what stands behind `||`.
+ * npm sends signals only to its shell. So package.json uses `exec` to replace the shell with Node. Windows has no
+ * `exec` and runs the command after `||`.
  */
 import { pathToFileURL } from 'node:url';
 import { BUILT_SERVER, buildIfStale } from './build.ts';

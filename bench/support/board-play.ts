@@ -1,16 +1,16 @@
-/** One board under load: officers prepare ever higher numbers, and generals promise them. All of it is lawful. */
+/** One board under load: officers prepare ever higher numbers, and generals promise them. No act breaks a rule. */
 import { ARMIES, prepare, promise, type Board, type BoardListener, type Contender } from './contender.ts';
 
-/** Times are kept for so many numbers, far more than are ever unanswered. No two officers share a place. */
+/** The size of the timestamp buffers, far above the count of unanswered requests. No two officers share a slot. */
 const REMEMBERED = 1024 * ARMIES;
 
-/** What all boards of a load add up to. */
+/** Totals over all boards of a load. */
 export interface Sum {
   sent: number;
   acknowledged: number;
   arrived: number;
   watched: number;
-  /** From sending a letter to its addressee's having it, in milliseconds; null while nothing is measured. */
+  /** Latencies from sending to receiving a letter, in milliseconds. Null while nothing is measured. */
   delays: number[] | null;
 }
 
@@ -22,7 +22,7 @@ export class BoardPlay implements BoardListener {
   /** By officer. */
   readonly #highest: number[] = [];
   #board: Board | null = null;
-  /** How many more requests are sent, each upon an answer. */
+  /** The number of requests still to send. Each answer triggers one. */
   followUps = 0;
 
   private constructor(sum: Sum) {

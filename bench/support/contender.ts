@@ -1,18 +1,18 @@
-/** A server under load, and the letters that all of them get. */
+/** The interface of a benchmarked server, and the letters that every such server receives. */
 
 /** Seats by number: 0 to 2 are the officers P1 to P3, 3 to 5 the generals A1 to A3. */
 export const SEATS = ['P1', 'P2', 'P3', 'A1', 'A2', 'A3'] as const;
 export const ARMIES = 3;
-/** The seat number of whoever watches. */
+/** The seat number of the watcher. */
 export const WATCHER = SEATS.length;
 
-/** What a board tells the load. */
+/** Callbacks from a board to the load generator. */
 export interface BoardListener {
   /** A letter of this board is acknowledged. */
   readonly acknowledged: () => void;
   /** This seat has received letter n; `id` names the letter in the answer. */
   readonly arrived: (seat: number, n: number, id: string) => void;
-  /** The watcher has seen so many letters arrive. */
+  /** The watcher has seen this many letters arrive. */
   readonly watched: (letters: number) => void;
 }
 
@@ -31,7 +31,7 @@ export interface Contender {
   readonly board: (port: number, index: number, listener: BoardListener) => Promise<Board>;
 }
 
-/** As long as the ids that the page makes, and never twice in a room. */
+/** Returns an id that is unique in a room and as long as the page's ids. */
 function commandId(n: number, seat: number): string {
   return `${seat}${String(n).padStart(23, '0')}`;
 }

@@ -1,4 +1,4 @@
-/** How evenly a page draws while something is done to it: the gaps between its frames. */
+/** Measures the gaps between a page's frames during an action. */
 import type { Page } from '@playwright/test';
 
 export interface Smoothness {

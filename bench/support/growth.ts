@@ -1,6 +1,6 @@
-/** Whether cost grows with age, measured on a machine that is faster at one time than at another. */
+/** Estimates whether the cost of a letter grows with the game's age, on a machine whose speed varies. */
 
-/** What was measured in one round, at one time: how old the game was, and what a letter of it cost. */
+/** One measurement in one round: the age of the game, and the cost of one letter. */
 export interface Sample {
   readonly round: number;
   readonly age: number;
@@ -8,8 +8,8 @@ export interface Sample {
 }
 
 /**
- * By what part the cost grows from the youngest age to the oldest. Only samples of the same round are compared: the slope
- * of the logarithm of the cost over the age, with a level of its own for each round (least squares).
+ * The relative growth of the cost from the youngest age to the oldest. Only samples of the same round are compared.
+ * Fits the logarithm of the cost against the age by least squares, with one intercept per round.
  */
 export function growthOf(samples: readonly Sample[]): number {
   const rounds = new Map<number, Sample[]>();

@@ -1,4 +1,4 @@
-/** Somebody with a program: all that anybody may ask, on many connections, as fast as it is answered. */
+/** A hostile client. It sends every public request on many connections, as fast as the server responds. */
 import { setTimeout as wait } from 'node:timers/promises';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { newToken } from '../../server/system/random-ids.ts';
@@ -10,16 +10,16 @@ import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { SocketIoClient } from './socket-io-client.ts';
 
 const HOUR = 3_600_000;
-/** As long as a script may be. */
+/** A script of the maximum length. */
 const SCRIPT = Array.from({ length: 60 }, (_, i) => ({ match: { n: i + 1 }, do: 'delay', by: HOUR }) as const);
 const SETTINGS = { ...ROOM_DEFAULTS, valley: { ...ROOM_DEFAULTS.valley, script: SCRIPT } };
 const ALL = ['A1', 'A2', 'A3'];
 const ROSTER = Array.from({ length: 400 }, (_, i) => ({ name: `Listed ${i}`, id: `${i}`, email: `${i}@example.org` }));
-/** Its socket sends ASCII only. */
+/** A lesson in ASCII, because this client's socket sends nothing else. */
 const LESSON: unknown = JSON.parse(JSON.stringify({ ...oneOfficer, id: 'own' }).replaceAll(/[^ -~]/g, 'x'));
 const PASSPHRASE = 'correct horse';
 
-/** A game with as many letters as fit into so many bytes, as JSON. */
+/** A record with as many letters as fit into `bytes`, as JSON. */
 function recordOf(bytes: number): string {
   const letters = Array.from({ length: Math.floor(bytes / 140) }, (_, i) => {
     const letter = { id: `L${i}`, kind: 'prepare', from: 'P1', to: 'A2', n: 1 };
@@ -30,7 +30,7 @@ function recordOf(bytes: number): string {
   );
 }
 
-/** Whoever does not wait when told to is cut off, and does less. */
+/** The pause after a rate limit. A client that does not wait is disconnected and causes less load. */
 const TOLD_TO_WAIT_MS = 50;
 
 interface Answer {
@@ -41,14 +41,14 @@ interface Answer {
   readonly log?: { readonly session: string } | null;
 }
 
-/** What it does over and over on one connection. */
+/** An attack that the client repeats on one connection. */
 type Trade = (client: HostileClient, socket: SocketIoClient, i: number) => Promise<unknown>;
 
 const connect = (port: number) => SocketIoClient.open(port, { version: WIRE_VERSION }, () => undefined);
 
-/** It forks a game, and has the server read the new room. */
+/** Forks a game, and makes the server read the new room. */
 function forking(kind: string, bytes: number): Trade {
-  // Made once: whoever measures may be in the same process.
+  // Built only once, because the measuring code may run in the same process.
   const text = recordOf(bytes);
   return async (client, socket) => {
     const body = `{"name":"h","seat":null,"token":"${newToken()}","text":${text}}`;
@@ -59,7 +59,7 @@ function forking(kind: string, bytes: number): Trade {
   };
 }
 
-/** A game of its own, longer each time. Then all that can be asked about it. */
+/** Plays its own game, longer each time. Then sends every request about that game. */
 const playing: Trade = async (client, socket, i) => {
   const { code, token } = await client.ask(socket, 'open', { name: 'player' });
   await client.enter(socket, { code, token });
@@ -81,7 +81,7 @@ const playing: Trade = async (client, socket, i) => {
   await client.post('shared', JSON.stringify({ link }));
 };
 
-/** A class of its own, and all that an instructor can ask. */
+/** Opens its own class, and sends every instructor request. */
 const teaching: Trade = async (client, socket) => {
   const ask = (name: RequestName, payload: object) => client.ask(socket, name, payload);
   const { code, token } = await ask('openClass', { token: newToken(), passphrase: PASSPHRASE });
@@ -107,14 +107,14 @@ const teaching: Trade = async (client, socket) => {
 };
 
 const TRADES: readonly Trade[] = [
-  // Rooms with games, in all of which it stays.
+  // Opens rooms, starts their games, and stays in all of them.
   async (client, socket, i) => {
     const { ok, code, token } = await client.ask(socket, 'open', { name: `h${i}`, settings: SETTINGS });
     if (!ok) return;
     await client.ask(socket, 'enter', { code, token, session: null, have: 0, beside: true });
     for (const type of ['fill', 'start']) await client.arrange(socket, { type });
   },
-  // One room with ever new settings.
+  // Sets the settings of one room again and again.
   async (client, socket, i) => {
     if (i === 0) {
       const { code, token } = await client.ask(socket, 'open', { name: 'settler' });
@@ -122,7 +122,7 @@ const TRADES: readonly Trade[] = [
     }
     await client.arrange(socket, { type: 'settle', settings: SETTINGS });
   },
-  // The class: under ever new names, and by guessing at its people.
+  // Joins the class under new names, and guesses the names of its students.
   async (client, socket, i) => {
     const token = newToken();
     const { ok } = await client.ask(socket, 'attend', { code: client.code, name: `x${i} ${token}`, token });
@@ -136,7 +136,7 @@ const TRADES: readonly Trade[] = [
   async (client) => {
     (await connect(client.port)).close();
   },
-  // The homework of the class, under invented names.
+  // Attempts the homework of the class under invented names.
   async (client, socket) => {
     await client.ask(socket, 'assignment', { code: client.code, assignment: 1 });
     await client.attempt(socket, client.code);
@@ -150,7 +150,7 @@ const TRADES: readonly Trade[] = [
 
 export class HostileClient {
   readonly port: number;
-  /** Of the class that it is after. */
+  /** The code of the attacked class. */
   readonly code: string;
   /** The kinds of requests that the server has carried out. */
   readonly served = new Set<string>();
@@ -167,7 +167,7 @@ export class HostileClient {
 
   async stop(): Promise<void> {
     this.#isOn = false;
-    // What waits for its turn is not answered soon.
+    // Queued requests would not get a response soon.
     for (const socket of this.#sockets) socket.close();
     await Promise.all(this.#working);
   }
@@ -216,7 +216,7 @@ export class HostileClient {
         for (let i = 0; goesOn(); i += 1) await trade(this, socket, i);
         socket.close();
       } catch {
-        // Cut off: it comes again.
+        // The client was disconnected. It waits and reconnects.
         await wait(TOLD_TO_WAIT_MS);
       }
     }

@@ -8,12 +8,12 @@ export interface Measured {
   readonly boards: number;
   /** Acknowledged letters a second. */
   readonly perSecond: number;
-  /** From sending a letter to its addressee's having it, in milliseconds. */
+  /** Latency from sending to receiving a letter, in milliseconds. */
   readonly p50: number;
   readonly p99: number;
-  /** Of the server, microseconds of processor time. */
+  /** The server's CPU time, in microseconds. */
   readonly cpuPerLetter: number;
-  /** Busy parts of the time, from 0 to 1. */
+  /** CPU utilization, from 0 to 1. */
   readonly serverBusy: number;
   readonly loadBusy: number;
 }
@@ -34,7 +34,7 @@ export class Load {
     this.#sum = sum;
   }
 
-  /** Boards count from `first`, which tells them from others on the same server. */
+  /** Boards are numbered from `first`, to distinguish them from other boards on the same server. */
   static async start(contender: Contender, server: ServerProcess, count: number, first = 0): Promise<Load> {
     const sum: Sum = { sent: 0, acknowledged: 0, arrived: 0, watched: 0, delays: null };
     const boards: BoardPlay[] = [];

@@ -1,4 +1,4 @@
-/** What bench/room.ts measures of each contender. */
+/** The measurements that bench/room.ts takes of each contender. */
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Contender } from './contender.ts';
 import { growthOf, type Sample } from './growth.ts';
@@ -12,7 +12,7 @@ export interface Point {
 }
 
 export interface Speed {
-  /** As fast as it goes, at the point where that is fastest. */
+  /** The result at full speed, at the point with the highest throughput. */
   readonly best: Measured;
   readonly atRate: Measured;
 }
@@ -50,7 +50,7 @@ export async function speedOf(
 }
 
 const SEATS_OF_BOARD = 7;
-/** Boards that come and go first: what they leave behind does not belong to the connections. */
+/** Boards that open and close before the measurement. Memory that they leave is not counted for the connections. */
 const EARLIER = 40;
 const SETTLE_MS = 1500;
 
@@ -89,7 +89,9 @@ const WARM_UP_LETTERS = 5004;
 /** Each game is two thousand letters behind the one before. So old and young games are measured at the same time. */
 const AGE_GAP = 2;
 
-/** The server's microseconds a letter, for each thousand of a game of 10,000 letters, and how much they grow. */
+/**
+ * The server's CPU microseconds per letter, measured per thousand letters of a 10,000-letter game, and their growth.
+ */
 export async function longGames(
   contender: Contender,
   games: number,

@@ -13,7 +13,7 @@ const SETTINGS: RoomSettings = {
   valley: { ...ROOM_DEFAULTS.valley, walk: [0, 0] },
 };
 
-/** A person's limits are far below what one board is loaded with here. */
+/** Raised limits. The normal limits are far below the load on one board here. */
 const LIMITS = {
   requestsPerSecond: 1e6,
   requestsAtOnce: 1e6,
@@ -92,7 +92,7 @@ async function enter(client: SocketIoClient, credential: Credential): Promise<vo
   await request(client, 'enter', { ...credential, session: null, have: 0 });
 }
 
-/** A player's packet: an acknowledgement or new events of the log. Others say nothing about letters. */
+/** Handles a player's packet: an acknowledgement or new log events. Other packets say nothing about letters. */
 function receive(packet: string, seat: number, listener: BoardListener): void {
   if (packet.startsWith('3')) {
     if (!packet.startsWith('[{"ok":true', packet.indexOf('['))) throw new Error(`A letter was refused: ${packet}`);

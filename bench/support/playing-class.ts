@@ -1,4 +1,4 @@
-/** A class at play: each student acts now and then, and it is measured how long they wait for the answer. */
+/** A simulated class. Each student acts now and then, and the response times are measured. */
 import { setTimeout as wait } from 'node:timers/promises';
 import { newToken } from '../../server/system/random-ids.ts';
 import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
@@ -19,7 +19,7 @@ async function ask(line: SocketIoClient, name: string, payload: object): Promise
 
 export class PlayingClass {
   readonly code: string;
-  /** Of each act, in milliseconds. */
+  /** The response time of each act, in milliseconds. */
   readonly waits: number[] = [];
   readonly refusals: string[] = [];
   readonly #instructor: SocketIoClient;
@@ -71,7 +71,7 @@ export class PlayingClass {
     return new PlayingClass(code, instructor, await Promise.all(students));
   }
 
-  /** Each acts so many times, with a pause of about so many milliseconds in between. */
+  /** Each student acts `acts` times, with a pause of about `pauseMs` milliseconds in between. */
   async play(acts: number, pauseMs: number): Promise<void> {
     const playOne = async ({ line, seat }: Student, i: number): Promise<void> => {
       await wait((pauseMs * i) / this.#students.length);

@@ -1,4 +1,4 @@
-/** The load's connections to the bare relays of relay.ts. */
+/** The load generator's connections to the bare relays of relay.ts. */
 import { between, WATCHER, type Board, type BoardListener, type Contender } from './contender.ts';
 import { SocketIoClient } from './socket-io-client.ts';
 import { WebSocketClient } from './websocket.ts';

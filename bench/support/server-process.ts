@@ -1,13 +1,13 @@
-/** A server under load, as a child process on a core of its own. Needs Linux, for what it reads of processes. */
+/** Runs a benchmarked server as a child process on its own core. Needs Linux, because it reads /proc. */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { WebSocket } from 'ws';
 import type { Contender } from './contender.ts';
 
-/** A young generation as large as the product asks for; all contenders get it. */
+/** All contenders get the same size of V8's young generation as the product. */
 const FLAGS = ['--max-semi-space-size=32'];
 
-/** The core of the server. This process is moved to another one; null where there is no second core, or no taskset. */
+/** The server's CPU core. This process moves to another core. Null without a second core or without taskset. */
 export const serverCore = takeCores();
 
 function takeCores(): string | null {
@@ -29,7 +29,7 @@ export class ServerProcess {
     this.#inspector = inspector;
   }
 
-  /** With `inspect`, its garbage can be collected. */
+  /** `inspect` enables `collectGarbage`. */
   static async start(contender: Omit<Contender, 'board'>, inspect = false): Promise<ServerProcess> {
     const flags = [...FLAGS, ...(inspect ? ['--inspect=127.0.0.1:0'] : [])];
     const loader = contender.command.some((part) => part.endsWith('.ts')) ? ['tools/run.mjs'] : [];

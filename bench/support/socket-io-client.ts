@@ -10,7 +10,7 @@ export class SocketIoClient {
   readonly #onPacket: (packet: string) => void;
   readonly #socket: WebSocketClient;
   readonly #requests = new Map<number, Request>();
-  /** Takes the first frames, until the handshake is over. */
+  /** Handles the first frames, until the handshake is over. */
   #onHandshake: ((text: string) => void) | null = null;
   #acks = 0;
   #isClosed = false;

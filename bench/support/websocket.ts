@@ -1,13 +1,13 @@
 /**
- * A WebSocket client that frames by hand, because the load has to cost far less than the servers that it measures. It
- * sends ASCII only, and masks with zeros, which leave the text as it is.
+ * A WebSocket client with hand-written framing, because the load must cost far less than the measured servers. It sends
+ * ASCII only. It masks with zeros, which leave the text unchanged.
  */
 import { connect, type Socket } from 'node:net';
 
-/** All sockets read into this buffer. Each read is taken out of it before the next one begins. */
+/** All sockets read into this buffer. Each read is consumed before the next one begins. */
 const READ = Buffer.allocUnsafe(256 * 1024);
 const MASK = '\0\0\0\0';
-/** The handshake's key is any 16 bytes, and nobody here checks the answer to it. */
+/** The handshake's key may be any 16 bytes. This client does not check the server's response to it. */
 const KEY = 'dGhyZWUtYXJtaWVzLTAwMQ==';
 
 export class WebSocketClient {
@@ -88,7 +88,7 @@ function headerLength(bytes: Buffer, at: number): number {
   return size < 126 ? 2 : size === 126 ? 4 : 10;
 }
 
-/** Where the frame that begins at `at` ends; beyond the bytes that are there while it is not known or not whole. */
+/** The end offset of the frame at `at`. It lies beyond `bytes` while the frame is incomplete. */
 function frameEnd(bytes: Buffer, at: number): number {
   if (at + 2 > bytes.length || at + headerLength(bytes, at) > bytes.length) return bytes.length + 1;
   const size = bytes[at + 1] ?? 0;
