@@ -31,7 +31,6 @@ export type Stop = { readonly seq: number } & (
   /** A general refuses because it has promised a higher ballot number to some officer. */
   | { readonly type: 'overtaken'; readonly seat: Acceptor; readonly n: number; readonly promised: number }
   | { readonly type: 'violation'; readonly violation: Violation; readonly reuse?: Reuse }
-  /** `knowing`: how many seats know it at that moment. */
   | { readonly type: 'chosen'; readonly value: string; readonly n: number; readonly by: readonly Acceptor[] }
   | { readonly type: 'again'; readonly value: string; readonly n: number }
   | { readonly type: 'broken'; readonly value: string; readonly n: number; readonly before: string }

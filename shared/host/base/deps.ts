@@ -10,7 +10,7 @@ import type { Store } from './store.ts';
 export interface HostDeps {
   readonly store: Store;
   readonly clock: Clock;
-  /** Milliseconds since 1970. It dates stored data, and decides nothing else. */
+  /** Milliseconds since 1970. It dates stored data, and decides deadlines and retention. */
   readonly wallTime: () => number;
   readonly ids: Ids;
   /** 0 ≤ x < 1. It sets the pace of bots, and is not recorded in any log. */
