@@ -21,6 +21,13 @@ function chance(seed: number): () => number {
   };
 }
 
+/** One coordinate of a Catmull-Rom curve between `q` and `r`, at `t` from 0 to 1. */
+const place = (t: number, p: number, q: number, r: number, s: number): number =>
+  q + (t * (r - p + t * (2 * p - 5 * q + 4 * r - s + t * (3 * q - p - 3 * r + s)))) / 2;
+/** The derivative of `place`. */
+const slope = (t: number, p: number, q: number, r: number, s: number): number =>
+  (r - p + 2 * t * (2 * p - 5 * q + 4 * r - s) + 3 * t * t * (3 * q - p - 3 * r + s)) / 2;
+
 /** A closed smooth curve through the corners (Catmull-Rom), as points about `gap` apart. Corners run clockwise. */
 export function outline(corners: readonly Point[], gap: number): readonly Step[] {
   const at = (i: number) => corners[(i + corners.length) % corners.length] ?? { x: 0, y: 0 };
@@ -29,15 +36,11 @@ export function outline(corners: readonly Point[], gap: number): readonly Step[]
     const count = Math.max(1, Math.round(Math.hypot(c.x - b.x, c.y - b.y) / gap));
     return Array.from({ length: count }, (__, k) => {
       const t = k / count;
-      const slope = (p: number, q: number, r: number, s: number) =>
-        (r - p + 2 * t * (2 * p - 5 * q + 4 * r - s) + 3 * t * t * (3 * q - p - 3 * r + s)) / 2;
-      const place = (p: number, q: number, r: number, s: number) =>
-        q + (t * (r - p + t * (2 * p - 5 * q + 4 * r - s + t * (3 * q - p - 3 * r + s)))) / 2;
-      const along = { x: slope(a.x, b.x, c.x, d.x), y: slope(a.y, b.y, c.y, d.y) };
+      const along = { x: slope(t, a.x, b.x, c.x, d.x), y: slope(t, a.y, b.y, c.y, d.y) };
       const length = Math.hypot(along.x, along.y) || 1;
       return {
-        x: place(a.x, b.x, c.x, d.x),
-        y: place(a.y, b.y, c.y, d.y),
+        x: place(t, a.x, b.x, c.x, d.x),
+        y: place(t, a.y, b.y, c.y, d.y),
         up: { x: -along.y / length, y: along.x / length },
       };
     });
@@ -68,23 +71,24 @@ export function contour(steps: readonly Step[], height: number): string {
   return pathOf(steps.filter((_, i) => i % 4 === 0).map((step) => moved(step, height)));
 }
 
-/** One row of hachures. `foot`: how far up the hill the tips are; negative means outside the hill. */
+/** Hachures are written in tenths of a unit. Whole numbers become text faster than fractions. */
+export const HACHURE_SCALE = 0.1;
+const tenths = (value: number): number => Math.round(value / HACHURE_SCALE) | 0;
+
+/** One row of hachures, in tenths. `foot`: how far up the hill the tips are; negative means outside the hill. */
 export function hachures(steps: readonly Step[], foot: number, length: number, width: number, seed: number): string {
   const next = chance(seed);
-  const strokes = steps.map((step) => {
+  let path = '';
+  for (const { x, y, up } of steps) {
     const thinned = next() < 0.08;
     const low = foot + (next() - 0.5) * length * 0.3;
-    const high = low + length * (0.75 + next() * 0.5);
-    const lean = (next() - 0.5) * 3;
-    const tip = moved(step, low);
-    const top = moved(step, high);
-    const side = { x: (-step.up.y * width) / 2, y: (step.up.x * width) / 2 };
-    if (thinned) return '';
-    return (
-      `M${near(tip.x)} ${near(tip.y)}` +
-      `L${near(top.x + side.x + lean * step.up.y)} ${near(top.y + side.y - lean * step.up.x)}` +
-      `L${near(top.x - side.x + lean * step.up.y)} ${near(top.y - side.y - lean * step.up.x)}Z`
-    );
-  });
-  return strokes.join('');
+    const rise = length * (0.75 + next() * 0.5);
+    const aside = (next() - 0.5) * 3 - width / 2;
+    if (thinned) continue;
+    // A triangle: the tip, one upper corner, and the other.
+    path += `M${tenths(x + up.x * low)} ${tenths(y + up.y * low)}`;
+    path += `l${tenths(up.x * rise + up.y * aside)} ${tenths(up.y * rise - up.x * aside)}`;
+    path += ` ${tenths(up.y * width)} ${tenths(-up.x * width)}z`;
+  }
+  return path;
 }
