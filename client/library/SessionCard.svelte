@@ -1,7 +1,7 @@
 <script lang="ts">
   import SureButton from '../parts/SureButton.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import { language } from '../i18n/language.svelte.ts';
+  import { dateWords } from '../words/dates.ts';
   import QuadrantChip from '../parts/QuadrantChip.svelte';
   import Icon from '../parts/Icon.svelte';
   import ShareButton from './ShareButton.svelte';
@@ -18,9 +18,7 @@
   const title = $derived(titleOf(card));
   const rules = $derived(card.about?.rules ?? []);
   const times = $derived(card.about?.times ?? []);
-  const saved = $derived(
-    new Intl.DateTimeFormat(language.tag, { dateStyle: 'medium', timeStyle: 'short' }).format(card.savedAt),
-  );
+  const saved = $derived(dateWords(card.savedAt));
   const named = (what: string): string => m.keep_named({ what, game: title });
 </script>
 

@@ -3,7 +3,7 @@
   import { parseLesson } from '../../shared/lessons/check.ts';
   import { LADDER, lessonWith } from '../../shared/lessons/ladder.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { language } from '../i18n/language.svelte.ts';
+  import { dateWords } from '../words/dates.ts';
   import type { JudgedFile } from '../judge/judged-files.svelte.ts';
   import DropZone from '../judge/DropZone.svelte';
   import Icon from '../parts/Icon.svelte';
@@ -36,7 +36,7 @@
   }
 
   function changed({ at }: OwnLesson): string {
-    const when = new Intl.DateTimeFormat(language.tag, { dateStyle: 'medium', timeStyle: 'short' }).format(at);
+    const when = dateWords(at);
     return m.own_lesson_changed({ when });
   }
 

@@ -1,6 +1,8 @@
-/** Formats a time (milliseconds since 1970) in the reader's calendar, language and time zone. */
+/** Formats times in the reader's calendar, language and time zone. Times are milliseconds since 1970. */
 import { language } from '../i18n/language.svelte.ts';
 
-export function dateWords(at: number): string {
-  return new Intl.DateTimeFormat(language.tag, { dateStyle: 'medium', timeStyle: 'short' }).format(at);
-}
+const format = () => new Intl.DateTimeFormat(language.tag, { dateStyle: 'medium', timeStyle: 'short' });
+
+export const dateWords = (at: number): string => format().format(at);
+
+export const dateRangeWords = (from: number, to: number): string => format().formatRange(from, to);
