@@ -13,7 +13,7 @@ import type { Config } from './config.ts';
 import { createApp } from './http/app.ts';
 import { serveUnder } from './http/base-path.ts';
 import { linkKeyIn } from './http/link-signing-key.ts';
-import { createRoutes } from './http/routes.ts';
+import { createRoutes } from './http/fork-and-link-routes.ts';
 import { clusterReadiness } from './cluster-readiness.ts';
 import type { JudgeGame } from '../shared/host/base/judge-game.ts';
 import { clientsBehind } from './system/client-address.ts';

@@ -5,7 +5,7 @@ import type { Store } from '../../shared/host/base/store.ts';
 import { channelTo } from '../system/thread-channel.ts';
 import { repairFile } from './sqlite-repair.ts';
 import { sqliteStore } from './sqlite-store.ts';
-import { chunksOf, type Chunk } from './stream-chunks.ts';
+import { chunksOf, type Chunk } from './thread-chunks.ts';
 import { packed } from './thread-error.ts';
 
 export interface StoreThread extends Omit<Store, 'read'> {

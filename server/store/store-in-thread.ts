@@ -4,7 +4,7 @@ import { createBirpc } from 'birpc';
 import type { Store, Stretch } from '../../shared/host/base/store.ts';
 import { channelTo } from '../system/thread-channel.ts';
 import type { StoreThread } from './sqlite-thread.ts';
-import { stretchOf } from './stream-chunks.ts';
+import { stretchOf } from './thread-chunks.ts';
 import { unpacked } from './thread-error.ts';
 
 /** Rejects if the file cannot be opened. After a repair, `onMended` gets the path of the kept damaged file. */

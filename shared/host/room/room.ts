@@ -17,7 +17,7 @@ import type { Append } from '../base/store.ts';
 import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
 import { actorFor, toThePlayer } from './authorize.ts';
 import { ClassControl } from './class-control.ts';
-import { RoomAdmission } from './room-admission.ts';
+import { RoomAdmission } from './room-admission-requests.ts';
 import type { RoomDeps } from './deps.ts';
 import type { Game, ViewerKey } from './game.ts';
 import { UncommittedRoom, type PendingOwner, type RoomPast } from './uncommitted-room.ts';
