@@ -1,19 +1,27 @@
 /** Retries loading a page's code until it succeeds. The router alone would wait forever and show no error. */
 const AGAIN_MS = 2000;
 
-let wanted = $state(false);
+/** Loads the awaited page as a new document. Null while the user waits for no page. */
+let loadWhole = $state<(() => void) | null>(null);
 let failing = $state(false);
 
 export const latePage = {
   /** True if the user is waiting for a page and loading fails. */
   get missed(): boolean {
-    return wanted && failing;
+    return loadWhole !== null && failing;
   },
-  /** Call with true when a page is requested, and with false when it is shown. */
-  want(on: boolean): void {
-    wanted = on;
+  /** Call it when a page is requested, and with null when that page is shown. */
+  want(load: typeof loadWhole): void {
+    loadWhole = load;
   },
 };
+
+/** True if the server no longer has this script. It has a new version then, and old files will never come. */
+const isOutdated = (): Promise<boolean> =>
+  fetch(import.meta.url, { method: 'HEAD', cache: 'no-store' }).then(
+    ({ status }) => status === 404,
+    () => false,
+  );
 
 export async function comes<Page>(page: () => Promise<Page>): Promise<Page> {
   for (;;) {
@@ -24,6 +32,7 @@ export async function comes<Page>(page: () => Promise<Page>): Promise<Page> {
     } catch {
       failing = true;
       await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
+      if (latePage.missed && (await isOutdated())) loadWhole?.();
     }
   }
 }

@@ -1,7 +1,8 @@
-/** Where the browser is, and the ways to another address. Which page an address shows is decided in pages/. */
+/** The current address, and navigation to others. pages/ decides which page an address shows. */
 import { tick, type Component } from 'svelte';
-import { createRouter, type RouterApi } from 'sv-router';
+import { createRouter, serializeSearch, type HooksContext, type RouterApi } from 'sv-router';
 import type { PageAddress } from '../../shared/wire/page-addresses.ts';
+import { BASE } from './base.ts';
 import { nextTask } from './frame-queue.ts';
 import { latePage } from './late-page.svelte.ts';
 
@@ -17,34 +18,40 @@ let shown: string | null = null;
 
 /** Called once, before anything else here. */
 export function startRouter(pages: Pages, onshown: (pathname: string) => void = () => undefined): void {
-  const beforeLoad = async (): Promise<void> => {
-    latePage.want(true);
+  const beforeLoad = async (to: HooksContext): Promise<void> => {
+    latePage.want(() => loadWhole(to));
     // The first page is made in a task of its own, after the frame around it.
     if (shown === null) await nextTask();
   };
   const afterLoad = async (at: { readonly pathname: string }): Promise<void> => {
-    latePage.want(false);
+    latePage.want(null);
     onshown(at.pathname);
     await focusContent(at);
   };
   router = createRouter({ ...pages, hooks: { beforeLoad, afterLoad } });
 }
 
-/** Who uses a keyboard or a screen reader goes on at the new page, not where the link was. */
+/** Opens the address as a new document. On the first load and after Back, the browser is at that address already. */
+function loadWhole({ pathname, search, hash = '' }: HooksContext): void {
+  if (location.pathname === BASE + pathname) location.reload();
+  else location.assign(`${BASE}${pathname}${serializeSearch(search) ?? ''}${hash}`);
+}
+
+/** Moves the focus to the new page, for users of a keyboard or a screen reader. */
 async function focusContent({ pathname }: { readonly pathname: string }): Promise<void> {
-  // What the server sent of the first page, until its like is here.
+  // Removes the prerendered home page, now that the real page is here.
   document.getElementById('first')?.remove();
   const before = shown;
   shown = pathname;
   if (before === null || before === pathname) return;
   await tick();
-  // A part that the address names has it already.
+  // The element that the fragment names may have the focus already.
   if (document.getElementById(location.hash.slice(1))?.matches(':focus') === true) return;
   document.getElementById('content')?.focus({ preventScroll: true });
 }
 
 export const route = {
-  /** What the address has in the place of `:code`, `:id` and the like. */
+  /** The parameters of the address, such as `:code` and `:id`. */
   get params(): Readonly<Record<string, string | undefined>> {
     return router.route.params;
   },
@@ -53,7 +60,7 @@ export function goHome(): Promise<unknown> {
   return router.navigate('/');
 }
 
-/** Its code comes while the room is opened. What does not come is asked for again on the way there. */
+/** Preloads the room's page while the room is opened. After a failure, the navigation fetches it again. */
 export function readyRoom(): void {
   router.preload('/room/:code').catch(() => undefined);
 }
@@ -66,12 +73,12 @@ export function goToDesk(code: string): Promise<unknown> {
   return router.navigate('/desk/:code', { params: { code } });
 }
 
-/** The same page, which shows something else; where it is scrolled to and what has the focus stay. */
+/** Changes only the query. The scroll position and the focus stay. */
 export function showAtDesk(code: string, search: Readonly<Record<string, string>>, replace: boolean): Promise<unknown> {
   return router.navigate('/desk/:code', { params: { code }, search, replace, scrollToTop: false });
 }
 
-/** The same room, led through its last game or not. */
+/** Turns the debrief of a room's last game on or off. */
 export function showInRoom(code: string, search: { readonly debrief?: string }, replace = false): Promise<unknown> {
   return router.navigate('/room/:code', { params: { code }, search, replace, scrollToTop: false });
 }
@@ -84,7 +91,7 @@ export function goBack(): Promise<unknown> {
   return router.navigate(-1);
 }
 
-/** What stands in the address behind its ?, letter by letter: the router's own reading makes numbers of codes. */
+/** A query parameter as text. The router would turn some codes into numbers. */
 export function searchOf(name: string): string | null {
   void router.route.search;
   return new URLSearchParams(location.search).get(name);

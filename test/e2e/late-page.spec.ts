@@ -1,4 +1,4 @@
-/** The network is away for a moment, just when a page is fetched. */
+/** A page cannot be fetched: the network is away, or the server has a new version. */
 import { expect, test } from '@playwright/test';
 
 test('a page that cannot be fetched says so, and opens once the network is back', async ({ page }) => {
@@ -11,4 +11,18 @@ test('a page that cannot be fetched says so, and opens once the network is back'
   await page.unroute(away);
   await expect(page).toHaveURL(/\/glossary$/);
   await expect(page.getByText(/^This page cannot be loaded now/)).toBeHidden();
+});
+
+test('after an update of the server, a page whose old files are gone is loaded whole', async ({ page }) => {
+  await page.goto('/glossary');
+  await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+  // The files of this version are gone. A new document gets those of the new version.
+  let isOld = true;
+  await page.route('**/*', (route) => {
+    if (route.request().isNavigationRequest()) isOld = false;
+    return isOld ? route.fulfill({ status: 404 }) : route.continue();
+  });
+  await page.locator('header a[href="/"]').click();
+  await expect(page.getByRole('button', { name: 'Open a room' })).toBeVisible();
+  await expect(page).toHaveURL('/');
 });
