@@ -16,8 +16,10 @@ function startWorker(): BirpcReturn<JudgeWorker> {
 /** Judges in a worker. If the worker dies, its open calls fail, and the next call starts a new one. */
 export function judgeInWorker(): JudgeElsewhere {
   let worker: BirpcReturn<JudgeWorker> | null = null;
-  return (content) => {
+  return async (content) => {
     if (worker === null || worker.$closed) worker = startWorker();
-    return worker.judgeFile(content);
+    const judged = await worker.judgeFile(content);
+    if (judged === null) throw new Error('the judge failed');
+    return judged;
   };
 }

@@ -19,7 +19,8 @@ function decodeUtf8(bytes: Uint8Array): string | null {
   }
 }
 
-const FUNCTIONS = { judgeFile };
+/** A failure is answered with null, because older Safari cannot send an Error to the page. */
+const FUNCTIONS = { judgeFile: (content: Blob | string) => judgeFile(content).catch(() => null) };
 export type JudgeWorker = typeof FUNCTIONS;
 
 createBirpc(FUNCTIONS, channelTo(self));
