@@ -41,7 +41,9 @@ describe('the thread', () => {
 
   test('what is no database is refused in words', async () => {
     writeFileSync(file, 'no database, and long enough not to be taken for an empty one'.repeat(20));
-    await expect(storeInThread(file)).rejects.toThrow(/database/);
+    const opening = storeInThread(file);
+    await expect(opening).rejects.toThrow(/database/);
+    await expect(opening).rejects.toMatchObject({ code: 'SQLITE_NOTADB' });
   });
 
   test('after the end whoever still asks is told', async () => {
