@@ -100,5 +100,7 @@ export class FakeLine implements ClientSocket {
 
 /** Promises that wait for nothing else have had their turn. */
 export async function settled(): Promise<void> {
-  for (let i = 0; i < 10; i += 1) await Promise.resolve();
+  // From within a microtask, Node's next tick comes after all microtasks, however long their chain. No timer runs.
+  await Promise.resolve();
+  await new Promise((resolve) => process.nextTick(resolve));
 }
