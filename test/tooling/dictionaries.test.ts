@@ -12,8 +12,8 @@ test('every sentence comes with a part that says it', () => {
   expect(Object.keys(EN).filter((key) => !found.has(key))).toEqual([]);
 });
 
-test('the first part has what it says itself, what its imports say, and the families that they reach by an id', () => {
-  const home = parts.get('main');
+test('the home page has what it says itself, what its imports say, and the families that they reach by an id', () => {
+  const home = parts.get('HomePage');
   expect(home).toEqual(expect.arrayContaining(['home_heading', 'footer', 'refusal_unknown_room']));
   expect(home).not.toContain('replay_opening');
 });
