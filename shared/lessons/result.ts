@@ -25,13 +25,14 @@ export interface Result {
   readonly acted?: boolean;
 }
 
+/** Fills every field. A field is optional only because older results lack it. */
 export function resultOf(
   { goals, decisions = [] }: Pick<Lesson, 'goals' | 'decisions'>,
   role: Role,
   verdict: Verdict,
   record: SessionRecord,
   answers: Result['answers'],
-): Omit<Result, 'ended'> {
+): Required<Omit<Result, 'ended'>> {
   const { events } = record;
   const times = new Map(events.map(({ seq, at }) => [seq, at]));
   const lasted = events.at(-1)?.at ?? 0;

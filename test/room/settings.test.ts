@@ -49,7 +49,12 @@ test('a player is given every field of PlayerHeader, the optional ones included'
 const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = { 1: 12 };
 
 test('a new setting comes with a new WIRE_VERSION, because an older server refuses it', () => {
-  expect(names).toHaveLength(SETTINGS_BY_VERSION[WIRE_VERSION] ?? 0);
+  const advice = `Raise WIRE_VERSION, and add the new version to SETTINGS_BY_VERSION with ${names.length}.`;
+  expect(SETTINGS_BY_VERSION[WIRE_VERSION], advice).toBe(names.length);
+});
+
+test('the handshake in docs/protocol.md has the current WIRE_VERSION', () => {
+  expect(/auth: \{"version": (\d+)\}/.exec(textOf('docs/protocol.md'))?.[1]).toBe(String(WIRE_VERSION));
 });
 
 describe('what players are told of a room', () => {
