@@ -59,6 +59,8 @@ export const chunkGroups = (): Rolldown.CodeSplittingGroup[] => [
   group('table', GAME),
   group('records', REPLAY, ['pages/VerdictPage', 'dashboard/rooms/RoomsBoard']),
   group('diagram', REPLAY, ['diagram/Diagram']),
+  // The dashboard and the wall share many small modules.
+  group('class', ['pages/InDashboard', 'dashboard/plan/PlanRail', 'dashboard/now/NowBoard'], ['pages/WallPage']),
   group('VerdictSheet', ['judge/VerdictSheet']),
   group('ReplayPage', ['pages/ReplayPage']),
   group('ReplayDesk', ['replay/ReplayDesk']),
