@@ -27,7 +27,7 @@ export async function storeInThread(
 
   function end(reason: Error): void {
     whyGone = reason;
-    thread.$rejectPendingCalls(({ reject }) => reject(reason));
+    void thread.$rejectPendingCalls(({ reject }) => reject(reason));
   }
   worker.on('error', end);
   worker.on('exit', () => end(new Error('the thread of the store is gone')));

@@ -11,8 +11,8 @@ import type { Classroom, ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 
 export class ClassNames {
-  /** The names in memory. A name is added as soon as its owner's arrival is decided, before it is stored. */
-  readonly given: Map<Student | Person, string>;
+  /** By student, or by person of an assignment. A name is added as soon as its owner's arrival is decided, before it is stored. */
+  readonly given: Map<Student, string>;
   readonly #classroom: Classroom;
   readonly #deps: ClassDeps;
   #roster: readonly RosterEntry[];
@@ -29,7 +29,7 @@ export class ClassNames {
   }
 
   /** Null if the name was deleted. */
-  of(who: Student | Person): string | null {
+  of(who: Student): string | null {
     return this.given.get(who) ?? null;
   }
 
@@ -61,7 +61,7 @@ export class ClassNames {
   }
 
   /** Deletes the name from memory at once. A failure of the store is logged. */
-  forget(who: Student | Person): void {
+  forget(who: Student): void {
     const { store, log } = this.#deps;
     const { code } = this.#classroom;
     this.given.delete(who);
