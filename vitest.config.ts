@@ -30,6 +30,8 @@ export default defineConfig({
           environment: 'node',
           include: ['test/**/*.test.ts'],
           exclude: [...APART, 'test/client/**', 'test/e2e/**'],
+          // They come last. They only compute, so no core is idle while the last browser tests wait.
+          sequence: { groupOrder: 3 },
           // What is pure has no state that one file could leave to the next: modules are loaded once.
           isolate: false,
         },
@@ -40,7 +42,7 @@ export default defineConfig({
           name: 'server',
           environment: 'node',
           include: APART,
-          // They come last: they wait much, and the linter runs meanwhile.
+          // They wait much, so they run while the browser tests use the cores.
           sequence: { groupOrder: 2 },
           maxWorkers: 3,
           isolate: false,

@@ -19,7 +19,7 @@ compileMessages();
 const failedSteps = [
   // Both kinds of tests start the built server.
   ...(await runAll([BUILD, FORMAT], 2)),
-  // Two lanes for two cores. Both kinds of tests begin at once. The rest runs while the server's tests wait.
+  // Two lanes for two cores. Both kinds of tests begin at once. The rest follows as a lane gets free.
   ...(await runAll([BROWSER_TESTS, UNIT_TESTS, ...lint(), SVELTE_CHECK, KNIP, ...TSC], 2)),
 ];
 console.log(failedSteps.length === 0 ? '\nAll is well.' : `\nFailed: ${failedSteps.join(', ')}`);
