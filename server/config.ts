@@ -40,12 +40,12 @@ export function configFrom(env: NodeJS.ProcessEnv, root: string): Config {
   if (!metrics) throw new Error(`METRICS must be one of ${METRICS.join(', ')}, not "${env['METRICS']}".`);
   const data = env['DATA'] ?? path.join(root, 'data');
   if (data.trim() === '') {
-    throw new Error('DATA is empty. Name a folder, or leave it out.');
+    throw new Error('DATA is empty. Set it to a folder, or unset it to use the default.');
   }
   const database = env['DATABASE_URL'] || null;
   // The error message omits the URL, because it may contain a password.
   if (database !== null && !(/^postgres(ql)?:/.test(database) && URL.canParse(database))) {
-    throw new Error('DATABASE_URL must be an address such as postgresql://user:password@host:5432/name.');
+    throw new Error('DATABASE_URL must be a URL such as postgresql://user:password@host:5432/name.');
   }
   return {
     port,

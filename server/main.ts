@@ -36,8 +36,10 @@ async function openStore({ data, database, limits }: Config, log: Logger): Promi
 }
 
 function whereGamesAre({ data, database }: Config): string {
-  if (database !== null) return `The games are kept in ${nameOf(database)}`;
-  return data === ':memory:' ? 'No game is kept.' : `The games are kept in ${path.resolve(data)}`;
+  if (database !== null) return `Games are stored in ${nameOf(database)}`;
+  return data === ':memory:'
+    ? 'Games are held in memory only and will be lost when the server stops.'
+    : `Games are stored in ${path.resolve(data)}`;
 }
 
 const config = readConfig();
@@ -56,15 +58,13 @@ const { http, close } = createApplication({
 http.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EADDRINUSE') {
     fail(
-      `Port ${port} is taken, perhaps by another Three Armies. Stop that one, or choose a port: --port ${port + 1}, or PORT=${port + 1} npm start`,
+      `Port ${port} is already in use, possibly by another Three Armies server. Stop that process, or choose another port: --port ${port + 1}, or PORT=${port + 1} npm start`,
     );
   }
   if (error.code === 'EACCES') {
-    fail(
-      `Port ${port} needs more rights than this user has. Choose one above 1023: --port 3000, or PORT=3000 npm start`,
-    );
+    fail(`Permission denied for port ${port}. Choose a port above 1023: --port 3000, or PORT=3000 npm start`);
   }
-  fail(`The server could not listen on ${host ?? 'any address'}, port ${port}: ${error.message}`);
+  fail(`Cannot listen on ${host ?? 'all interfaces'}, port ${port}: ${error.message}\nCheck HOST and PORT.`);
 });
 
 http.listen(port, host, () => {
@@ -73,7 +73,7 @@ http.listen(port, host, () => {
   const everywhere = listensEverywhere(host);
   console.log(`Three Armies is ready: http://${everywhere ? 'localhost' : host}:${real}${base}`);
   if (everywhere) {
-    for (const lan of lanAddresses(host)) console.log(`In this network, for students:  http://${lan}:${real}${base}`);
+    for (const lan of lanAddresses(host)) console.log(`Students on this network can use: http://${lan}:${real}${base}`);
   }
   console.log(whereGamesAre(config));
 });

@@ -51,6 +51,6 @@ test.each([
 });
 
 test('an empty DATA is refused: nobody means the folder in which they stand', () => {
-  expect(() => configFrom({ DATA: ' ' }, '/')).toThrow(/^DATA is empty\. Name a folder, /);
+  expect(() => configFrom({ DATA: ' ' }, '/')).toThrow(/^DATA is empty\. Set it to a folder, /);
   expect(configFrom({}, '/root').data).toBe(path.join('/root', 'data'));
 });
