@@ -1,16 +1,17 @@
-# docker compose -f compose.many.yaml up -d: PostgreSQL, three servers and nginx, behind one address. See docs/many-servers.md.
+# Runs three servers behind nginx, sharing one PostgreSQL database. See docs/many-servers.md.
+# Usage: docker compose -f compose.many.yaml up -d
 x-server: &server
   build: .
   environment:
     DATABASE_URL: postgresql://postgres@postgres/postgres
-    # nginx says for whom it asks.
+    # Trust one proxy hop (nginx) to set X-Forwarded-For.
     TRUST_PROXY: '1'
   depends_on: { postgres: { condition: service_healthy } }
   restart: unless-stopped
 services:
   postgres:
     image: postgres:17
-    # Nobody outside of this network reaches it.
+    # No password is set, because the database is only reachable on the Compose network.
     environment: { POSTGRES_HOST_AUTH_METHOD: trust }
     volumes: ['postgres:/var/lib/postgresql/data']
     healthcheck: { test: pg_isready --username=postgres, interval: 2s }
@@ -28,7 +29,7 @@ volumes:
   postgres:
 configs:
   nginx:
-    # As in docs/many-servers.md. Here a dollar sign is written twice.
+    # The configuration from docs/many-servers.md, with each dollar sign doubled to escape it.
     content: |
       upstream three_armies {
           hash $$arg_home consistent;

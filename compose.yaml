@@ -1,4 +1,5 @@
-# docker compose up -d
+# Runs a single server and stores its games in a volume. See docs/deployment.md.
+# Usage: docker compose up -d
 services:
   three-armies:
     build: .

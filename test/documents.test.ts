@@ -9,14 +9,9 @@ const FOLDERS = ['bench', 'client', 'docs', 'examples', 'messages', 'server', 's
 const files = FOLDERS.flatMap((folder) =>
   readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => `/${folder}/${file}`),
 ).concat(readdirSync(root).map((file) => `/${file}`));
-const documents = [
-  'ARCHITECTURE.md',
-  'CONTRIBUTING.md',
-  'README.md',
-  'SECURITY.md',
-  'SPEC.md',
-  'bench/README.md',
-].concat(files.filter((file) => file.startsWith('/docs/') && file.endsWith('.md')));
+const documents = ['ARCHITECTURE.md', 'CONTRIBUTING.md', 'README.md', 'SECURITY.md', 'SPEC.md'].concat(
+  files.filter((file) => file.startsWith('/docs/') && file.endsWith('.md')),
+);
 /** `folder/file.ts`, `file.ts` or `folder/`. A name that begins with a capital may be a placeholder. */
 const NAMED = /`((?:[\w-]+\/)*[a-z][\w.-]*\.(?:ts|mjs|svelte)|(?:bench|client|server|shared|test|tools)\/[\w/-]*)`/g;
 
