@@ -6,6 +6,7 @@ import { SHORT_RUN } from './tools/command.ts';
 
 /** Tests that need modules and globals of their own: they start servers and programs. */
 const APART = [
+  'test/compat/**/*.test.ts',
   'test/host/**/*.test.ts',
   'test/server/**/*.test.ts',
   'test/tooling/**/*.test.ts',

@@ -25,6 +25,7 @@ export interface LiveOptions {
   readonly limits?: Partial<Limits>;
   readonly origins?: readonly string[];
   readonly ids?: ApplicationOptions['ids'];
+  readonly judge?: ApplicationOptions['judge'];
   readonly log?: Logger;
   readonly classPassword?: string;
   readonly base?: string;
@@ -72,7 +73,7 @@ export async function startServer(options: LiveOptions = {}): Promise<LiveServer
       trustsProxy: trustedProxies(trustProxy),
     },
     store,
-    judge,
+    judge: options.judge ?? judge,
     shared,
     wireVersion: options.wireVersion ?? WIRE_VERSION,
     log,
