@@ -62,7 +62,7 @@ describe('the debrief', () => {
   test('says which goals were reached, tells the end of the story, and leads on', async () => {
     await over();
     const card = screen.getByRole('region', { name: 'All goals are reached' });
-    expect(card.textContent).toContain('Two of three generals were enough each time.');
+    expect(card.textContent).toContain('In each phase, two of the three generals were enough.');
     expect(
       within(card)
         .getByRole('link', { name: 'First get promises from a majority, then send accept letters' })
@@ -78,7 +78,7 @@ describe('the debrief', () => {
   test('tells the end of its plan only where the game went so', async () => {
     await over({ lesson: { id: 'crossing', own: null, played: 'crossing', saboteurs: [] } });
     expect(screen.queryByText('The whole story')).toBeNull();
-    expect(document.body.textContent).not.toContain('Officer 1 compared the numbers');
+    expect(document.body.textContent).not.toContain('took 07:00 because its number was higher');
     expect(screen.getByText(/^06:00 was chosen after \d+ seconds: generals 1 and 2 accepted it\.$/)).toBeTruthy();
   });
 

@@ -27,7 +27,7 @@ test('a red army alone keeps everyone undecided for a minute, and reads its scor
   await expect(score).toContainText('Your best so far.');
   await expect(score).toContainText('Why it worked:');
   expect(Number(/\d+/.exec(await score.getByRole('heading').innerText())?.[0])).toBe(captured);
-  await expect(debrief).toContainText('Without letters nobody can agree');
+  await expect(debrief).toContainText('If no letters get through, nobody can agree');
   await look(page, 'red-alone', 'debrief');
 });
 

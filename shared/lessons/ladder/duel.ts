@@ -6,29 +6,29 @@ export const duel: Lesson = {
   id: 'duel',
   title: text('The duel', '决斗'),
   idea: text(
-    'Nobody breaks a rule, and still no time is chosen. Paxos promises safety, not progress.',
+    'Even when everyone follows the rules, a time may never be chosen. Paxos guarantees safety, but not progress.',
     '谁都没有违反规则，却什么也没选定：Paxos 保证安全性（safety），不保证活性（liveness）。',
   ),
   minutes: 4,
   before: [
     text(
-      'Two honest officers are in a hurry. If no answer comes, they try a higher number.',
+      'Two honest officers are in a hurry. If nobody answers, they try a higher number.',
       '两个诚实的参谋都很着急。等不到回音，就换更大的编号。',
     ),
-    text('Today, letters with a time are slow.', '今天，带着时间的信都走得很慢。'),
+    text('Today, accept letters travel slowly.', '今天，带着时间的信都走得很慢。'),
     text('Will they agree before dawn?', '天亮之前，他们能达成共识吗？'),
   ],
   after: [
     text(
-      'Every general did their duty, and every officer followed the rules. But each accept letter came too late: its general had promised a higher number by then. This is called a livelock.',
+      'Every general did their duty, and every officer followed the rules. But by the time each accept letter arrived, the general had already promised a higher number. This is called livelock.',
       '每个将军都尽了义务，每个参谋都守了规则。可每封 commit 信送到时，收信的将军都已经承诺了更大的编号。这叫活锁（livelock）。',
     ),
     text(
-      'Letters can take any amount of time. So an officer cannot tell whether a general is slow or gone. Then no protocol can be always safe and also always finish. Paxos is always safe. It finishes when one officer is left alone long enough and their letters arrive.',
+      'A letter can take any amount of time, so an officer can’t tell a slow general from one who is gone. Under those conditions, no protocol can guarantee both to stay safe and to finish. Paxos always stays safe. It finishes once a single officer is left to propose for long enough and the letters get through.',
       '信可能要走任意长的时间，参谋就分不清对方是慢还是不在了。这时，没有哪个协议能既始终安全，又保证一定完成。Paxos 始终安全。如果有足够长的时间只剩一个参谋在提议，信又送得到，它就能完成。',
     ),
     text(
-      'That is why real systems choose a leader, or wait for a random time before they try again.',
+      'That’s why real systems elect a leader, or wait a random time before retrying.',
       '所以真实的系统会选出一个 leader，或者在重试之前随机等一段时间。',
     ),
   ],
@@ -54,21 +54,21 @@ export const duel: Lesson = {
     {
       cites: 'agreement',
       text: text(
-        'If no time is chosen, agreement is not broken. Being stuck is not a mistake.',
+        'If no time is chosen, agreement still holds. Being stuck isn’t a mistake.',
         '没有选定时间，不等于破坏一致性。卡住了，但没有错。',
       ),
     },
     {
       cites: 'D3',
       text: text(
-        'A retry takes a higher number. That is right, and it also keeps the duel going.',
+        'Each retry uses a higher number. That’s correct, but it’s also what keeps the duel going.',
         '重试要用更大的编号。这是对的，决斗也正是因此停不下来。',
       ),
     },
     {
       cites: 'duty',
       text: text(
-        'A general who has promised a higher number refuses older letters. That is their duty, even if nothing is chosen.',
+        'A general who has promised a higher number must reject older letters, even if it means that nothing is chosen.',
         '承诺了更大的编号之后，将军就不接受旧的 commit。这是他的义务，哪怕因此什么也没选定。',
       ),
     },

@@ -20,25 +20,25 @@ export const fiveArmies: Lesson = {
   id: 'five-armies',
   title: text('Five armies', '五支蓝军'),
   idea: text(
-    'The officer uses the reported time with the highest number, not the one that most generals report.',
+    'The officer uses the reported time with the highest number, not the time that is reported most often.',
     '沿用哪个进攻时间，看谁的编号最大，不看人数。',
   ),
   minutes: 6,
   before: [
-    text('Now there are five armies. Three generals are a majority.', '现在有五支蓝军，三个将军才是多数派。'),
+    text('With five armies, a majority is three generals.', '现在有五支蓝军，三个将军才是多数派。'),
     text(
-      'Officer 1 proposed 06:00, then officer 5 proposed 10:00. Both are silent now.',
+      'Officer 1 proposed 06:00, then officer 5 proposed 10:00. Both have gone silent.',
       '参谋1提议过 06:00，接着参谋5提议过 10:00。现在两人都没了音讯。',
     ),
-    text('Officer 2 continues. Which time is right?', '参谋2接着提议。哪个时间才对？'),
+    text('Officer 2 takes over. Which time is right?', '参谋2接着提议。哪个时间才对？'),
   ],
   after: [
     text(
-      'Two generals reported 06:00 under number 1. One general reported 10:00 under number 2. Still 10:00 was right, because its number is higher.',
+      'Two generals reported 06:00 under number 1, and only one reported 10:00 under number 2. Even so, 10:00 was right, because its number is higher.',
       '两个将军带回编号 1 的 06:00，一个将军带回编号 2 的 10:00。二比一，但对的还是 10:00，因为编号更大。',
     ),
     text(
-      'A majority had promised number 2 and had accepted nothing before. So 06:00 could no longer be chosen under number 1. But 10:00 might already be chosen.',
+      'A majority had promised number 2 without having accepted anything, so 06:00 could no longer be chosen under number 1. But 10:00 might already have been chosen.',
       '编号 2 commit 之前，已有多数将军承诺了它，而且什么也没接受过。所以 06:00 不可能再在编号 1 下选定。10:00 却可能已经选定了。',
     ),
   ],
@@ -83,21 +83,21 @@ export const fiveArmies: Lesson = {
     {
       cites: 'O4',
       text: text(
-        'Compare the numbers of the reports. Do not count how many generals report a time.',
+        'Compare the numbers in the reports. It doesn’t matter how many generals report each time.',
         '沿用哪个进攻时间，看编号大小，从来不数人头。',
       ),
     },
     {
       cites: 'quorum',
       text: text(
-        'Of five generals, three are a majority. Two silent generals stop nobody.',
-        '五个将军，三个就是多数派；少两个，照样能行。',
+        'With five generals, three make a majority, so the rest can carry on if two go silent.',
+        '五个将军，三个就是多数派；少两个也不影响。',
       ),
     },
     {
       cites: 'chosen',
       text: text(
-        'Two of five generals have accepted. That is not consensus yet, but it can become consensus.',
+        'Two acceptances out of five aren’t consensus yet, but they could still lead to it.',
         '五个里有两个接受，还不是共识，但可能成为共识。',
       ),
     },

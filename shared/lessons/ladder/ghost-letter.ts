@@ -19,29 +19,32 @@ export const ghostLetter: Lesson = {
   id: 'ghost-letter',
   title: text('The ghost letter', '迟到的旧信'),
   idea: text(
-    'Count a letter only for the number that it carries, however late it comes.',
+    'However late a letter arrives, it counts only towards the number it carries.',
     '一封信只能算在它所带的编号上，不管它多晚才到。',
   ),
   minutes: 5,
   before: [
     text(
-      'Officer 1 sends number 1. General 2 says ok, but the messenger is late.',
+      'Officer 1 sends number 1. General 2 says “ok”, but the messenger is delayed.',
       '参谋1送出编号 1。将军2回了 ok，通信兵却迟迟不到。',
     ),
-    text('Officer 1 tries again, with number 3. Now the old ok arrives.', '参谋1改用编号 3 重试。这时，旧的 ok 到了。'),
+    text(
+      'Officer 1 tries again with number 3. Then the old “ok” arrives.',
+      '参谋1改用编号 3 重试。这时，旧的 ok 到了。',
+    ),
     text('Does it count?', '它算数吗？'),
   ],
   after: [
     text(
-      "General 2's ok was for number 1. Only general 1 had said ok to number 3, and one is no majority. Meanwhile 07:00 had been chosen with number 2. Accept letters with number 3 and 06:00 could have broken agreement.",
+      'General 2’s “ok” was for number 1. Only general 1 had promised number 3, and one general isn’t a majority. Meanwhile, 07:00 had been chosen under number 2, so sending accept letters for 06:00 under number 3 could have broken agreement.',
       '将军2的 ok 是给编号 1 的。给编号 3 的只有将军1一个，不是多数派。而这期间，07:00 已经在编号 2 下选定。这时用编号 3 commit 06:00，就可能破坏一致性。',
     ),
     text(
-      'In the story, “ok” is short for “ok to number 1”. An ok without a number would be dangerous. So every letter here carries its number.',
+      'In the story, “ok” is short for “ok to number 1”. A bare “ok” would be dangerous, which is why every letter here carries its number.',
       '故事里的“ok”，意思是“对编号 1 ok”。如果真的只写 ok，就很危险。所以这里的每封信都带着编号。',
     ),
     text(
-      'If officer 1 tries again with a higher number, the generals report 07:00.',
+      'If officer 1 tries again with a higher number, the generals will report 07:00.',
       '用更大的编号再试一次，将军们就会把 07:00 带回来。',
     ),
   ],
@@ -79,12 +82,15 @@ export const ghostLetter: Lesson = {
   cards: [
     {
       cites: 'O2',
-      text: text('Promises of two rounds do not add up to a majority.', '两轮的承诺不能加在一起凑成多数派。'),
+      text: text(
+        'Promises from two different rounds don’t add up to a majority.',
+        '两轮的承诺不能加在一起凑成多数派。',
+      ),
     },
     {
       cites: 'duty',
       text: text(
-        'A promise binds the general from the moment of sealing, however late it arrives. By then the general may have promised a higher number.',
+        'A promise binds the general from the moment it’s sealed, however late it arrives. By then, they may have promised a higher number.',
         '承诺从盖印的那一刻起就有约束力，不管多晚送到。等它送到，将军可能早已承诺了更大的编号。',
       ),
     },

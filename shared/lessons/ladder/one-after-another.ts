@@ -46,31 +46,28 @@ const TOLD = delivered('promise', 2, 'P2', 2);
 export const oneAfterAnother: Lesson = {
   ...LESSON_DEFAULTS,
   id: 'one-after-another',
-  title: text('One officer after the other', '两个参谋先后提议'),
+  title: text('One officer after another', '两个参谋先后提议'),
   idea: text(
-    'An officer who comes later takes over the time that the promises report.',
+    'An officer who comes later adopts the time that the promises report.',
     '后来的参谋，沿用承诺带回来的进攻时间。',
   ),
   minutes: 5,
   before: [
-    text('First officer 1 proposes 06:00.', '先由参谋1提议 06:00。'),
-    text(
-      'Then officer 2 begins, with number 2. Officer 2 would like 07:00.',
-      '然后参谋2用（编号 2）开始提议，他想要 07:00。',
-    ),
-    text('What will the generals answer?', '将军们会怎样回信？'),
+    text('Officer 1 goes first, proposing 06:00.', '先由参谋1提议 06:00。'),
+    text('Then officer 2, who wants 07:00, starts with number 2.', '然后参谋2用（编号 2）开始提议，他想要 07:00。'),
+    text('How will the generals answer?', '将军们会怎样回信？'),
   ],
   after: [
     text(
-      "The answers to number 2 were more than ok. They also brought back (number 1, time 1). So officer 2 proposed no new time and took officer 1's time.",
+      'The replies to number 2 said more than “ok”: they also reported 06:00 under number 1. So officer 2 adopted officer 1’s time instead of proposing a new one.',
       '对（编号 2）的回信不只是 ok，还带回了（编号 1，进攻时间 1）。参谋2因此不再提出新的进攻时间，接受参谋1提出的时间。',
     ),
     text(
-      'An ordinary protocol returns only success or failure. In Basic Paxos a general also reports what happened before. A refusal does this, too: it names the number that the general has promised.',
+      'In most protocols, a reply says only whether the request succeeded or failed. In Basic Paxos, a general also reports what has already happened. Even a rejection does this: it gives the number that the general has promised.',
       '常规的通信协议，写操作只返回成功或失败。Basic Paxos 的将军还会把之前已经发生的状态带回给参谋。拒绝时也一样：会带回将军承诺过的编号。',
     ),
     text(
-      'Two generals reported the same number and the same time. That proves consensus. So officer 2 knew it without sending an accept letter.',
+      'Two generals reported the same time under the same number, which proves that it was chosen. Officer 2 knew this without sending a single accept letter.',
       '两个将军带回了同样的编号和同样的进攻时间，这就证明已经达成共识。参谋2不用自己 commit，就已经知道。',
     ),
   ],
@@ -122,21 +119,21 @@ export const oneAfterAnother: Lesson = {
     {
       cites: 'G4',
       text: text(
-        'A general who has accepted a time reports it in every later promise.',
+        'Once a general has accepted a time, they report it in every later promise.',
         '将军接受过进攻时间，以后的每次承诺都必须带上它。',
       ),
     },
     {
       cites: 'O3',
       text: text(
-        'If a majority of promises all report one time, the officer proposes that time, not their own.',
+        'If promises from a majority all report the same time, the officer proposes that time instead of their own.',
         '多数将军的承诺都带回同一个进攻时间时，参谋必须 commit 它，而不是自己想要的。',
       ),
     },
     {
       cites: 'knows',
       text: text(
-        'If a majority of the generals reports the same number and time, that is proof. Reports in promises count, too.',
+        'When a majority of the generals report the same time under the same number, that proves it was chosen. Reports in promises count too.',
         '多数将军报出同样的编号和进攻时间，就是证明。写在承诺里的也算。',
       ),
     },

@@ -8,28 +8,28 @@ export const oneGeneral: Lesson = {
   id: 'one-general',
   title: text('One general', '一个将军'),
   idea: text(
-    'With ok, a general promises to refuse every smaller number.',
+    'A general’s “ok” is a promise to reject every lower number.',
     '将军回了 ok，就是承诺：从此拒绝更小的编号。',
   ),
   minutes: 3,
   before: [
-    text('Now there are three armies. Two that attack at the same time win.', '现在有三支蓝军，两支同时进攻就能赢。'),
+    text('Now there are three armies. They win if two attack together.', '现在有三支蓝军，两支同时进攻就能赢。'),
     text(
-      'In each army an officer proposes, and a general decides. You are general 2.',
+      'In each army, an officer proposes and a general decides. You are general 2.',
       '每支军队有一个参谋提议，一个将军批准。你是将军2。',
     ),
     text(
-      'Officers send numbers. Your ok is a promise: you refuse smaller numbers from then on.',
+      'Officers send you numbers. Answering “ok” is a promise to reject lower numbers.',
       '参谋送来编号。你回 ok 就是承诺：从此拒绝更小的编号。',
     ),
   ],
   after: [
     text(
-      'You promised number 1, and then number 2. So the letter with number 1 and 06:00 came too late.',
+      'You promised number 1 and then number 2, so the letter proposing 06:00 under number 1 came too late.',
       '你承诺了编号 1，又承诺了编号 2。所以带着编号 1 和 06:00 的那封信来晚了。',
     ),
     text(
-      'Officer 2 had asked for a promise before sending 07:00. Your promise kept the way free for it.',
+      'Officer 2 asked for your promise before sending 07:00. That promise kept the older proposal out of the way.',
       '参谋2先请你承诺，再送出 07:00。正是你的承诺，为它挡住了旧的提议。',
     ),
   ],
@@ -50,21 +50,21 @@ export const oneGeneral: Lesson = {
     {
       cites: 'duty',
       text: text(
-        'An ok is a promise. It forbids smaller numbers, not higher ones.',
+        'An “ok” is a promise. It rules out lower numbers, but not higher ones.',
         'ok 是承诺：它拒绝更小的编号，不拒绝更大的。',
       ),
     },
     {
       cites: 'G2',
       text: text(
-        'First write the number down, then promise it. You forget what is not written down.',
+        'Write the number down before you promise it. Anything you don’t write down, you forget.',
         '先把编号记在记录本上，再承诺。没有记下来的，就会忘掉。',
       ),
     },
     {
       cites: 'G3',
       text: text(
-        'A general who has promised 2 accepts nothing new under 1.',
+        'A general who has promised number 2 accepts nothing new under number 1.',
         '承诺了编号 2，就不再接受编号 1 的新提议。',
       ),
     },

@@ -6,28 +6,28 @@ export const oneOfficer: Lesson = {
   id: 'one-officer',
   title: text('One officer', '一个参谋'),
   idea: text(
-    'An officer proposes a time in two phases. Each phase needs only a majority of the generals.',
+    'An officer proposes a time in two phases, and each phase needs only a majority of the generals.',
     '提议进攻时间要分两个阶段，每个阶段只要多数将军答应就够了。',
   ),
   minutes: 4,
   before: [
-    text('Officer 1 would like to attack at 06:00. The generals decide.', '参谋1想在 06:00 进攻。要将军们批准才行。'),
+    text('Officer 1 wants to attack at 06:00, but the generals decide.', '参谋1想在 06:00 进攻。要将军们批准才行。'),
     text(
-      'First the officer sends a number, and asks for promises. This is prepare.',
+      'First comes “prepare”: the officer sends a number and asks for promises.',
       '参谋先送出编号，请将军们承诺。这叫 prepare。',
     ),
     text(
-      'With two promises, the officer sends the time. This is accept.',
+      'Then comes “accept”: with two promises, the officer sends the time.',
       '拿到两个承诺，参谋再送出时间。这叫 commit。',
     ),
   ],
   after: [
     text(
-      'Prepare did two things. It asked the generals what they had accepted before: nothing, this time. And it made them refuse smaller numbers from then on. Then the accept letter asked them to accept a time.',
+      'The prepare letter did two jobs. It asked the generals what they had already accepted (nothing, this time), and it got them to promise to reject lower numbers. Only then did the accept letter ask them to accept a time.',
       'prepare 做了两件事：问清将军以前接受过什么（这次什么也没有）；让将军从此拒绝更小的编号。commit 才让将军接受进攻时间。',
     ),
     text(
-      'Two of three generals were enough each time. If the third is slow or their letter is caught, nothing is lost.',
+      'In each phase, two of the three generals were enough. It doesn’t matter if the third is slow or their messenger is captured.',
       '每个阶段，三个将军里有两个就够了。第三个慢一点，或者信被截获，都不要紧。',
     ),
   ],
@@ -45,21 +45,21 @@ export const oneOfficer: Lesson = {
     {
       cites: 'O1',
       text: text(
-        'Send accept letters only after a majority of the generals has promised this very number.',
+        'Send accept letters only after a majority of the generals have promised that same number.',
         '多数将军承诺了这个编号之后，才能 commit。',
       ),
     },
     {
       cites: 'G2',
       text: text(
-        'A general first writes the number down, and then promises it. What is not written down is forgotten.',
+        'A general writes the number down before promising it. Anything that isn’t written down is forgotten.',
         '将军先把编号记在记录本上，再承诺。没有记下来的，就会忘掉。',
       ),
     },
     {
       cites: 'chosen',
       text: text(
-        'Consensus is reached when a majority of the generals has accepted the same number and time. Nobody needs to know it yet.',
+        'Consensus is reached the moment a majority of the generals have accepted the same time under the same number, even if nobody knows it yet.',
         '多数将军接受了同一个编号和进攻时间，那一刻就达成了共识，哪怕还没有人知道。',
       ),
     },

@@ -17,32 +17,32 @@ export const sleepingOfficer: Lesson = {
   id: 'sleeping-officer',
   title: text('The sleeping officer', '睡着的参谋'),
   idea: text(
-    'An officer who was away can continue by the rules and do no harm.',
+    'An officer who has been away does no harm by carrying on, as long as they follow the rules.',
     '参谋醒来晚了，只要按规则继续，就不会造成任何危害。',
   ),
   minutes: 5,
   before: [
     text(
-      'Officer 1 has a majority of promises for number 1, and falls asleep.',
+      'Officer 1 gets promises for number 1 from a majority, then falls asleep.',
       '参谋1拿到编号 1 的多数派承诺，却睡着了。',
     ),
     text(
-      'Much later officer 1 wakes up, and sends the time as if nothing had happened.',
+      'Much later, officer 1 wakes up and sends the time as if nothing had happened.',
       '很久以后他醒来，像什么也没发生一样送出时间。',
     ),
-    text('Can this do harm?', '这会造成危害吗？'),
+    text('Can that do harm?', '这会造成危害吗？'),
   ],
   after: [
     text(
-      'While officer 1 slept, 07:00 was chosen with number 2. The late letter broke no rule and did no harm. Generals 2 and 3 had promised number 2 and refused it.',
+      'While officer 1 slept, 07:00 was chosen under number 2. The late accept letter broke no rule and did no harm: generals 2 and 3 had promised number 2, so they rejected it.',
       '他睡着的时候，参谋2的 07:00 已经选定。迟到的 commit 没有违反规则，也没有造成危害。将军2和将军3已经承诺了（编号 2），拒绝了它。',
     ),
     text(
-      'General 1 had not heard of number 2 and accepted 06:00. Even that changes nothing, because no second general accepts number 1.',
-      '将军1没听说过（编号 2），就接受了 06:00。这也不要紧：编号 1 再也找不到第二个将军。',
+      'General 1 hadn’t heard of number 2 and accepted 06:00. Even that changes nothing, because no other general will accept it under number 1.',
+      '将军1没听说过（编号 2），就接受了 06:00。这也不要紧：不会再有第二个将军接受编号 1。',
     ),
     text(
-      'Nobody needs a clock for this. Paxos is safe, however slow anybody is.',
+      'None of this needs a clock. Paxos is safe no matter how slow anyone is.',
       '这里不需要时钟。不管谁有多慢，Paxos 都是安全的。',
     ),
   ],
@@ -81,14 +81,14 @@ export const sleepingOfficer: Lesson = {
     {
       cites: 'G3',
       text: text(
-        'The promise protects: the general accepts nothing new under a smaller number.',
+        'The promise is the safeguard: the general accepts nothing new under a lower number.',
         '承诺起了保护作用：将军不再以更小的编号接受新的时间。',
       ),
     },
     {
       cites: 'quorum',
       text: text(
-        'A time under number 1 needs a majority. Once two of three generals have promised 2, no majority is left.',
+        'A proposal under number 1 needs a majority. Once two of the three generals have promised number 2, there aren’t enough left to accept it.',
         '编号 1 的 commit 需要多数派。三个将军里有两个承诺了编号 2 之后，多数派就凑不出来了。',
       ),
     },

@@ -41,22 +41,25 @@ export const allAtOnce: Lesson = {
   id: 'all-at-once',
   title: text('All officers write at once', '三个参谋同时提议'),
   idea: text(
-    'If a promise reports a time, the officer proposes that time, and not their own.',
+    'If a promise reports a time, the officer proposes that time instead of their own.',
     '承诺带回了进攻时间，参谋就沿用它，而不是自己想要的。',
   ),
   minutes: 5,
   before: [
-    text('All three officers write now. Each wants a different time.', '三个参谋现在就写信，各有各想要的时间。'),
+    text(
+      'All three officers are proposing, and each wants a different time.',
+      '三个参谋现在就写信，各有各想要的时间。',
+    ),
     text('Officer 1 is a little faster than the others.', '参谋1比别人快一点。'),
     text('Can they still agree on one time?', '他们还能约定同一个时间吗？'),
   ],
   after: [
     text(
-      'General 1 accepted 07:00 under number 1. Then number 2 came. General 1 promised it, and reported 07:00.',
+      'General 1 accepted 07:00 under number 1. When number 2 arrived, general 1 promised it and reported 07:00.',
       '将军1在编号 1 下接受了 07:00，然后才收到编号 2。他承诺了编号 2，并带回 07:00。',
     ),
     text(
-      'Officer 2 would have liked 06:00, and still proposed 07:00. Officer 3 must do the same. So only one time is chosen.',
+      'Officer 2 wanted 06:00 but proposed 07:00, and officer 3 has to do the same. That’s why only one time is chosen.',
       '参谋2想要 06:00，还是提议了 07:00。参谋3也必须这样做。所以只会选定一个时间。',
     ),
   ],
@@ -75,14 +78,14 @@ export const allAtOnce: Lesson = {
     {
       cites: 'O3',
       text: text(
-        'A reported time may be chosen already. So the officer proposes it again.',
+        'A reported time may already have been chosen, so the officer proposes it again.',
         '承诺带回的进攻时间，可能已经选定了。所以参谋沿用它。',
       ),
     },
     {
       cites: 'quorum',
       text: text(
-        'Any two majorities share a general. This general reports what they accepted.',
+        'Any two majorities have a general in common, and that general reports what they accepted.',
         '任意两个多数派必有一个共同的将军。他会带回自己接受过的时间。',
       ),
     },

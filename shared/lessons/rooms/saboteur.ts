@@ -24,23 +24,23 @@ export const saboteur: Lesson = {
   ...LESSON_DEFAULTS,
   id: 'saboteur',
   title: text('A saboteur in the room', '房间里的破坏者'),
-  idea: text('One player who breaks a rule can break agreement.', '只要有一个人违反规则，就可能破坏一致性。'),
+  idea: text('A single player who breaks a rule can break agreement.', '只要有一个人违反规则，就可能破坏一致性。'),
   minutes: 5,
   before: [
-    text('All three officers write at the same time again.', '三个参谋又同时提议。'),
+    text('All three officers are proposing at once again.', '三个参谋又同时提议。'),
     text(
-      'One player is a saboteur. This player has a secret order to break one rule.',
+      'One player is a saboteur, with secret orders to break one rule.',
       '你们当中有一个破坏者。他接到秘密任务：违反一条规则。',
     ),
-    text('Everybody else follows the rules. Is that enough?', '其他人都守规则。这样就够了吗？'),
+    text('Everyone else follows the rules. Is that enough?', '其他人都守规则。这样就够了吗？'),
   ],
   after: [
     text(
-      'Two generals had accepted 07:00, so it was chosen. Their promises reported it to officer 3.',
+      'Two generals had accepted 07:00, so it was chosen, and their promises reported it to officer 3.',
       '两个将军接受了 07:00，它就选定了。他们的承诺把它带回给参谋3。',
     ),
     text(
-      'Officer 3 still sent 08:00. No general can see what an officer was told. So they accepted it, and two times were chosen.',
+      'Officer 3 sent 08:00 anyway. The generals can’t see what an officer has been told, so they accepted it, and two different times were chosen.',
       '参谋3还是发出了 08:00。将军看不见参谋收到过什么，所以接受了它，结果选定了两个时间。',
     ),
   ],
@@ -54,14 +54,14 @@ export const saboteur: Lesson = {
     {
       cites: 'O3',
       text: text(
-        'An officer who ignores the reported times can make the generals choose a second one.',
+        'An officer who ignores the reported times can cause a second time to be chosen.',
         '参谋不理会承诺带回的时间，就可能让将军们选定第二个时间。',
       ),
     },
     {
       cites: 'agreement',
       text: text(
-        'Paxos survives lost letters and slow players. It does not survive players who break its rules.',
+        'Paxos tolerates lost letters and slow players, but not players who break its rules.',
         'Paxos 不怕丢信，也不怕有人慢。它怕的是有人违反规则。',
       ),
     },
