@@ -94,11 +94,11 @@ async function answer({ id: re, kind, n, value }: Letter): Promise<void> {
 
 socket.on('log', take);
 socket.on('room', ({ phase, you, game }: Room) => {
-  console.log(`${phase}, at ${you.seat ?? 'no seat'}`);
+  console.log(`phase: ${phase}, seat: ${you.seat ?? 'none'}`);
   if (you.seat === seat && game !== null && game.session !== session) void enter();
 });
 socket.on('verdict', ({ verdict }: { verdict: { outcome: string; quadrant: string } }) => {
-  console.log(`${verdict.outcome}, ${verdict.quadrant}`);
+  console.log(`outcome: ${verdict.outcome}, quadrant: ${verdict.quadrant}`);
 });
 socket.on('connect', () => {
   void (async () => {

@@ -134,10 +134,10 @@ export function createApplication(options: ApplicationOptions): Application {
   const deleteOld = (): void => {
     host.deleteOld().then(
       (deleted) => {
-        if (deleted.length > 0) log.info({ deleted: deleted.length }, 'what was old is deleted');
+        if (deleted.length > 0) log.info({ deleted: deleted.length }, 'deleted expired data');
       },
       (error: unknown) => {
-        log.error({ error }, 'what is old could not be deleted');
+        log.error({ error }, 'failed to delete expired data');
       },
     );
   };

@@ -58,7 +58,7 @@ export function clusterReadiness(
     host.dropBehind().then(
       () => (silent = false),
       (error: unknown) => {
-        if (!silent) log.warn({ error }, 'the database does not answer');
+        if (!silent) log.warn({ error }, 'the database is not responding');
         silent = true;
       },
     );

@@ -9,7 +9,7 @@ import { MOST_NUMBERS } from '../shared/explore/setting.ts';
 
 const USAGE = `usage: npm run explore -- [--numbers N]
 
-Explores every game of three acceptors, two values and the numbers 1 to N (1 … ${MOST_NUMBERS}; 3 if not given).`;
+Checks every reachable state with three acceptors, two values and proposal numbers 1 to N (1 to ${MOST_NUMBERS}, default 3).`;
 
 const DEFAULT_NUMBERS = '3';
 
@@ -48,11 +48,11 @@ function summary(numbers: number, { states, steps, depth, acts, growths, failure
   return [
     `Paxos, 3 acceptors, 2 values, numbers 1 to ${numbers}`,
     `${n(states)} distinct states, ${n(steps)} steps, depth ${depth}`,
-    `${n(acts.right)} different acts judged right, ${n(acts.wrong)} judged wrong, each as expected`,
-    `choosable took a value in again on ${n(growths)} steps`,
+    `${n(acts.right)} distinct moves judged correct and ${n(acts.wrong)} incorrect, all as expected`,
+    `choosable regained a value in ${n(growths)} steps`,
     failure === null
-      ? 'In every state: agreement holds, choosable is sound, and exact once a value is chosen.'
-      : 'The exploration ended at the first state that breaks an invariant.',
+      ? 'In every state, agreement holds and choosable is sound (and exact once a value is chosen).'
+      : 'Stopped at the first state that violates an invariant.',
   ];
 }
 

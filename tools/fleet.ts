@@ -15,7 +15,7 @@ import { clusterIn, hasPostgres } from './local-postgres.ts';
 const SERVERS = 3;
 
 if (!hasPostgres || !hasNginx) {
-  console.error('This needs PostgreSQL and nginx. On Debian: apt-get install postgresql nginx-light');
+  console.error('PostgreSQL and nginx are required. To install them on Debian: apt-get install postgresql nginx-light');
   process.exit(1);
 }
 await buildIfStale();
@@ -48,12 +48,12 @@ const isReady = (): Promise<boolean> =>
     () => false,
   );
 while (!(await isReady())) await setTimeout(500);
-console.log(`\nOne address for all of them: ${address}`);
+console.log(`\nThe load balancer is ready: ${address}`);
 
 async function serve(own: number): Promise<void> {
   const DATABASE_URL = `postgresql://postgres@127.0.0.1:${database}/postgres`;
   for (;;) {
     const code = await run(process.execPath, [BUILT_SERVER], { DATABASE_URL, HOST: '127.0.0.1', PORT: String(own) });
-    console.log(`The server at port ${own} has ended with ${code}. It begins again.`);
+    console.log(`The server on port ${own} exited with code ${code}. Restarting it.`);
   }
 }

@@ -6,19 +6,19 @@ groups:
         expr: up{job="three-armies"} == 0
         for: 1m
         annotations:
-          summary: '{{ $labels.instance }} does not answer. Its people are at the other servers. Start it again.'
+          summary: '{{ $labels.instance }} is down, and its clients have moved to the other servers. Restart it.'
       - alert: StoreRefuses
         expr: rate(three_armies_store_failures_total[1m]) > 0
         for: 1m
         annotations:
-          summary: '{{ $labels.instance }} cannot keep what is played. Look at the database, its disk, and the line to it.'
+          summary: '{{ $labels.instance }} cannot commit to the store. Check the database, its disk and the network.'
       - alert: AnswersSlow
         expr: histogram_quantile(0.99, sum by (le, instance) (rate(three_armies_publish_seconds_bucket[5m]))) > 0.5
         for: 5m
         annotations:
-          summary: 'People wait for {{ $labels.instance }}. Look at its processor and at the database, or add a server.'
+          summary: '{{ $labels.instance }} has a p99 latency above 0.5 s. Check its CPU and the database, or add a server.'
       - alert: RoomsAtTwoServers
         expr: sum(rate(three_armies_outdated_total[5m])) > 1
         for: 10m
         annotations:
-          summary: 'Servers take rooms from each other. The balancer has to hash ?home= in the address.'
+          summary: 'Several servers are writing to the same rooms. Make the load balancer hash on the ?home= query parameter.'

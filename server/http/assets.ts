@@ -18,7 +18,7 @@ const FOR_A_YEAR = 'public, max-age=31536000, immutable';
 
 /** Accepts only names that the folder lists. This prevents path traversal and duplicate cache entries. */
 async function read(folder: string, name: string): Promise<Buffer> {
-  if (!(await readdir(folder)).includes(name)) throw new Error(`No asset ${name}`);
+  if (!(await readdir(folder)).includes(name)) throw new Error(`Asset not found: ${name}`);
   return readFile(path.join(folder, name));
 }
 

@@ -138,7 +138,7 @@ export function createRoutes({ forks, share, rateLimits, limits, log, clientOf, 
     // After a 404, the load balancer tries the next server. After a 503, it would consider this one dead.
     else if (error instanceof NewerStream) response.status(404).json(refused('store-down'));
     else if (error.status === undefined || error.status >= 500) {
-      log.error({ error, request: request.path }, 'a request could not be served');
+      log.error({ error, request: request.path }, 'request failed');
       answer(response, refused('store-down'));
     } else answer(response, badRequest(request.path, null));
   };

@@ -97,16 +97,16 @@ export function limitsFrom(text: string | undefined): Limits {
   try {
     given = JSON.parse(text);
   } catch {
-    throw new Error(`LIMITS is not JSON: ${text}`);
+    throw new Error(`LIMITS must be valid JSON, such as {"requestsPerSecond":50}, not: ${text}`);
   }
   if (typeof given !== 'object' || given === null || Array.isArray(given)) {
     throw new Error('LIMITS must be an object, such as {"requestsPerSecond":50}.');
   }
   for (const [name, value] of Object.entries(given)) {
     if (!Object.hasOwn(LIMITS, name)) {
-      throw new Error(`LIMITS knows no "${name}". It knows: ${Object.keys(LIMITS).join(', ')}.`);
+      throw new Error(`LIMITS has an unknown key "${name}". Valid keys: ${Object.keys(LIMITS).join(', ')}.`);
     }
-    if (typeof value !== 'number' || !(value >= 0)) throw new Error(`LIMITS: "${name}" must be a number, 0 or more.`);
+    if (typeof value !== 'number' || !(value >= 0)) throw new Error(`LIMITS: "${name}" must be a non-negative number.`);
   }
   return { ...LIMITS, ...given };
 }

@@ -187,7 +187,7 @@ export class Session implements RoomReader {
         this.#socket.conn.close();
       });
     } else {
-      this.deps.log.error({ error, request: name }, 'a request could not be served');
+      this.deps.log.error({ error, request: name }, 'request failed');
       respond(refused('store-down'));
     }
   }

@@ -41,6 +41,6 @@ function read(file: string): string {
   try {
     return readFileSync(file, 'utf8').trim();
   } catch {
-    return 'it has only just started';
+    return 'process still starting';
   }
 }

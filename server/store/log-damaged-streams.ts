@@ -13,7 +13,7 @@ export function withDamageLog(store: Store, log: Pick<Log, 'error'>): Store {
       } catch (error) {
         if (error instanceof DamagedStream && !named.has(stream)) {
           named.add(stream);
-          log.error({ error, stream }, 'a stream is damaged and set aside; all others go on');
+          log.error({ error, stream }, 'skipping a corrupt stream; other streams are unaffected');
         }
         throw error;
       }

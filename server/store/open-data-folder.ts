@@ -11,13 +11,13 @@ const ELSEWHERE = 'choose another folder: --data /some/folder, or DATA=/some/fol
 
 /** Causes and advice, by the error codes of Node and SQLite. */
 const TROUBLES: readonly (readonly [RegExp, why: string, advice: string])[] = [
-  [/^(ENOSPC|EDQUOT|SQLITE_(FULL|IOERR_(SHM|WRITE)))/, 'the disk is full', 'Make room on it'],
+  [/^(ENOSPC|EDQUOT|SQLITE_(FULL|IOERR_(SHM|WRITE)))/, 'the disk is full', 'Free up some space'],
   [
     /^(EACCES|EPERM|EROFS|SQLITE_(READONLY|CANTOPEN|PERM))/,
-    'this user may not write there',
-    'Give this user the right to write there',
+    'the folder is not writable',
+    'Give this user write permission',
   ],
-  [/^(ENOTDIR|EEXIST)/, 'that is a file, and no folder', 'Move it away'],
+  [/^(ENOTDIR|EEXIST)/, 'the path is a file, not a folder', 'Move the file'],
 ];
 
 /** Builds the error message for the operator. */
@@ -26,19 +26,19 @@ export function troubleWith(folder: string, error: unknown): string {
   const known = TROUBLES.find(([codes]) => codes.test(code));
   const [, why, advice] = known ?? [null, message, null];
   const next = advice === null ? `C${ELSEWHERE.slice(1)}` : `${advice}, or ${ELSEWHERE}`;
-  return `The games cannot be kept in ${folder}: ${why}.\n${next}`;
+  return `Cannot store games in ${folder}: ${why}.\n${next}`;
 }
 
 export async function openFolder(folder: string, log: Pick<Log, 'warn'>): Promise<Store | string> {
   try {
     const lock = lockFolder(folder);
     if (!lock.ok) {
-      return `Another Three Armies has its games in ${folder}: ${lock.holder}.\nStop that one, or ${ELSEWHERE}`;
+      return `Another Three Armies server is using ${folder}: ${lock.holder}.\nStop that server, or ${ELSEWHERE}`;
     }
     const store = await storeInThread(fileIn(folder), (broken) => {
       log.warn(
         { broken },
-        'the file of the games was broken: all that is sound is in a new one, and the old one is kept',
+        'the database file was corrupt; recovered the intact data into a new file and kept the original',
       );
     });
     return {

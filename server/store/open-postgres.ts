@@ -10,21 +10,24 @@ const READERS = 4;
 
 /** Advice, by the error codes of Node and PostgreSQL, or by the message of an error without a code. */
 const TROUBLES: readonly (readonly [RegExp, sentence: string])[] = [
-  [/^(ENOTFOUND|EAI_AGAIN)/, 'No machine has this name. Look for a mistake in DATABASE_URL.'],
+  [/^(ENOTFOUND|EAI_AGAIN)/, 'The host name could not be resolved. Check it in DATABASE_URL.'],
   [
     /^(ECONNREFUSED|ECONNRESET|ENOENT|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH)|timeout/,
-    'Nobody answers there. Start PostgreSQL, or correct the host and the port in DATABASE_URL.',
+    'The connection failed. Start PostgreSQL, or check the host and port in DATABASE_URL.',
   ],
   [/^28P01|password/, 'The password is wrong or missing. Correct it in DATABASE_URL.'],
-  [/^28000/, 'This user may not connect from here. Correct the user in DATABASE_URL, or allow it in pg_hba.conf.'],
-  [/^3D000/, 'There is no such database. Make it: createdb NAME'],
-  [/^42501/, 'This user may not make tables there. Give it the right: GRANT CREATE ON DATABASE name TO user'],
-  [/^25006/, 'That is a copy that can only be read. Name the main server in DATABASE_URL.'],
-  [/^53300/, 'It has no connection left. Allow more of them: each server takes six.'],
-  [/does not support SSL/, 'It knows no TLS. Set it up there, or leave sslmode out of DATABASE_URL.'],
+  [
+    /^28000/,
+    'This user is not allowed to connect from this host. Check the user in DATABASE_URL, or allow it in pg_hba.conf.',
+  ],
+  [/^3D000/, 'The database does not exist. Create it: createdb NAME'],
+  [/^42501/, 'This user is not allowed to create tables. Grant the privilege: GRANT CREATE ON DATABASE name TO user'],
+  [/^25006/, 'The database is read-only. Point DATABASE_URL at the primary, not a replica.'],
+  [/^53300/, 'PostgreSQL has too many connections. Raise max_connections: each Three Armies server uses six.'],
+  [/does not support SSL/, 'The database server does not support TLS. Enable it, or remove sslmode from DATABASE_URL.'],
   [
     /^(DEPTH_ZERO_SELF_SIGNED_CERT|SELF_SIGNED_CERT_IN_CHAIN|UNABLE_TO_\w+|CERT_\w+|ERR_TLS_CERT\w+)/,
-    'Its certificate is not known here. Add the file of whoever signed it to DATABASE_URL: sslrootcert=/some/file.crt',
+    'The TLS certificate could not be verified. Add its CA certificate to DATABASE_URL: sslrootcert=/some/file.crt',
   ],
 ];
 
@@ -32,14 +35,14 @@ const TROUBLES: readonly (readonly [RegExp, sentence: string])[] = [
 export function nameOf(address: string): string {
   const { hostname, port, pathname, searchParams } = new URL(address);
   const host = hostname || searchParams.get('host') || 'localhost';
-  return `the database ${pathname.slice(1) || 'of this user'} at ${host}${port && `:${port}`}`;
+  return `the database ${pathname.slice(1) || 'named after the user'} at ${host}${port && `:${port}`}`;
 }
 
 /** Builds the error message for the operator. */
 function troubleWith(address: string, error: unknown): string {
   const { code = '', message } = error as { readonly code?: string; readonly message: string };
   const known = TROUBLES.find(([signs]) => signs.test(code || message) || signs.test(message));
-  return `The games cannot be kept in ${nameOf(address)}.\n${known?.[1] ?? message}`;
+  return `Cannot store games in ${nameOf(address)}.\n${known?.[1] ?? message}`;
 }
 
 export interface DatabaseOptions {
@@ -64,7 +67,7 @@ export async function openDatabase(
     });
     // Handles errors of idle connections. The next query gets another connection.
     pool.on('error', (error) => {
-      log.warn({ error }, 'a connection to the database is gone');
+      log.warn({ error }, 'lost a database connection');
     });
     // Handles errors of connections in use, whose queries also reject. An unhandled error would end the process.
     pool.on('connect', (client) => client.on('error', () => undefined));

@@ -59,12 +59,12 @@ export async function prepareTables(client: ClientBase): Promise<void> {
   const [found] = rows;
   if (found?.encoding !== 'UTF8') {
     throw new Error(
-      `It keeps texts as ${found?.encoding}.\nMake another one: createdb --encoding=UTF8 --template=template0 NAME`,
+      `The database encoding is ${found?.encoding}, but UTF8 is required.\nCreate a new database: createdb --encoding=UTF8 --template=template0 NAME`,
     );
   }
   const version = found.version ? await versionIn(client) : 0;
   if (version > STEPS.length) {
-    throw new Error('It was used by a newer Three Armies.\nUpdate this one.');
+    throw new Error('The schema was written by a newer version of Three Armies.\nUpgrade this server.');
   }
   if (!found.schema) await client.query('CREATE SCHEMA three_armies');
   for (const step of STEPS.slice(version)) await client.query(step);

@@ -193,11 +193,11 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
     if (head === undefined) return [];
     if (head.version > version) throw new NewerStream(stream);
     if (head.wanted >= head.length) return [];
-    if (head.after === null) throw damaged(stream, `the part with line ${head.wanted + 1} is missing`);
+    if (head.after === null) throw damaged(stream, `the chunk containing line ${head.wanted + 1} is missing`);
     let at = head.after;
     const stretches = rows.map(({ after: start, commands, lines, sum }): Stretch => {
       if (start !== at || !isSound({ stream, after: at, commands, lines, sum })) {
-        throw damaged(stream, `the part after line ${at} is missing or damaged`);
+        throw damaged(stream, `the chunk after line ${at} is missing or corrupt`);
       }
       const stretch = {
         after: at,
@@ -207,7 +207,7 @@ export function postgresStore({ writing, reading }: Pools, version = LOG_VERSION
       at += stretch.lines.length;
       return stretch;
     });
-    if (at !== head.length) throw damaged(stream, `it has ${head.length} lines, and ${at} are there`);
+    if (at !== head.length) throw damaged(stream, `expected ${head.length} lines, found ${at}`);
     return stretches;
   }
 

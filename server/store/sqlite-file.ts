@@ -93,7 +93,9 @@ export function openSqliteFile(file: string): Database.Database {
   try {
     const version = db.pragma('user_version', { simple: true }) as number;
     if (version > VERSION) {
-      throw new Error(`it was written by a newer Three Armies (it has version ${version}, this one knows ${VERSION})`);
+      throw new Error(
+        `it was written by a newer version of Three Armies (schema version ${version}; this server supports up to ${VERSION})`,
+      );
     }
     // Lets a new file release the space of deleted data.
     db.pragma('auto_vacuum = INCREMENTAL');

@@ -80,7 +80,7 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
   function read(stream: string, after: number): readonly Stretch[] {
     const stretches: Stretch[] = [];
     const top = head.get(stream);
-    if (top !== undefined && !isSoundHead(top)) throw damaged(stream, 'its head is damaged');
+    if (top !== undefined && !isSoundHead(top)) throw damaged(stream, 'its head row is corrupt');
     const { length: end, last } = top ?? { length: 0, last: null };
     let before = end;
     const from = after < 0 ? Math.max(0, end + after) : after;
@@ -88,7 +88,7 @@ export function sqliteStore(file: string, now: () => number = wallTime): Store {
       const found = id === null ? undefined : row.get(id);
       const lines = found === undefined ? [] : String(found.lines).split('\n');
       if (found?.stream !== stream || found.after + lines.length !== before || !isSound(found)) {
-        throw damaged(stream, `the part that ends after line ${before} is missing or damaged`);
+        throw damaged(stream, `the chunk that ends after line ${before} is missing or corrupt`);
       }
       stretches.push({ after: found.after, lines, commands: found.commands === '' ? [] : found.commands.split(' ') });
       before = found.after;

@@ -30,7 +30,7 @@ export async function storeInThread(
     void thread.$rejectPendingCalls(({ reject }) => reject(reason));
   }
   worker.on('error', end);
-  worker.on('exit', () => end(new Error('the thread of the store is gone')));
+  worker.on('exit', () => end(new Error('the store worker thread has exited')));
 
   let readings = 0;
   /** Asks for one chunk after another, so that the server goes on between them. */

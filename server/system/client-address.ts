@@ -44,8 +44,8 @@ export function clientsBehind(trusts: TrustsProxy, log: Pick<Logger, 'warn'>): C
     if (!told && headers['x-forwarded-for'] !== undefined && !trusts(address, 0)) {
       told = true;
       log.warn(
-        'Somebody says that they are a proxy, and TRUST_PROXY does not name them. If they are yours, name their address' +
-          ' there. Until then all people behind them count as one.',
+        'Ignoring X-Forwarded-For from an address that is not in TRUST_PROXY. If this is your proxy, add its address to' +
+          ' TRUST_PROXY. Until then, all clients behind it share the same rate limits.',
       );
     }
     const request = { socket: { remoteAddress: address }, headers } as unknown as IncomingMessage;

@@ -48,28 +48,28 @@ export function newMetrics(): {
     registry,
     rooms: new Gauge({ name: 'three_armies_rooms', help: 'Rooms in memory', registers }),
     sockets: new Gauge({ name: 'three_armies_sockets', help: 'Connected sockets', registers }),
-    commands: countsIn(registry, 'three_armies_commands_total', 'Commands carried out, by type', 'type'),
+    commands: countsIn(registry, 'three_armies_commands_total', 'Commands executed, by type', 'type'),
     refusals: countsIn(registry, 'three_armies_refusals_total', 'Requests refused, by code', 'code'),
     commit: new Histogram({
       name: 'three_armies_commit_seconds',
-      help: 'One commit of all rooms',
+      help: 'Duration of one group commit across all rooms',
       buckets: SECONDS,
       registers,
     }),
     publish: new Histogram({
       name: 'three_armies_publish_seconds',
-      help: 'From a command to its acknowledgement, commit included',
+      help: 'Latency from a command to its acknowledgement, including the commit',
       buckets: SECONDS,
       registers,
     }),
     storeFailures: new Counter({
       name: 'three_armies_store_failures_total',
-      help: 'Commits that failed and were tried again',
+      help: 'Commits that failed and were retried',
       registers,
     }),
     outdated: new Counter({
       name: 'three_armies_outdated_total',
-      help: 'Rooms and classes that were let go of, because another server had written to them',
+      help: 'Rooms and classes evicted because another server had written to them',
       registers,
     }),
   };

@@ -50,7 +50,7 @@ function roundsIn({ officers, acceptors }: World, numbers: number): readonly Rou
 export function checkChosen(chosen: ValueMask, choosable: ValueMask, sound: ValueMask): FailedInvariant | null {
   if (chosen === 0) return null;
   if ((chosen & ~sound) !== 0) {
-    const detail = `${words(chosen)} is chosen, which choosable left out earlier on some way to this state`;
+    const detail = `${words(chosen)} is chosen, but choosable excluded it earlier on a path to this state`;
     return { invariant: 'choosable-is-sound', detail };
   }
   if (choosable === chosen) return null;

@@ -11,7 +11,7 @@ export function traceOf(layout: Layout, path: readonly StateCode[]): readonly st
     const step = stepsFrom(world, layout.numbers).find(
       (candidate) => !isSent(layout, world.code, candidate) && world.code + weightOf(layout, candidate) === code,
     );
-    return step === undefined ? 'a step that the model has not' : say(step);
+    return step === undefined ? 'a step that is not in the model' : say(step);
   });
 }
 

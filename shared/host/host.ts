@@ -44,7 +44,7 @@ export function createHost(deps: HostDeps): Host {
     metrics,
     onTrouble: (error, appends) => {
       const stream = appends.slice(0, STREAMS_NAMED).map((append) => append.stream);
-      log.error({ error, stream: stream.join(' ') }, 'a commit went wrong; what the store refuses is tried again');
+      log.error({ error, stream: stream.join(' ') }, 'commit failed; writes that the store rejected will be retried');
     },
   });
   const verdicts = new VerdictCache(store, deps.judge);
@@ -60,7 +60,7 @@ export function createHost(deps: HostDeps): Host {
     ...both,
     tellClass: (room) => {
       classes.follow(room).catch((error: unknown) => {
-        log.error({ error, room: room.code }, 'a class could not follow its room');
+        log.error({ error, room: room.code }, 'failed to sync a class with its room');
       });
     },
   });

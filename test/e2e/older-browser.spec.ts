@@ -50,6 +50,6 @@ test('where the page cannot start it says so, in both languages, without any scr
   await page.goto('/');
   // The first page is seen before any script has run.
   await expect(page.locator('h1:visible')).toHaveCount(1);
-  await expect(page.getByText('Your browser may be too old.')).toBeVisible({ timeout: 30_000 * measureSlowness() });
+  await expect(page.getByText('Your browser may be out of date.')).toBeVisible({ timeout: 30_000 * measureSlowness() });
   await expect(page.getByText('你的浏览器可能太旧')).toBeVisible();
 });

@@ -42,5 +42,5 @@ test('what was still being read when the host stopped does not run', async () =>
   registry.stop();
   await found;
   expect([closed, [...registry]]).toEqual([[null], []]);
-  await expect(registry.find('B')).rejects.toThrow('the host stops');
+  await expect(registry.find('B')).rejects.toThrow('the host is shutting down');
 });

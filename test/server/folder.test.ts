@@ -25,7 +25,7 @@ test('a second server says no and names the first; one that was killed is no obs
   const folder = temporaryFolder();
   const killed = await startProcess(folder);
   expect(await refusalIn(folder)).toMatch(
-    /^Another Three Armies has its games in .*: process \d+, since \d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\nStop that one, or /,
+    /^Another Three Armies server is using .*: process \d+, since \d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\nStop that server, or /,
   );
   await killed.end('SIGKILL');
   const next = await startProcess(folder);
@@ -36,15 +36,15 @@ test('what is no folder is named, with what to do', async () => {
   const file = path.join(temporaryFolder(), 'file');
   writeFileSync(file, '');
   expect(await refusalIn(file)).toMatch(
-    /that is a file, and no folder\.\nMove it away, or choose another folder: --data /,
+    /the path is a file, not a folder\.\nMove the file, or choose another folder: --data /,
   );
 });
 
 test.each([
-  ['ENOSPC', /the disk is full\.\nMake room on it, or choose another folder: /],
+  ['ENOSPC', /the disk is full\.\nFree up some space, or choose another folder: /],
   ['SQLITE_FULL', /the disk is full/],
-  ['EACCES', /this user may not write there\.\nGive this user the right/],
-  ['SQLITE_CANTOPEN', /this user may not write there/],
+  ['EACCES', /the folder is not writable\.\nGive this user write permission/],
+  ['SQLITE_CANTOPEN', /the folder is not writable/],
   ['SQLITE_NOTADB', /: file is not a database\.\nChoose another folder: /],
 ])('a start on a full disk or a bad folder says what to do: %s', (code, words) => {
   expect(troubleWith('/games', Object.assign(new Error('file is not a database'), { code }))).toMatch(words);

@@ -24,7 +24,7 @@ describe('a file that cannot be a store', () => {
     await sqliteStore(file).close();
     tamper('PRAGMA user_version = 6');
     const bytes = readFileSync(file);
-    expect(() => sqliteStore(file)).toThrow(/games\.db cannot be opened: .*newer.*version 6.* knows 5/);
+    expect(() => sqliteStore(file)).toThrow(/games\.db cannot be opened: .*newer.*version 6.* up to 5/);
     expect(readFileSync(file)).toEqual(bytes);
   });
 

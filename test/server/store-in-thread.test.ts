@@ -49,6 +49,6 @@ describe('the thread', () => {
   test('after the end whoever still asks is told', async () => {
     const store = await storeInThread(file);
     await store.close();
-    await expect(store.read('a')).rejects.toThrow('the thread of the store is gone');
+    await expect(store.read('a')).rejects.toThrow('the store worker thread has exited');
   });
 });

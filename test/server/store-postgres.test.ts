@@ -163,11 +163,15 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
     };
 
     test.each([
-      ['nobody listens there', (url: URL) => (url.port = '1'), /Nobody answers there\. Start PostgreSQL/],
-      ['no such database', (url: URL) => (url.pathname = '/nowhere'), /There is no such database\. Make it: createdb/],
-      ['no such machine', (url: URL) => (url.hostname = 'nowhere.invalid'), /No machine has this name\./],
-      ['no such user', (url: URL) => (url.username = 'nobody'), /This user may not connect from here\./],
-      ['no TLS', (url: URL) => (url.search = '?sslmode=verify-full'), /It knows no TLS\./],
+      ['nobody listens there', (url: URL) => (url.port = '1'), /The connection failed\. Start PostgreSQL/],
+      [
+        'no such database',
+        (url: URL) => (url.pathname = '/nowhere'),
+        /The database does not exist\. Create it: createdb/,
+      ],
+      ['no such machine', (url: URL) => (url.hostname = 'nowhere.invalid'), /The host name could not be resolved\./],
+      ['no such user', (url: URL) => (url.username = 'nobody'), /This user is not allowed to connect from this host\./],
+      ['no TLS', (url: URL) => (url.search = '?sslmode=verify-full'), /does not support TLS\./],
     ])('%s', async (_what, change, words) => {
       const wrong = at((url) => {
         change(url);
@@ -175,7 +179,7 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
       });
       const said = await tryToOpen(wrong);
       expect(said).toMatch(words);
-      expect(said).toMatch(/^The games cannot be kept in the database \w+ at /);
+      expect(said).toMatch(/^Cannot store games in the database \w+ at /);
       expect(said).not.toContain('secret');
     });
 
@@ -183,13 +187,15 @@ describe.runIf(hasPostgres)('the store in PostgreSQL', () => {
       await sql(address, `DROP ROLE IF EXISTS student; CREATE ROLE student LOGIN`);
       const fresh = new URL(await newDatabase());
       fresh.username = 'student';
-      expect(await tryToOpen(fresh.href)).toMatch(/This user may not make tables there\. .*GRANT CREATE/);
+      expect(await tryToOpen(fresh.href)).toMatch(/This user is not allowed to create tables\. .*GRANT CREATE/);
       const newer = await newDatabase();
       await (await opened(newer)).close();
       await sql(newer, 'UPDATE three_armies.version SET number = 99');
-      expect(await tryToOpen(newer)).toMatch(/used by a newer Three Armies\.\nUpdate this one\./);
+      expect(await tryToOpen(newer)).toMatch(/written by a newer version of Three Armies\.\nUpgrade this server\./);
       await sql(address, `CREATE DATABASE latin ENCODING 'LATIN1' TEMPLATE template0`);
-      expect(await tryToOpen(at((url) => (url.pathname = '/latin')))).toMatch(/It keeps texts as LATIN1\./);
+      expect(await tryToOpen(at((url) => (url.pathname = '/latin')))).toMatch(
+        /encoding is LATIN1, but UTF8 is required\./,
+      );
     });
   });
 });

@@ -7,7 +7,7 @@ export const LOG_VERSION = 1;
 /** A newer server version wrote this stream. Only such a server may continue it. */
 export class NewerStream extends Error {
   constructor(stream: string) {
-    super(`stream ${stream} was written by a newer Three Armies`);
+    super(`stream ${stream} was written by a newer version of Three Armies`);
     this.name = 'NewerStream';
   }
 }

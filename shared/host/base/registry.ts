@@ -50,7 +50,7 @@ export class Registry<Item extends Running> implements Iterable<Item> {
   async find(code: string): Promise<Item | null> {
     const known = this.#found.get(code);
     if (known !== undefined) return known;
-    if (this.#stopped) throw new Error('the host stops');
+    if (this.#stopped) throw new Error('the host is shutting down');
     const loading = this.#load(code);
     this.#found.set(code, loading);
     try {

@@ -82,7 +82,7 @@ export class Attempts {
     this.#classroom.runInternal({ type: 'erase', session, due: false }, (refusal) => {
       if (refusal !== null) return;
       this.#delete(room, session).catch((error: unknown) => {
-        log.error({ error, room }, 'an abandoned attempt could not be deleted');
+        log.error({ error, room }, 'failed to delete an abandoned attempt');
       });
     });
   }
@@ -122,7 +122,7 @@ export class Attempts {
       if (held !== null) held.classControl.rename(token, null);
       for (const member of held === null ? (members.get(room)?.keys() ?? []) : []) {
         store.forgetName(roomStream(room), member).catch((error: unknown) => {
-          log.error({ error, room }, 'a name could not be forgotten');
+          log.error({ error, room }, 'failed to delete a name');
         });
       }
     }
@@ -157,7 +157,7 @@ export class Attempts {
       const over = session === null || (await verdicts.isOver(session));
       const read = over ? rooms.find(room) : null;
       await read?.catch((error: unknown) => {
-        log.error({ error, room }, 'a room of an attempt cannot be read');
+        log.error({ error, room }, 'failed to load the room for an attempt');
       });
     }
   }

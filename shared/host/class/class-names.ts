@@ -66,7 +66,7 @@ export class ClassNames {
     const { code } = this.#classroom;
     this.given.delete(who);
     store.forgetName(classStream(code), who).catch((error: unknown) => {
-      log.error({ error, class: code }, 'a name could not be forgotten');
+      log.error({ error, class: code }, 'failed to delete a name');
     });
   }
 

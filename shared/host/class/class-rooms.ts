@@ -37,7 +37,7 @@ export class ClassRooms {
       if (this.unreadable.delete(code)) this.#classroom.presence.changed();
       return room;
     } catch (error) {
-      this.#deps.log.error({ error, class: this.#classroom.code, room: code }, 'a room of a class cannot be read');
+      this.#deps.log.error({ error, class: this.#classroom.code, room: code }, 'failed to load a room in a class');
       this.unreadable.add(code);
       this.#classroom.presence.changed();
       return null;

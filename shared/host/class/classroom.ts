@@ -331,7 +331,7 @@ export class Classroom implements Running, StreamOwner {
     this.#rooms
       .settleAll(before)
       .catch((error: unknown) => {
-        this.#deps.log.error({ error, class: this.code }, 'the rooms of a class could not follow it');
+        this.#deps.log.error({ error, class: this.code }, 'failed to sync rooms with their class');
       })
       // Views are sent after the rooms are reconciled, so a student can enter the room shown.
       .finally(() => {

@@ -87,7 +87,7 @@ export class Bots {
       bot.take(eventsIn(texts) as readonly PlayerEvent[]);
       bot.wake();
     }).catch((error: unknown) => {
-      log.error({ error, room: owner.code, seat }, 'a bot could not read its log');
+      log.error({ error, room: owner.code, seat }, 'a bot failed to read its log');
     });
   }
 }

@@ -78,7 +78,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
         answer(refused('damaged'));
         return;
       }
-      deps.log.error({ error, room: code }, 'a log could not be read');
+      deps.log.error({ error, room: code }, 'failed to read a game log');
       answer(null);
     });
   }
@@ -118,7 +118,7 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
         for (const subscriber of this.sent.keys()) subscriber.verdict(frame);
       },
       (error: unknown) => {
-        log.error({ error, room: this.#room.code }, 'a game could not be judged');
+        log.error({ error, room: this.#room.code }, 'failed to judge a game');
       },
     );
   }

@@ -129,7 +129,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     else this.#names.set(member, name);
     const kept = name === null ? store.forgetName(stream, member) : store.setName(stream, member, name);
     kept.catch((error: unknown) => {
-      log.error({ error, room: this.code }, 'a name could not be kept');
+      log.error({ error, room: this.code }, 'failed to store a name');
     });
     this.presence.changed();
   }
@@ -230,7 +230,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     if (refusal === null) {
       this.deps.metrics.commands.add(command.type);
       this.changed();
-    } else this.deps.log.warn({ room: this.code, seat, command, refusal }, 'a bot was refused');
+    } else this.deps.log.warn({ room: this.code, seat, command, refusal }, 'a bot command was refused');
     return refusal === null;
   }
 

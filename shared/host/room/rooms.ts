@@ -88,7 +88,7 @@ export class Rooms extends Registry<Room> {
         red: state.class !== null || state.red !== null,
       }).catch((error: unknown) => {
         const stream = sessionStream(session);
-        if (!this.#setAside.has(stream)) log.error({ error, stream }, 'a game cannot be played on, and is set aside');
+        if (!this.#setAside.has(stream)) log.error({ error, stream }, 'failed to resume a game; skipping it');
         this.#setAside.add(stream);
         throw error;
       });
