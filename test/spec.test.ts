@@ -47,6 +47,6 @@ test('every code with which a text is refused has its row', () => {
     expect(spec).toContain(`\`${code.replaceAll('_', '-')}\``);
 });
 
-test('the section on blame names each rule that is not mended', () => {
-  expect(/\.([^.]+) never make an act fall/.exec(spec)?.[1]?.match(/D\d+/g)).toEqual([...ALLOWED]);
+test('the section on blame names each rule that is not repaired', () => {
+  expect(/\.([^.]+) never invalidate a move/.exec(spec)?.[1]?.match(/D\d+/g)).toEqual([...ALLOWED]);
 });

@@ -1,6 +1,6 @@
 /**
  * Help for one player: the referee's findings before an act is done, and the next right act. It only uses this player's
- * view, so a hint reveals nothing (SPEC.md, "Fog").
+ * view, so a hint reveals nothing (SPEC.md, "Fog of war").
  */
 import { dutifulAnswer, type ReplyDraft } from '../paxos/answer.ts';
 import { hasVotedOther } from '../paxos/acceptor-state.ts';

@@ -1,7 +1,7 @@
 /**
  * `redact` returns the part of an event that one viewer may see. It lists the visible fields for each type and viewer,
  * so new fields stay hidden by default. Sequence numbers are left out and the viewer's log is renumbered. So gaps
- * reveal nothing (SPEC.md, "Fog").
+ * reveal nothing (SPEC.md, "Fog of war").
  */
 import type { Claimed, SentLetter } from '../paxos/events.ts';
 import { voteOf } from '../paxos/general-rules.ts';

@@ -1,6 +1,6 @@
 /**
  * Grades an answer by what this player has read, never by what only others can know. An honest answer is always right
- * (SPEC.md, "Knowing").
+ * (SPEC.md, "Knowledge").
  */
 import type { PlayerView } from '../game/view.ts';
 import { firstKnownAt } from '../paxos/knowledge.ts';

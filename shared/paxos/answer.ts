@@ -1,4 +1,4 @@
-/** Which answers a general may give, and which one its duty asks for (SPEC.md, "Right answers"). */
+/** Which answers a general may give, and which one its duty asks for (SPEC.md, "Correct answers"). */
 import { hasVoted, hasVotedOther, type AcceptorState } from './acceptor-state.ts';
 import {
   pairOf,

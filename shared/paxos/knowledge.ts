@@ -1,6 +1,6 @@
 /**
- * What one seat can know (SPEC.md, "Knowing"). It knows v once it has evidence of one (n, v) from a quorum. It was told
- * v once an announcement of v arrived. Each value keeps its first moment, because nothing is forgotten.
+ * What one seat can know (SPEC.md, "Knowledge"). It knows v once it has evidence of one (n, v) from a quorum. It was
+ * told v once an announcement of v arrived. Each value keeps its first moment, because nothing is forgotten.
  */
 import type { RuleSettings } from './settings.ts';
 import type { Pair } from './letters.ts';

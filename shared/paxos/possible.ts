@@ -1,6 +1,6 @@
 /**
- * Layer 1: what is physically impossible is refused and never logged, whoever asks (SPEC.md, "Impossible"). What merely
- * breaks the rules is possible; general-rules.ts and officer-rules.ts judge it.
+ * Layer 1: what is physically impossible is refused and never logged, whoever asks (SPEC.md, "Impossible events"). What
+ * merely breaks the rules is possible; general-rules.ts and officer-rules.ts judge it.
  */
 import type { Answered, Ordered, ProtocolAct, SentLetter, Unstamped } from './events.ts';
 import type { Letter, LetterKind, Reply } from './letters.ts';

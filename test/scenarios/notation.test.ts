@@ -22,7 +22,7 @@ test('the example of the README means what it says', () => {
   const readme = readFileSync(path.join(import.meta.dirname, 'README.md'), 'utf8');
   const example = readme.split('\n\n').flatMap((part) => (/^ {4}title/.test(part) ? [part] : []));
   const from = readme.indexOf(example[0] ?? 'no example');
-  const block = readme.slice(from, readme.indexOf('**Letters**')).replace(/^ {4}/gm, '');
+  const block = readme.slice(from, readme.indexOf('## Settings')).replace(/^ {4}/gm, '');
   const scene = parseScene(block, 'README.scene');
   const played = playScene(scene);
   expect(judgeRecord(played.record)).toEqual(expectedVerdict(scene, played));

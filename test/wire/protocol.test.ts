@@ -28,7 +28,7 @@ const quoted = (cell = ''): readonly string[] => [...cell.matchAll(/`([^`]+)`/g)
 
 type Entries = Readonly<Record<string, BaseSchema<unknown, unknown, BaseIssue<unknown>>>>;
 const requests = Object.entries(REQUESTS).map(([name, { entries }]) => [name, entries as Entries] as const);
-const documented = new Map(rowsOf('request').map((row) => [quoted(row['request'])[0], row['you send']]));
+const documented = new Map(rowsOf('Request').map((row) => [quoted(row['Request'])[0], row['Parameters']]));
 
 test('it lists the requests that are served, and no others', () => {
   expect([...documented.keys()].sort()).toEqual(requests.map(([name]) => name).sort());
@@ -44,12 +44,12 @@ test.each(requests)('%s: it names every field, with "?" where it may be left out
 });
 
 test('it lists the plain requests for links', () => {
-  const paths = rowsOf('path').flatMap((row) => quoted(row['path']));
+  const paths = rowsOf('Path').flatMap((row) => quoted(row['Path']));
   expect(paths).toEqual(Object.keys(SHARES).map((name) => `/${name}`));
 });
 
 describe('refusals', () => {
-  const codes = rowsOf('code').flatMap((row) => quoted(row['code']));
+  const codes = rowsOf('Code').flatMap((row) => quoted(row['Code']));
 
   test('no code stands there twice', () => {
     expect([...new Set(codes)]).toEqual(codes);
