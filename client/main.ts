@@ -9,6 +9,7 @@ import { HAS_SERVER } from './browser/base.ts';
 import { nextTask } from './browser/frame-queue.ts';
 import { startRouter } from './browser/navigation.ts';
 import { followTranslation } from './browser/translated-texts.ts';
+import { loadCatalogue } from './i18n/catalogues.ts';
 import { language } from './i18n/language.svelte.ts';
 import { fetchAhead, fetchFiles } from './pages/ahead.ts';
 import { SYMBOLS } from './parts/symbols.ts';
@@ -31,7 +32,7 @@ async function begin(): Promise<void> {
   await firstPaint();
   fetchFiles();
   document.body.insertAdjacentHTML('beforeend', SYMBOLS);
-  await language.arrives();
+  await loadCatalogue(language.locale);
   const target = document.getElementById('app');
   if (target) mount(App, { target });
   document.getElementById('not-started')?.remove();

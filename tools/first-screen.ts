@@ -56,14 +56,14 @@ const NEEDED: Readonly<Record<string, readonly string[]>> = {
 };
 const IMPORT = /(?:\bfrom|\bimport)\s*"\.\/([\w.-]+\.js)"/g;
 
-/** For early.js: the sentences of these parts in each language, their scripts, and all that those import. */
+/** Tells early.js what to preload for these parts: their scripts with all their imports, or a language's catalogue. */
 function needed(at: string, parts: readonly string[]): string {
   const assets = path.join(PAGE, 'assets');
   const files = new Set(readdirSync(assets).filter((name) => parts.some((part) => name.startsWith(`${part}-`))));
   for (const name of files) {
     for (const [, other = ''] of readFileSync(path.join(assets, name), 'utf8').matchAll(IMPORT)) files.add(other);
   }
-  const langOf = (name: string): string => (name.endsWith('.js') ? '' : /^\w+-zh-/.test(name) ? 'zh-CN' : 'en');
+  const langOf = (name: string): string => (name.endsWith('.js') ? '' : name.startsWith('zh-') ? 'zh-CN' : 'en');
   return [...files]
     .map((name) => `<meta name="needed" data-at="${at}" lang="${langOf(name)}" content="./assets/${name}" />`)
     .join('');
@@ -81,7 +81,7 @@ export async function writeFirstScreens(siteHome: string): Promise<void> {
   const file = path.join(PAGE, 'index.html');
   const page = readFileSync(file, 'utf8').replace(
     '<script src="./early.js">',
-    `${needed('', ['main'])}<script src="./${keepForever('early.js')}">`,
+    `${needed('', ['en', 'zh'])}<script src="./${keepForever('early.js')}">`,
   );
   const ofPages = Object.entries(NEEDED).map(([at, parts]) => needed(at, parts));
   writeFileSync(

@@ -1,32 +1,57 @@
-/** Gives each sentence a type, in client/i18n/generated/. The compiler then finds a wrong key and a missing parameter. */
+/**
+ * Compiles messages/*.json into client/i18n/generated/: a catalogue for each language, and a type for each message, so
+ * that the compiler finds a wrong key, a missing parameter, or a plural that isn't given a number.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import compile from 'icu-minify/compile';
 import { ROOT } from './command.ts';
 
 const FOLDER = path.join(ROOT, 'client/i18n/generated');
 
-/** A module that loads all sentences at once. The built page uses client/i18n/sentences.ts instead. */
-const MODULE = `import en from '../../../messages/en.json';
-import zh from '../../../messages/zh.json';
-import { messagesOf } from '../message-functions.ts';
-export const m = messagesOf({ en, zh });
-`;
+type Entry = readonly [key: string, message: string];
 
-/** Sentences by key. */
-export type Catalogue = Readonly<Record<string, string>>;
+const entriesOf = (language: string): readonly Entry[] =>
+  Object.entries(
+    JSON.parse(readFileSync(path.join(ROOT, 'messages', `${language}.json`), 'utf8')) as Record<string, string>,
+  );
 
-export const catalogueOf = (language: string): Catalogue =>
-  JSON.parse(readFileSync(path.join(ROOT, 'messages', `${language}.json`), 'utf8')) as Catalogue;
+/** A message's parameters, each with its TypeScript type. */
+export function parametersOf(message: string): ReadonlyMap<string, string> {
+  const types = new Map<string, string>();
+  // In compiled form, a parameter is [name], or [name, kind, branches] if it selects between branches.
+  const visit = (nodes: unknown): void => {
+    if (!Array.isArray(nodes)) return;
+    for (const node of nodes.filter(Array.isArray)) {
+      const [name, , branches] = node as [string, number?, object?];
+      types.set(name, branches === undefined ? (types.get(name) ?? '{}') : 'number');
+      Object.values(branches ?? {}).forEach(visit);
+    }
+  };
+  visit(compile(message));
+  return types;
+}
 
-function declaration([key, sentence]: readonly [string, string]): string {
-  const names = new Set([...sentence.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => `${name}: {}`));
-  const params = names.size === 0 ? 'params?: {}' : `params: { ${[...names].join('; ')} }`;
-  return `  /** ${sentence.replaceAll('*/', '* /')} */\n  readonly ${key}: (${params}) => string;\n`;
+function declaration([key, message]: Entry): string {
+  const fields = [...parametersOf(message)].map(([name, type]) => `${name}: ${type}`);
+  const params = fields.length === 0 ? 'params?: {}' : `params: { ${fields.join('; ')} }`;
+  return `  /** ${message.replaceAll('*/', '* /')} */\n  readonly ${key}: (${params}) => string;\n`;
+}
+
+function compileEntry([key, message]: Entry): readonly [string, unknown] {
+  try {
+    return [key, compile(message)];
+  } catch (cause) {
+    throw new Error(`The message "${key}" is not valid ICU MessageFormat: ${message}`, { cause });
+  }
 }
 
 export function compileMessages(): void {
-  const declarations = Object.entries(catalogueOf('en')).map(declaration).join('');
   mkdirSync(FOLDER, { recursive: true });
-  writeFileSync(path.join(FOLDER, 'messages.js'), MODULE);
-  writeFileSync(path.join(FOLDER, 'messages.d.ts'), `export declare const m: {\n${declarations}};\n`);
+  const write = (name: string, text: string): void => writeFileSync(path.join(FOLDER, name), text);
+  for (const language of ['en', 'zh']) {
+    write(`${language}.json`, JSON.stringify(Object.fromEntries(entriesOf(language).map(compileEntry))));
+  }
+  write('messages.js', "export { m } from '../message-functions.ts';\n");
+  write('messages.d.ts', `export declare const m: {\n${entriesOf('en').map(declaration).join('')}};\n`);
 }

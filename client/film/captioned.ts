@@ -1,4 +1,5 @@
 /** Exports what tools/moving-picture.ts needs from the page. It is one module because these depend on each other. */
+import '../i18n/preloaded.ts';
 import '../styles/tokens.css';
 import '../styles/base.css';
 

@@ -1,7 +1,6 @@
 /** The page's language: the stored choice, or else the browser's. Messages read it, so switching redraws them. */
 import { recall, remember } from '../browser/storage.ts';
-
-export type Locale = 'en' | 'zh';
+import { catalogues, loadCatalogue, type Locale } from './catalogues.ts';
 
 /** The language tag that fonts and screen readers want. */
 const TAGS: Record<Locale, string> = { en: 'en', zh: 'zh-CN' };
@@ -10,14 +9,6 @@ export function firstLanguage(remembered: string | null, preferred: readonly str
   if (remembered === 'en' || remembered === 'zh') return remembered;
   const known = preferred.map((tag) => tag.toLowerCase().split('-')[0]).find((tag) => tag === 'en' || tag === 'zh');
   return known ?? 'en';
-}
-
-/** Fetches a language's sentences. The built page must do this before it uses the language. */
-let bring: ((locale: Locale) => Promise<void>) | null = null;
-
-/** Null means that all sentences are already loaded. */
-export function bringWith(fetching: typeof bring): void {
-  bring = fetching;
 }
 
 class Language {
@@ -31,22 +22,17 @@ class Language {
     return this.#locale;
   }
 
-  /** Resolves when the current language is loaded. The page has no texts before that. */
-  async arrives(): Promise<void> {
-    await bring?.(this.#locale);
-  }
-
   get tag(): string {
     return TAGS[this.#locale];
   }
 
-  /** If the sentences cannot be fetched, the page keeps its language and shows an error. */
+  /** If the catalogue cannot be fetched, the page keeps its language and shows an error. */
   choose(locale: Locale): void {
     this.#wanted = locale;
     this.lost = false;
-    if (bring === null) this.#take(locale);
+    if (locale in catalogues) this.#take(locale);
     else
-      bring(locale).then(
+      loadCatalogue(locale).then(
         () => this.#wanted === locale && this.#take(locale),
         () => (this.lost = this.#wanted === locale),
       );

@@ -1,4 +1,6 @@
 /** Exports what tools/first-screen.ts needs from the page. It is one module because these exports share state. */
+import '../i18n/preloaded.ts';
+
 export { render } from 'svelte/server';
 export { default as HomePage } from './HomePage.svelte';
 export { SYMBOLS } from '../parts/symbols.ts';

@@ -2,6 +2,7 @@
 import { configure } from '@testing-library/svelte';
 import { afterEach, beforeAll, vi } from 'vitest';
 import { language } from '../../../client/i18n/language.svelte.ts';
+import '../../../client/i18n/preloaded.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 
 configure({ asyncUtilTimeout: PATIENCE_MS });
