@@ -1,14 +1,16 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
 import { chunkGroups, compileHints } from './tools/chunk-groups.ts';
-import { dictionaries } from './tools/dictionaries.ts';
+import { licenses } from './tools/licenses.ts';
 import { compileMessages } from './tools/messages.ts';
+
+const notices = licenses();
 
 export default defineConfig({
   root: 'client',
   // The server may stand under a path: the page's files find each other wherever they are.
   base: './',
-  plugins: [svelte(), { name: 'messages', buildStart: compileMessages }, dictionaries(), compileHints()],
+  plugins: [svelte(), { name: 'messages', buildStart: compileMessages }, compileHints(), notices.page],
   build: {
     outDir: '../dist/client',
     emptyOutDir: true,
@@ -24,7 +26,7 @@ export default defineConfig({
       output: { codeSplitting: { groups: chunkGroups() } },
     },
   },
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [notices.worker] },
   // The examples are served from the repository's own folder.
   server: { fs: { allow: ['..'] } },
 });

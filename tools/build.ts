@@ -2,7 +2,7 @@
  * npm run build: builds if a source has changed. The client goes to dist/client as static files. The server goes to
  * dist/server as plain JavaScript.
  */
-import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { ROOT, run } from './command.ts';
@@ -14,11 +14,12 @@ const SOURCES = [
   'shared',
   'messages',
   'examples',
+  'LICENSE',
   'vite.config.ts',
   'tools/build.ts',
   'tools/chunk-groups.ts',
-  'tools/dictionaries.ts',
   'tools/first-screen.ts',
+  'tools/licenses.ts',
   'tools/messages.ts',
   'tools/page-in-node.ts',
   'package-lock.json',
@@ -27,8 +28,8 @@ const MADE = path.join('client', 'i18n', 'generated');
 /** Worker entry points. Their built files take the place of their loaders in the source. */
 const THREADS = ['judge-thread', 'sqlite-thread'];
 const STAMP = path.join(ROOT, 'dist', 'build.stamp');
-/** The home page of the static site, which has no server. See tools/site.ts. */
-export const SITE_HOME = path.join(ROOT, 'dist', 'site-home.html');
+/** The files that the static site adds to the built page or replaces in it. See server/commands/site.ts. */
+const SITE_OVERLAY = path.join(ROOT, 'dist', 'site-overlay');
 export const BUILT_SERVER = path.join(ROOT, 'dist', 'server', 'main.js');
 
 function* filesIn(entry: string): Generator<string> {
@@ -77,7 +78,7 @@ async function build(): Promise<void> {
       rolldownOptions: {
         input: {
           main: 'server/main.ts',
-          'three-armies': 'server/cli.ts',
+          'three-armies': 'server/commands/cli.ts',
           'judge-thread': 'server/judge/judge-thread.ts',
           'sqlite-thread': 'server/store/sqlite-thread.ts',
         },
@@ -85,15 +86,16 @@ async function build(): Promise<void> {
       },
     },
   });
+  cpSync(path.join(ROOT, 'client', 'site'), SITE_OVERLAY, { recursive: true });
   // This step comes last, because it makes this process look like a browser.
-  await (await import('./first-screen.ts')).writeFirstScreens(SITE_HOME);
+  await (await import('./first-screen.ts')).writeFirstScreens(path.join(SITE_OVERLAY, 'index.html'));
   writeFileSync(STAMP, print);
 }
 
 /** Builds in a separate process, because the build needs several times as much memory as the server. */
 export async function buildIfStale(): Promise<void> {
   if (isBuilt()) return;
-  console.error('Building …');
+  console.error('Building…');
   const code = await run(process.execPath, ['tools/run.mjs', 'tools/build.ts']);
   if (code !== 0) process.exit(code);
 }

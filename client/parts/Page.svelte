@@ -23,4 +23,9 @@
 
 <HeaderBar {bar} {seat} />
 <main class="no-outline" id="content" tabindex="-1">{@render children()}</main>
-{#if footer}<footer class="page-body small quiet screen-only">{m.footer()}</footer>{/if}
+{#if footer}
+  <footer class="page-body small quiet screen-only">
+    {m.footer()}
+    <a href="/licenses.txt" target="_blank">{m.footer_licenses()}</a>
+  </footer>
+{/if}

@@ -2,7 +2,7 @@
  * Service worker that caches the whole site, so it needs no network after the first visit. A new version is cached
  * beside the old one. It takes over once no page of the old version is open, so no game loses its files.
  */
-/* global FILES, VERSION -- npm run site writes them at the top of this file */
+/* global FILES, VERSION -- the site command writes them at the top of this file */
 const NAME = `three-armies-${VERSION}`;
 const SCOPE = new URL('./', self.location.href).pathname;
 
@@ -27,9 +27,10 @@ const pageAt = (url) => SCOPE + (new URL(url).pathname === SCOPE ? 'index.html' 
 
 async function answer(request) {
   const cache = await caches.open(NAME);
-  const kept = await cache.match(request.mode === 'navigate' ? pageAt(request.url) : request, { ignoreSearch: true });
+  const isPage = request.mode === 'navigate' && new URL(request.url).pathname !== `${SCOPE}licenses.txt`;
+  const kept = await cache.match(isPage ? pageAt(request.url) : request, { ignoreSearch: true });
   if (kept === undefined) return fetch(request);
-  if (request.mode !== 'navigate') return kept;
+  if (!isPage) return kept;
   const html = (await kept.text()).replaceAll('="./', `="${SCOPE}`);
   return new Response(html, { headers: { 'Content-Type': 'text/html; charset=utf-8' } });
 }

@@ -13,8 +13,8 @@ const ALL_PAGES = 0x7fffffff;
 /** Returns null on success. A server may keep running in the folder. */
 export async function backUp(folder: string, file: string): Promise<string | null> {
   const source = fileIn(folder);
-  if (existsSync(file)) return `${file} exists already. Choose another name, or delete it first.`;
-  if (!existsSync(source)) return `There are no games in ${folder}. If they are elsewhere: DATA=/some/folder`;
+  if (existsSync(file)) return `${file} already exists. Choose another name, or delete it first.`;
+  if (!existsSync(source)) return `There are no games in ${folder}. If they are stored elsewhere, name the folder with --data.`;
   const part = `${file}.part`;
   try {
     const db = new Database(source, { readonly: true });
@@ -45,7 +45,7 @@ export function restore(folder: string, file: string): Restored | string {
   if (fault !== null) return `${file} ${fault}`;
   try {
     const lock = lockFolder(folder);
-    if (!lock.ok) return `A server is running in ${folder}: ${lock.holder}. Stop it first.`;
+    if (!lock.ok) return `A server is using ${folder} (${lock.holder}). Stop it first.`;
     try {
       return { before: replace(fileIn(folder), file) };
     } finally {
@@ -78,13 +78,13 @@ function faultIn(file: string): string | null {
     try {
       const version = Number(db.pragma('user_version', { simple: true }));
       const isOurs = db.prepare(`SELECT 1 FROM sqlite_schema WHERE name = 'heads'`).get() !== undefined;
-      if (!isOurs || version === 0) return 'is no backup of Three Armies.';
-      if (version > VERSION) return 'was written by a newer Three Armies. Update this one first.';
+      if (!isOurs || version === 0) return 'is not a Three Armies backup.';
+      if (version > VERSION) return 'was written by a newer version of Three Armies. Upgrade first.';
       return db.pragma('quick_check(1)', { simple: true }) === 'ok' ? null : 'is damaged.';
     } finally {
       db.close();
     }
   } catch {
-    return 'is no backup of Three Armies, or is damaged.';
+    return 'is not a Three Armies backup, or it is damaged.';
   }
 }

@@ -1,0 +1,66 @@
+/** The `backup` and `restore` commands. */
+import path from 'node:path';
+import * as store from '../store/backup.ts';
+import { CommandError, UsageError, type Command, type Invocation } from './command.ts';
+
+const options = { data: { type: 'string' } } as const;
+const usage = 'FILE [--data FOLDER]';
+
+const optionsHelp = ({ defaultData }: Invocation): string => `Options:
+  --data FOLDER    Folder that stores the games (default: DATA if set, otherwise ${defaultData})
+  -h, --help       Show this help`;
+
+function fileOf([file, ...more]: readonly string[], { cwd }: Invocation): string {
+  if (file === undefined || file === '' || more.length > 0) throw new UsageError('Name exactly one backup file.');
+  return path.resolve(cwd, file);
+}
+
+/** The folder that a server would use. PostgreSQL has better tools of its own, so `advice` names the one to run. */
+function folderOf(option: string | undefined, { cwd, defaultData }: Invocation, advice: string): string {
+  if (option === undefined && process.env['DATABASE_URL']) {
+    throw new CommandError(`DATABASE_URL is set, so the games are in PostgreSQL. ${advice}`);
+  }
+  const folder = option ?? process.env['DATA'] ?? defaultData;
+  const source = option === undefined ? 'DATA' : '--data';
+  if (folder.trim() === '') throw new CommandError(`${source} is empty. Name the folder that stores the games.`);
+  if (folder === ':memory:') throw new CommandError(`${source} is ":memory:", which stores nothing. Name a folder.`);
+  // A relative DATA starts from the process's own folder, as it does for the server.
+  return option === undefined ? path.resolve(folder) : path.resolve(cwd, folder);
+}
+
+export const backup: Command<typeof options> = {
+  usage,
+  help: (invocation) => `Writes all games and classes to one new file. The server can keep running.
+With PostgreSQL, use pg_dump instead.
+
+${optionsHelp(invocation)}`,
+  options,
+  async run({ data }, operands, invocation) {
+    const file = fileOf(operands, invocation);
+    const advice = 'Back them up with: pg_dump --format=custom --file=FILE "$DATABASE_URL"';
+    const folder = folderOf(data, invocation, advice);
+    const error = await store.backUp(folder, file);
+    if (error !== null) throw new CommandError(error);
+    console.log(`Backed up ${folder} to ${file}.\nThe backup contains players' names, so store it securely.`);
+  },
+};
+
+export const restore: Command<typeof options> = {
+  usage,
+  help: (invocation) => `Replaces all games and classes with those in a backup. Stop the server first.
+The previous database stays in the folder under a new name. With PostgreSQL, use pg_restore instead.
+
+${optionsHelp(invocation)}`,
+  options,
+  run({ data }, operands, invocation) {
+    const file = fileOf(operands, invocation);
+    const advice = 'Restore them with: pg_restore --clean --if-exists --dbname="$DATABASE_URL" FILE';
+    const folder = folderOf(data, invocation, advice);
+    const restored = store.restore(folder, file);
+    if (typeof restored === 'string') throw new CommandError(restored);
+    console.log(`Restored ${file} to ${folder}.`);
+    if (restored.before !== null) {
+      console.log(`The previous database is now ${restored.before}. Delete it when you no longer need it.`);
+    }
+  },
+};

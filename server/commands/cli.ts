@@ -1,0 +1,32 @@
+#!/usr/bin/env node
+/** The `three-armies` executable. Commands are imported after the version check, because an old Node can't load them. */
+import { homedir } from 'node:os';
+import path from 'node:path';
+import type { Command } from './command.ts';
+import { nodeTrouble } from '../system/node-version.mjs';
+
+const trouble = nodeTrouble(process.versions.node);
+if (trouble !== null) {
+  console.error(trouble);
+  process.exit(1);
+}
+
+const serve = async (): Promise<Command> => (await import('./serve.ts')).serve;
+const COMMANDS = new Map<string, () => Promise<Command>>([
+  ['judge', async () => (await import('./judge.ts')).judge],
+  ['backup', async () => (await import('./backup.ts')).backup],
+  ['restore', async () => (await import('./backup.ts')).restore],
+  ['site', async () => (await import('./site.ts')).site],
+]);
+
+const [first = '', ...rest] = process.argv.slice(2);
+const named = COMMANDS.get(first);
+const { runCommand } = await import('./command.ts');
+await runCommand(await (named ?? serve)(), {
+  name: named ? `three-armies ${first}` : 'three-armies',
+  args: named ? rest : process.argv.slice(2),
+  cwd: process.cwd(),
+  // Outside the package, because npm deletes the package's folder on an upgrade.
+  defaultData: path.join(homedir(), 'three-armies'),
+  defaultSite: 'site',
+});

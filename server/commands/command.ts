@@ -1,0 +1,60 @@
+/** What all commands share: argument parsing, --help, and how an error is reported. */
+import { parseArgs, type ParseArgsConfig } from 'node:util';
+
+/** How a command was started: as the installed `three-armies`, or by an npm script in a clone. */
+export interface Invocation {
+  /** The command as its user types it, such as "three-armies backup". */
+  readonly name: string;
+  readonly args: readonly string[];
+  /** The folder that relative paths in the arguments start from. */
+  readonly cwd: string;
+  /** The data folder, if neither --data nor DATA names one. */
+  readonly defaultData: string;
+  /** The folder for the static site, if the arguments name none. */
+  readonly defaultSite: string;
+}
+
+type Options = NonNullable<ParseArgsConfig['options']>;
+type Values<O extends Options> = { readonly [Name in keyof O]?: O[Name]['type'] extends 'string' ? string : true };
+
+export interface Command<O extends Options = Options> {
+  /** The arguments, as the usage line shows them. */
+  readonly usage: string;
+  readonly help: (invocation: Invocation) => string;
+  readonly options: O;
+  run(values: Values<O>, operands: readonly string[], invocation: Invocation): Promise<void> | void;
+}
+
+/** An expected failure. Its message is printed without a stack trace, and the exit code is 1. */
+export class CommandError extends Error {}
+
+/** Wrong arguments. The usage line follows the message, and the exit code is 2. */
+export class UsageError extends CommandError {}
+
+/** Node's strict mode would do these checks, but its messages are written for programmers. */
+function parse<O extends Options>(options: O, args: readonly string[]): { values: Values<O>; operands: string[] } {
+  const { values, positionals, tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
+  for (const token of tokens) {
+    if (token.kind !== 'option') continue;
+    if (!Object.hasOwn(options, token.name)) throw new UsageError(`Unknown option "${token.rawName}".`);
+    const takesValue = options[token.name]?.type === 'string';
+    const hasValue = token.value !== undefined && (token.inlineValue || !token.value.startsWith('--'));
+    if (takesValue !== hasValue) throw new UsageError(`${token.rawName} ${takesValue ? 'needs a' : 'takes no'} value.`);
+  }
+  return { values: values as Values<O>, operands: positionals };
+}
+
+export async function runCommand(command: Command, invocation: Invocation): Promise<void> {
+  const { name, args } = invocation;
+  const usage = `usage: ${name} ${command.usage}`;
+  if (args.includes('--help') || args.includes('-h')) return console.log(`${usage}\n\n${command.help(invocation)}`);
+  try {
+    const { values, operands } = parse(command.options, args);
+    await command.run(values, operands, invocation);
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    const isUsage = error instanceof UsageError;
+    console.error(isUsage ? `${error.message}\n${usage}\nRun "${name} --help" for details.` : error.message);
+    process.exitCode = isUsage ? 2 : 1;
+  }
+}

@@ -1,0 +1,46 @@
+/** The default command. Each option sets an environment variable, which config.ts validates with all the others. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { packageRoot } from '../system/package-root.ts';
+import { UsageError, type Command } from './command.ts';
+
+const options = {
+  port: { type: 'string' },
+  host: { type: 'string' },
+  data: { type: 'string' },
+  version: { type: 'boolean' },
+} as const;
+
+export const serve: Command<typeof options> = {
+  usage: '[--port NUMBER] [--host ADDRESS] [--data FOLDER]',
+  help: ({ name, defaultData }) => `Serves the game to this machine and its network.
+
+Options:
+  --port NUMBER     Port to listen on (default: 3000)
+  --host ADDRESS    Address to listen on (default: all addresses)
+  --data FOLDER     Folder that stores the games (default: ${defaultData})
+  --version         Show the version
+  -h, --help        Show this help
+
+Other commands, each with its own --help:
+  ${name} judge FILE...    Judge game records
+  ${name} backup FILE      Back up all games and classes
+  ${name} restore FILE     Restore a backup
+  ${name} site [FOLDER]    Write the static site, which needs no server
+
+Other settings are environment variables. See ${path.join(packageRoot(), 'docs', 'configuration.md')}`,
+  options,
+  async run({ version, ...settings }, [operand], { defaultData }) {
+    if (operand !== undefined) {
+      throw new UsageError(`Unknown command "${operand}". The commands are judge, backup, restore and site.`);
+    }
+    if (version) {
+      const manifest = readFileSync(path.join(packageRoot(), 'package.json'), 'utf8');
+      return console.log((JSON.parse(manifest) as { version: string }).version);
+    }
+    for (const [name, value] of Object.entries(settings)) process.env[name.toUpperCase()] = value;
+    process.env['DATA'] ??= defaultData;
+    process.env['NODE_ENV'] ??= 'production';
+    await import('../main.ts');
+  },
+};

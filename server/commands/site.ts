@@ -1,0 +1,90 @@
+/** The `site` command, which turns the built page into a static site that works on any host and under any path. */
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { LESSONS } from '../../shared/lessons/ladder.ts';
+import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
+import { packageRoot } from '../system/package-root.ts';
+import { CommandError, UsageError, type Command } from './command.ts';
+
+/** Marks a folder as one that this command may overwrite. */
+const MARK = '.three-armies-site';
+
+type Files = Map<string, Buffer | string>;
+
+/** The files in a folder of the build, by relative path. */
+function built(name: string): Files {
+  const folder = path.join(packageRoot(), 'dist', name);
+  return new Map(
+    readdirSync(folder, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => path.join(entry.parentPath, entry.name))
+      .map((file) => [path.relative(folder, file).replaceAll(path.sep, '/'), readFileSync(file)]),
+  );
+}
+
+/** Rewrites relative URLs with one `../` for each path segment of the address. */
+const pageAt = (html: string, address: string): string =>
+  html.replaceAll('="./', `="${'../'.repeat(address.split('/').length - 1)}`);
+
+function siteFiles(): Files {
+  const files: Files = new Map([...built('client'), ...built('site-overlay')]);
+  const text = (name: string): string => String(files.get(name));
+  for (const page of ['index.html', 'page.html']) {
+    files.set(page, text(page).replace('<script', '<script src="./no-server.js"></script>\n    <script'));
+  }
+
+  const cached = [...files.keys()].filter((name) => name !== 'offline.js');
+  const hash = createHash('sha256');
+  for (const [name, content] of files) hash.update(name).update(content);
+  const constants = `const VERSION = '${hash.digest('hex').slice(0, 16)}';\nconst FILES = ${JSON.stringify(cached)};\n`;
+  files.set('offline.js', constants + text('offline.js'));
+
+  const addresses = [
+    ...PAGE_ADDRESSES.filter((address) => address !== '/' && !address.includes(':')),
+    ...LESSONS.map(({ id }) => `/lessons/${id}`),
+  ];
+  for (const address of addresses) files.set(`${address.slice(1)}/index.html`, pageAt(text('page.html'), address));
+  // Without .nojekyll, GitHub Pages leaves out files whose names begin with an underscore.
+  return files.set('.nojekyll', '');
+}
+
+/** Hidden files don't count, so a fresh git checkout or a folder that Finder has opened is still empty. */
+const hasOtherFiles = (folder: string): boolean =>
+  !existsSync(path.join(folder, MARK)) && readdirSync(folder).some((name) => !name.startsWith('.'));
+
+/** Replaces an earlier site. Files that were added beside it, such as CNAME or .git, stay. */
+export function writeSite(folder: string): void {
+  const files = siteFiles();
+  mkdirSync(folder, { recursive: true });
+  if (hasOtherFiles(folder)) throw new Error('it contains other files. Name a new or empty folder.');
+  writeFileSync(path.join(folder, MARK), '');
+  rmSync(path.join(folder, 'assets'), { recursive: true, force: true });
+  for (const [name, content] of files) {
+    const file = path.join(folder, name);
+    mkdirSync(path.dirname(file), { recursive: true });
+    writeFileSync(file, content);
+  }
+}
+
+export const site: Command = {
+  usage: '[FOLDER]',
+  help: ({ defaultSite }) => `Writes a static site with the lessons, games against bots, replays and the judge.
+It works on any static host, under any path. Rooms and classes need a server.
+
+FOLDER must be new, empty, or hold a site that this command wrote (default: ${defaultSite}).
+
+Options:
+  -h, --help    Show this help`,
+  options: {},
+  run(_values, [name, ...more], { cwd, defaultSite }) {
+    if (name === '' || more.length > 0) throw new UsageError('Name one folder.');
+    const folder = path.resolve(cwd, name ?? defaultSite);
+    try {
+      writeSite(folder);
+    } catch (error) {
+      throw new CommandError(`Cannot write the site to ${folder}: ${(error as Error).message}`);
+    }
+    console.log(`Wrote the site to ${folder}. Deploy it to any static host.`);
+  },
+};
