@@ -15,6 +15,15 @@ const named = (rules) =>
       }),
   );
 
+/** Tests need no type annotations, so they may use values of type `any`. */
+const UNTYPED = /** @type {const} */ ({
+  'typescript/no-unsafe-argument': 'off',
+  'typescript/no-unsafe-assignment': 'off',
+  'typescript/no-unsafe-call': 'off',
+  'typescript/no-unsafe-member-access': 'off',
+  'typescript/no-unsafe-return': 'off',
+});
+
 export default defineConfig({
   plugins: ['eslint', 'typescript'],
   categories: { correctness: 'off' },
@@ -25,5 +34,8 @@ export default defineConfig({
     ...['test-results/', 'playwright-report/', 'coverage/', '**/*.svelte', '**/*.svelte.ts'],
   ],
   rules: named(RULES),
-  overrides: FENCES.map(({ files, rules }) => ({ files, rules: named(rules) })),
+  overrides: [
+    ...FENCES.map(({ files, rules }) => ({ files, rules: named(rules) })),
+    { files: ['test/**'], rules: UNTYPED },
+  ],
 });

@@ -27,12 +27,12 @@ const changed = [
   ...git('ls-files', '--others', '--exclude-standard'),
 ];
 const code = changed.filter((file) => /\.(ts|mjs|js|svelte)$/.test(file));
-const client = changed.some((file) => /^(client|shared|messages|test\/client)\//.test(file));
+const client = changed.some((file) => /^(client|shared|messages)\//.test(file));
 
 const steps: readonly Step[] = [
   ...(client ? [SVELTE_CHECK] : []),
   ...lint(...code),
-  packageStep('tests of what changed', 'vitest/vitest.mjs', [
+  packageStep('unit', 'vitest/vitest.mjs', [
     ...['run', `--changed=${since}`, '--passWithNoTests', ...new Set(code.map(testsOf))],
   ]),
   ...TSC,
@@ -41,5 +41,5 @@ const steps: readonly Step[] = [
 if (code.length === 0) console.error(`No code changed since ${since}.`);
 else {
   compileMessages();
-  process.exitCode = (await runAll(steps, 2)).length > 0 ? 1 : 0;
+  await runAll(steps);
 }

@@ -35,10 +35,10 @@ export function ensureChromium(): string | null {
     return existsSync(found) ? null : `CHROMIUM_PATH is ${found}, but there is no such file.`;
   }
   const byHand =
-    'The browser tests need Chromium. Install it (on Debian: apt-get install chromium-headless-shell fonts-noto-cjk), or set CHROMIUM_PATH to one.';
+    'The browser tests need Chromium. Install it (on Debian: apt-get install chromium-headless-shell fonts-noto-cjk), or set CHROMIUM_PATH to its executable.';
   const apt = aptGet();
   if (apt === null) return byHand;
-  console.error('Installing Chromium and Chinese fonts (apt-get) …');
+  console.error('Installing Chromium and Chinese fonts (apt-get)…');
   const [command = '', ...first] = apt;
   const run = (...args: string[]) =>
     spawnSync(command, [...first, ...args], {
@@ -47,5 +47,5 @@ export function ensureChromium(): string | null {
     }).status === 0;
   const done =
     run('update') && run('install', '-y', '--no-install-recommends', 'chromium-headless-shell', 'fonts-noto-cjk');
-  return done && chromiumPath() !== null ? null : `${byHand} (apt-get failed; it says why above.)`;
+  return done && chromiumPath() !== null ? null : `${byHand} (apt-get failed; see its error above.)`;
 }

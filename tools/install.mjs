@@ -35,9 +35,7 @@ function upToDate() {
 /** All npm output goes to stderr, so that a script's own output stays clean. */
 export function install() {
   if (upToDate()) return;
-  console.error(
-    'Installing packages (npm ci). Where the driver of the database has to be compiled, it takes minutes …',
-  );
+  console.error('Installing packages (npm ci). If the SQLite driver has to be compiled, this takes a few minutes…');
   const npm = process.env['npm_execpath'];
   const [command, ...first] = npm === undefined ? ['npm'] : [process.execPath, npm];
   // Development packages are needed to build, even where NODE_ENV says production.
@@ -48,8 +46,8 @@ export function install() {
   });
   if (done.status === 0) return;
   console.error(
-    'The packages could not be installed; npm says why above. It needs the npm registry: check the network' +
-      ' (behind a proxy or a mirror: npm config set registry …), then run the same command again.',
+    'The packages could not be installed; see the error from npm above. If npm could not reach its registry, check' +
+      ' your network, proxy or mirror, then run the same command again.',
   );
   process.exit(1);
 }

@@ -1,10 +1,10 @@
 import { compileMessages } from './messages.ts';
 import { packageStep, runAll, type Step } from './command.ts';
 
-/** Reads components as TypeScript from the first. Without it the linter builds its program anew for each component. */
+/** Makes the parser treat components as TypeScript from the start. Otherwise it rebuilds its program for each one. */
 const COMPONENTS = { SVELTE_ESLINT_PARSER_EXPERIMENTAL_TS_SYS_HOOK: '1' };
 
-/** Both read all that they know where no file is named. */
+/** With no files, both linters check everything. */
 export const lint = (...files: readonly string[]): readonly Step[] => [
   packageStep('eslint', 'eslint/bin/eslint.js', [...orAll(files), '--max-warnings=0', '--no-warn-ignored'], COMPONENTS),
   packageStep('oxlint', 'oxlint/bin/oxlint', [
@@ -16,10 +16,10 @@ export const lint = (...files: readonly string[]): readonly Step[] => [
 const orAll = (files: readonly string[]): readonly string[] => (files.length > 0 ? files : ['.']);
 
 /** A second thread would only warm up a second compiler. */
-export const FORMAT = packageStep('format', 'oxfmt/bin/oxfmt', ['--check', '--threads=1']);
-export const KNIP = packageStep('knip', 'knip/bin/knip.js', ['--no-progress']);
+const FORMAT = packageStep('format', 'oxfmt/bin/oxfmt', ['--check', '--threads=1']);
+const KNIP = packageStep('knip', 'knip/bin/knip.js', ['--no-progress']);
 
 if (import.meta.filename === process.argv[1]) {
   compileMessages();
-  process.exitCode = (await runAll([...lint(), FORMAT, KNIP], 2)).length > 0 ? 1 : 0;
+  await runAll([...lint(), FORMAT, KNIP]);
 }

@@ -1,109 +1,105 @@
-/** npm test: everything, the tests in a real browser included. Arguments are passed to vitest, and then it runs alone. */
+/**
+ * npm test: runs the unit tests and the browser tests side by side. Arguments select tests: they go to Playwright if one
+ * names a browser test, and otherwise to Vitest.
+ */
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { buildIfStale } from './build.ts';
 import { ensureChromium } from './chromium.ts';
-import { ROOT, runAll, runPackage, type Step } from './command.ts';
+import { packageStep, ROOT, runAll, runPackage, type Step } from './command.ts';
 import { compileMessages } from './messages.ts';
 
 const RESULTS = path.join(ROOT, 'test-results');
-const UNIT = path.join(RESULTS, 'vitest.json');
-const BROWSER = path.join(RESULTS, 'playwright.json');
 
-const unit = (args: readonly string[] = []): Step => ({
-  name: 'unit tests (vitest)',
-  run: (kept) =>
-    runPackage(
-      'vitest/vitest.mjs',
-      ['run', '--reporter=default', '--reporter=json', `--outputFile.json=${UNIT}`, ...args],
-      {},
-      kept,
+interface Summary {
+  readonly passed: number;
+  /** One line for each failure. */
+  readonly failures: readonly string[];
+}
+
+interface Runner extends Step {
+  /** The JSON report's name in test-results/. */
+  readonly report: string;
+  readonly summarise: (report: never) => Summary;
+}
+
+interface VitestReport {
+  readonly numPassedTests: number;
+  readonly testResults: readonly {
+    readonly name: string;
+    readonly message: string;
+    readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
+  }[];
+}
+
+interface PlaywrightSuite {
+  readonly specs?: readonly { readonly ok: boolean; readonly file: string; readonly title: string }[];
+  readonly suites?: readonly PlaywrightSuite[];
+}
+
+interface PlaywrightReport extends PlaywrightSuite {
+  readonly stats: { readonly expected: number; readonly flaky: number };
+}
+
+const vitest = (args: readonly string[]): Runner => ({
+  ...packageStep('unit', 'vitest/vitest.mjs', [
+    ...['run', '--reporter=default', '--reporter=json', `--outputFile.json=${path.join(RESULTS, 'vitest.json')}`],
+    ...args,
+  ]),
+  report: 'vitest.json',
+  summarise: ({ numPassedTests, testResults }: VitestReport) => ({
+    passed: numPassedTests,
+    // A file that fails to load has a message, but no failed test.
+    failures: testResults.flatMap(({ name, message, assertionResults }) =>
+      [...assertionResults.filter(({ status }) => status === 'failed').map(({ fullName }) => fullName), message]
+        .filter((what) => what !== '')
+        .map((what) => `${path.relative(ROOT, name)}: ${what}`),
     ),
+  }),
 });
 
-export const UNIT_TESTS = unit();
+const failedSpecs = ({ specs = [], suites = [] }: PlaywrightSuite): readonly string[] => [
+  ...specs.filter(({ ok }) => !ok).map(({ file, title }) => `test/e2e/${file}: ${title}`),
+  ...suites.flatMap(failedSpecs),
+];
 
-export const BROWSER_TESTS: Step = {
-  name: 'browser tests (playwright)',
-  run: async (kept) => {
+const playwright = (args: readonly string[]): Runner => ({
+  name: 'browser',
+  async run(label) {
     const trouble = ensureChromium();
-    if (trouble === null) return runPackage('@playwright/test/cli.js', ['test'], {}, kept);
+    if (trouble === null) return runPackage('@playwright/test/cli.js', ['test', ...args], {}, label);
     console.error(trouble);
     return 1;
   },
-};
+  report: 'playwright.json',
+  summarise: (report: PlaywrightReport) => ({
+    passed: report.stats.expected + report.stats.flaky,
+    failures: failedSpecs(report),
+  }),
+});
 
-interface Count {
-  readonly passed: number;
-  readonly failed: number;
+function runnersFor(args: readonly string[]): readonly Runner[] {
+  if (args.length === 0) return [playwright([]), vitest([])];
+  return [args.some((arg) => /\be2e\b|\.spec\b/.test(arg)) ? playwright(args) : vitest(args)];
 }
 
-/** Counts what the runners wrote; a runner that wrote nothing did not run, and that is one failure. */
-function counted(file: string, read: (report: unknown) => Count): Count {
-  try {
-    return read(JSON.parse(readFileSync(file, 'utf8')));
-  } catch {
-    return { passed: 0, failed: 1 };
-  }
+function summaryOf({ name, report, summarise }: Runner): Summary {
+  const file = path.join(RESULTS, report);
+  if (!existsSync(file)) return { passed: 0, failures: [`The ${name} tests did not run.`] };
+  return summarise(JSON.parse(readFileSync(file, 'utf8')) as never);
 }
 
-const unitCount = (report: unknown): Count => {
-  const { numPassedTests, numFailedTests, numFailedTestSuites, success } = report as {
-    numPassedTests: number;
-    numFailedTests: number;
-    numFailedTestSuites: number;
-    success: boolean;
-  };
-  // A file that does not even load has no failed test, but failed all the same.
-  const failed = numFailedTests > 0 || success ? numFailedTests : Math.max(1, numFailedTestSuites);
-  return { passed: numPassedTests, failed };
-};
+rmSync(RESULTS, { recursive: true, force: true });
+mkdirSync(RESULTS);
+compileMessages();
+const args = process.argv.slice(2);
+// Both runners have tests that start the built server, and they must not both build it.
+if (args.length === 0) await buildIfStale();
+const runners = runnersFor(args);
+await runAll(runners);
 
-const browserCount = (report: unknown): Count => {
-  const { stats, errors } = report as {
-    stats: { expected: number; unexpected: number; flaky: number };
-    errors: unknown[];
-  };
-  return { passed: stats.expected + stats.flaky, failed: stats.unexpected + errors.length };
-};
-
-interface UnitFile {
-  readonly name: string;
-  readonly assertionResults: readonly { readonly fullName: string; readonly failureMessages: readonly string[] }[];
-}
-
-/** A line for each. The browser's tests print much after them, and a long output is read from its end. */
-function failedUnitTests(): readonly string[] {
-  if (!existsSync(UNIT)) return [];
-  const { testResults } = JSON.parse(readFileSync(UNIT, 'utf8')) as { testResults: readonly UnitFile[] };
-  return testResults.flatMap(({ name, assertionResults }) =>
-    assertionResults.flatMap(({ fullName, failureMessages: [why] }) =>
-      why === undefined ? [] : `${path.relative(ROOT, name)}: ${fullName}: ${why.split('\n')[0]}`,
-    ),
-  );
-}
-
-/** Before tests are run whose results are to be counted. */
-export function forgetResults(): void {
-  rmSync(RESULTS, { recursive: true, force: true });
-  mkdirSync(RESULTS, { recursive: true });
-}
-
-/** Of all that ran since: the last lines of what is printed. */
-export function totals(withBrowser = true): string {
-  const counts = [counted(UNIT, unitCount), ...(withBrowser ? [counted(BROWSER, browserCount)] : [])];
-  const sum = (what: keyof Count): number => counts.reduce((total, count) => total + count[what], 0);
-  return [...failedUnitTests(), `${sum('passed')} passed, ${sum('failed')} failed`].join('\n');
-}
-
-if (import.meta.filename === process.argv[1]) {
-  const args = process.argv.slice(2);
-  const alone = args.length > 0;
-  forgetResults();
-  compileMessages();
-  // Both kinds of tests start the built server.
-  if (!alone) await buildIfStale();
-  const failedSteps = await runAll(alone ? [unit(args)] : [BROWSER_TESTS, UNIT_TESTS], alone ? 1 : 2);
-  console.log(`\n${totals(!alone)}`);
-  process.exitCode = failedSteps.length > 0 ? 1 : 0;
-}
+const summaries = runners.map(summaryOf);
+const failures = summaries.flatMap((summary) => summary.failures);
+if (process.exitCode === 1 && failures.length === 0) failures.push('A test runner reported an error. See above.');
+const passed = summaries.reduce((total, summary) => total + summary.passed, 0);
+console.log(['', ...failures, `${passed} passed, ${failures.length} failed`].join('\n'));

@@ -1,20 +1,19 @@
+/** npm run types: type-checks the source. Tests are linted, but not type-checked. */
 import { compileMessages } from './messages.ts';
 import { packageStep, runAll, type Step } from './command.ts';
 
-/**
- * The native compiler checks everything in the time that the older one needs to start. The linter needs the older one.
- */
+/** The native compiler checks everything in the time that the classic one needs to start. ESLint needs the classic one. */
 const tsc = (project: string): Step => packageStep(`tsc ${project}`, '@typescript/native/bin/tsc', ['-p', project]);
 
-export const TSC: readonly Step[] = [tsc('.'), tsc('test/e2e'), tsc('shared')];
+export const TSC: readonly Step[] = [tsc('.'), tsc('shared')];
 
 /** svelte-check also uses the native compiler, through an API that it still calls experimental. */
 export const SVELTE_CHECK: Step = packageStep('svelte-check', 'svelte-check/bin/svelte-check', [
   '--tsgo-experimental-api',
-  ...['--tsconfig', 'test/client/tsconfig.json', '--fail-on-warnings', '--output', 'human'],
+  ...['--tsconfig', 'client/tsconfig.json', '--fail-on-warnings', '--output', 'human'],
 ]);
 
 if (import.meta.filename === process.argv[1]) {
   compileMessages();
-  process.exitCode = (await runAll([SVELTE_CHECK, ...TSC], 2)).length > 0 ? 1 : 0;
+  await runAll([SVELTE_CHECK, ...TSC]);
 }

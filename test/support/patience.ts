@@ -1,8 +1,8 @@
 /**
- * How long a test waits for what must come, in milliseconds. Only what never comes takes so long: a busy machine is slow,
- * not wrong.
+ * How long a test waits for a condition, in milliseconds. It is generous, so that a busy machine fails no test. To see a
+ * failure sooner, set the environment variable: `PATIENCE_MS=5000 npm test -- FILE`.
  */
-export const PATIENCE_MS = 120_000;
+export const PATIENCE_MS = Number(process.env['PATIENCE_MS'] ?? 120_000);
 
 /** A server waits as long: on a busy machine a test may compute for seconds, and answer no ping. */
 const PATIENT_LIMITS = { pongMs: PATIENCE_MS, databaseMs: PATIENCE_MS, stopMs: PATIENCE_MS };
