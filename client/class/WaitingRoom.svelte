@@ -21,8 +21,8 @@
   <section class="stack-1">
     <h2 class="heading-4">{m.class_waiting_game()}</h2>
     <p>{m.wall_task()} {m.class_waiting_captured()}</p>
-    <p><b>{m.lobby_officer()}</b>: {m.class_waiting_officer()}</p>
-    <p><b>{m.lobby_general()}</b>: {m.class_waiting_general()}</p>
+    <p class="capital"><b>{m.lobby_officer()}</b>: {m.class_waiting_officer()}</p>
+    <p class="capital"><b>{m.lobby_general()}</b>: {m.class_waiting_general()}</p>
   </section>
   <p><a class="button" href="/replay"><Icon name="play" />{m.library_mine()}</a></p>
 </section>

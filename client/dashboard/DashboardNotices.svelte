@@ -6,6 +6,7 @@
   import NoticeBoard from '../room/NoticeBoard.svelte';
   import RefusalNotice from '../room/RefusalNotice.svelte';
   import type { DashboardRequests } from './requests.svelte.ts';
+  import { listed } from '../words/text.ts';
 
   let { model, requests }: { model: ClassModel; requests: DashboardRequests } = $props();
 
@@ -30,7 +31,7 @@
     <Notice icon="warn" kind="bad">
       {unreadable.length === 1
         ? m.class_unreadable_one({ number: unreadable[0] ?? 0 })
-        : m.class_unreadable({ numbers: unreadable.join(m.list_comma()) })}
+        : m.class_unreadable({ numbers: listed(unreadable) })}
     </Notice>
   {/if}
   {#if refusal !== null}<RefusalNotice {refusal} onclose={close} />{/if}

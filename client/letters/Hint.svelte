@@ -3,6 +3,7 @@
   import { hintWords } from '../words/hints.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
+  import { uncapitalised } from '../words/text.ts';
 
   /** Shows a referee's hint. `blocks`: this level of help forbids the command, so the hint names the correct one. */
   let { hint, blocks = false }: { hint: Hint; blocks?: boolean } = $props();
@@ -14,7 +15,7 @@
   <Icon name={severity === 'unsafe' ? 'warn' : 'narrow'} />
   <p class="muted">{blocks ? m.letter_referee_blocks({ rule }) : m.letter_referee_warns({ rule })}</p>
   <p class="heading-3">{hintWords(hint)}</p>
-  {#if blocks}<p>{m.letter_right({ right: m[`rule_${rule}_right` as const]() })}</p>{/if}
+  {#if blocks}<p>{m.letter_right({ right: uncapitalised(m[`rule_${rule}_right` as const]()) })}</p>{/if}
   <details>
     <summary class="tap-line">{m.letter_why()}</summary>
     <p>{m[`rule_${rule}_why` as const]()}</p>

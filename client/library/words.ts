@@ -19,10 +19,6 @@ export function titleOf({ origin, name, seat, about }: SessionSummary): string {
   return seat === null ? played : m.library_own_title({ room: played, who: seatLabel(seat) });
 }
 
-export function sessionsWords(count: number): string {
-  return count === 1 ? m.library_count_one() : m.library_count({ count });
-}
-
 /** Characters, as kilobytes or megabytes. */
 export function sizeWords(size: number): string {
   const kilobytes = Math.max(1, Math.round(size / 1024));

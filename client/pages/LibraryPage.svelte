@@ -23,7 +23,7 @@
   import SessionCard from '../library/SessionCard.svelte';
   import { NO_FILTER, filterSessions, type Filter } from '../library/filter.ts';
   import FilterFields from '../library/FilterFields.svelte';
-  import { sessionsWords, sizeWords, titleOf } from '../library/words.ts';
+  import { sizeWords, titleOf } from '../library/words.ts';
 
   const intake = new JudgedFiles(judgeInWorker());
 
@@ -122,7 +122,7 @@
         <FilterFields bind:filter {cards} />
         <p class="small quiet" role="status">
           {found.length === cards.length
-            ? sessionsWords(cards.length)
+            ? m.library_count({ count: cards.length })
             : m.library_found({ found: found.length, count: cards.length })}&ensp;{sizeWords(size)}
         </p>
         {#if found.length === 0}

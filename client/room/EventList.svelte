@@ -27,7 +27,7 @@
     {#each worded.toReversed() as { seq, at, words, broken, chosen } (seq)}
       <li class="stack-2" class:chosen>
         <span class="at small quiet">{formatGameTime(at)}</span>
-        <p>
+        <p class="capital">
           {words}
           {#if chosen}
             <b class="mark"><svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>{m.watch_chosen()}</b>

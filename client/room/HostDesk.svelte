@@ -22,7 +22,7 @@
   <div class="acts wrap-2">
     {#if empty > 0}
       <button class="button" onclick={() => void model.arrange({ type: 'fill' })}>
-        <Icon name="bot" />{empty === 1 ? m.host_fill_one() : m.host_fill({ count: empty })}
+        <Icon name="bot" />{m.host_fill({ count: empty })}
       </button>
     {/if}
     <button

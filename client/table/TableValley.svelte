@@ -10,6 +10,7 @@
   import LetterOut from './LetterOut.svelte';
   import { outlookOf } from '../map/outlook.ts';
   import SlopeLetter from './SlopeLetter.svelte';
+  import { listed } from '../words/text.ts';
 
   /**
    * Draws the valley as one player knows it. Sent letters fade into the dark, and received letters come out of it. The
@@ -65,9 +66,7 @@
   const label = $derived(
     [
       m.valley_label({ seat: seatLabel(view.seat) }),
-      out.length === 0
-        ? m.valley_none_out()
-        : m.valley_out({ seats: out.map(({ to }) => seatLabel(to)).join(m.list_comma()) }),
+      out.length === 0 ? m.valley_none_out() : m.valley_out({ seats: listed(out.map(({ to }) => seatLabel(to))) }),
       arrival === null ? m.valley_none_in() : m.valley_in({ seat: seatLabel(arrival.from) }),
     ].join(m.valley_stop()),
   );

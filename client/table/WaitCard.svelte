@@ -6,11 +6,12 @@
   import Icon from '../parts/Icon.svelte';
   import { seatLabel } from '../words/judge.ts';
   import type { Round } from './rounds.ts';
+  import { listed } from '../words/text.ts';
 
   /** Shown while letters are in transit: what this player knows, and what the player cannot know. */
   let { view, round }: { view: PlayerView; round: Round | null } = $props();
 
-  const list = (seats: readonly Seat[]): string => seats.map(seatLabel).join(m.list_comma());
+  const list = (seats: readonly Seat[]): string => listed(seats.map(seatLabel));
 
   const known = $derived.by(() => {
     const proven = firstKnownAt(view.knowledge.known);

@@ -45,7 +45,7 @@ export function partingWords(command: PlayerCommand, letters: readonly InLetter[
     case 'prepare':
     case 'accept': {
       const count = command.to.length;
-      return m.compose_sent({ messengers: count === 1 ? m.compose_messenger() : m.compose_messengers({ count }) });
+      return m.compose_sent({ messengers: m.compose_messengers({ count }) });
     }
     case 'announce':
       return m.announce_sent({ value: command.value });

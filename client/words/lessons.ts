@@ -10,6 +10,7 @@ import { armyOf, isAcceptor, type Seat } from '../../shared/paxos/seats.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
 import { kindWords } from './letters.ts';
+import { listed } from './text.ts';
 
 /** The lesson's step on the ladder. Empty for a lesson that is not on the ladder. */
 export function stepWords(id: string): string {
@@ -86,11 +87,11 @@ export function whyWords(ask: Ask, { evidence, value }: Grade): string {
 export function cueActionWords(action: CueAction): string {
   switch (action.type) {
     case 'prepare':
-      return m.lesson_do_prepare({ n: action.n, to: listed(action.to) });
+      return m.lesson_do_prepare({ n: action.n, to: seatsWords(action.to) });
     case 'accept':
-      return m.lesson_do_accept({ n: action.n, value: action.value, to: listed(action.to) });
+      return m.lesson_do_accept({ n: action.n, value: action.value, to: seatsWords(action.to) });
     case 'announce':
-      return m.lesson_do_announce({ value: action.value, to: listed(action.to) });
+      return m.lesson_do_announce({ value: action.value, to: seatsWords(action.to) });
     case 'claim':
       return m.lesson_do_claim({ n: action.n, value: action.value });
     case 'order':
@@ -139,9 +140,9 @@ function entryWords({ promised, accepted }: NotebookChange): string {
 
 const isSaid = (part: string | number | undefined): boolean => part !== undefined;
 
-function listed(seats: readonly Seat[]): string {
+function seatsWords(seats: readonly Seat[]): string {
   if (seats.length > 1 && seats.every(isAcceptor)) {
-    return m.lesson_generals({ numbers: seats.map(armyOf).join(m.list_comma()) });
+    return m.lesson_generals({ numbers: listed(seats.map(armyOf)) });
   }
-  return seats.map(seatLabel).join(m.list_comma());
+  return listed(seats.map(seatLabel));
 }

@@ -71,5 +71,5 @@ export function wayWords({ from, to }: Pick<Letter, 'from' | 'to'>): string {
 
 export function unopenedWords(count: number): string {
   if (count === 0) return m.letter_unopened_none();
-  return count === 1 ? m.letter_unopened_one() : m.letter_unopened({ count });
+  return m.letter_unopened({ count });
 }

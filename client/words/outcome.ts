@@ -6,6 +6,7 @@ import type { Scene } from '../../shared/replay/film.ts';
 import type { Insight, Reason } from '../../shared/replay/reasons.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
+import { capitalised, listed } from './text.ts';
 
 export function battleWords({ outcome, earned }: Battle): string {
   switch (outcome) {
@@ -28,13 +29,13 @@ export function attackWords({ armies, value: won, earned }: Battle): readonly st
       ? m.outcome_alone({ army: words, value })
       : m.outcome_together({ armies: words, value });
   });
-  if (won === null || earned) return attacks.map(begun);
+  if (won === null || earned) return attacks.map(capitalised);
   const guessed = armies.filter(({ value, justified }) => value === won && !justified);
   const luck =
     guessed.length === 0
       ? m.outcome_never_chosen({ value: won })
       : m.outcome_guessed({ armies: armiesWords(guessed.map(({ army }) => army)) });
-  return [...attacks, luck].map(begun);
+  return [...attacks, luck].map(capitalised);
 }
 
 /** `seat`: the reader's seat. */
@@ -50,22 +51,22 @@ export function reasonWords(reason: Reason, seat: Seat | null): readonly string[
     case 'broken': {
       const { values, by, rule } = reason;
       const name = m[`rule_${rule}_name` as const]();
-      return [m.reason_broken({ values: listed(values) }), begun(m.reason_broke({ who: who(by), name }))];
+      return [m.reason_broken({ values: listed(values) }), capitalised(m.reason_broke({ who: who(by), name }))];
     }
     case 'undecided':
       return [m.reason_undecided()];
     case 'unconfirmed':
-      return [begun(m.reason_unconfirmed({ who: who(reason.by) }))];
+      return [capitalised(m.reason_unconfirmed({ who: who(reason.by) }))];
     case 'promises': {
       const { officer, n, by } = reason;
       const lack =
         by.length === 0
           ? m.reason_no_promises({ who: who(officer), n })
           : m.reason_promises({ who: who(officer), n, generals: all(by) });
-      return [m.reason_undecided(), begun(lack)];
+      return [m.reason_undecided(), capitalised(lack)];
     }
     case 'unasked':
-      return [m.reason_undecided(), begun(m.reason_unasked({ who: who(reason.officer), n: reason.n }))];
+      return [m.reason_undecided(), capitalised(m.reason_unasked({ who: who(reason.officer), n: reason.n }))];
     case 'acceptances': {
       const { n, value, by } = reason;
       const lack =
@@ -94,11 +95,11 @@ export function insightWords(insight: Insight): string {
 export function sceneWords({ letter }: Scene): string {
   switch (letter.kind) {
     case 'prepare':
-      return begun(m.film_prepare({ who: seatLabel(letter.from), n: letter.n }));
+      return capitalised(m.film_prepare({ who: seatLabel(letter.from), n: letter.n }));
     case 'accept':
-      return begun(m.film_accept({ who: seatLabel(letter.from), value: letter.value }));
+      return capitalised(m.film_accept({ who: seatLabel(letter.from), value: letter.value }));
     case 'announce':
-      return begun(m.film_announce({ who: seatLabel(letter.from), value: letter.value }));
+      return capitalised(m.film_announce({ who: seatLabel(letter.from), value: letter.value }));
     case 'promise':
       return letter.accepted === null
         ? m.film_promise({ who: seatLabel(letter.to), n: letter.n })
@@ -124,11 +125,3 @@ function generalsWords(generals: readonly Acceptor[], reader: Seat | null = null
   if (others.length === generals.length) return names;
   return others.length === 0 ? m.valley_you() : listed([m.valley_you(), names]);
 }
-
-function listed(names: readonly string[]): string {
-  const last = names.at(-1) ?? '';
-  return names.length < 2 ? last : m.list_and({ most: names.slice(0, -1).join(m.list_comma()), last });
-}
-
-/** Capitalizes a sentence. Seat names are lowercase, and may come first. */
-const begun = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);

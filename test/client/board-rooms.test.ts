@@ -63,7 +63,7 @@ describe('the cards', () => {
     const [one, two] = [await deskRoom('ROOM01'), await deskRoom('ROOM02', { phase: 'lobby' })];
     await board([one, two]);
     expect(within(card(1)).getByText('undecided')).toBeTruthy();
-    expect(within(card(2)).getByText('not begun')).toBeTruthy();
+    expect(within(card(2)).getByText('not started')).toBeTruthy();
     expect(within(card(1)).queryByText(/O1/)).toBeNull();
     one.line.send('log', { session: 'g-ROOM01', from: 0, events: [accept] });
     await one.line.flush();
@@ -86,7 +86,7 @@ describe('the cards', () => {
     await one.line.flush();
     await vi.advanceTimersByTimeAsync(1000);
     expect(screen.getByText('Room 1: 06:00')).toBeTruthy();
-    expect(within(card(1)).getByText('Nobody knows yet')).toBeTruthy();
+    expect(within(card(1)).getByText('No one knows yet')).toBeTruthy();
   });
 
   test('are filtered by what is counted above them', async () => {
@@ -95,7 +95,7 @@ describe('the cards', () => {
     await fireEvent.click(button(/^1 undecided/));
     expect(shown()).toEqual(['Room 1']);
     await fireEvent.click(button(/^0 broken/));
-    expect(screen.getByText('No room is like that now.')).toBeTruthy();
+    expect(screen.getByText('No rooms match this filter.')).toBeTruthy();
   });
 
   test('say who has been away for two minutes, as long as the class has missed them', async () => {
@@ -154,7 +154,7 @@ describe('running rooms', () => {
   test('games end only when it is said twice', async () => {
     const one = await deskRoom('ROOM01');
     await board([one]);
-    await fireEvent.click(button('End'));
+    await fireEvent.click(button('End now'));
     expect(one.line.asked).toEqual([]);
     await fireEvent.click(button('Yes, end 1 game'));
     expect(await done(one, 'act')).toEqual({ type: 'end' });
@@ -173,19 +173,19 @@ describe('running rooms', () => {
 
   test('the next round waits until all games are over', async () => {
     const { teach } = await board([await deskRoom('ROOM01')]);
-    await fireEvent.click(button('Next round, seats change'));
+    await fireEvent.click(button('Next round, rotate seats'));
     expect(teach).not.toHaveBeenCalled();
     cleanup();
     const second = await board([await deskRoom('ROOM02', { phase: 'over' })]);
-    await fireEvent.click(button('Next round, seats change'));
+    await fireEvent.click(button('Next round, rotate seats'));
     expect(second.teach).toHaveBeenCalledExactlyOnceWith({ type: 'next-round', rotate: true });
   });
 
   test('what all play is settled for the class, what some play for each of them', async () => {
     const all = [await deskRoom('ROOM01', { phase: 'lobby' }), await deskRoom('ROOM02', { phase: 'lobby' })];
     const { teach } = await board(all);
-    await fireEvent.click(screen.getByText('What they play'));
-    await fireEvent(screen.getByText('What they play').closest('details') as HTMLElement, new Event('toggle'));
+    await fireEvent.click(screen.getByText('Game settings'));
+    await fireEvent(screen.getByText('Game settings').closest('details') as HTMLElement, new Event('toggle'));
     await fireEvent.click(screen.getByLabelText('exam'));
     expect(teach.mock.lastCall?.[0]).toMatchObject({ type: 'settle', settings: { room: { level: 'exam' } } });
     await fireEvent.click(screen.getByRole('checkbox', { name: 'Select room 2' }));
@@ -225,17 +225,17 @@ describe('freezing and asking', () => {
     };
     const students = [student(), student({ student: 's2', name: 'Ben' })];
     const { teach } = await board([await deskRoom('ROOM01', { running: false })], { asks: [ask], students });
-    expect(screen.getByText('1 of 2 have answered')).toBeTruthy();
+    expect(screen.getByText('1 of 2 answered')).toBeTruthy();
     expect(screen.getByText('Ben')).toBeTruthy();
     // The class may see this screen: what is true is there for whoever asks for it.
     expect(screen.queryByRole('table')).toBeNull();
-    await fireEvent.click(screen.getByText('What is true, and what they say'));
+    await fireEvent.click(screen.getByText('Correct answers and responses so far'));
     const [, row] = screen.getAllByRole('row');
     expect(row?.textContent).toMatch(
       /Room 1.*True: *yes.*1 of 1 right.*True: *06:00.*1 of 1 right.*True: *officer 1$/s,
     );
     await fireEvent.click(
-      within(screen.getByRole('region', { name: 'Question 1' })).getByRole('button', { name: 'Go on without answers' }),
+      within(screen.getByRole('region', { name: 'Question 1' })).getByRole('button', { name: 'Resume without answers' }),
     );
     expect(teach).toHaveBeenLastCalledWith({ type: 'thaw' });
   });
@@ -244,12 +244,12 @@ describe('freezing and asking', () => {
     const asked = { running: false, rest: { frozen: true } };
     const all = [await deskRoom('ROOM01', asked), await deskRoom('ROOM02', { running: false })];
     await board(all);
-    const controls = screen.getByRole('region', { name: 'Run the rooms' });
+    const controls = screen.getByRole('region', { name: 'Room controls' });
     await fireEvent.click(within(controls).getByRole('button', { name: 'Go on' }));
     expect(all.map(({ line }) => line.asked)).toEqual([[], ['act']]);
     await fireEvent.click(button(/^Room 1.*: open$/));
     await fireEvent.click(button('Go on'));
-    expect(screen.getByText('When the question is over, time goes on for the whole class.')).toBeTruthy();
+    expect(screen.getByText('The game will resume for the whole class once the question is over.')).toBeTruthy();
     expect(all.map(({ line }) => line.asked)).toEqual([[], ['act']]);
   });
 });
@@ -257,15 +257,15 @@ describe('freezing and asking', () => {
 describe('one room in full', () => {
   test('opens from its card, and Escape leads back to it', async () => {
     await board([await deskRoom('ROOM01', { events: [accept] }), await deskRoom('ROOM02')]);
-    await fireEvent.click(button('Room 2, undecided: open'));
+    await fireEvent.click(button('Open room 2, undecided'));
     expect(screen.getByRole('heading', { level: 2, name: /Room 2/ })).toBeTruthy();
-    expect(screen.getByText('Which times can still be chosen')).toBeTruthy();
+    expect(screen.getByText('Times that can still be chosen')).toBeTruthy();
     await fireEvent.click(button('Next room'));
     expect(screen.getByRole('heading', { level: 2, name: /Room 1/ })).toBeTruthy();
     await fireEvent.keyDown(window, { key: 'Escape' });
     await settled();
-    expect(screen.queryByText('Which times can still be chosen')).toBeNull();
-    expect(document.activeElement).toBe(button('Room 1, undecided: open'));
+    expect(screen.queryByText('Times that can still be chosen')).toBeNull();
+    expect(document.activeElement).toBe(button('Open room 1, undecided'));
   });
 });
 
@@ -285,22 +285,22 @@ describe('a room whose game is over', () => {
     await one.line.flush();
     await board([one]);
     await fireEvent.click(button(/^Room 1.*: open$/));
-    expect(screen.getByText('still on the way at the end')).toBeTruthy();
-    for (const name of ['Capture', 'Hold', 'End now', 'Go on', 'Call the last orders'])
+    expect(screen.getByText('still on the way when the game ended')).toBeTruthy();
+    for (const name of ['Capture', 'Hold', 'End now', 'Go on', 'Call last orders'])
       expect(screen.queryByRole('button', { name })).toBeNull();
-    expect(button('Save the record')).toBeTruthy();
+    expect(button('Download record')).toBeTruthy();
   });
 
   test('tells of it until the next round, and then waits for the next one to begin', async () => {
     await board([await deskRoom('ROOM01', over)], { played });
-    expect(within(card(1)).getByText('over')).toBeTruthy();
+    expect(within(card(1)).getByText('finished')).toBeTruthy();
     expect(within(card(1)).getByText('Rules broken: O1')).toBeTruthy();
     cleanup();
     await board([await deskRoom('ROOM01', over)], { played, round: 2 });
-    expect(within(card(1)).getByText('not begun')).toBeTruthy();
+    expect(within(card(1)).getByText('not started')).toBeTruthy();
     expect(within(card(1)).queryByText('Rules broken: O1')).toBeNull();
     expect(within(card(1)).queryByRole('img', { name: /in small/ })).toBeNull();
-    await fireEvent.click(button('Room 1, not begun: open'));
+    await fireEvent.click(button('Open room 1, not started'));
     expect(screen.queryByText('In the valley')).toBeNull();
   });
 });
@@ -315,7 +315,7 @@ describe('the rules broken, round by round', () => {
     gone: false,
   });
   const open = async () => {
-    await fireEvent.click(screen.getByText('Rules broken, round by round'));
+    await fireEvent.click(screen.getByText('Rules broken in each round'));
     await settled();
     await settled();
   };
@@ -348,6 +348,6 @@ describe('the rules broken, round by round', () => {
     await settled();
     const asked = request.mock.calls.map(([, { sessions }]) => (sessions as readonly string[]).length);
     expect(asked).toEqual([20, 20, 5]);
-    expect(screen.getByText('No rule was broken.')).toBeTruthy();
+    expect(screen.getByText('No rules were broken.')).toBeTruthy();
   });
 });

@@ -20,7 +20,7 @@ test('one press lets somebody back in to their place, another turns them down; t
   expect(ann.textContent).toMatch(/Ann.*Somebody has this place open now/s);
   expect(bob.textContent).toMatch(/Bob.*Nobody has this place open now/s);
   await fireEvent.click(within(bob).getByRole('button', { name: 'Let them in' }));
-  await fireEvent.click(within(ann).getByRole('button', { name: 'Turn down' }));
+  await fireEvent.click(within(ann).getByRole('button', { name: 'Decline' }));
   expect(request.mock.calls).toEqual([
     ['answerClaim', { claim: 7, admit: true }],
     ['answerClaim', { claim: 4, admit: false }],

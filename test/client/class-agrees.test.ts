@@ -22,7 +22,7 @@ test('while a game is shown, the desk says that it is on the wall, and that Next
   Object.assign(model, { debrief: { cursor: startOf('a'), goesOn: true } });
   render(WallChoice, { model, view });
   render(NextButton, { model, view, onnext: () => undefined, onresults: () => undefined });
-  expect(screen.getByText('the game that you show')).toBeTruthy();
+  expect(screen.getByText('Your chosen replay')).toBeTruthy();
   expect(screen.getByText('Skips the rest of the debrief.')).toBeTruthy();
 });
 

@@ -9,7 +9,7 @@ const truth = (told: readonly Seat[]): GroundTruth => ({
 });
 
 test('the class is told of announcements only where there were some', () => {
-  expect(whyClass([truth([])])).toBe('A time was chosen, but only players with answers from a majority could know it.');
+  expect(whyClass([truth([])])).toBe('A time had been chosen, but only players with replies from a majority could know that.');
   expect(whyClass([truth(['A2'])])).toMatch(/An announcement can tell it, too\.$/);
 });
 

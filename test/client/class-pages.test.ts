@@ -79,18 +79,18 @@ describe('waiting and being seated', () => {
     await come(studentView());
     line().send('outOfClass', 'elsewhere');
     await flush();
-    expect(screen.getByRole('heading', { name: 'Your place is open in another browser' })).toBeTruthy();
+    expect(screen.getByRole('heading', { name: 'You’ve joined from another browser' })).toBeTruthy();
     expect(screen.queryByText(/removed/)).toBeNull();
   });
 
   test('whoever waits sees how many wait, and moves on alone when seated', async () => {
     await come(studentView({ waiting: 4 }));
-    expect(screen.getByRole('heading', { name: 'You are in' })).toBeTruthy();
+    expect(screen.getByRole('heading', { name: 'You’re in' })).toBeTruthy();
     expect(screen.getByText(/you included: 4/)).toBeTruthy();
     await show(seatedView(ROOM));
     await sit(inRoom({ session: null, phase: 'lobby' }));
-    expect(screen.queryByRole('heading', { name: 'You are in' })).toBeNull();
-    expect(screen.getByText('You play officer 1 in room 1.')).toBeTruthy();
+    expect(screen.queryByRole('heading', { name: 'You’re in' })).toBeNull();
+    expect(screen.getByText('You’re playing officer 1 in room 1.')).toBeTruthy();
     expect(screen.getByText(/Your instructor starts the game/)).toBeTruthy();
   });
 
@@ -118,18 +118,18 @@ describe('waiting and being seated', () => {
     const seats = roomView().seats.map((one) => ({ ...one, bot: false }));
     await sit(inRoom({ session: null, phase: 'lobby', rest: { seats } }));
     expect(screen.getAllByText('bot')).toHaveLength(5);
-    expect(document.body.textContent).toContain('Seats that bots play: 5 of 6');
+    expect(document.body.textContent).toContain('5 of 6 seats played by bots');
     expect(document.body.textContent).not.toMatch(/empty|free seat/i);
   });
 
   test('from the second game on the new seat is said first, until its player has acted', async () => {
     await come(seatedView(ROOM, { round: 2 }));
     await sit(inRoom());
-    expect(screen.getByText('Now you are officer 1.')).toBeTruthy();
+    expect(screen.getByText('You’re now officer 1.')).toBeTruthy();
     const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
     line().send('log', { session: 'g1', from: 0, events: [{ seq: 1, at: 0, type: 'sent', letter }] });
     await flush();
-    expect(screen.queryByText('Now you are officer 1.')).toBeNull();
+    expect(screen.queryByText('You’re now officer 1.')).toBeNull();
   });
 
   test('whoever takes a seat over in the middle of a game is told that others played there before', async () => {
@@ -137,12 +137,12 @@ describe('waiting and being seated', () => {
     await show(seatedView(ROOM));
     const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
     await sit(inRoom({ seat: 'P1' }), { seq: 1, at: 0, type: 'sent', letter } as unknown as PlayerEvent);
-    expect(screen.getByText('Now you are officer 1.')).toBeTruthy();
+    expect(screen.getByText('You’re now officer 1.')).toBeTruthy();
     expect(screen.getByText(/^You take over this place/)).toBeTruthy();
     await press(button('Write another letter'));
     await press(screen.getByRole('radio', { name: /^prepare/ }));
     await fireEvent.input(screen.getByLabelText('number'), { target: { value: '4' } });
-    await press(button('Seal 3 letters'));
+    await press(button('Seal and send 3 letters'));
     line()
       .take('act')
       .answer({ ok: true, log: { session: 'g1', from: 1, events: [] } });
@@ -163,7 +163,7 @@ describe('waiting and being seated', () => {
     await sit(inRoom({ seat: 'P1' }), before);
     await reload();
     expect(screen.getByText(/^You take over this place/)).toBeTruthy();
-    await press(button('Close this notice'));
+    await press(button('Dismiss'));
     expect(screen.queryByText(/^You take over this place/)).toBeNull();
     await reload();
     expect(screen.queryByText(/^You take over this place/)).toBeNull();
@@ -199,9 +199,9 @@ describe('waiting and being seated', () => {
 
   test('leaving is asked twice, and gives the place up', async () => {
     await come(studentView());
-    await press(button('Leave the class'));
+    await press(button('Leave class'));
     expect(line().asked).toEqual([]);
-    await press(button('Really leave?'));
+    await press(button('Yes, leave'));
     const { request, answer } = line().take('study');
     expect(request.command).toEqual({ type: 'leave' });
     answer({ ok: true });
@@ -219,7 +219,7 @@ describe('while a game is on', () => {
     line().send('nudged');
     await flush();
     expect(screen.getByText(/asks you to go on/).closest('[role=status]')).toBeTruthy();
-    await press(button('I will'));
+    await press(button('Got it'));
     expect(screen.queryByText(/asks you to go on/)).toBeNull();
     line().send('nudged');
     await flush();
@@ -246,7 +246,7 @@ describe('while a game is on', () => {
     await press(button('Attack'));
     expect(screen.getByText(/asks you to go on/)).toBeTruthy();
     await press(screen.getByRole('radio', { name: /^hold/ }));
-    await press(button('Seal the order'));
+    await press(button('Give the order'));
     await flush();
     expect(screen.queryByText(/asks you to go on/)).toBeNull();
   });
@@ -295,14 +295,14 @@ describe('while time stands still for a question', () => {
   test('all four answers go with one button, and can be changed', async () => {
     await come(asked());
     await sit(inRoom());
-    await press(button('Send my answers'));
+    await press(button('Submit answers'));
     expect(line().asked).toEqual([]);
     expect(screen.getByText(/Answer both questions/)).toBeTruthy();
     await yes(/chosen by now/, 'yes');
-    await fireEvent.input(screen.getByLabelText('the chosen time'), { target: { value: '600' } });
+    await fireEvent.input(screen.getByLabelText('Chosen time'), { target: { value: '600' } });
     await yes(/still open/, 'no');
     await press(within(screen.getByRole('dialog')).getByRole('checkbox', { name: 'general 2' }));
-    await press(button('Send my answers'));
+    await press(button('Submit answers'));
     const guess = { chosen: true, value: '06:00', open: false, known: ['A2'] } as const;
     const { request, answer } = line().take('study');
     expect(request.command).toEqual({ type: 'guess', guess });
@@ -312,7 +312,7 @@ describe('while time stands still for a question', () => {
     expect(screen.getByText(/Your answers are sent/)).toBeTruthy();
     expect(screen.queryByRole('button', { name: /^Send/ })).toBeNull();
     await yes(/chosen by now/, 'no');
-    await press(button('Send the changed answers'));
+    await press(button('Update answers'));
     expect(line().take('study').request.command).toEqual({
       type: 'guess',
       guess: { chosen: false, value: null, open: false, known: [] },
@@ -326,7 +326,7 @@ describe('while time stands still for a question', () => {
     expect(screen.getByText(/^Unopened letters: 1/)).toBeTruthy();
     await yes(/chosen by now/, 'no');
     await yes(/still open/, 'yes');
-    await press(button('Send my answers'));
+    await press(button('Submit answers'));
     expect(line().take('study').request.command).toMatchObject({ guess: { chosen: false, unopened: true } });
   });
 
@@ -335,10 +335,10 @@ describe('while time stands still for a question', () => {
     await sit(inRoom());
     await yes(/chosen by now/, 'no');
     await yes(/still open/, 'yes');
-    await press(button('Send my answers'));
+    await press(button('Submit answers'));
     line().take('study').answer(refused('not-asked'));
     await flush();
-    expect(screen.getAllByText('The question was not for your room.')).toHaveLength(1);
+    expect(screen.getAllByText('That question wasn’t for your room.')).toHaveLength(1);
     expect(screen.getAllByRole<HTMLInputElement>('radio').filter(({ checked }) => checked)).not.toHaveLength(0);
   });
 
@@ -347,10 +347,10 @@ describe('while time stands still for a question', () => {
     await sit(inRoom());
     await yes(/chosen by now/, 'yes');
     await press(button('Time stands still. What do you think? Hide'));
-    expect(screen.queryByLabelText('the chosen time')?.closest('[hidden]')).toBeTruthy();
+    expect(screen.queryByLabelText('Chosen time')?.closest('[hidden]')).toBeTruthy();
     // All of the bar brings it back: whoever taps the question finds it.
-    await press(screen.getByText('Time stands still. What do you think?'));
-    expect(screen.getByLabelText('the chosen time').closest('[hidden]')).toBeNull();
+    await press(screen.getByText('The game is frozen. What do you think?'));
+    expect(screen.getByLabelText('Chosen time').closest('[hidden]')).toBeNull();
   });
 
   const outcome = {
@@ -369,9 +369,9 @@ describe('while time stands still for a question', () => {
     await come(asked({ guess: { chosen: true, value: '07:00', open: false, known: ['P1'] }, outcome }));
     await sit(inRoom());
     expect(screen.getAllByText('right')).toHaveLength(3);
-    expect(screen.getAllByText('not so')).toHaveLength(1);
-    expect(screen.getByText('Your letters prove that a time is chosen.')).toBeTruthy();
-    expect(screen.getByText('The class said yes: 3, no: 1, cannot tell: 0')).toBeTruthy();
+    expect(screen.getAllByText('Not quite')).toHaveLength(1);
+    expect(screen.getByText('Your letters prove that a time has been chosen.')).toBeTruthy();
+    expect(screen.getByText('The class said: 3 yes, 1 no, 0 can’t tell')).toBeTruthy();
     expect(screen.getByText('The class named: 06:00 ×2, 07:00 ×1')).toBeTruthy();
     expect(screen.queryByRole('button', { name: 'Close, and go on' })).toBeNull();
   });
@@ -381,9 +381,9 @@ describe('while time stands still for a question', () => {
     const guess = { chosen: false, value: null, open: null, known: [] };
     await come(asked({ guess, outcome: { ...outcome, truth } }));
     await sit(inRoom());
-    expect(screen.getByText('true, but you could not know it')).toBeTruthy();
+    expect(screen.getByText('True, but you couldn’t have known')).toBeTruthy();
     expect(screen.getAllByText('right')).toHaveLength(1);
-    expect(screen.getByText('Your letters could not prove it. So “I cannot tell” was right.')).toBeTruthy();
+    expect(screen.getByText('Your letters didn’t prove it either way, so the correct answer was “I can’t tell”.')).toBeTruthy();
   });
 
   test('closes once time goes on; the next question comes anyway', async () => {

@@ -76,7 +76,7 @@ test('a link that was replaced elsewhere leaves the form that gets the class bac
   await line.flush();
   await tick();
   expect(onlost).toHaveBeenCalledOnce();
-  expect(screen.getByRole('form', { name: 'Get the class back' })).toBeTruthy();
+  expect(screen.getByRole('form', { name: 'Recover class' })).toBeTruthy();
 });
 
 test.each([
@@ -87,7 +87,7 @@ test.each([
   await line.flush();
   await tick();
   expect(onlost).toHaveBeenCalledTimes(times);
-  expect(screen.queryAllByRole('form', { name: 'Get the class back' })).toHaveLength(times);
+  expect(screen.queryAllByRole('form', { name: 'Recover class' })).toHaveLength(times);
 });
 
 test('a room is opened in full from wherever one is, in one step that goes back', async () => {

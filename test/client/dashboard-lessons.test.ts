@@ -22,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(cleanup);
 
-const choice = () => screen.getByRole<HTMLSelectElement>('combobox', { name: 'What the rooms are to play' });
+const choice = () => screen.getByRole<HTMLSelectElement>('combobox', { name: 'Lesson for the rooms' });
 const press = async (name: string) => {
   await fireEvent.click(screen.getByRole('button', { name }));
   await settled();
@@ -58,7 +58,7 @@ describe('a lesson for the rooms of a class', () => {
     expect(within(choice()).getAllByRole('option')).toHaveLength(LESSONS.length + 1);
     await choose('Two officers at the same time');
     expect(screen.getByText('8 min')).toBeTruthy();
-    await press('Play this');
+    await press('Use this lesson');
     expect(taught).toEqual([{ type: 'settle', settings: { leftovers: 'pairs', room: settingsOf(crossing, false) } }]);
     expect(screen.getByText('Chosen: Two officers at the same time.')).toBeTruthy();
   });
@@ -70,9 +70,9 @@ describe('a lesson for the rooms of a class', () => {
     expect(within(choice()).queryByRole('option', { name: 'Not yet sound' })).toBeNull();
     await choose('Our own');
     refusals.push(refused('too-many-lessons'));
-    await press('Play this');
+    await press('Use this lesson');
     expect(taught.map(({ type }) => type)).toEqual(['keep-lesson']);
-    await press('Play this');
+    await press('Use this lesson');
     expect(taught.slice(1)).toEqual([
       { type: 'keep-lesson', lesson: OWN },
       { type: 'settle', settings: { ...CLASS_DEFAULTS, room: settingsOf(OWN, true) } },
@@ -83,7 +83,7 @@ describe('a lesson for the rooms of a class', () => {
     const { taught, request } = await opened(deskView({ lessons: [{ id: OWN.id, title: OWN.title }] }));
     request.mockResolvedValue({ ok: true, lesson: OWN });
     await choose('Our own');
-    await press('Play this');
+    await press('Use this lesson');
     expect(request).toHaveBeenCalledWith('lesson', { lesson: OWN.id });
     expect(taught).toMatchObject([{ type: 'settle', settings: { room: { lesson: { id: OWN.id, minutes: 8 } } } }]);
   });
@@ -92,11 +92,11 @@ describe('a lesson for the rooms of a class', () => {
     const [one, other] = [target('ROOM01'), target('ROOM02')];
     const { taught } = await opened(deskView(), [one.sight, other.sight]);
     await choose('Two officers at the same time');
-    await press('Play this');
+    await press('Use this lesson');
     expect([one.set, other.set]).toEqual([[settingsOf(crossing, false)], [settingsOf(crossing, false)]]);
     expect(taught).toEqual([]);
     await choose(fiveArmies.title.en ?? '');
-    await press('Play this');
+    await press('Use this lesson');
     expect(one.set).toHaveLength(1);
     expect(screen.getByText(/Choose it for all rooms/)).toBeTruthy();
   });
@@ -106,7 +106,7 @@ describe('a lesson for the rooms of a class', () => {
     const { taught } = await opened(deskView({ settings: { ...CLASS_DEFAULTS, room } }));
     expect(choice().value).toBe(`ladder/${fiveArmies.id}`);
     await choose('No lesson');
-    await press('Play freely');
+    await press('Use free play');
     expect(taught).toEqual([
       { type: 'settle', settings: { ...CLASS_DEFAULTS, room: { ...ROOM_DEFAULTS, armies: 5 } } },
     ]);
@@ -115,14 +115,14 @@ describe('a lesson for the rooms of a class', () => {
   test('one that the class has dropped meanwhile is still what its rooms play', async () => {
     await opened(deskView({ settings: { ...CLASS_DEFAULTS, room: settingsOf(OWN, true) } }));
     expect(choice().selectedOptions[0]?.textContent).toBe('Our own');
-    expect(screen.getByRole('button', { name: 'Play this' }).getAttribute('aria-disabled')).toBe('true');
+    expect(screen.getByRole('button', { name: 'Use this lesson' }).getAttribute('aria-disabled')).toBe('true');
   });
 
   test('one is dropped from the class when it is pressed twice', async () => {
     const { taught } = await opened(deskView({ lessons: [{ id: OWN.id, title: OWN.title }] }));
     await press('Delete: Our own');
     expect(taught).toEqual([]);
-    await press('Yes, delete for good');
+    await press('Yes, delete permanently');
     expect(taught).toEqual([{ type: 'drop-lesson', lesson: OWN.id }]);
   });
 });

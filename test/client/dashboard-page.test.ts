@@ -92,9 +92,9 @@ test('the roster is handed in without what was remarked on, and says who is miss
   render(RosterCard, { view, requests: new DashboardRequests(model) });
   expect(screen.getByText('Not here yet: Zoe')).toBeTruthy();
   await fireEvent.input(screen.getByLabelText(/^Names, one a line/), { target: { value: 'Ann\nann\nBob' } });
-  expect(screen.getByText('Line 2: ann, the same as in line 1')).toBeTruthy();
+  expect(screen.getByText('Line 2: ann is already on line 1')).toBeTruthy();
   await fireEvent.click(screen.getByRole('checkbox'));
-  await press('Hand in the roster');
+  await press('Upload roster');
   expect(request).toHaveBeenCalledWith('roster', { students: listed('Ann', 'Bob'), only: false });
 });
 
@@ -106,11 +106,11 @@ test('a file’s columns are shown as they are taken, and may be taken for somet
   const input = screen.getByLabelText<HTMLInputElement>(/^or a file/);
   Object.defineProperty(input, 'files', { value: [new File([new Uint8Array(bytes)], 'list.csv')] });
   await fireEvent.change(input);
-  const column = await screen.findByRole<HTMLSelectElement>('combobox', { name: 'column 2: A' });
-  expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'column 1: 姓名' }).value).toBe('name');
+  const column = await screen.findByRole<HTMLSelectElement>('combobox', { name: 'Column 2: A' });
+  expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'Column 1: 姓名' }).value).toBe('name');
   expect(column.value).toBe('id');
   await fireEvent.change(column, { target: { value: 'none' } });
-  await press('Hand in the roster');
+  await press('Upload roster');
   expect(request).toHaveBeenLastCalledWith('roster', { students: listed('李娜'), only: false });
 });
 
@@ -118,10 +118,10 @@ test('no empty roster is handed in by mistake; it is taken away when asked twice
   const view = deskView({ roster: listed('Ann') });
   const { model, request } = fakeModel(view);
   render(RosterCard, { view, requests: new DashboardRequests(model) });
-  await press('Hand in the roster');
-  await press('Remove the roster');
+  await press('Upload roster');
+  await press('Remove roster');
   expect(request).not.toHaveBeenCalled();
-  await press('Really remove it?');
+  await press('Remove the roster?');
   expect(request).toHaveBeenCalledWith('roster', { students: [], only: false });
 });
 
@@ -131,7 +131,7 @@ test('the link is replaced when asked twice, and the class goes on with the new 
   const { model, request } = fakeModel(view);
   const onplace = vi.fn();
   render(OwnLink, { place: PLACE, view, requests: new DashboardRequests(model), onplace });
-  await press('Replace my link');
+  await press('Replace link');
   expect(request).not.toHaveBeenCalled();
   await press(/^Really\?/);
   await waitFor(() => {
@@ -149,19 +149,19 @@ test('a link that was not replaced stays, and the same new one is asked for agai
   request.mockResolvedValueOnce(refused('too-fast', { seconds: 1 }));
   const onplace = vi.fn();
   render(OwnLink, { place: PLACE, view, requests: new DashboardRequests(model), onplace });
-  await press('Replace my link');
+  await press('Replace link');
   await press(/^Really\?/);
   await Promise.resolve();
   expect(onplace).not.toHaveBeenCalled();
   expect(recallOwnClass(PLACE.code)).toEqual(PLACE);
-  await press('Replace my link');
+  await press('Replace link');
   await press(/^Really\?/);
   expect(request.mock.calls[1]).toEqual(request.mock.calls[0]);
 });
 
 test('the projector shows who has come', () => {
   render(WallCode, { view: deskView() });
-  expect(screen.getByText(`${STUDENTS.length} are here`)).toBeTruthy();
+  expect(screen.getByText(`${STUDENTS.length} students have joined`)).toBeTruthy();
   expect(screen.getAllByRole('listitem')).toHaveLength(STUDENTS.length);
 });
 

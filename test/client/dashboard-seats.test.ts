@@ -64,8 +64,8 @@ test('a room has one red army: whoever commands it is not offered twice', () => 
 
 test('for how long somebody is away goes on after it was said', () => {
   const away = student('s1', 'Ann', null, { is: 'away', awayFor: 50 });
-  expect([0, 10, 70].map((since) => presenceWords(away, since))).toEqual(['away', 'away 1 min', 'away 2 min']);
-  expect(presenceWords({ ...away, is: 'gone', awayFor: 600 }, 0)).toBe('gone 10 min');
+  expect([0, 10, 70].map((since) => presenceWords(away, since))).toEqual(['away', 'away for 1 min', 'away for 2 min']);
+  expect(presenceWords({ ...away, is: 'gone', awayFor: 600 }, 0)).toBe('gone for 10 min');
   expect(presenceWords({ ...away, is: 'here' }, 600)).toBe('');
 });
 
@@ -90,11 +90,11 @@ afterEach(cleanup);
 
 test('seating, rounds and the lock are one command each', async () => {
   const { taught } = board();
-  await press('Seat everyone who waits (1)');
+  await press('Seat waiting students (1)');
   await press('Next round');
-  await fireEvent.click(screen.getByRole('checkbox', { name: 'rotate general and officer' }));
+  await fireEvent.click(screen.getByRole('checkbox', { name: 'Rotate generals and officers' }));
   await press('Next round');
-  await press('Lock the class');
+  await press('Lock class');
   expect(taught).toEqual([
     { type: 'seat', all: false },
     { type: 'next-round', rotate: false },
@@ -105,19 +105,19 @@ test('seating, rounds and the lock are one command each', async () => {
 
 test('nobody is seated where nobody waits', async () => {
   const { taught } = board(deskView({ students: STUDENTS.slice(0, 4) }));
-  await press('Seat everyone who waits (0)');
+  await press('Seat waiting students (0)');
   expect(taught).toEqual([]);
 });
 
 test('everyone is seated anew, a room closed, only when asked twice in a row', async () => {
   const { taught } = board();
-  await press('Seat everyone again');
-  await fireEvent.blur(button('Really? All rooms are closed'));
-  await press('Seat everyone again');
+  await press('Reseat everyone');
+  await fireEvent.blur(button('Close all rooms and reseat?'));
+  await press('Reseat everyone');
   expect(taught).toEqual([]);
-  await press('Really? All rooms are closed');
+  await press('Close all rooms and reseat?');
   await press('Close Room 2');
-  await press('Close it? They wait again');
+  await press('Close and unseat everyone?');
   expect(taught).toEqual([
     { type: 'seat', all: true },
     { type: 'close', room: OTHER },
@@ -126,7 +126,7 @@ test('everyone is seated anew, a room closed, only when asked twice in a row', a
 
 test('a double click is not two answers', async () => {
   const { taught } = board();
-  await press('Seat everyone again');
+  await press('Reseat everyone');
   await fireEvent.click(button(/^Really\?/), { detail: 2 });
   expect(taught).toEqual([]);
 });
@@ -165,12 +165,12 @@ test('the menu of a student moves it, and then is closed', async () => {
 test('the menu swaps, and takes back to the waiting room', async () => {
   const { taught } = board();
   const menu = await menuOf(/^Ann/);
-  await fireEvent.change(within(menu).getByLabelText('Swap places with'), {
+  await fireEvent.change(within(menu).getByLabelText('Swap seats with'), {
     target: { value: targetKey({ to: 'swap', student: 's3' }) },
   });
   await press('Swap');
   await menuOf(/^Ann/);
-  await press('Back to the waiting room');
+  await press('Send to waiting room');
   expect(taught).toEqual([
     { type: 'swap', students: ['s1', 's3'] },
     { type: 'move', student: 's1', place: null },
@@ -193,13 +193,13 @@ test('the menu nudges, renames, forgets a name and removes; the last two are ask
   await fireEvent.input(within(menu).getByLabelText('name'), { target: { value: 'Anna' } });
   await press('Rename');
   await menuOf(/^Ann/);
-  await press('Delete the name');
+  await press('Delete name');
   expect(request).toHaveBeenCalledTimes(2);
   await press(/^Really delete it/);
   await menuOf(/^Ann/);
-  await press('Remove from the class');
+  await press('Remove from class');
   expect(taught).toEqual([]);
-  await press('Really remove Ann?');
+  await press('Remove Ann?');
   expect(request.mock.calls).toEqual([
     ['nudge', { student: 's1' }],
     ['nameStudent', { student: 's1', name: 'Anna' }],

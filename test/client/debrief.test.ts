@@ -147,7 +147,7 @@ describe('whoever leads', () => {
     expect(line.take('lead').request).toEqual({ cursor: at(12) });
     led.take({ room: null, cursor: null });
     flushSync();
-    expect(screen.getByText('You do not lead this debrief at the moment.')).toBeTruthy();
+    expect(screen.getByText('You aren’t leading this debrief at the moment.')).toBeTruthy();
     await fireEvent.click(screen.getByRole('button', { name: 'Lead the debrief' }));
     expect(led.leading).toBe(true);
   });
@@ -202,32 +202,32 @@ describe('whoever is led', () => {
 
   test('goes along, wanders with the first move of its own, and comes back with B', async () => {
     await opened();
-    expect(stands()).toBe('event 10 of 57');
+    expect(stands()).toBe('Event 10 of 57');
     expect(line.take('follow').request).toEqual({ stance: 'follows' });
     led.take({ room: null, cursor: at(20, { eyes: 'P1' }) });
     flushSync();
     expect(screen.getByRole<HTMLInputElement>('radio', { name: /officer 1/ }).checked).toBe(true);
     led.take({ room: null, cursor: at(20) });
     flushSync();
-    expect(stands()).toBe('event 20 of 57');
+    expect(stands()).toBe('Event 20 of 57');
     expect(line.asked).toEqual([]);
     press('Home');
     expect(line.take('follow').request).toEqual({ stance: 'wanders' });
-    expect(screen.getByText('You are looking on your own.')).toBeTruthy();
+    expect(screen.getByText('You’re exploring on your own.')).toBeTruthy();
     led.take({ room: null, cursor: at(30) });
     flushSync();
-    expect(stands()).toBe('event 0 of 57');
-    expect(screen.getByText('The others are at event 30.')).toBeTruthy();
-    expect(document.querySelector('[role=slider] .presenter title')?.textContent).toBe('The others are here: event 30');
+    expect(stands()).toBe('Event 0 of 57');
+    expect(screen.getByText('Everyone else is at event 30.')).toBeTruthy();
+    expect(document.querySelector('[role=slider] .presenter title')?.textContent).toBe('Everyone else is here, at event 30');
     press('b');
     expect(line.take('follow').request).toEqual({ stance: 'follows' });
-    expect(stands()).toBe('event 30 of 57');
+    expect(stands()).toBe('Event 30 of 57');
     expect(document.querySelector('[role=slider] .presenter')).toBeNull();
   });
 
   test('a screen reader hears the beginning, the breaking away, the coming back and the end, but no move', async () => {
     await opened();
-    expect(statuses()).toContain('The debrief begins, and you are following.');
+    expect(statuses()).toContain('The debrief has started, and you’re following along.');
     const event = () => document.querySelector('.event')?.getAttribute('aria-live');
     expect(event()).toBe('off');
     const before = statuses();
@@ -235,24 +235,24 @@ describe('whoever is led', () => {
     flushSync();
     expect(statuses()).toEqual(before);
     press('ArrowRight');
-    expect(statuses()).toContain('You are now looking on your own.');
+    expect(statuses()).toContain('You’re now exploring on your own.');
     expect(event()).toBe('polite');
     await fireEvent.click(screen.getByRole('button', { name: /Back to the others/ }));
-    expect(statuses()).toContain('You are following again.');
+    expect(statuses()).toContain('You’re following along again.');
     led.take({ room: null, cursor: null });
     flushSync();
-    expect(statuses()).toContain('The debrief is over.');
+    expect(statuses()).toContain('The debrief has ended.');
     expect(screen.queryByRole('region', { name: 'Debrief' })).toBeNull();
   });
 
   test('what was asked in the game stands beside it, and leads to where it was asked', async () => {
     await opened([ASK]);
     await pass(0);
-    expect(screen.getByText('2 of 3 have answered')).toBeTruthy();
-    expect(screen.getByText('said yes: 1, no: 1, cannot tell: 0')).toBeTruthy();
-    expect(screen.getByText('0 of 2 right')).toBeTruthy();
+    expect(screen.getByText('2 of 3 answered')).toBeTruthy();
+    expect(screen.getByText('said: 1 yes, 1 no, 0 can’t tell')).toBeTruthy();
+    expect(screen.getByText('0 of 2 correct')).toBeTruthy();
     await fireEvent.click(screen.getByRole('button', { name: 'at event 17' }));
-    expect(stands()).toBe('event 17 of 57');
+    expect(stands()).toBe('Event 17 of 57');
   });
 
   test('in a game nobody is torn out: it is offered, and stays so when the game is over', async () => {
@@ -293,7 +293,7 @@ describe('whoever is led', () => {
     await open();
     line.take('debrief').answer(refused('not-led'));
     await line.flush();
-    expect(screen.getByRole('alert').textContent).toContain('Nobody leads a debrief here at the moment.');
+    expect(screen.getByRole('alert').textContent).toContain('No one is leading a debrief right now.');
     await fireEvent.click(screen.getByRole('button', { name: 'Try again' }));
     expect(line.asked).toEqual(['debrief']);
   });

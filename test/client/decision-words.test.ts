@@ -11,13 +11,13 @@ test('an officer reads which number decided, or that none did', () => {
   seat.by('P1', { type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 });
   seat.answer('A1');
   seat.answer('A2');
-  expect(rightWords(accept(1), seat.play.view)).toBe('Right: they report no time, so you may choose.');
+  expect(rightWords(accept(1), seat.play.view)).toBe('Correct: no time was reported, so you can pick your own.');
   seat.by('P1', accept(1));
   seat.answer('A2');
   seat.by('P1', { type: 'prepare', to: ['A1', 'A2', 'A3'], n: 4 });
   seat.answer('A1');
   seat.answer('A2');
-  expect(rightWords(accept(4), seat.play.view)).toBe('Right: 1 is the highest number that they report.');
+  expect(rightWords(accept(4), seat.play.view)).toBe('Correct: 1 is the highest number the generals reported.');
 });
 
 test('a general reads why a letter was refused, or a number promised', async () => {
@@ -29,7 +29,7 @@ test('a general reads why a letter was refused, or a number promised', async () 
     entry: { promised: 2 },
     reply: { kind: 'promise', accepted: null },
   };
-  expect(rightWords(promise, seat.play.view)).toBe('Right: you have not promised a higher number than 2.');
+  expect(rightWords(promise, seat.play.view)).toBe('Correct: you haven’t promised a number higher than 2.');
   await seat.act(promise);
   const reject: PlayerCommand = {
     type: 'answer',
@@ -37,7 +37,7 @@ test('a general reads why a letter was refused, or a number promised', async () 
     entry: {},
     reply: { kind: 'reject', promised: 2 },
   };
-  expect(rightWords(reject, seat.play.view)).toBe('Right: you promised 2, so 1 is too low.');
+  expect(rightWords(reject, seat.play.view)).toBe('Correct: you’ve promised 2, so 1 is too low.');
 });
 
 test('only the first choice at a decision is praised', () => {

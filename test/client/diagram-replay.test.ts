@@ -119,10 +119,10 @@ describe('closer and farther', () => {
     flushSync();
     const letters = () => all('g.letter').length;
     expect(letters()).toBe(27);
-    await fireEvent.click(screen.getByRole('button', { name: 'Closer' }));
-    await fireEvent.keyDown(screen.getByRole('button', { name: 'Closer' }), { key: '+' });
+    await fireEvent.click(screen.getByRole('button', { name: 'Zoom in' }));
+    await fireEvent.keyDown(screen.getByRole('button', { name: 'Zoom in' }), { key: '+' });
     expect(letters()).toBeLessThan(20);
-    const place = screen.getByRole('slider', { name: 'Where in the game' });
+    const place = screen.getByRole('slider', { name: 'Position in the game' });
     expect(place.getAttribute('aria-valuetext')).toMatch(/^from 0:00 to 0:\d\d of 0:5\d$/);
     const early = all('g.letter').map((node) => node.getAttribute('data-seq'));
     await fireEvent.click(screen.getByRole('button', { name: 'Later' }));
@@ -146,13 +146,13 @@ test('a filter pales what it does not ask for, and is chosen from two lists', as
 describe('a picture to keep', () => {
   const state = drawn({ armies, seen });
   const picture = pictureOf(state, { moment: state.at, viewport: wholeOf(state.time), turned: false }, pictureWords());
-  const caption = { title: 'The story', words: 'Two officers', lang: 'en' };
+  const caption = { title: 'Story', words: 'Two officers', lang: 'en' };
 
   test('is a drawing that needs nothing but itself', () => {
     document.body.insertAdjacentHTML('beforeend', SYMBOLS);
     const svg = svgText(picture, caption);
     const parsed = new DOMParser().parseFromString(svg, 'image/svg+xml');
-    expect(parsed.querySelector('title')?.textContent).toBe('The story');
+    expect(parsed.querySelector('title')?.textContent).toBe('Story');
     expect(svg).toContain('xmlns="http://www.w3.org/2000/svg"');
     expect(svg).not.toMatch(/var\(|svelte-|<!--|https?:\/\/(?!www\.w3\.org)/);
     for (const [, symbol = ''] of svg.matchAll(/href="#([\w-]+)"/g)) expect(svg).toContain(`id="${symbol}"`);
@@ -170,7 +170,7 @@ describe('a picture to keep', () => {
 
   test('is offered in three forms', () => {
     render(ExportMenu, { ...game, name: 'story', stretch: wholeOf(57_000) });
-    for (const name of ['Drawing (SVG)', 'Image (PNG)', 'Text (Mermaid)']) {
+    for (const name of ['Vector (SVG)', 'Image (PNG)', 'Text (Mermaid)']) {
       expect(screen.getByText(name).tagName).toBe('BUTTON');
     }
   });

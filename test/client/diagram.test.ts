@@ -45,7 +45,7 @@ describe('the drawing of a list that grows', () => {
 describe('the thumbnail', () => {
   test('says in words what it shows, and carries none itself', () => {
     render(Thumbnail, { armies, session: 'game-1', seen, now: END });
-    const picture = screen.getByRole('img', { name: 'Space-time diagram, in small' });
+    const picture = screen.getByRole('img', { name: 'Space-time diagram thumbnail' });
     expect(picture.querySelector('desc')?.textContent).toBe('Letters so far: 27. On their way: 0. Chosen: 07:00.');
     expect(picture.querySelector('text')).toBeNull();
   });
@@ -82,7 +82,7 @@ describe('the diagram', () => {
 
   test('has the events as a list beside it', () => {
     render(Diagram, { armies, session: 'game-1', seen, now: END });
-    expect(screen.getByRole('region', { name: 'Events in this picture' }).querySelectorAll('li').length).toBe(57);
+    expect(screen.getByRole('region', { name: 'Events in this diagram' }).querySelectorAll('li').length).toBe(57);
   });
 
   test('speaks Chinese', () => {

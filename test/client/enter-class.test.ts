@@ -52,8 +52,8 @@ async function found(locked: boolean): Promise<void> {
 }
 
 async function enterAsAnn(): Promise<void> {
-  await fireEvent.input(screen.getByLabelText('your name'), { target: { value: 'Ann' } });
-  await press(button('Enter the class'));
+  await fireEvent.input(screen.getByLabelText('Your name'), { target: { value: 'Ann' } });
+  await press(button('Join class'));
 }
 
 test.each([
@@ -75,7 +75,7 @@ test.each([
   await settled();
   line().take('attend').answer(refused(code));
   await flush();
-  const field = screen.getByLabelText('your name');
+  const field = screen.getByLabelText('Your name');
   expect(document.getElementById(field.getAttribute('aria-describedby') ?? '')?.textContent).toMatch(words);
   expect(document.activeElement).toBe(field);
 });
@@ -89,7 +89,7 @@ test('a name that is taken is no error: it may be their own', async () => {
   await flush();
   expect(screen.getByRole('status').textContent).toMatch(/Somebody here has this name. Is it you/);
   expect(screen.queryByRole('alert')).toBeNull();
-  expect(screen.getByLabelText('your name').getAttribute('aria-invalid')).toBe('false');
+  expect(screen.getByLabelText('Your name').getAttribute('aria-invalid')).toBe('false');
 });
 
 test('where many come at once it says so calmly, and lets one in by itself, with the name as it was typed', async () => {
@@ -141,14 +141,14 @@ test('whoever has lost their place asks for it with one press, and comes in by i
   await settled();
   line().take('attend').answer(refused('name-taken'));
   await flush();
-  await press(button('That is me: let me back in'));
+  await press(button('That’s me, let me back in'));
   const first = await claim(false);
   first.answer({ ok: true, in: false });
   await flush();
   expect(screen.getByText(/It lets you in by itself/)).toBeTruthy();
   // Nothing else is to be done, and nothing was wrong.
   expect(screen.queryByRole('alert')).toBeNull();
-  expect(screen.queryByRole('button', { name: 'Enter the class' })).toBeNull();
+  expect(screen.queryByRole('button', { name: 'Join class' })).toBeNull();
   await vi.advanceTimersByTimeAsync(4000);
   // The connection breaks: the next try makes up for it.
   line().open();
@@ -170,12 +170,12 @@ test('whoever is turned down is told so kindly, and asks anew with another secre
   await settled();
   line().take('attend').answer(refused('name-taken'));
   await flush();
-  await press(button('That is me: let me back in'));
+  await press(button('That’s me, let me back in'));
   const first = await claim(false);
   first.answer(refused('claim-over'));
   await flush();
   expect(screen.getByText(/Talk to your instructor/)).toBeTruthy();
-  await press(button('That is me: let me back in'));
+  await press(button('That’s me, let me back in'));
   expect((await claim(false)).request.token).not.toBe(first.request.token);
 });
 

@@ -46,27 +46,27 @@ async function show(): Promise<void> {
   await tick();
 }
 
-const picture = () => screen.getByRole('img', { name: 'A film of this game in the valley' }).textContent;
+const picture = () => screen.getByRole('img', { name: 'An animation of this game in the valley' }).textContent;
 const button = (name: string) => screen.getByRole('button', { name });
 
 test('letters walk, a time is chosen, dawn comes, armies attack; then it can be played again', async () => {
   await show();
   await pass(100);
-  expect(screen.getByText('Officer 1 asks: do you promise number 1?')).toBeTruthy();
+  expect(screen.getByText('Officer 1 asks, “Will you promise number 1?”')).toBeTruthy();
   await pass(1800);
-  expect(screen.getByText('Officer 1 asks: do you accept 06:00?')).toBeTruthy();
+  expect(screen.getByText('Officer 1 asks, “Will you accept 06:00?”')).toBeTruthy();
   expect(picture()).not.toContain('is chosen');
   await pass(1500);
   expect(picture()).toContain('06:00 is chosen');
-  await fireEvent.click(button('Pause the film'));
+  await fireEvent.click(button('Pause animation'));
   await pass(9000);
   expect(picture()).toContain('06:00 is chosen');
-  await fireEvent.click(button('Play the film'));
+  await fireEvent.click(button('Play animation'));
   await pass(4000);
   await pass(4000);
   expect(picture()).toContain('holds');
   expect(picture()).toContain('08:00');
-  await fireEvent.click(button('Play the film'));
+  await fireEvent.click(button('Play animation'));
   await pass(100);
   expect(picture()).not.toContain('holds');
 });

@@ -15,7 +15,7 @@ import BesideParent from '../../client/replay/retry/BesideParent.svelte';
 import { firstDifference } from '../../client/replay/retry/first-difference.ts';
 import { fakeJudge, fakeWays } from './support/stand-ins.ts';
 
-fakeJudge('at once');
+fakeJudge('Instant');
 const forkAlone = vi.fn<typeof alone.forkAlone>();
 beforeEach(() => {
   vi.spyOn(alone, 'forkAlone').mockImplementation(forkAlone);
@@ -63,9 +63,9 @@ describe('another try', () => {
     forkAlone.mockResolvedValue({ ok: true, code: '0K7Q4MX', token: 't'.repeat(32) });
     render(TryAgain, { session: whole, id: null, seq: 9, as: 'all' });
     await press('Try again');
-    screen.getByRole('dialog', { name: 'Try again, from event 9 on' });
+    screen.getByRole('dialog', { name: 'Try again from event 9' });
     await fireEvent.click(screen.getByRole('radio', { name: /officer 2/i }));
-    await press('Open the room');
+    await press('Create room');
     await waitFor(() => {
       expect(goToRoom).toHaveBeenCalledWith('0K7Q4MX');
     });
@@ -93,8 +93,8 @@ describe('another try', () => {
     forkAlone.mockResolvedValue({ ok: false, code: 'not-playable', params: { line: 7 } });
     render(TryAgain, { session: session(exampleText('story-crossing')), id: null, seq: 0, as: 'all' });
     await press('Try again');
-    screen.getByRole('dialog', { name: 'Try again, from the beginning' });
-    await press('Open the room');
+    screen.getByRole('dialog', { name: 'Try again from the beginning' });
+    await press('Create room');
     expect((await screen.findByRole('alert')).textContent).toContain('Line 7');
     expect(goToRoom).not.toHaveBeenCalled();
   });
@@ -121,9 +121,9 @@ describe('another try', () => {
     const judged = judge(readRecord(text));
     if (judged.ok) await keepRecord(library, text, judged, { origin: 'example', name: 'story-crossing', codes: [] });
     render(BesideParent, { session: forkOf('story-crossing') });
-    const region = await screen.findByRole('region', { name: 'Before, and this try' });
-    const before = await within(region).findByRole('region', { name: 'Before' });
-    const now = within(region).getByRole('region', { name: 'This try' });
+    const region = await screen.findByRole('region', { name: 'Compared with the original' });
+    const before = await within(region).findByRole('region', { name: 'Original' });
+    const now = within(region).getByRole('region', { name: 'This game' });
     await waitFor(() => {
       expect(within(now).getAllByRole('term').length).toBe(within(before).getAllByRole('term').length);
     });

@@ -15,7 +15,7 @@ describe('the sheet becomes one act', () => {
     const re = seat.prepare(3);
     sit(seat);
     await open();
-    await type('New highest number promised', '３');
+    await type('New promised number', '３');
     await press(radio(/^ok 3/));
     await seal();
     expect(seat.commands).toEqual([
@@ -29,9 +29,9 @@ describe('the sheet becomes one act', () => {
     sit(seat);
     await open();
     await press(radio(/^ok/));
-    await press(button('Write something else'));
-    await type('Number that you had accepted', '2');
-    await type('Attack time that you had accepted', '0700');
+    await press(button('Edit your reply'));
+    await type('Previously accepted number', '2');
+    await type('Previously accepted attack time', '0700');
     await seal();
     expect(seat.commands).toEqual([
       { type: 'answer', re, entry: {}, reply: { kind: 'promise', accepted: { n: 2, value: '07:00' } } },
@@ -56,9 +56,9 @@ describe('the sheet becomes one act', () => {
     const re = seat.accept(1, '06:00');
     sit(seat);
     await open();
-    await press(button('Write a promised number'));
-    await type('New highest number promised', '1');
-    await type('Number of the accepted time', '1');
+    await press(button('Edit the promised number'));
+    await type('New promised number', '1');
+    await type('Accepted number', '1');
     await type('Accepted attack time', '6:00');
     await press(radio(/^accepted/));
     await seal();
@@ -79,8 +79,8 @@ describe('the sheet becomes one act', () => {
     await open();
     await press(radio(/^rejected/));
     expect(screen.getByText('Your reply: rejected 1: promised 0')).toBeTruthy();
-    await press(button('Write something else'));
-    await type('The number that you have promised', '2');
+    await press(button('Edit your reply'));
+    await type('Number you have promised', '2');
     await seal();
     expect(seat.commands).toEqual([{ type: 'answer', re, entry: {}, reply: { kind: 'reject', promised: 2 } }]);
   });
@@ -91,7 +91,7 @@ describe('the sheet becomes one act', () => {
     const re = seat.prepare(2);
     sit(seat);
     await open();
-    await press(button('Write an accepted time'));
+    await press(button('Edit the accepted time'));
     await press(screen.getByLabelText('Strike out the accepted time'));
     await press(radio(/^no reply/));
     await press(button('Write it down'));
@@ -102,12 +102,12 @@ describe('the sheet becomes one act', () => {
     const seat = new GeneralSeat();
     sit(seat);
     await drawer('Notes');
-    await type('New highest number promised', '5');
+    await type('New promised number', '5');
     await press(button('Write it down'));
     expect(seat.commands).toEqual([{ type: 'write', entry: { promised: 5 } }]);
     await expect.poll(() => screen.queryByRole('dialog')).toBeNull();
     await drawer('Notes');
-    expect(field('New highest number promised').value).toBe('');
+    expect(field('New promised number').value).toBe('');
   });
 
   test('no reply and nothing written is left where it lies', async () => {
@@ -136,19 +136,19 @@ describe('the sheet becomes one act', () => {
     seat.prepare(1);
     sit(seat);
     await open();
-    await press(button('Write an accepted time'));
-    await type('New highest number promised', 'two');
+    await press(button('Edit the accepted time'));
+    await type('New promised number', 'two');
     await type('Accepted attack time', '26:00');
     await seal();
     expect(seat.commands).toEqual([]);
     const saidOf = (name: string) =>
       document.getElementById(field(name).getAttribute('aria-describedby') ?? '')?.textContent;
-    expect(saidOf('New highest number promised')).toBe('A whole number from 0 up.');
-    expect(saidOf('Number of the accepted time')).toBe('Nothing written yet.');
-    expect(saidOf('Accepted attack time')).toBe('A time of day, such as 06:00.');
-    expect(screen.getByText('Choose a reply, or no reply.')).toBeTruthy();
+    expect(saidOf('New promised number')).toBe('Enter a whole number, 0 or higher.');
+    expect(saidOf('Accepted number')).toBe('Fill this in.');
+    expect(saidOf('Accepted attack time')).toBe('Enter a time, such as 06:00.');
+    expect(screen.getByText('Choose a reply, or “no reply”.')).toBeTruthy();
     await tick();
-    expect(document.activeElement).toBe(field('New highest number promised'));
+    expect(document.activeElement).toBe(field('New promised number'));
   });
 
   test('a time is written out once the field is left', async () => {

@@ -24,7 +24,7 @@ describe('help', () => {
 
   async function acceptIt() {
     await press(radio(/^accepted/));
-    await type('Number of the accepted time', '1');
+    await type('Accepted number', '1');
     await type('Accepted attack time', '06:00');
     await seal();
   }
@@ -49,11 +49,11 @@ describe('help', () => {
     const { seat, re } = await lowAccept('coached');
     await acceptIt();
     await tick();
-    expect(document.activeElement).toBe(button('Change it'));
-    await press(button('Change it'));
+    expect(document.activeElement).toBe(button('Go back and edit'));
+    await press(button('Go back and edit'));
     expect(screen.queryByRole('alert')).toBeNull();
     await press(radio(/^rejected/));
-    await type('Number of the accepted time', '');
+    await type('Accepted number', '');
     await type('Accepted attack time', '');
     await seal();
     expect(seat.commands).toEqual([{ type: 'answer', re, entry: {}, reply: { kind: 'reject', promised: 2 } }]);
@@ -72,8 +72,8 @@ describe('help', () => {
     seat.prepare(3, 3);
     await tick();
     await open('officer 3');
-    await press(button('Put it aside'));
-    await press(button('Answer officer 1: accept 1, 06:00'));
+    await press(button('Set aside'));
+    await press(button('Reply to officer 1: accept 1, 06:00'));
     expect(screen.queryByRole('alert')).toBeNull();
     expect(field('Accepted attack time').value).toBe('06:00');
   });
@@ -109,7 +109,7 @@ describe('help', () => {
     sit(seat);
     await drawer('Attack');
     await type('Attack time', '06:00');
-    await press(button('Seal the order'));
+    await press(button('Give the order'));
     expect(screen.getByRole('alert').textContent).toContain('rule X1');
     await press(button('Seal and send anyway'));
     expect(seat.commands).toEqual([{ type: 'order', value: '06:00' }]);
@@ -121,7 +121,7 @@ describe('help', () => {
     await drawer('Attack');
     await press(screen.getByRole('heading', { name: 'Announce a time' }));
     await type('Attack time to announce', '06:00');
-    await press(screen.getByRole('checkbox', { name: 'everybody' }));
+    await press(screen.getByRole('checkbox', { name: 'everyone' }));
     await press(screen.getByRole('checkbox', { name: 'general 1' }));
     await press(screen.getByRole('checkbox', { name: 'officer 3' }));
     await press(button('Seal and send'));

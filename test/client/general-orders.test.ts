@@ -14,14 +14,14 @@ describe('the order', () => {
     const seat = new GeneralSeat();
     sit(seat);
     await drawer('Attack');
-    expect(screen.getByText('No order yet: your army will hold.')).toBeTruthy();
+    expect(screen.getByText('No order yet, so your army will hold.')).toBeTruthy();
     await type('Attack time', '600');
-    await press(button('Seal the order'));
+    await press(button('Give the order'));
     expect(await screen.findByText('Your army will attack at 06:00.')).toBeTruthy();
     await drawer('Attack');
     await press(radio(/^hold/));
-    await press(button('Seal the order'));
-    expect(await screen.findByText('The order is: hold.')).toBeTruthy();
+    await press(button('Give the order'));
+    expect(await screen.findByText('Your army has been ordered to hold.')).toBeTruthy();
     expect(seat.commands).toEqual([
       { type: 'order', value: '06:00' },
       { type: 'order', value: null },
@@ -32,11 +32,11 @@ describe('the order', () => {
     const seat = new GeneralSeat();
     sit(seat);
     await drawer('Attack');
-    await press(button('Seal the order'));
-    expect(screen.getByText('Choose: attack at a time, or hold.')).toBeTruthy();
+    await press(button('Give the order'));
+    expect(screen.getByText('Choose whether to attack or hold.')).toBeTruthy();
     await press(radio(/^attack at/));
-    await press(button('Seal the order'));
-    expect(screen.getByText('Nothing written yet.')).toBeTruthy();
+    await press(button('Give the order'));
+    expect(screen.getByText('Fill this in.')).toBeTruthy();
     expect(seat.commands).toEqual([]);
   });
 

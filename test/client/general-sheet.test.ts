@@ -153,7 +153,7 @@ describe('the inbox', () => {
     await seat.act({ type: 'answer', re: second, entry: { promised: 2 }, reply: null });
     const inbox = inboxOf(seat.play.view, (id) => id !== second);
     expect(inbox.map(({ letter }) => letter.kind)).toEqual(['announce', 'prepare', 'prepare']);
-    expect(inbox.map(stateWords)).toEqual(['read', 'no reply', 'answered ok']);
+    expect(inbox.map(stateWords)).toEqual(['read', 'no reply', 'replied “ok”']);
   });
 
   test('what was answered has been opened, on whatever device', async () => {
@@ -162,6 +162,6 @@ describe('the inbox', () => {
     const states = () => inboxOf(seat.play.view, () => false).map(stateWords);
     expect(states()).toEqual(['unopened']);
     await seat.act({ type: 'answer', re: first, entry: {}, reply: { kind: 'reject', promised: 0 } });
-    expect(states()).toEqual(['answered rejected']);
+    expect(states()).toEqual(['replied “rejected”']);
   });
 });

@@ -25,12 +25,12 @@ describe('nothing that was typed is lost', () => {
     seat.prepare(3);
     const { unmount } = sit(seat);
     await open();
-    await type('New highest number promised', '3');
+    await type('New promised number', '3');
     await press(radio(/^ok/));
     unmount();
     sit(seat);
     expect(screen.getByRole('heading', { name: 'prepare 3' })).toBeTruthy();
-    expect(field('New highest number promised').value).toBe('3');
+    expect(field('New promised number').value).toBe('3');
     expect(radio(/^ok/).checked).toBe(true);
   });
 
@@ -40,11 +40,11 @@ describe('nothing that was typed is lost', () => {
     seat.prepare(4, 2);
     sit(seat);
     await open('officer 1');
-    await type('New highest number promised', '3');
+    await type('New promised number', '3');
     await open('officer 2');
-    expect(field('New highest number promised').value).toBe('');
+    expect(field('New promised number').value).toBe('');
     await again(/^prepare 3, from officer 1/);
-    expect(field('New highest number promised').value).toBe('3');
+    expect(field('New promised number').value).toBe('3');
   });
 
   test('offline, the sealed letter is kept, stays sealed while another is read, and leaves once', async () => {
@@ -56,9 +56,9 @@ describe('nothing that was typed is lost', () => {
     await press(radio(/^rejected/));
     seat.hold();
     await seal();
-    expect(screen.getByText('Sealed. It leaves when the connection is back.')).toBeTruthy();
+    expect(screen.getByText('Sealed. It will be sent once you’re back online.')).toBeTruthy();
     await open('officer 2');
-    expect(screen.queryByText('Sealed. It leaves when the connection is back.')).toBeNull();
+    expect(screen.queryByText('Sealed. It will be sent once you’re back online.')).toBeNull();
     await again(/^prepare 3, from officer 1/);
     await seal();
     expect(seat.commands).toHaveLength(1);
@@ -73,12 +73,12 @@ describe('nothing that was typed is lost', () => {
     sit(seat);
     await open();
     await press(radio(/^rejected/));
-    await press(button('Write something else'));
-    await type('The number that you have promised', '9');
+    await press(button('Edit your reply'));
+    await type('Number you have promised', '9');
     seat.refusal = refused('bot-plays');
     await seal();
-    expect((await screen.findByRole('alert')).textContent).toBe('A bot plays your seat. Take it back first.');
-    expect(field('The number that you have promised').value).toBe('9');
+    expect((await screen.findByRole('alert')).textContent).toBe('A bot is playing for you. Take your seat back first.');
+    expect(field('Number you have promised').value).toBe('9');
   });
 
   test('paused, nothing is sent', async () => {
@@ -107,7 +107,7 @@ describe('letters', () => {
     seat.receive({ id, from: 'P1', to: 'A2', kind: 'prepare', n: 1 });
     sit(seat);
     await open();
-    expect(screen.getByText('arrived 2 times')).toBeTruthy();
+    expect(screen.getByText('arrived twice')).toBeTruthy();
   });
 
   test('an answered letter can be answered again', async () => {
@@ -116,8 +116,8 @@ describe('letters', () => {
     await seat.act({ type: 'answer', re, entry: { promised: 1 }, reply: { kind: 'promise', accepted: null } });
     sit(seat);
     await again(/^prepare 1, from officer 1.*answered ok/);
-    expect(screen.getByText('You answered: ok 1, nothing accepted')).toBeTruthy();
-    await press(button('Answer it again'));
+    expect(screen.getByText('You replied: ok 1, nothing accepted')).toBeTruthy();
+    await press(button('Reply again'));
     await press(radio(/^ok/));
     await seal();
     expect(seat.commands.at(-1)).toEqual({
@@ -150,7 +150,7 @@ describe('letters', () => {
     await tick();
     await drawer('Notes');
     expect(screen.getByText('struck out: 1')).toBeTruthy();
-    expect(screen.getByRole('group', { name: 'I promised number' }).textContent).toContain('2');
+    expect(screen.getByRole('group', { name: 'Promised number' }).textContent).toContain('2');
   });
 });
 
@@ -165,7 +165,7 @@ describe('a screen reader', () => {
     expect(heard()).toBe('');
     seat.prepare(2, 2);
     await tick();
-    expect(heard()).toBe('A messenger from officer 2 has arrived, 2 letters unopened.');
+    expect(heard()).toBe('A messenger has arrived from officer 2. You have 2 unopened letters.');
   });
 
   test('hears that a letter came again', async () => {
@@ -174,7 +174,7 @@ describe('a screen reader', () => {
     sit(seat);
     seat.receive({ id, from: 'P1', to: 'A2', kind: 'prepare', n: 1 });
     await tick();
-    expect(heard()).toBe('A messenger from officer 1 has brought a letter that you already have, 1 letter unopened.');
+    expect(heard()).toBe('A messenger from officer 1 has brought a copy of an earlier letter. You have 1 unopened letter.');
   });
 
   test('hears how many came at once', async () => {
@@ -183,7 +183,7 @@ describe('a screen reader', () => {
     seat.prepare(1, 1);
     seat.prepare(2, 2);
     await tick();
-    expect(heard()).toBe('2 messengers have arrived, 2 letters unopened.');
+    expect(heard()).toBe('2 messengers have arrived. You have 2 unopened letters.');
   });
 });
 

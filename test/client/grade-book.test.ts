@@ -30,7 +30,7 @@ async function open(view: DeskView = VIEW) {
     games: { a: [activity('s1', true), activity('s2', false), activity('s9', true)], b: null },
   });
   render(GradeBook, { model, view });
-  await waitFor(() => screen.getByText('Did nothing'));
+  await waitFor(() => screen.getByText('Made no moves'));
   return request;
 }
 
@@ -40,16 +40,16 @@ test('each student has a row that says how the grade came about; assignments hav
   const rows = within(screen.getByRole('table')).getAllByRole('row').slice(1);
   const words = rows.map((row) => [...row.children].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim()));
   expect(words).toEqual([
-    ['Ann 0012', '100', '67 rounds: 1 of 1', 'nothing was asked', '33 0 broken'],
-    ['Bob not on the roster', '0', 'Did nothing'],
-    ['Zoe 0014', '0', 'Never came'],
+    ['Ann 0012', '100', '67 rounds: 1 of 1', 'no questions asked', '33 0 broken'],
+    ['Bob not on the roster', '0', 'Made no moves'],
+    ['Zoe 0014', '0', 'Absent'],
   ]);
 });
 
 test('what does not count is said: games that cannot be read or are deleted, and whoever has left', async () => {
   await open();
   expect(screen.getByText(/^These games cannot be read/)).toBeTruthy();
-  expect(screen.getByText('Old games that were deleted do not count: 1.')).toBeTruthy();
+  expect(screen.getByText('1 old game has been deleted and isn’t counted.')).toBeTruthy();
   expect(screen.getByText(/^Students who leave .* So far: 1\.$/)).toBeTruthy();
 });
 
@@ -82,7 +82,7 @@ test('without any id there is nothing for Moodle, and the page says what it take
 test('the instructor says who of the roster a student is', async () => {
   const request = await open();
   const form = within(screen.getByRole('form', { name: 'Bob' }));
-  expect(form.getAllByRole('option').map((one) => one.textContent)).toEqual(['This is …', 'Zoe']);
+  expect(form.getAllByRole('option').map((one) => one.textContent)).toEqual(['Match to…', 'Zoe']);
   await fireEvent.change(form.getByRole('combobox'), { target: { value: 'Zoe' } });
   await fireEvent.click(form.getByRole('button'));
   expect(request).toHaveBeenLastCalledWith('nameStudent', { student: 's2', name: 'Zoe' });

@@ -37,8 +37,8 @@ test('a double click does not leave the room', async () => {
 });
 
 test.each([
-  [null, 'Ann asks to come in.'],
-  ['m3', 'Ann asks to come back to their place.'],
+  [null, 'Ann is asking to join.'],
+  ['m3', 'Ann is asking to rejoin.'],
 ])('who waits at the door is let in by one press', async (member, words) => {
   const { model, answerKnock } = fakeModel();
   render(KnockNotice, { model, knock: { claim: 4, name: 'Ann', member } });

@@ -18,7 +18,7 @@ const ROOM = { code: CODE, phase: 'lobby', armies: 3, free: 6 } as const;
 
 async function submit(): Promise<void> {
   render(JoinForm, { name: 'Ann', nameMissing: false, code: '' });
-  await fireEvent.input(screen.getByLabelText('room or class code'), { target: { value: 'k7q 4mx' } });
+  await fireEvent.input(screen.getByLabelText('Room or class code'), { target: { value: 'k7q 4mx' } });
   await fireEvent.click(screen.getByRole('button', { name: 'Join' }));
 }
 
@@ -92,8 +92,8 @@ test('a code that is neither a room’s nor a class’s says so', async () => {
 });
 
 test.each([
-  ['class-locked', 'room or class code'],
-  ['not-on-roster', 'your name'],
+  ['class-locked', 'Room or class code'],
+  ['not-on-roster', 'Your name'],
 ] as const)('%s is said at the field “%s”', async (code, label) => {
   await submit();
   const looking = await nextLine();
@@ -129,14 +129,14 @@ test('where the host opens the door, it says so, asks with one press, and goes i
   const joining = await nextLine();
   joining.take('join').answer(refused('ask-host'));
   await letDown(joining);
-  expect(screen.getByText('Only the host can let you in now.')).toBeTruthy();
+  expect(screen.getByText('You’ll need the host to let you in.')).toBeTruthy();
   expect(screen.queryByRole('alert')).toBeNull();
-  await fireEvent.click(screen.getByRole('button', { name: 'Ask to come in' }));
+  await fireEvent.click(screen.getByRole('button', { name: 'Ask to join' }));
   for (const isIn of [false, true]) {
     const asking = await nextLine();
     asking.take('claim').answer({ ok: true, in: isIn });
     await letDown(asking);
-    if (!isIn) expect(screen.getByText('The host sees that you want to come in.')).toBeTruthy();
+    if (!isIn) expect(screen.getByText('Your request has been sent to the host.')).toBeTruthy();
     await vi.advanceTimersByTimeAsync(4000);
   }
   expect(goToRoom).toHaveBeenCalledWith(CODE);

@@ -12,7 +12,7 @@ const ASK: AskView = {
   ...{ ask: 1, rooms: [], on: true, closed: false, shown: false },
   ...{ truths: {}, asked: [], guesses: [] },
 };
-const LATER = 'They can get a seat after the question.';
+const LATER = 'You can seat them after the question.';
 
 test.each([
   ['during a question the page says when', [ASK]],
@@ -22,11 +22,11 @@ test.each([
   const { model } = fakeModel(view);
   const nothing = () => undefined;
   render(GameNow, { model, view, look: new BoardView(), onpeople: nothing, onroom: nothing });
-  expect(screen.queryAllByRole('button', { name: 'Give them a seat' })).toHaveLength(1 - asks.length);
+  expect(screen.queryAllByRole('button', { name: 'Seat them' })).toHaveLength(1 - asks.length);
   expect(screen.queryAllByText(LATER)).toHaveLength(asks.length);
   cleanup();
   render(SeatingControls, { model, view });
-  const seat = screen.getByRole('button', { name: 'Seat everyone who waits (1)' });
+  const seat = screen.getByRole('button', { name: 'Seat waiting students (1)' });
   expect(seat.getAttribute('aria-disabled')).toBe(String(asks.length > 0));
   expect(screen.queryAllByText(LATER)).toHaveLength(asks.length);
 });

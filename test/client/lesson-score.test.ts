@@ -28,7 +28,7 @@ test('a score names the fewest so far, and why the delay worked', () => {
 
 test('the best score is said to be it', () => {
   const said = words(/^Score: 7$/, scored('votes', 1), 7);
-  expect(said).toContain('Your best so far.');
+  expect(said).toContain('That’s your best so far.');
   expect(said).toContain('2 generals have to accept under one number. At most 1 did.');
 });
 

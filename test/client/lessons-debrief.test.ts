@@ -61,11 +61,11 @@ describe('the debrief', () => {
 
   test('says which goals were reached, tells the end of the story, and leads on', async () => {
     await over();
-    const card = screen.getByRole('region', { name: 'All goals are reached' });
+    const card = screen.getByRole('region', { name: 'All goals reached' });
     expect(card.textContent).toContain('In each phase, two of the three generals were enough.');
     expect(
       within(card)
-        .getByRole('link', { name: 'First get promises from a majority, then send accept letters' })
+        .getByRole('link', { name: 'Get promises from a majority before sending accept letters' })
         .getAttribute('href'),
     ).toBe('/glossary#O1');
     expect(within(card).getByRole('link', { name: 'Chosen' }).getAttribute('href')).toBe('/glossary#chosen');
@@ -77,7 +77,7 @@ describe('the debrief', () => {
 
   test('tells the end of its plan only where the game went so', async () => {
     await over({ lesson: { id: 'crossing', own: null, played: 'crossing', saboteurs: [] } });
-    expect(screen.queryByText('The whole story')).toBeNull();
+    expect(screen.queryByText('The full story')).toBeNull();
     expect(document.body.textContent).not.toContain('took 07:00 because its number was higher');
     expect(screen.getByText(/^06:00 was chosen after \d+ seconds: generals 1 and 2 accepted it\.$/)).toBeTruthy();
   });
@@ -91,7 +91,7 @@ describe('the debrief', () => {
   test('O1: who erred at first decides again, on other letters; the first button alone leads nowhere', async () => {
     chose(false);
     await over({ lesson: RETRY });
-    const again = () => screen.getByRole('region', { name: 'Decide again, on other letters' });
+    const again = () => screen.getByRole('region', { name: 'Try again with different letters' });
     expect(screen.getByRole('region', { name: /^Goals reached: 2 of 3/ })).toBeTruthy();
     for (let i = 0; i < 12; i += 1) {
       const [first] = within(again()).getAllByRole('button');
@@ -100,7 +100,7 @@ describe('the debrief', () => {
     }
     expect(again().textContent).toContain('No.');
     for (let i = 0; i < 2; i += 1) await choose(again());
-    expect(screen.getByRole('region', { name: 'All goals are reached' }).textContent).toContain('twice in a row');
+    expect(screen.getByRole('region', { name: 'All goals reached' }).textContent).toContain('twice in a row');
     expect(progress.climbed('retry')).toMatchObject({ times: 1, best: 3 });
   });
 
@@ -131,7 +131,7 @@ describe('the debrief', () => {
     expect(progress.climbed('red-army')?.times).toBe(1);
     cleanup();
     await over({}, host);
-    expect(screen.getByRole('region', { name: 'All goals are reached' })).toBeTruthy();
+    expect(screen.getByRole('region', { name: 'All goals reached' })).toBeTruthy();
     expect(progress.climbed('one-officer')).toBeNull();
   });
 
@@ -148,16 +148,16 @@ describe('the debrief', () => {
   test('has the answers, and which were right', async () => {
     answers.keep('g1', { index: 0, ask: 'chosen', answer: true, right: false });
     await over();
-    const card = screen.getByRole('region', { name: 'All goals are reached' });
+    const card = screen.getByRole('region', { name: 'All goals reached' });
     expect(card.textContent).toContain('Your answers');
-    expect(card.textContent).toContain('not so');
+    expect(card.textContent).toContain('Not quite');
   });
 
   test('names who had a secret order', async () => {
     await over({
       lesson: { id: 'one-officer', own: null, played: 'one-officer', saboteurs: [{ seat: 'A3', rule: 'G4' }] },
     });
-    const card = screen.getByRole('region', { name: 'All goals are reached' });
+    const card = screen.getByRole('region', { name: 'All goals reached' });
     expect(card.textContent).toContain('general 3');
     expect(card.textContent).toContain('had a secret order to break rule G4');
   });

@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 afterEach(cleanup);
 
-const PROMISED = 'New highest number promised';
+const PROMISED = 'New promised number';
 
 /** A general who gets so many prepare letters, one after the other, and answers them alone. */
 async function answering(letters: number, level: 'guided' | 'coached' = 'guided') {
@@ -89,7 +89,7 @@ describe('an officer', () => {
     const seat = new OfficerSeat({ level: 'guided' });
     render(InLesson, { seat });
     await settled();
-    expect(voice()).toBe('It is your turn. You have done this before.');
+    expect(voice()).toBe('It’s your turn. You’ve done this before.');
     expect(field('number').value).toBe('');
     await press(button('Write it for me'));
     expect(field('number').value).toBe('1');

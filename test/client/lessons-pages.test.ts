@@ -31,7 +31,7 @@ describe('the ladder', () => {
     await tick();
     expect(steps[0]?.textContent).toContain('done');
     expect(steps[1]?.textContent).toContain('next');
-    expect(screen.getByText(`Done: 1 of ${LADDER.length}`)).toBeTruthy();
+    expect(screen.getByText(`1 of ${LADDER.length} completed`)).toBeTruthy();
   });
 
   test('O1: what was done wrong is offered to practise', () => {
@@ -47,7 +47,7 @@ describe('the ladder', () => {
     render(LessonsPage);
     await fireEvent.click(screen.getByRole('button', { name: 'Delete' }));
     expect(progress.climbed('duel')).not.toBeNull();
-    await fireEvent.click(screen.getByRole('button', { name: 'Yes, delete it for good' }));
+    await fireEvent.click(screen.getByRole('button', { name: 'Yes, delete permanently' }));
     expect(progress.climbed('duel')).toBeNull();
   });
 
@@ -56,13 +56,13 @@ describe('the ladder', () => {
     const text = progress.text();
     progress.clear();
     render(LessonsPage);
-    const input = screen.getByLabelText<HTMLInputElement>('Bring from a file');
+    const input = screen.getByLabelText<HTMLInputElement>('Import');
     const bring = async (content: string) => {
       Object.defineProperty(input, 'files', { value: [new File([content], 'x.json')], configurable: true });
       await fireEvent.change(input);
     };
     await bring('{}');
-    await expect.poll(() => screen.queryByText('That file holds no progress.')).toBeTruthy();
+    await expect.poll(() => screen.queryByText('That file doesn’t contain any saved progress.')).toBeTruthy();
     await bring(text);
     await expect.poll(() => progress.isDone('duel')).toBe(true);
   });

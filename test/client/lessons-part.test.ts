@@ -50,7 +50,7 @@ describe('directionFor', () => {
     const seat = new GeneralSeat('exam');
     seat.prepare(1, 1);
     const silent = {
-      words: 'Now you decide. Follow the rules and reach the goal.',
+      words: 'Now it’s up to you. Follow the rules and reach the goal.',
       kind: 'now',
       button: null,
       free: true,
@@ -67,7 +67,7 @@ describe('directionFor', () => {
     const seat = new OfficerSeat();
     const here = new LessonContext(() => part([PREPARE, COMMIT], { done: 1, due: false }));
     expect(nextStepFor(here, seat.play.view)).toMatchObject({
-      words: 'Your turn comes later. Until then, watch the valley.',
+      words: 'Your turn is coming. Until then, watch the valley.',
       kind: 'wait',
       button: null,
       free: false,
@@ -78,7 +78,7 @@ describe('directionFor', () => {
     const seat = new GeneralSeat('exam');
     const later: Cue = { when: { type: 'sent', from: 'P3' }, do: { type: 'write', entry: { accepted: null } } };
     const here = new LessonContext(() => part([later], { due: false }));
-    expect(nextStepFor(here, seat.play.view).words).toBe('Your turn comes later. Until then, watch the valley.');
+    expect(nextStepFor(here, seat.play.view).words).toBe('Your turn is coming. Until then, watch the valley.');
     seat.prepare(1, 1);
     expect(nextStepFor(here, seat.play.view)).toMatchObject({ kind: 'now', button: { does: 'open' } });
   });
@@ -101,7 +101,7 @@ describe('directionFor', () => {
     const seat = new OfficerSeat({ level: 'coached' });
     seat.by('P1', { type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 });
     const { words, kind } = nextStepFor(new LessonContext(() => null), seat.play.view);
-    expect([kind, words]).toEqual(['wait', 'Wait for answers. If no more come, you may try again.']);
+    expect([kind, words]).toEqual(['wait', 'Wait for replies. If no more arrive, you can try again.']);
   });
 
   test('letters are opened before anything else', () => {
@@ -124,7 +124,7 @@ describe('directionFor', () => {
     const here = new LessonContext(() => part([PREPARE], { done: 1, due: false, rests: true }));
     expect(here.bound).toBe(true);
     expect(nextStepFor(here, seat.play.view)).toMatchObject({
-      words: 'You have done your part. Watch what happens.',
+      words: 'You’ve done your part. Now watch what happens.',
       free: true,
       button: null,
     });

@@ -55,7 +55,7 @@ const prepared: PlayerEvent = {
 describe('the table of a lesson', () => {
   test('one heading says what to do; a button writes it on the sheet', async () => {
     await sit(lessonView(guided));
-    expect(voice()).toBe('Ask all generals to promise number 1.');
+    expect(voice()).toBe('Ask all the generals to promise number 1.');
     await press('Write it for me');
     expect(within(compose()).getByLabelText<HTMLInputElement>('number').value).toBe('1');
   });
@@ -92,20 +92,20 @@ describe('the table of a lesson', () => {
 
   test('before the first letter there is nothing to look up; then story and goal, and the rules', async () => {
     await sit(lessonView());
-    expect(screen.queryByRole('navigation', { name: 'Drawers' })).toBeNull();
+    expect(screen.queryByRole('navigation', { name: 'Panels' })).toBeNull();
     cleanup();
     await sit(lessonView(), prepared);
     await press('Goal');
     const goal = screen.getByRole('dialog', { name: 'Goal' });
     expect(goal.textContent).toContain('Lesson 2');
-    expect(goal.textContent).toContain('one time is chosen, and only one');
+    expect(goal.textContent).toContain('exactly one time is chosen');
   });
 
   test('the rule card has what was needed so far; what is new is new once', async () => {
     await sit(lessonView(), prepared);
-    await press('Rules, new: 2');
-    const card = screen.getByRole('dialog', { name: 'The rules of officer 1' });
-    expect(card.textContent).toContain('One officer for each number');
+    await press('Rules (2 new)');
+    const card = screen.getByRole('dialog', { name: 'Rules for officer 1' });
+    expect(card.textContent).toContain('Never share a number with another officer');
     expect(card.textContent).toContain('Your numbers: 1, 4, 7, …');
     expect(card.textContent).not.toContain('The highest report');
     expect(within(card).getAllByText('new')).toHaveLength(2);
@@ -158,12 +158,12 @@ describe('a question', () => {
     line.send('log', { session: 'g1', from: 1, events: [second] });
     await line.flush();
     await tick();
-    expect(screen.getByRole('group', { name: 'Is an attack time chosen by now?' })).toBeTruthy();
+    expect(screen.getByRole('group', { name: 'Has an attack time been chosen yet?' })).toBeTruthy();
     await settled();
     const { request } = line.take('act');
     expect(request.command).toEqual({ type: 'pause' });
-    await press('I cannot tell');
-    expect(screen.getByRole('dialog').textContent).toContain('Right.');
+    await press('I can’t tell');
+    expect(screen.getByRole('dialog').textContent).toContain('Correct.');
     await press('Go on');
     expect(screen.queryByRole('dialog')).toBeNull();
     expect(answers.of('g1')).toEqual([{ index: 0, ask: 'chosen', answer: null, right: true }]);
@@ -181,7 +181,7 @@ describe('a question', () => {
     expect(screen.queryByRole('dialog')).toBeNull();
     play.unopened = 0;
     await tick();
-    expect(screen.getByRole('group', { name: 'Is an attack time chosen by now?' })).toBeTruthy();
+    expect(screen.getByRole('group', { name: 'Has an attack time been chosen yet?' })).toBeTruthy();
     model.close();
   });
 

@@ -27,7 +27,7 @@ describe('a letter in words', () => {
     expect(LETTERS.map(letterWords)).toEqual([
       'prepare 3',
       'ok 3, nothing accepted',
-      'ok 3. I had accepted 2, 07:00',
+      'ok 3, previously accepted 2, 07:00',
       'accept 1, 06:00',
       'accepted 1, 06:00',
       'rejected 1: promised 2',
@@ -68,7 +68,7 @@ describe('a letter in words', () => {
   });
 
   test('one letter is not "1 letters"', () => {
-    expect([0, 1, 2].map(unopenedWords)).toEqual(['all letters opened', '1 letter unopened', '2 letters unopened']);
+    expect([0, 1, 2].map(unopenedWords)).toEqual(['no unopened letters', '1 unopened letter', '2 unopened letters']);
   });
 });
 

@@ -221,9 +221,9 @@ describe('finding', () => {
     render(SessionCard, { card: card({ id: 's1~2' }), onsave: () => undefined, ondelete: () => (deleted += 1) });
     expect(screen.getByRole('link', { name: 'x.jsonl' }).getAttribute('href')).toBe('/replay/s1~2');
     screen.getByRole('button', { name: /Delete/ }).click();
-    await waitFor(() => screen.getByRole('button', { name: 'Yes, delete for good' }));
+    await waitFor(() => screen.getByRole('button', { name: 'Yes, delete permanently' }));
     expect(deleted).toBe(0);
-    screen.getByRole('button', { name: 'Yes, delete for good' }).click();
+    screen.getByRole('button', { name: 'Yes, delete permanently' }).click();
     expect(deleted).toBe(1);
   });
 });

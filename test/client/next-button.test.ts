@@ -32,7 +32,7 @@ test('what ends the game says so, waits for five seconds, and can be taken back 
   expect(next.textContent).toMatch(ENDS);
   await fireEvent.click(next);
   await vi.advanceTimersByTimeAsync(4000);
-  await fireEvent.click(screen.getByRole('button', { name: 'Take it back' }));
+  await fireEvent.click(screen.getByRole('button', { name: 'Undo' }));
   await vi.advanceTimersByTimeAsync(9000);
   expect(taught).toEqual([]);
   await fireEvent.click(next);
@@ -49,7 +49,7 @@ test('nothing is ended by a press that something else has made idle', async () =
 });
 
 test('a game that is over is not ended again', async () => {
-  const { taught } = button(3, {}, 'over');
+  const { taught } = button(3, {}, 'finished');
   const next = screen.getByRole('button', { name: /Look back/ });
   expect(next.textContent).not.toMatch(ENDS);
   await fireEvent.click(next);
@@ -58,8 +58,8 @@ test('a game that is over is not ended again', async () => {
 
 test('a question can be taken back until somebody has answered', async () => {
   const { taught, props, rerender } = button(3, { asks: [{ ...ASK, guesses: [] }] });
-  await fireEvent.click(screen.getByRole('button', { name: 'Take it back' }));
+  await fireEvent.click(screen.getByRole('button', { name: 'Undo' }));
   expect(taught).toEqual([{ type: 'step', from: 3, to: 2 }]);
   await rerender({ ...props, view: { ...props.view, asks: [ASK] } });
-  expect(screen.queryByRole('button', { name: 'Take it back' })).toBeNull();
+  expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
 });

@@ -19,7 +19,7 @@ describe('what an officer writes', () => {
     await to('general 3', 'general 1');
     await seal();
     expect(seat.commands).toEqual([{ type: 'prepare', to: ['A1', 'A3'], n: 3 }]);
-    expect(screen.getByText('Sealed. Sent out: 2 messengers.')).toBeTruthy();
+    expect(screen.getByText('Sealed and sent with 2 messengers.')).toBeTruthy();
   });
 
   test.each([
@@ -60,7 +60,7 @@ describe('what an officer writes', () => {
     const letters = within(compose()).getAllByRole<HTMLInputElement>('checkbox');
     expect(letters.filter(({ checked }) => checked)).toHaveLength(2);
     expect(letters).toHaveLength(5);
-    await seal('Seal the claim');
+    await seal('Submit claim');
     const accepted = [...seat.play.view.received.values()].flatMap(({ letter }) =>
       letter.kind === 'accepted' && letter.from !== 'A3' ? [letter.id] : [],
     );
@@ -77,7 +77,7 @@ describe('what an officer writes', () => {
     await press(screen.getByRole('checkbox', { name: /general 1: accepted 1, 06:00/ }));
     await press(screen.getByRole('checkbox', { name: /general 2: rejected 1/ }));
     await press(screen.getByRole('checkbox', { name: /general 2: rejected 1/ }));
-    await seal('Seal the claim');
+    await seal('Submit claim');
     const accepted = [...seat.play.view.received.values()].find(({ letter }) => letter.kind === 'accepted');
     expect(seat.commands).toEqual([{ type: 'claim', n: 1, value: '06:00', evidence: [accepted?.letter.id] }]);
   });
@@ -88,7 +88,7 @@ describe('what an officer writes', () => {
     await kind('announce');
     const sheet = screen.getByRole('form', { name: 'Announce a time' });
     await fireEvent.input(within(sheet).getByRole('textbox'), { target: { value: '08:00' } });
-    await press(within(sheet).getByRole('checkbox', { name: 'everybody' }));
+    await press(within(sheet).getByRole('checkbox', { name: 'everyone' }));
     await press(within(sheet).getByRole('checkbox', { name: 'general 2' }));
     await seal('Seal and send');
     expect(seat.commands).toEqual([{ type: 'announce', to: ['A2'], value: '08:00' }]);
@@ -98,11 +98,11 @@ describe('what an officer writes', () => {
     const seat = crossing();
     sit(seat);
     await openAll();
-    const times = within(screen.getByRole('group', { name: 'Times to choose from' }));
+    const times = within(screen.getByRole('group', { name: 'Suggested times' }));
     expect(times.getAllByRole('button').map(({ textContent }) => textContent)).toEqual(['06:00', '07:00', 'another']);
     await press(times.getByRole('button', { name: '07:00' }));
     expect(field('attack time').value).toBe('07:00');
-    await press(times.getByRole('button', { name: 'another' }));
+    await press(times.getByRole('button', { name: 'Other' }));
     expect(document.activeElement).toBe(field('attack time'));
     await type('attack time', '7:30');
     await seal();
@@ -117,8 +117,8 @@ describe('what an officer writes', () => {
     await to();
     await seal();
     expect(seat.commands).toEqual([]);
-    expect(within(compose()).getByText('A whole number from 1 up.')).toBeTruthy();
-    expect(within(compose()).getByText('Nothing written yet.')).toBeTruthy();
+    expect(within(compose()).getByText('Enter a whole number, 1 or higher.')).toBeTruthy();
+    expect(within(compose()).getByText('Fill this in.')).toBeTruthy();
     expect(within(compose()).getByText('Choose at least one general.')).toBeTruthy();
   });
 
@@ -140,11 +140,11 @@ describe('what an officer writes', () => {
     await seal();
     await seal();
     expect(seat.commands).toHaveLength(1);
-    expect(screen.getByText('Sealed. It leaves when the connection is back.')).toBeTruthy();
+    expect(screen.getByText('Sealed. It will be sent once you’re back online.')).toBeTruthy();
     seat.letGo();
     await settled();
     expect(screen.queryByRole('form')).toBeNull();
-    expect(screen.getByText('Your letters are under way')).toBeTruthy();
+    expect(screen.getByText('Your letters are on their way')).toBeTruthy();
     expect(seat.play.view.sent).toHaveLength(3);
   });
 

@@ -43,12 +43,12 @@ describe('help', () => {
     const alert = within(compose()).getByRole('alert');
     expect(alert.textContent).toContain('rule O4');
     expect(alert.textContent).toContain(
-      'The report with the highest number, 2, says 07:00. That time may be chosen already.',
+      'The highest-numbered report is 07:00 under number 2. That time may already have been chosen.',
     );
     expect(seat.commands).toEqual([]);
     await seal(ANYWAY);
     expect(seat.commands).toEqual([{ type: 'accept', to: ['A1', 'A2'], n: 4, value: '06:00' }]);
-    expect(screen.getByText('Sealed. Sent out: 2 messengers.')).toBeTruthy();
+    expect(screen.getByText('Sealed and sent with 2 messengers.')).toBeTruthy();
     expect(screen.queryByRole('form')).toBeNull();
   });
 
@@ -57,7 +57,7 @@ describe('help', () => {
     sit(seat);
     await writeWrong();
     await seal();
-    await press(button('Change it'));
+    await press(button('Go back and edit'));
     expect(within(compose()).queryByRole('alert')).toBeNull();
     await type('attack time', '07:00');
     await seal();
@@ -70,7 +70,7 @@ describe('help', () => {
     await writeWrong();
     await seal();
     const alert = within(compose()).getByRole('alert');
-    expect(alert.textContent).toContain('The referee stops this: rule O4');
+    expect(alert.textContent).toContain('Blocked by the referee: rule O4');
     expect(alert.textContent).toContain('Use the reported time with the highest number.');
     expect(alert.textContent).toContain('If a time is already chosen');
     expect(within(compose()).queryByRole('button', { name: ANYWAY })).toBeNull();
@@ -88,8 +88,8 @@ describe('help', () => {
       await seal();
     }
     await askAndSeal('number 1');
-    expect(screen.getByText('Sealed. Sent out: 3 messengers.')).toBeTruthy();
-    expect(voice()).toBe('Your letters are under way. Wait for answers.');
+    expect(screen.getByText('Sealed and sent with 3 messengers.')).toBeTruthy();
+    expect(voice()).toBe('Your letters are on their way. Wait for replies.');
     seat.answer('A1', 'A3');
     await settled();
     expect(voice()).toBe('general 1 has written to you');
@@ -164,6 +164,6 @@ describe('help', () => {
       const fields = screen.getAllByRole<HTMLInputElement>('textbox');
       expect(fields.map(({ value }) => value).filter((value) => value !== '')).toEqual(name === 'accept' ? ['4'] : []);
     }
-    expect(screen.getByRole('checkbox', { name: 'everybody' })).toHaveProperty('checked', true);
+    expect(screen.getByRole('checkbox', { name: 'everyone' })).toHaveProperty('checked', true);
   });
 });

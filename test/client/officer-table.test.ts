@@ -22,7 +22,7 @@ describe('what an officer sees', () => {
     const replies = screen.getByRole('list', { name: 'Replies to prepare 4' });
     expect(within(replies).getAllByRole('listitem')).toHaveLength(3);
     expect(replies.textContent).toContain('general 1: ok 4. I had accepted 1, 06:00');
-    expect(within(replies).getByText('no answer').closest('li')?.textContent).toContain('general 3');
+    expect(within(replies).getByText('no reply').closest('li')?.textContent).toContain('general 3');
     cleanup();
     sit(seat);
     expect(screen.getByRole('heading', { name: 'general 2: ok 4. I had accepted 2, 07:00' })).toBeTruthy();
@@ -67,7 +67,7 @@ describe('what an officer sees', () => {
     expect(received?.arrivals).toBe(2);
     expect(screen.queryByRole('button', { name: /^Open the letter/ })).toBeNull();
     expect(screen.getAllByText(/a letter that you already have/)).toHaveLength(1);
-    expect(screen.getByText('came twice, counts once')).toBeTruthy();
+    expect(screen.getByText('duplicate, counts once')).toBeTruthy();
   });
 
   test('an answer that has come unopened is no silence', async () => {
@@ -101,14 +101,14 @@ describe('what an officer sees', () => {
     const seat = new OfficerSeat();
     seat.by('P1', { type: 'prepare', to: ['A1', 'A3'], n: 1 });
     sit(seat);
-    expect(screen.getByText('You cannot know').parentElement?.textContent).toContain(
-      'No answer from general 1, general 3. Late, or captured?',
+    expect(screen.getByText('You can’t know').parentElement?.textContent).toContain(
+      'No reply from general 1, general 3. Delayed or captured?',
     );
     expect(screen.queryByText('You know')).toBeNull();
     seat.answer('A3');
     await settled();
     await open('general 3');
-    expect(screen.queryByText('You cannot know')).toBeNull();
+    expect(screen.queryByText('You can’t know')).toBeNull();
     expect(screen.getByRole('list', { name: 'Replies to prepare 1' }).textContent).toContain('general 3: ok 1');
   });
 
@@ -151,7 +151,7 @@ describe('what an officer sees', () => {
     seat.host({ type: 'end' });
     await settled();
     expect(screen.queryByRole('form')).toBeNull();
-    expect(screen.getByText('The game is over. Nothing more can be sent.')).toBeTruthy();
+    expect(screen.getByText('The game is over, so you can’t send any more letters.')).toBeTruthy();
   });
 
   test('in Chinese it says the same', async () => {
@@ -160,7 +160,7 @@ describe('what an officer sees', () => {
     seat.by('P1', { type: 'prepare', to: ['A3'], n: 1 });
     const { container } = sit(seat);
     await settled();
-    expect(container.textContent).toContain('将军3没有回信。是迟到，还是被俘？');
+    expect(container.textContent).toContain('还没收到将军3的回信。通信兵是耽搁了，还是被俘了？');
   });
 });
 

@@ -72,7 +72,7 @@ describe('the valley as one player knows it', () => {
 
   test('before anything was sent there is nothing on it, and that is said', () => {
     const { getByRole, container } = render(TableValley, { view: new OfficerSeat().play.view, ...around });
-    expect(getByRole('img').getAttribute('aria-label')).toContain('you have no letter on the way');
+    expect(getByRole('img').getAttribute('aria-label')).toContain('you have no letters on the way');
     expect(container.querySelectorAll('.out, button')).toHaveLength(0);
   });
 

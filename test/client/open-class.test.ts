@@ -68,13 +68,13 @@ test('whoever opens a class again, because nobody answered, asks with the same t
 test('the password is asked for once the server wants one, and then the class is gone to', async () => {
   render(OpenClass);
   await fireEvent.input(screen.getByLabelText(/^passphrase/), { target: { value: 'swordfish' } });
-  expect(screen.queryByLabelText('password of this server')).toBeNull();
+  expect(screen.queryByLabelText('Server password')).toBeNull();
   await fireEvent.click(screen.getByRole('button', { name: 'Start a class' }));
   const first = await answering();
   first.take('openClass').answer(refused('wrong-password'));
   await first.flush();
   await tick();
-  const password = screen.getByLabelText('password of this server');
+  const password = screen.getByLabelText('Server password');
   expect(document.activeElement).toBe(password);
   await fireEvent.input(password, { target: { value: 'sesame' } });
   await fireEvent.click(screen.getByRole('button', { name: 'Start a class' }));
@@ -144,8 +144,8 @@ test('another tab’s new link is the one that counts', () => {
 test('a lost link is had again with the passphrase', async () => {
   const onrecovered = vi.fn();
   render(NoLink, { code: CODE, onrecovered });
-  const again = () => fireEvent.click(screen.getByRole('button', { name: 'Get the class back' }));
-  const passphrase = screen.getByLabelText('passphrase of the class');
+  const again = () => fireEvent.click(screen.getByRole('button', { name: 'Recover class' }));
+  const passphrase = screen.getByLabelText('Class passphrase');
   const asked = lines.length;
   await again();
   await tick();
@@ -164,11 +164,11 @@ test('a lost link is had again with the passphrase', async () => {
 
 test('a code that no class has is said of at the code', async () => {
   render(NoLink, { code: CODE, onrecovered: () => undefined });
-  await fireEvent.input(screen.getByLabelText('class code'), { target: { value: 'abc' } });
-  await fireEvent.click(screen.getByRole('button', { name: 'Get the class back' }));
+  await fireEvent.input(screen.getByLabelText('Class code'), { target: { value: 'abc' } });
+  await fireEvent.click(screen.getByRole('button', { name: 'Recover class' }));
   await tick();
-  expect(screen.getByLabelText('class code').getAttribute('aria-invalid')).toBe('true');
-  expect(screen.getByLabelText('passphrase of the class').getAttribute('aria-invalid')).toBe('false');
+  expect(screen.getByLabelText('Class code').getAttribute('aria-invalid')).toBe('true');
+  expect(screen.getByLabelText('Class passphrase').getAttribute('aria-invalid')).toBe('false');
 });
 
 test('a browser leads back to the classes that it opened, the latest first, and forgets one that is no more', () => {
@@ -196,7 +196,7 @@ test('the page of all desks lists them, and gets one back that this browser does
   rememberOwnClass({ code: CODE, token: TOKEN });
   render(DesksPage);
   expect(screen.getByRole('link', { name: 'K7Q 4MX' }).getAttribute('href')).toBe(`/desk/${CODE}`);
-  await fireEvent.click(screen.getByRole('button', { name: 'Get the class back' }));
+  await fireEvent.click(screen.getByRole('button', { name: 'Recover class' }));
   await settled();
-  expect(screen.getByLabelText('class code').getAttribute('aria-invalid')).toBe('true');
+  expect(screen.getByLabelText('Class code').getAttribute('aria-invalid')).toBe('true');
 });

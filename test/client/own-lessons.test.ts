@@ -95,7 +95,7 @@ describe('new ones', () => {
   test('is called by its title, by its id, or by nothing', () => {
     expect(nameOf({ text: OWN })).toBe('One officer');
     expect(nameOf({ text: '{"id":"x","title":{"en":" "}}' })).toBe('x');
-    expect(nameOf({ text: '{' })).toBe('Without a title');
+    expect(nameOf({ text: '{' })).toBe('Untitled lesson');
   });
 });
 
@@ -172,13 +172,13 @@ describe('the editor', () => {
     render(LessonEditor, { own, kept });
     return own;
   }
-  const json = () => screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'The whole lesson as JSON' });
+  const json = () => screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Full lesson as JSON' });
   const tryIt = () => screen.getByRole('button', { name: 'Try it with bots' });
-  const faults = () => within(screen.getByRole('region', { name: 'Faults' })).queryAllByRole('listitem');
+  const faults = () => within(screen.getByRole('region', { name: 'Errors' })).queryAllByRole('listitem');
 
   test('a field changes the text, the text changes the field; both are kept with every letter', async () => {
     const own = opened(OWN);
-    const title = screen.getByRole('textbox', { name: 'Title, English' });
+    const title = screen.getByRole('textbox', { name: 'Title (English)' });
     await fireEvent.input(title, { target: { value: 'Our own' } });
     expect(JSON.parse(json().value)).toMatchObject({ title: { en: 'Our own' } });
     expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Our own');
@@ -196,11 +196,11 @@ describe('the editor', () => {
     ]);
     expect(tryIt().getAttribute('aria-disabled')).toBe('true');
     await fireEvent.click(screen.getByRole('button', { name: 'Go to minutes' }));
-    expect(document.activeElement).toBe(screen.getByRole('textbox', { name: 'Minutes' }));
+    expect(document.activeElement).toBe(screen.getByRole('textbox', { name: 'Length in minutes' }));
     await fireEvent.click(screen.getByRole('button', { name: 'Go to pace' }));
     expect(document.activeElement).toBe(json());
     expect(json().value.slice(json().selectionStart, json().selectionEnd)).toMatch(/^"pace": \[/);
-    await fireEvent.input(screen.getByRole('textbox', { name: 'Minutes' }), { target: { value: '5' } });
+    await fireEvent.input(screen.getByRole('textbox', { name: 'Length in minutes' }), { target: { value: '5' } });
     await fireEvent.input(json(), { target: { value: json().value.replace(/"pace": \[[^\]]*\]/, '"pace": [1, 2]') } });
     expect(faults()).toEqual([]);
     expect(tryIt().getAttribute('aria-disabled')).not.toBe('true');
@@ -209,7 +209,7 @@ describe('the editor', () => {
   test('while the text is no JSON, it is all there is, and says where it stops', async () => {
     opened(OWN);
     await fireEvent.input(json(), { target: { value: '{ "id": ' } });
-    expect(screen.queryByRole('textbox', { name: 'Minutes' })).toBeNull();
+    expect(screen.queryByRole('textbox', { name: 'Length in minutes' })).toBeNull();
     expect(faults()[0]?.textContent).toContain('line 1, column 9');
   });
 
@@ -227,7 +227,7 @@ describe('the editor', () => {
     await fireEvent.input(screen.getByRole('textbox', { name: 'Seconds' }), { target: { value: '90' } });
     expect(lesson()['goals']?.[0]).toEqual({ kind: 'delay', for: 90_000 });
     expect(checkLesson(lesson()).ok).toBe(true);
-    await fireEvent.input(screen.getByRole('textbox', { name: 'Title, Chinese' }), { target: { value: '' } });
+    await fireEvent.input(screen.getByRole('textbox', { name: 'Title (Chinese)' }), { target: { value: '' } });
     expect(lesson()['title']).toEqual({ en: 'One officer' });
   });
 });

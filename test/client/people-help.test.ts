@@ -55,11 +55,11 @@ test('while everybody has something to do, or waits as they should, nobody is hu
     // Cy waits for a seat, and so needs something.
     [student('Ada', 'ROOM01', 'A2'), student('Bo', 'ROOM01', 'P1'), student('Cy', '', 'P1', { place: null })],
   );
-  expect(screen.getByRole('heading', { name: 'Nobody needs help now' })).toBeTruthy();
-  const region = within(screen.getByRole('region', { name: 'Nobody needs help now' }));
-  expect(region.getByText('2 need nothing')).toBeTruthy();
-  expect(region.getByText('1 reads or writes')).toBeTruthy();
-  expect(region.getByText('1 can wait for a letter now')).toBeTruthy();
+  expect(screen.getByRole('heading', { name: 'No one needs help right now' })).toBeTruthy();
+  const region = within(screen.getByRole('region', { name: 'No one needs help right now' }));
+  expect(region.getByText('2 on track')).toBeTruthy();
+  expect(region.getByText('1 reading or writing')).toBeTruthy();
+  expect(region.getByText('1 waiting for a letter')).toBeTruthy();
 });
 
 test('whoever leaves a letter lying is reminded once, and the button says so', async () => {
@@ -69,13 +69,13 @@ test('whoever leaves a letter lying is reminded once, and the button says so', a
   );
   await vi.advanceTimersByTimeAsync(61_000);
   const region = within(screen.getByRole('region', { name: 'Help this student first' }));
-  expect(region.getByText('has a letter, and has not answered it.')).toBeTruthy();
+  expect(region.getByText('Hasn’t replied to a letter yet.')).toBeTruthy();
   await fireEvent.click(button('Remind Ada, general 2, room 1'));
   await settled();
   expect(request).toHaveBeenCalledExactlyOnceWith('nudge', { student: 'Ada' });
-  await fireEvent.click(button('Reminded: Ada'));
+  await fireEvent.click(button('Reminder sent to Ada'));
   expect(request).toHaveBeenCalledOnce();
-  expect(button('Reminded: Ada').textContent).toContain('Reminded');
+  expect(button('Reminder sent to Ada').textContent).toContain('Reminded');
   await vi.advanceTimersByTimeAsync(61_000);
   expect(button('Remind Ada, general 2, room 1')).toBeTruthy();
 });
@@ -83,14 +83,14 @@ test('whoever leaves a letter lying is reminded once, and the button says so', a
 test('a bot takes the seat of whoever is away', async () => {
   const one = await deskRoom('ROOM01', { events: LETTER, people: { A2: { here: false } } });
   await board([one], [student('Ada', 'ROOM01', 'A2', { is: 'away', awayFor: 130 })]);
-  expect(screen.getByText('is away. Others wait for this seat.')).toBeTruthy();
-  await fireEvent.click(button('Seat a bot: general 2, room 1'));
+  expect(screen.getByText('Is away, and other players are waiting.')).toBeTruthy();
+  await fireEvent.click(button('Add a bot: general 2, room 1'));
   const { request, answer } = one.line.take('arrange');
   expect(request.command).toEqual({ type: 'bot', seat: 'A2', on: true });
   answer({ ok: true });
   await one.line.flush();
   await settled();
-  expect(screen.getByText('general 2: a bot plays for Ada')).toBeTruthy();
+  expect(screen.getByText('general 2: a bot is playing for Ada')).toBeTruthy();
 });
 
 test('five are named, and the rest are where everybody is', async () => {
@@ -103,7 +103,7 @@ test('five are named, and the rest are where everybody is', async () => {
   await vi.advanceTimersByTimeAsync(61_000);
   const region = within(screen.getByRole('region', { name: 'Help these 5 first' }));
   expect(region.getAllByRole('listitem')).toHaveLength(5);
-  await fireEvent.click(button('See everybody, and 1 more to help'));
+  await fireEvent.click(button('Show everyone (1 more needs help)'));
   expect(oneverybody).toHaveBeenCalledOnce();
 });
 
@@ -145,5 +145,5 @@ test('a student who is not here is not said to need nothing', async () => {
     [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })],
     [student('Ada', 'ROOM01', 'A2'), student('Bo', 'ROOM01', 'P1', { is: 'away' })],
   );
-  expect(screen.getByText('1 needs nothing')).toBeTruthy();
+  expect(screen.getByText('1 on track')).toBeTruthy();
 });

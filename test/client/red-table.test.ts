@@ -161,17 +161,17 @@ describe('the red table', () => {
 
   test('what happens is said, and counted', async () => {
     open();
-    expect(screen.getByText('No messenger is on the way.')).toBeTruthy();
+    expect(screen.getByText('No messengers are on the way.')).toBeTruthy();
     const said = () => screen.getByRole('status').textContent;
     expect(said()).toBe('');
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
-    expect(said()).toBe('Sets out: general 3 to officer 1.');
+    expect(said()).toBe('Set out: general 3 to officer 1.');
     expect(screen.getByRole('img', { name: /Messengers on the way: 2\./ })).toBeTruthy();
     await take(gone('captured', 'L1'));
     expect(said()).toBe('Captured: officer 1 to general 2.');
     await take(gone('delivered', 'L2'));
     expect(said()).toBe('Arrived: general 3 to officer 1.');
-    expect(screen.getByText('Captured: 1. Arrived: 1.')).toBeTruthy();
+    expect(screen.getByText('1 captured, 1 arrived')).toBeTruthy();
   });
 
   test('the keyboard goes on with the next messenger when one is gone, and with the heading when it was the last', async () => {

@@ -9,7 +9,7 @@ afterEach(() => {
 });
 
 test('a refusal is said in the reader’s language, with what it tells', () => {
-  expect(refusalWords(refused('too-fast', { seconds: 3 }))).toBe('That was too fast. Try again in 3 s.');
+  expect(refusalWords(refused('too-fast', { seconds: 3 }))).toBe('You’re going too fast. Try again in 3 seconds.');
   expect(refusalWords(OFFLINE)).toContain('No answer from the server');
   language.choose('zh');
   expect(refusalWords(refused('too-fast', { seconds: 3 }))).toContain('3 秒');
@@ -20,9 +20,9 @@ test('what a record, too, is refused for has the words of the records', () => {
 });
 
 test('a letter that a player does not hold is said in a player’s words', () => {
-  expect(refusalWords(refused('letter-unknown', { id: 'L9' }))).toBe('You have not received this letter.');
+  expect(refusalWords(refused('letter-unknown', { id: 'L9' }))).toBe('You haven’t received that letter.');
 });
 
 test('a seat that a room has not needs no further words', () => {
-  expect(refusalWords(refused('unknown-seat'))).toBe('This room has no such seat.');
+  expect(refusalWords(refused('unknown-seat'))).toBe('That seat doesn’t exist in this room.');
 });

@@ -59,7 +59,7 @@ describe('the page of a session', () => {
 
   test('opens where its address says', () => {
     render(OpenSession, { id: 'story-crossing', session, name: 'Crossing' });
-    expect(where()).toBe('event 46 of 57');
+    expect(where()).toBe('Event 46 of 57');
   });
 
   test('keeps its place there, and many moves make one entry', () => {
@@ -67,7 +67,7 @@ describe('the page of a session', () => {
     render(OpenSession, { id: 'story-crossing', session, name: 'Crossing' });
     for (let i = 0; i < 20; i += 1) press('ArrowLeft');
     press('Home');
-    press('End');
+    press('End now');
     vi.advanceTimersByTime(1000);
     expect(location.search).toBe('?at=57');
     expect(written).toHaveBeenCalledOnce();

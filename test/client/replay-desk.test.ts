@@ -99,19 +99,19 @@ describe('by hand', () => {
     move('pointermove', WIDTH);
     drawn();
     expect(slider().getAttribute('aria-valuenow')).toBe('57');
-    expect(screen.queryByText('event 57 of 57')).toBeNull();
+    expect(screen.queryByText('Event 57 of 57')).toBeNull();
     for (let i = 0; i < 3; i += 1) {
       vi.advanceTimersByTime(100);
       move('pointermove', WIDTH);
       drawn();
     }
-    expect(screen.getByText('event 57 of 57')).toBeTruthy();
+    expect(screen.getByText('Event 57 of 57')).toBeTruthy();
     move('pointermove', 0);
     drawn();
-    expect(screen.getByText('event 57 of 57')).toBeTruthy();
+    expect(screen.getByText('Event 57 of 57')).toBeTruthy();
     vi.advanceTimersByTime(300);
     flushSync();
-    expect(screen.getByText('event 0 of 57')).toBeTruthy();
+    expect(screen.getByText('Event 0 of 57')).toBeTruthy();
   });
 });
 
@@ -139,7 +139,7 @@ describe('by keyboard', () => {
     const { head } = open();
     press('ArrowRight', window, { shiftKey: true });
     expect(head.seq).toBe(1);
-    await fireEvent.click(screen.getByRole('button', { name: 'letter by letter' }));
+    await fireEvent.click(screen.getByRole('button', { name: 'Letter by letter' }));
     press('ArrowRight');
     expect(head.seq).toBe(2);
     press('ArrowRight', window, { shiftKey: true });
@@ -195,7 +195,7 @@ describe('by keyboard', () => {
   test('? lists the keys', () => {
     open();
     press('?', window, { shiftKey: true });
-    expect(within(screen.getByRole('dialog', { name: 'Keys' })).getByText('play, pause')).toBeTruthy();
+    expect(within(screen.getByRole('dialog', { name: 'Keyboard shortcuts' })).getByText('Play or pause')).toBeTruthy();
   });
 });
 
@@ -205,7 +205,7 @@ describe('the slider', () => {
     expect(slider().getAttribute('aria-valuenow')).toBe('32');
     expect(slider().getAttribute('aria-valuemax')).toBe('57');
     expect(slider().getAttribute('aria-valuetext')).toBe(
-      'Event 32 of 57: general 3 answers accept 2, 07:00 with accepted 2, 07:00',
+      'Event 32 of 57: general 3 replies to accept 2, 07:00 with accepted 2, 07:00',
     );
   });
 
@@ -226,7 +226,7 @@ describe('the slider', () => {
 
   test('the event stands below it in words, in the language of the page', () => {
     open(crossing, 32);
-    expect(screen.getByText('general 3 answers accept 2, 07:00 with accepted 2, 07:00')).toBeTruthy();
+    expect(screen.getByText('general 3 replies to accept 2, 07:00 with accepted 2, 07:00')).toBeTruthy();
     language.choose('zh');
     flushSync();
     expect(slider().getAttribute('aria-valuetext')).toMatch(/^第 32 个事件，共 57 个：将军3/);
@@ -260,26 +260,26 @@ describe('jumps', () => {
 describe('what held at the cursor', () => {
   test('before anything, any time, empty notebooks, no numbers, nobody who knows', async () => {
     await openAll();
-    expect(card('Which times can still be chosen').getByText('Any time can be chosen')).toBeTruthy();
+    expect(card('Times that can still be chosen').getByText('Any time can still be chosen')).toBeTruthy();
     expect(card('Notebooks').getAllByText('nothing yet')).toHaveLength(6);
-    expect(card('Officers').getAllByText('has sent no number yet')).toHaveLength(3);
-    expect(card('Who knows what').getByText('Nobody knows of a chosen time.')).toBeTruthy();
+    expect(card('Officers').getAllByText('hasn’t sent a number yet')).toHaveLength(3);
+    expect(card('Who knows what').getByText('No one knows of a chosen time yet.')).toBeTruthy();
   });
 
   test('as one moves, forwards and back', async () => {
     const { head } = await openAll(crossing, 46);
-    expect(card('Which times can still be chosen').getByText('07:00 is chosen')).toBeTruthy();
+    expect(card('Times that can still be chosen').getByText('07:00 is chosen')).toBeTruthy();
     expect(card('Notebooks').getByRole('row', { name: /general 2/ }).textContent).toMatch(
       /struck out: 1.*struck out: 2.*3.*2, 07:00/s,
     );
-    expect(card('Officers').getByText('Promises: 1. Needed: 2.', { exact: false }).textContent).toMatch(
+    expect(card('Officers').getByText('1 promise (2 needed).', { exact: false }).textContent).toMatch(
       /A1 \(1, 06:00\)/,
     );
     expect(screen.getByText('Captured so far').parentElement?.textContent).toMatch(/3$/);
     expect(card('Who knows what').getByText('knows 07:00')).toBeTruthy();
     head.seek(10);
     flushSync();
-    expect(card('Which times can still be chosen').getByText('Any time can be chosen')).toBeTruthy();
+    expect(card('Times that can still be chosen').getByText('Any time can still be chosen')).toBeTruthy();
     expect(card('Who knows what').queryByText('knows 07:00')).toBeNull();
   });
 
@@ -296,10 +296,10 @@ describe('what held at the cursor', () => {
 
   test('each time’s bar is told with the event that ended it', () => {
     open();
-    const bars = within(screen.getByRole('region', { name: 'can still be chosen' }));
+    const bars = within(screen.getByRole('region', { name: 'Can still be chosen' }));
     expect(bars.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
-      'any other: could be chosen until event 31',
-      '06:00: could be chosen until event 32',
+      'any other: possible until event 31',
+      '06:00: possible until event 32',
       '07:00: chosen at event 32',
     ]);
   });
@@ -312,7 +312,7 @@ describe('the diagram', () => {
     expect(pale()).toBe(0);
     await fireEvent.change(screen.getByLabelText('Number'), { target: { value: '1' } });
     expect(pale()).toBeGreaterThan(0);
-    expect(screen.getByText('Save the picture')).toBeTruthy();
+    expect(screen.getByText('Export diagram')).toBeTruthy();
   });
 });
 

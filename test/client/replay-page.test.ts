@@ -26,17 +26,17 @@ afterEach(() => {
 test('a session that is kept here is opened, and its referee is heard of', async () => {
   body = { kind: 'record', text: exampleText('story-crossing') };
   render(ReplayPage);
-  expect(screen.getByRole('status').textContent).toBe('The session is being opened.');
+  expect(screen.getByRole('status').textContent).toBe('Opening the game…');
   expect(await screen.findByRole('slider')).toBeTruthy();
   expect(screen.getByText('My game.jsonl')).toBeTruthy();
-  expect(await screen.findByText('The referee is reading.')).toBeTruthy();
+  expect(await screen.findByText('The referee is reviewing the game…')).toBeTruthy();
 });
 
 test('one that is not says so, and leads to the library and to a file', async () => {
   body = null;
   render(ReplayPage);
-  expect((await screen.findByRole('alert')).textContent).toBe('This browser does not keep this session.');
-  expect(screen.getByRole('link', { name: 'To the past sessions' }).getAttribute('href')).toBe('/replay');
+  expect((await screen.findByRole('alert')).textContent).toBe('This game isn’t saved in this browser.');
+  expect(screen.getByRole('link', { name: 'Go to past games' }).getAttribute('href')).toBe('/replay');
   expect(document.querySelector('input[type="file"]')).not.toBeNull();
 });
 

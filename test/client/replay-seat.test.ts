@@ -30,7 +30,7 @@ describe('as one player saw it', () => {
       head.seek(seq);
       flushSync();
       expect(screen.queryByRole('heading', { name: 'Space-time diagram' })).toBeNull();
-      for (const card of ['Which times can still be chosen', 'Notebooks', 'Officers', 'Who knows what']) {
+      for (const card of ['Times that can still be chosen', 'Notebooks', 'Officers', 'Who knows what']) {
         expect(screen.queryByRole('region', { name: card })).toBeNull();
       }
       expect(document.body.textContent).not.toMatch(/captured(?!\?)|can still be chosen|since event/i);
@@ -40,9 +40,9 @@ describe('as one player saw it', () => {
 
   test('the scrubber has this player’s own events, and counts only them', () => {
     open(crossing, 57, 'P2');
-    expect(titles().filter((title) => title !== 'an act of officer 2')).toEqual(['officer 2 knows 07:00']);
+    expect(titles().filter((title) => title !== 'a move by officer 2')).toEqual(['officer 2 knows 07:00']);
     open(crossing, 46, 'A2');
-    expect(screen.getByText('event 10 of 13')).toBeTruthy();
+    expect(screen.getByText('Event 10 of 13')).toBeTruthy();
   });
 
   test('its own mistakes are told, and nobody else’s', () => {
@@ -105,7 +105,7 @@ describe('what a player kept of its own', () => {
     expect(screen.queryByRole('radio')).toBeNull();
     head.seek(own.log.events.length);
     flushSync();
-    expect(screen.getByText('event 13 of 13')).toBeTruthy();
+    expect(screen.getByText('Event 13 of 13')).toBeTruthy();
     expect(screen.getAllByText('The game is over').length).toBeGreaterThan(0);
   });
 

@@ -51,7 +51,7 @@ describe('verdict and why', () => {
       .getAllByRole('button')
       .map(({ textContent }) => textContent);
     expect(links).toEqual([
-      'event 53: general 2 answers accept 3, 06:00 with accepted 3, 06:00',
+      'event 53: general 2 replies to accept 3, 06:00 with accepted 3, 06:00',
       'event 48: officer 1 sends accept 3, 06:00 to general 1',
     ]);
     expect(within(chain).getByText('Broken: Use the reported time with the highest number')).toBeTruthy();
@@ -61,7 +61,7 @@ describe('verdict and why', () => {
     const { session, verdict, head } = opened('story-stubborn');
     render(WhyPanel, { session, verdict, head });
     expect(document.querySelectorAll('figure.diagram').length).toBe(0);
-    press('Show the game with this corrected');
+    press('Show the corrected game');
     expect(document.querySelectorAll('figure.diagram').length).toBe(2);
     expect(screen.getByText('With this mistake corrected, only 07:00 is chosen.')).toBeTruthy();
     expect(screen.getByText('officer 1 sends accept 3, 07:00 to general 1')).toBeTruthy();
@@ -72,7 +72,7 @@ describe('verdict and why', () => {
   test('where agreement held there is nothing to blame', () => {
     const { session, verdict, head } = opened('story-crossing');
     render(WhyPanel, { session, verdict, head });
-    expect(screen.queryByText('How agreement broke')).toBeNull();
+    expect(screen.queryByText('How agreement was broken')).toBeNull();
   });
 });
 
@@ -81,23 +81,23 @@ describe('the guided tour', () => {
     const { session, verdict, head } = opened('story-crossing');
     const guide = new TourState(head);
     render(Tour, { index: session.index, verdict, guide });
-    press('Begin the tour');
+    press('Start tour');
     expect([guide.at, head.seq]).toEqual([0, 0]);
     render(TourStop, { guide });
     expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Next stop' }));
-    expect(screen.getByText('stop 1 of 14')).toBeTruthy();
+    expect(screen.getByText('Stop 1 of 14')).toBeTruthy();
     for (let i = 0; i < 7; i += 1) press('Next stop');
     expect(head.seq).toBe(32);
-    expect(screen.getAllByText('07:00 is chosen: general 2, general 3 have accepted it under number 2.').length).toBe(
+    expect(screen.getAllByText('07:00 is now chosen: a majority (general 2, general 3) has accepted it under number 2.').length).toBe(
       2,
     );
     press('Back');
     expect(head.seq).toBe(26);
     for (let i = 0; i < 7; i += 1) press('Next stop');
     expect(screen.getByRole('button', { name: 'Next stop' }).getAttribute('aria-disabled')).toBe('true');
-    press('Leave the tour');
+    press('Exit tour');
     expect(guide.at).toBeNull();
-    expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Begin the tour' }));
+    expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Start tour' }));
   });
 
   test.each(['story-sequential', 'story-stubborn', 'two-to-blame', 'duel', 'battle-luck', 'value-unconventional'])(

@@ -40,7 +40,7 @@ afterEach(() => {
   localStorage.clear();
 });
 
-const NAMED = 'The number that you have promised';
+const NAMED = 'Number you have promised';
 const REFUSAL = { type: 'answer', re: 'b', entry: {}, reply: { kind: 'reject', promised: 5 } } as const;
 
 describe('a rehearsal', () => {
@@ -75,7 +75,7 @@ describe('a rehearsal', () => {
 describe('the desk', () => {
   test('the table stands as it did before the mistake, with the letter open; nothing of it is kept', () => {
     render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
-    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('1 of 2, 0 solved');
+    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Mistake 1 of 2 (0 solved)');
     expect(screen.getByText(/You are general 1/).textContent).toContain('at 0:03');
     expect(screen.getAllByRole('radio', { name: /reject/i }).length).toBeGreaterThan(0);
     expect(localStorage.length).toBe(0);
@@ -84,11 +84,11 @@ describe('the desk', () => {
   test('a hint gives the rule with its facts, the solution a right act; nothing done is judged in words', async () => {
     render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
     await fireEvent.click(screen.getByRole('button', { name: 'Do nothing' }));
-    expect(screen.getByText('Not right yet.')).toBeTruthy();
+    expect(screen.getByText('Not quite.')).toBeTruthy();
     expect(screen.getByText(/still waits for an answer/)).toBeTruthy();
     expect(screen.queryByRole('note')).toBeNull();
-    await fireEvent.click(screen.getByRole('button', { name: 'What was wrong?' }));
-    expect(screen.getByRole('note', { name: 'What was wrong?' }).textContent).toContain('G1');
+    await fireEvent.click(screen.getByRole('button', { name: 'What went wrong?' }));
+    expect(screen.getByRole('note', { name: 'What went wrong?' }).textContent).toContain('G1');
     await fireEvent.click(screen.getByRole('button', { name: /^Show a right act/ }));
     expect(screen.getByRole('note', { name: /^Show a right act/ }).textContent).toMatch(/5/);
     await press(radio(/^rejected/));
@@ -105,31 +105,31 @@ describe('the desk', () => {
   test('what is sealed at the table is judged here: a wrong number is told, the right one solves it', async () => {
     render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
     await press(radio(/^rejected/));
-    await press(button('Write something else'));
+    await press(button('Edit your reply'));
     await type(NAMED, '3');
     await seal();
-    await waitFor(() => screen.getByText('Not right yet.'));
+    await waitFor(() => screen.getByText('Not quite.'));
     expect(document.activeElement?.textContent).toContain('L2');
     // The table stands as it did before: nothing is chosen.
     expect(radio(/^rejected/).checked).toBe(false);
     await press(radio(/^rejected/));
     await seal();
-    await waitFor(() => screen.getByText('That is right.'));
+    await waitFor(() => screen.getByText('Correct.'));
     expect(localStorage.getItem('retry/g1.A1')).toBe('[3]');
   });
 
   test('skip goes on; an order that nothing proves is rightly left out, and the focus is on what is said', async () => {
     render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
     await fireEvent.click(screen.getByRole('button', { name: 'Skip' }));
-    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('2 of 2, 0 solved');
+    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Mistake 2 of 2 (0 solved)');
     await fireEvent.click(screen.getByRole('button', { name: 'Do nothing' }));
-    const said = screen.getByText('That is right.').closest('.result');
+    const said = screen.getByText('Correct.').closest('.result');
     expect(document.activeElement).toBe(said);
-    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('2 of 2, 1 solved');
+    expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Mistake 2 of 2 (1 solved)');
   });
 
   test('without a mistake there is nothing to try', () => {
     render(RetryDesk, { tasks: [] });
-    expect(screen.getByText('No mistake to try again here.')).toBeTruthy();
+    expect(screen.getByText('There are no mistakes to retry here.')).toBeTruthy();
   });
 });

@@ -42,14 +42,14 @@ describe('the games worth showing', () => {
     const facing = { seq: expect.any(Number) as number, at: expect.any(Number) as number };
     const all = [1, 2, 2].map((round, i) => ({ ...game, round, session: `g${i + 1}` }));
     openLeading(desk({ played: [...all, { ...game, round: 2, session: 'alone', assignment: 1 }] }), onlead);
-    const region = within(screen.getByRole('region', { name: 'Worth showing, best first' }));
+    const region = within(screen.getByRole('region', { name: 'Games worth showing, best first' }));
     expect(region.queryAllByRole('listitem')).toEqual([]);
     await answerAll();
     const [first, ...others] = region.getAllByRole('listitem');
     expect(others).toHaveLength(1);
     expect(first?.textContent).toContain('was chosen');
     expect(first?.textContent).toContain('goal reached');
-    await fireEvent.click(region.getAllByRole('button', { name: 'Show it: Room 1' })[0] as HTMLElement);
+    await fireEvent.click(region.getAllByRole('button', { name: 'Show the class: Room 1' })[0] as HTMLElement);
     expect(onlead).toHaveBeenCalledExactlyOnceWith('g2', facing);
   });
 
@@ -124,7 +124,7 @@ describe('the list of games', () => {
       expect(sessionIn(request)).toBe('g1');
       return judged('g1');
     });
-    expect(screen.getByText('being played')).toBeTruthy();
+    expect(screen.getByText('in progress')).toBeTruthy();
     expect(screen.queryByRole('button', { name: /round 2/ })).toBeNull();
     expect(button('Delete: round 1, room K7Q 4MX')).toBeTruthy();
   });
@@ -135,9 +135,9 @@ describe('the list of games', () => {
     const show = button(/^Show the verdict/);
     expect(show.getAttribute('aria-expanded')).toBe('false');
     await fireEvent.click(show);
-    expect(screen.getByRole('button', { name: 'Save the verdict (JSON)' })).toBeTruthy();
+    expect(screen.getByRole('button', { name: 'Download verdict (JSON)' })).toBeTruthy();
     await press(/^Hide the verdict/);
-    expect(screen.queryByRole('button', { name: 'Save the verdict (JSON)' })).toBeNull();
+    expect(screen.queryByRole('button', { name: 'Download verdict (JSON)' })).toBeNull();
   });
 
   test('a game that is not judged yet is asked for again, and then on demand', async () => {
@@ -181,7 +181,7 @@ describe('saving', () => {
     await press(/^Record: /);
     await press(/^Acts \(CSV\): /);
     await press(/^Show the verdict: /);
-    await press('Save the verdict (JSON)');
+    await press('Download verdict (JSON)');
     expect(saved.map(({ name }) => name)).toEqual([
       ...['round-1-K7Q4MX-g1.jsonl', 'round-1-K7Q4MX-g1.csv', `${VERDICT.record}.verdict.json`],
     ]);
@@ -198,9 +198,9 @@ describe('saving', () => {
     await answerAll(({ request }) =>
       sessionIn(request) === 'g1' ? refused('unknown-session') : judged(sessionIn(request)),
     );
-    expect(statuses()).toContain('Saved: 13 games.');
+    expect(statuses()).toContain('Downloaded 13 games.');
     expect(screen.getByRole('alert').textContent).toBe(
-      'Missing, because they could not be loaded: round 1, room K7Q 4MX.',
+      'These games couldn’t be loaded and were left out: round 1, room K7Q 4MX.',
     );
     const files = unzipSync(new Uint8Array((await saved[0]?.blob.arrayBuffer()) ?? new ArrayBuffer()));
     expect(Object.keys(files)).toHaveLength(2 * 13 + 1);
@@ -214,12 +214,12 @@ describe('saving', () => {
     // Its room is closed, and so the page holds none.
     open(desk({ played: played(1), rooms: [], students: [student('s7', 'Ada')] }));
     await answerAll(() => ({ ...judged('g1'), text, players: { m2: 's7' } }));
-    const box = screen.getByRole<HTMLInputElement>('checkbox', { name: 'Names beside pseudonyms in the CSV' });
+    const box = screen.getByRole<HTMLInputElement>('checkbox', { name: 'Include names alongside pseudonyms in the CSV' });
     expect(box.checked).toBe(false);
-    await press('All acts (CSV)');
+    await press('All moves (CSV)');
     await settled();
     await fireEvent.click(box);
-    await press('All acts (CSV)');
+    await press('All moves (CSV)');
     await settled();
     const [without, withNames] = await Promise.all(saved.map(({ blob }) => blob.text()));
     expect(without).toContain(',m2,s7,');

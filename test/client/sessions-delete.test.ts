@@ -30,7 +30,7 @@ describe('how long games are kept', () => {
   test('says what goes when, and offers nothing that the server would not do', () => {
     open(desk({ keeping: { ...KEEPING, most: 100 } }));
     expect(screen.getByText(/^A finished game is deleted 30 days after its end/)).toBeTruthy();
-    expect(screen.getByText('An unfinished game is deleted after 7 days without a player.')).toBeTruthy();
+    expect(screen.getByText('An unfinished game is deleted once no one has played it for 7 days.')).toBeTruthy();
     expect(screen.queryByLabelText('365 days')).toBeNull();
     expect(screen.queryByRole('button', { name: /^Keep games for/ })).toBeNull();
   });
@@ -44,7 +44,7 @@ describe('how long games are kept', () => {
     await choose('7 days');
     expect(screen.getByText(/^Games that are older than 7 days now are deleted within an hour/)).toBeTruthy();
     expect(taught).toEqual([]);
-    await press('Keep games for 7 days from now on');
+    await press('Store games for 7 days');
     expect(taught).toEqual([{ type: 'keep', days: 7 }]);
     await settled();
     expect(screen.queryByRole('button', { name: /^Keep games for/ })).toBeNull();
@@ -58,12 +58,12 @@ describe('how long games are kept', () => {
       expect(sessionIn(request)).toBe('g2');
       return judged('g2');
     });
-    expect(screen.getByText('deleted: its storage time is over')).toBeTruthy();
-    expect(screen.getByText('1 game is deleted already. It is in no file.')).toBeTruthy();
+    expect(screen.getByText('expired and deleted')).toBeTruthy();
+    expect(screen.getByText('1 game has already been deleted and won’t be included in downloads.')).toBeTruthy();
     expect(screen.queryByRole('button', { name: /round 1/ })).toBeNull();
-    await press('All acts (CSV)');
+    await press('All moves (CSV)');
     await settled();
-    expect(statuses()).toContain('Saved: 1 game.');
+    expect(statuses()).toContain('Downloaded 1 game.');
   });
 });
 
@@ -72,11 +72,11 @@ describe('deleting', () => {
     open(desk({ played: played(2) }));
     await answerAll();
     await press('Delete: round 2, room K7Q 4MX');
-    await fireEvent.click(button('Yes, delete for good'), { detail: 2 });
-    await fireEvent.blur(button('Yes, delete for good'));
+    await fireEvent.click(button('Yes, delete permanently'), { detail: 2 });
+    await fireEvent.blur(button('Yes, delete permanently'));
     expect(asked).toEqual([]);
     await press('Delete: round 2, room K7Q 4MX');
-    await press('Yes, delete for good');
+    await press('Yes, delete permanently');
     expect(asked.map(({ name, request }) => [name, request])).toEqual([['deleteSession', { session: 'g2' }]]);
     await answerAll(() => ({ ok: true }));
     expect(statuses()).toContain('Deleted: round 2, room K7Q 4MX.');
@@ -87,23 +87,23 @@ describe('deleting', () => {
     const { rerender } = open(desk({ played: played(4) }), roomView({ session: 'g4' }));
     await answerAll();
     await press('Delete all');
-    await press('Yes, delete all 3 for good');
+    await press('Yes, permanently delete all 3 games');
     const order: string[] = [];
     await answerAll(({ name, request }) => {
       order.push(`${name} ${sessionIn(request)}`);
       return sessionIn(request) === 'g2' ? refused('unknown-session') : { ok: true };
     });
     expect(order).toEqual(['deleteSession g3', 'deleteSession g2', 'deleteSession g1']);
-    expect(screen.getByRole('alert').textContent).toBe('Not deleted: round 2, room K7Q 4MX.');
+    expect(screen.getByRole('alert').textContent).toBe('These games couldn’t be deleted: round 2, room K7Q 4MX.');
     await rerender({ view: desk() });
-    expect(statuses()).toContain('Deleted: 2 games.');
+    expect(statuses()).toContain('Deleted 2 games.');
   });
 
   test('a refusal is said', async () => {
     open(desk({ played: played(1) }));
     await answerAll();
     await press(/^Delete: /);
-    await press('Yes, delete for good');
+    await press('Yes, delete permanently');
     await answerAll(() => OFFLINE);
     expect(screen.getByRole('alert').textContent).not.toBe('');
     expect(statuses().some((words) => words.startsWith('Deleted'))).toBe(false);

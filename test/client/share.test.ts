@@ -132,33 +132,33 @@ describe('the dialog', () => {
     await opened();
     expect(screen.getByRole<HTMLInputElement>('radio', { name: 'Everything' }).checked).toBe(true);
     expect(screen.getByRole<HTMLInputElement>('radio', { name: '7 days' }).checked).toBe(true);
-    await choose('The view of general 1');
+    await choose('What general 1 saw');
     await choose('1 day');
-    await press('Make the link');
-    const field = await screen.findByRole<HTMLInputElement>('textbox', { name: 'The link' });
+    await press('Create link');
+    const field = await screen.findByRole<HTMLInputElement>('textbox', { name: 'Link' });
     expect(sent('/shares')).toEqual({ code: 'K7Q4MX', token: TOKEN, session: 'Ab-_9', seat: 'A1', days: 1 });
     expect(field.value).toBe(`${location.origin}/replay/shared#pay.load`);
     expect(screen.getByText(/^It works until May 5, 2030/)).toBeTruthy();
     await choose('Everything');
     expect(screen.queryByRole('textbox')).toBeNull();
-    await press('Make the link');
+    await press('Create link');
     await screen.findByRole('textbox');
     expect(sent('/shares')).toMatchObject({ seat: null });
   });
 
   test('it is copied; where the clipboard is closed it is selected', async () => {
     await opened();
-    await press('Make the link');
-    const field = await screen.findByRole<HTMLInputElement>('textbox', { name: 'The link' });
+    await press('Create link');
+    const field = await screen.findByRole<HTMLInputElement>('textbox', { name: 'Link' });
     const writeText = vi.fn(() => Promise.resolve());
     vi.stubGlobal('navigator', { clipboard: { writeText } });
-    await press('Copy the link');
-    await screen.findByText('Copied. Send it to the people who may look.');
+    await press('Copy link');
+    await screen.findByText('Link copied. Send it to anyone you want to see the game.');
     expect(writeText).toHaveBeenCalledWith(field.value);
     vi.stubGlobal('navigator', {});
     field.setSelectionRange(0, 0);
-    await press('Copy the link');
-    await screen.findByText('The link is selected: copy it by hand.');
+    await press('Copy link');
+    await screen.findByText('Couldn’t copy the link. It’s selected, so you can copy it yourself.');
     expect(field.selectionEnd).toBe(field.value.length);
   });
 
@@ -166,15 +166,15 @@ describe('the dialog', () => {
     await opened({ ok: true, everything: false, seats: ['A1'], days: [1] });
     const what = screen.getByRole('group', { name: 'What the link shows' });
     expect(within(what).getAllByRole('radio')).toHaveLength(1);
-    expect(within(what).getByRole<HTMLInputElement>('radio', { name: 'The view of general 1' }).checked).toBe(true);
+    expect(within(what).getByRole<HTMLInputElement>('radio', { name: 'What general 1 saw' }).checked).toBe(true);
     expect(screen.getByRole<HTMLInputElement>('radio', { name: '1 day' }).checked).toBe(true);
     cleanup();
     await opened({ ok: true, everything: false, seats: [], days: [1, 7, 30] });
     screen.getByText(/You cannot share anything here yet/);
     cleanup();
     await opened({ ok: true, everything: true, seats: ['A1'], days: [] });
-    screen.getByText('This server makes no links.');
-    expect(screen.queryByRole('button', { name: 'Make the link' })).toBeNull();
+    screen.getByText('Link sharing is turned off on this server.');
+    expect(screen.queryByRole('button', { name: 'Create link' })).toBeNull();
   });
 
   test('a refusal, and a server that is not there, have their words; it can be asked again', async () => {
@@ -190,7 +190,7 @@ describe('the dialog', () => {
     await press('Try again');
     await screen.findByText('What the link shows');
     expect(screen.queryByRole('alert')).toBeNull();
-    await press('Make the link');
+    await press('Create link');
     expect((await screen.findByRole('alert')).textContent).toContain('does not keep this game any more');
   });
 });
@@ -202,9 +202,9 @@ describe('the page that a link leads to', () => {
     location.hash = '#pay.load';
     answering({ '/shared': { status: 200, body: { ok: true, until, text: exampleText('story-crossing') } } });
     render(SharedPage);
-    expect(screen.getByRole('status').textContent).toBe('The session is being opened.');
-    await screen.findByRole('group', { name: 'as seen by' });
-    screen.getByRole('heading', { level: 1, name: 'A shared game: replay' });
+    expect(screen.getByRole('status').textContent).toBe('Opening the game…');
+    await screen.findByRole('group', { name: 'View as' });
+    screen.getByRole('heading', { level: 1, name: 'Shared game: replay' });
     screen.getByText(/^Shared until May 5, 2030/);
     expect(fetched.mock.calls).toEqual([['/shared', expect.anything()]]);
     expect(sent('/shared')).toEqual({ link: 'pay.load' });
@@ -216,18 +216,18 @@ describe('the page that a link leads to', () => {
     answering({ '/shared': { status: 200, body: { ok: true, until, log } } });
     render(SharedPage);
     await screen.findByText(/^You see only what general 2 could see/);
-    screen.getByRole('heading', { level: 1, name: 'A shared game, seen by general 2: replay' });
-    expect(screen.queryByRole('group', { name: 'as seen by' })).toBeNull();
+    screen.getByRole('heading', { level: 1, name: 'Shared game, as seen by general 2: replay' });
+    expect(screen.queryByRole('group', { name: 'View as' })).toBeNull();
     expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
-    expect(screen.queryByText('The referee is reading.')).toBeNull();
+    expect(screen.queryByText('The referee is reviewing the game…')).toBeNull();
     expect(screen.queryByRole('link', { name: /wrong$/ })).toBeNull();
   });
 
   test.each([
     ['bad-link', 'This link is damaged', 'Copy the whole link again', false],
     ['link-expired', 'This link has expired.', 'Ask the sender for a new one.', false],
-    ['session-gone', 'The server does not keep this game any more.', 'saved the record as a file', false],
-    ['game-on', 'You cannot do this while a game is on.', 'opens when the game is over', true],
+    ['session-gone', 'This game is no longer stored on the server.', 'saved the record as a file', false],
+    ['game-on', 'You can’t do that during a game.', 'opens when the game is over', true],
     ['store-down', 'The server cannot write', '', true],
   ])('%s: what has happened, and what to do', async (code, what, advice, passes) => {
     answering({ '/shared': { status: 400, body: { ok: false, code, params: {} } } });
@@ -236,7 +236,7 @@ describe('the page that a link leads to', () => {
     expect(textContent).toContain(what);
     expect(textContent).toContain(advice);
     expect(screen.queryByRole('button', { name: 'Try again' }) !== null).toBe(passes);
-    expect(screen.getByRole('link', { name: 'To the past sessions' }).getAttribute('href')).toBe('/replay');
+    expect(screen.getByRole('link', { name: 'Go to past games' }).getAttribute('href')).toBe('/replay');
   });
 
   test('another link in the same tab is opened in its turn, and what has passed can be tried again', async () => {

@@ -16,16 +16,16 @@ test('one confirms what was confirmed, and gives an order in the end, though nob
   };
   const exchange = (): void => {
     seat.by('P1', { type: 'announce', to: ['P2'], value: '06:00' });
-    expect(now()).toEqual(['wait', 'Your messenger is in the valley. You cannot see if the letter arrives.']);
+    expect(now()).toEqual(['wait', 'Your messenger is in the valley. You can’t see whether the letter gets through.']);
     seat.wait();
     seat.by('P2', { type: 'announce', to: ['P1'], value: '06:00' });
     seat.wait();
   };
   expect(now()).toEqual(['write', 'Tell the other army when to attack.']);
   exchange();
-  expect(now()).toEqual(['write', 'They wrote back. Do they know that you know? Confirm it.']);
+  expect(now()).toEqual(['write', 'They’ve written back, but do they know you got their letter? Send a confirmation.']);
   exchange();
-  expect(now()).toEqual(['order', 'One letter is always the last. Give your army its order now.']);
+  expect(now()).toEqual(['order', 'One letter always has to be the last. Give your army its order now.']);
   seat.by('P1', { type: 'order', value: '06:00' });
-  expect(now()).toEqual(['wait', 'All is done.']);
+  expect(now()).toEqual(['wait', 'You’re done.']);
 });

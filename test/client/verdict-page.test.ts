@@ -55,20 +55,20 @@ test('a player without the record reads of an own violation once, and is led now
   await over(roomView({ seat: 'P1', phase: 'over' }));
   expect(screen.queryByRole('button', { name: 'event 48' })).toBeNull();
   expect(screen.getAllByText(/but not the one with the highest number/)).toHaveLength(1);
-  expect(screen.getByText('Told above, where it says what you did.')).toBeTruthy();
+  expect(screen.getByText('See “What you did” above.')).toBeTruthy();
 });
 
 test('without the record the game ends as the verdict says, in sentences', async () => {
   await over(roomView({ seat: 'P2', phase: 'over' }));
-  expect(screen.getByRole('heading', { name: 'Nobody attacks' })).toBeTruthy();
-  expect(screen.getByText('Different times were chosen: 07:00 and 06:00.')).toBeTruthy();
-  expect(screen.getByText('Officer 1 broke this rule: Use the reported time with the highest number.')).toBeTruthy();
+  expect(screen.getByRole('heading', { name: 'No one attacked' })).toBeTruthy();
+  expect(screen.getByText('More than one time was chosen: 07:00 and 06:00.')).toBeTruthy();
+  expect(screen.getByText('Officer 1 broke the rule “Use the reported time with the highest number”.')).toBeTruthy();
 });
 
 test('with the record there is a film of it', async () => {
   const line = await over(roomView({ seat: 'P1', phase: 'over', rest: { record: true } }));
   line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
   await line.flush();
-  expect(await screen.findByRole('button', { name: 'Pause the film' })).toBeTruthy();
-  expect(screen.getByText('Officer 1 asks: do you accept 06:00?')).toBeTruthy();
+  expect(await screen.findByRole('button', { name: 'Pause animation' })).toBeTruthy();
+  expect(screen.getByText('Officer 1 asks, “Will you accept 06:00?”')).toBeTruthy();
 });

@@ -10,7 +10,7 @@ import { exampleSession } from './support/replays.ts';
 import { fakeJudge } from './support/stand-ins.ts';
 import LeadDebrief from '../../client/pages/LeadDebrief.svelte';
 
-fakeJudge('at once');
+fakeJudge('Instant');
 
 afterEach(cleanup);
 
@@ -52,7 +52,7 @@ test('in the middle of a game the desk and the wall say so; whoever leads can sh
   flushSync();
   const said = () => screen.queryByText(/^It begins at \d+:\d\d, before a turning point/);
   expect(said()).toBeTruthy();
-  await fireEvent.click(screen.getByRole('button', { name: 'Show the beginning' }));
+  await fireEvent.click(screen.getByRole('button', { name: 'Go to the beginning' }));
   expect(screen.getByText(/^event 0 of/)).toBeTruthy();
   expect(said()).toBeNull();
 });
@@ -82,7 +82,7 @@ test('the desk goes along with the clicker, says where the game ends, and takes 
   render(LeadDebrief, { line, session, name: 'Room 1', onleave: () => undefined });
   await screen.findByText('Show what happens');
   line.take({ room: null, cursor: startOf(session, record.events.at(-1)) });
-  await screen.findByText('The game ends here');
+  await screen.findByText('End of the game');
   expect(line.leading).toBe(false);
   await fireEvent.click(screen.getByText('Back'));
   expect(line.leading).toBe(true);
@@ -102,5 +102,5 @@ test('a question about a general names the letter that it has opened, and the la
   const pictures: string[] = [];
   for (const place of line.halts?.places ?? []) pictures.push(await stand(place));
   expect(pictures.join()).toMatch(/general 2 reads “accept 1, 06:00”\. What should the answer be\?/);
-  expect(pictures.filter((one) => one.includes('The game ends here'))).toEqual(pictures.slice(-1));
+  expect(pictures.filter((one) => one.includes('End of the game'))).toEqual(pictures.slice(-1));
 });

@@ -15,10 +15,10 @@ test('seats are named as in the game, in both languages', () => {
 test('a flaw says in words what a field should have been', () => {
   const flaw = { line: 2, code: 'bad-field', params: { field: 'letter.n', want: 'positive-integer' } } as const;
   expect(recordErrorWords(flaw)).toBe(
-    'The field “letter.n” must be a whole number from 1 up. Correct it, or export the record again.',
+    'The field “letter.n” must be a whole number, 1 or greater. Correct it, or download the record again.',
   );
   language.choose('zh');
-  expect(recordErrorWords(flaw)).toContain('从 1 起的整数');
+  expect(recordErrorWords(flaw)).toContain('正整数');
 });
 
 test('a flaw keeps a wanted thing that is not a code', () => {

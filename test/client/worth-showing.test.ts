@@ -156,7 +156,7 @@ describe('O6: two officers use one number', () => {
   test('both are named, and whose number it is', () => {
     const { index, record } = exampleSession('number-reused');
     expect(stopsOf(index, judgeRecord(record)).map(stopWords)).toContain(
-      'Two officers use number 1: first officer 1, now officer 2. This number is meant for officer 1 alone.',
+      'Two officers have used number 1: first officer 1, and now officer 2. Only officer 1 is supposed to use it.',
     );
   });
 });

@@ -22,10 +22,10 @@ test.describe('by touch', () => {
 
   test('an officer proposes to bots, claims what they accepted, orders, and reads the verdict', async ({ page }) => {
     await page.goto('/');
-    await page.getByLabel('your name').fill('Li');
+    await page.getByLabel('Your name').fill('Li');
     await page.getByRole('button', { name: 'Open a room' }).tap();
     await page.getByText('Settings', { exact: true }).tap();
-    await page.getByRole('group', { name: 'A messenger walks' }).getByText('at once', { exact: true }).tap();
+    await page.getByRole('group', { name: 'Messenger travel time' }).getByText('Instant', { exact: true }).tap();
     const officer = new Person(page, 'Li');
     // After half a minute the other officers would outbid a slow one.
     await useScript(officer, [
@@ -34,7 +34,7 @@ test.describe('by touch', () => {
     ]);
     await page.getByRole('button', { name: 'Sit here: officer 1' }).tap();
     await page.getByRole('button', { name: /Put bots on 5/ }).tap();
-    await page.getByRole('button', { name: 'Begin the game' }).tap();
+    await page.getByRole('button', { name: 'Start game' }).tap();
     await send(officer, 'prepare', { n: 1, to: ALL });
     await openUntil(page, 'ok 1, nothing accepted', 2);
     await send(officer, 'accept', { n: 1, time: '06:00', to: ALL });
@@ -44,9 +44,9 @@ test.describe('by touch', () => {
     await page.getByRole('button', { name: 'Menu' }).tap();
     await page.getByRole('button', { name: 'End now' }).tap();
     await page.getByRole('button', { name: 'Yes, end it now' }).tap();
-    await expect(page.getByRole('heading', { name: 'The verdict' })).toBeVisible();
-    await expect(page.getByText('You broke no rule.')).toBeVisible();
-    await expect(page.getByText('sound', { exact: true }).first()).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
+    await expect(page.getByText('You didn’t break any rules.')).toBeVisible();
+    await expect(page.getByText('Consensus reached', { exact: true }).first()).toBeVisible();
     const beyond = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     expect(beyond).toBeLessThanOrEqual(0);
   });
@@ -58,21 +58,21 @@ test.describe('by keyboard', () => {
   test('a general answers a bot’s letters, and reads the verdict', async ({ page }) => {
     const keys = new Keys(page);
     await page.goto('/');
-    await keys.type('your name', 'Wu');
+    await keys.type('Your name', 'Wu');
     await keys.press('Open a room');
     await page.waitForURL(/\/room\//);
     await keys.press('Settings');
-    await keys.choose('A messenger walks', 'at once');
+    await keys.choose('Messenger travel time', 'Instant');
     await keys.press('Sit here: general 1');
     await keys.press('Put bots on 5 empty seats');
     await keys.press('Begin the game');
     await new Person(page, 'Wu').atTable('A1');
     await keys.press('Open the letter from officer 1');
-    await keys.type('New highest number promised', '1');
+    await keys.type('New promised number', '1');
     await keys.mark('ok');
     await keys.press('Seal the reply');
     await keys.press('Open the letter from officer 1');
-    await keys.type('Number of the accepted time', '1');
+    await keys.type('Accepted number', '1');
     await keys.type('Accepted attack time', '06:00');
     await keys.mark('accepted');
     await keys.press('Seal the reply');
@@ -80,8 +80,8 @@ test.describe('by keyboard', () => {
     await keys.press('Menu');
     await keys.press('End now');
     await keys.again('Yes, end it now');
-    await expect(page.getByRole('heading', { name: 'The verdict' })).toBeVisible();
-    await expect(page.getByText('You broke no rule.')).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
+    await expect(page.getByText('You didn’t break any rules.')).toBeVisible();
   });
 });
 
@@ -91,10 +91,10 @@ test('a game that is played alone goes on at the server, from where it stands', 
   // A room of this browser.
   await page.waitForURL(/\/room\/0/);
   await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('button', { name: 'Play on with others' }).click();
+  await page.getByRole('button', { name: 'Continue with others' }).click();
   await page.waitForURL(/\/room\/[^0]/);
   await expect(page.getByText(/this game goes on from event \d+ of an earlier one/)).toBeVisible();
-  await page.getByRole('button', { name: 'Let time go on' }).click();
+  await page.getByRole('button', { name: 'Start the clock' }).click();
   await expect(page.getByText('The game is paused.')).toHaveCount(0);
 });
 

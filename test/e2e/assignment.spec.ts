@@ -15,15 +15,15 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
   await page.setViewportSize({ width: 1280, height: 800 });
   const instructor = await instructorAt(page);
   await instructor.tab('Lessons');
-  await page.getByText('Hand out a lesson', { exact: true }).click();
-  await page.getByLabel('lesson', { exact: true }).selectOption({ label: 'One officer' });
-  await page.getByLabel('its own title (may be left empty)').fill('Week 3');
-  const until = page.getByLabel('closes at (may be left empty)');
+  await page.getByText('Assign a lesson', { exact: true }).click();
+  await page.getByLabel('Lesson', { exact: true }).selectOption({ label: 'One officer' });
+  await page.getByLabel('Title (optional)').fill('Week 3');
+  const until = page.getByLabel('Deadline (optional)');
   await until.fill('2001-01-01T08:00');
-  await page.getByRole('button', { name: 'Hand out', exact: true }).click();
-  await expect(page.getByText('That time has passed. Choose a later one, or none.')).toBeVisible();
+  await page.getByRole('button', { name: 'Assign', exact: true }).click();
+  await expect(page.getByText('That time has already passed. Choose a later one or leave it blank.')).toBeVisible();
   await until.fill('2099-01-01T08:00');
-  await page.getByRole('button', { name: 'Hand out', exact: true }).click();
+  await page.getByRole('button', { name: 'Assign', exact: true }).click();
   const card = page.getByRole('article', { name: 'Week 3' });
   const link = card.getByRole('textbox', { name: 'Link for students' });
   await expect(link).toBeVisible();
@@ -39,23 +39,23 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
   await expect(phone.getByText('出错之前没有人提醒你。')).toBeVisible();
   await expect(phone.getByText(/^2099年1月1日.*之前可以开始。$/)).toBeVisible();
   await look(phone, 'assignment-start', 'phone-dark-zh');
-  await phone.getByRole('button', { name: '开始一次' }).tap();
-  await expect(phone.getByText('请写下你是谁：老师要知道这是谁的结果。')).toBeVisible();
+  await phone.getByRole('button', { name: '开始作业' }).tap();
+  await expect(phone.getByText('请填写姓名，以便老师知道这是谁的成绩。')).toBeVisible();
   await phone.getByLabel('你的姓名或学号').fill(NAME);
-  await phone.getByRole('button', { name: '开始一次' }).tap();
+  await phone.getByRole('button', { name: '开始作业' }).tap();
   await phone.waitForURL(/\/room\//);
   await expect(card.getByText('People: 1 · attempts: 1 · finished: 0')).toBeVisible();
-  await expect(card.getByText('Begun, not finished.')).toBeVisible();
+  await expect(card.getByText('Started but not finished.')).toBeVisible();
   await play(phone);
   await look(phone, 'assignment-over', 'phone-dark-zh');
-  await expect(phone.getByText('老师已经有了这一次的结果。')).toBeVisible();
+  await expect(phone.getByText('本次结果已提交给老师。')).toBeVisible();
 
   // Live: nobody reloads the desk.
   const row = card.getByRole('row', { name: NAME });
   await expect(card.getByText('People: 1 · attempts: 1 · finished: 1')).toBeVisible();
   await expect(row.getByText('2 of 2')).toBeVisible();
-  await expect(row.getByText('consensus', { exact: true })).toBeVisible();
-  await expect(row.getByText('no rule broken')).toBeVisible();
+  await expect(row.getByText('Consensus reached', { exact: true })).toBeVisible();
+  await expect(row.getByText('no rules broken')).toBeVisible();
   await expect(row.getByText('1 of 3')).toBeVisible();
   await look(page, 'assignment-results', 'laptop-light-en');
 
@@ -67,7 +67,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
     ...{ state: 'finished', outcome: 'consensus', agreement: 'yes', goals: '2', goals_reached: '2' },
     ...{ reached: 'consensus clean', missed: '', broken_roots: '', questions: '3', answers_right: '1' },
   });
-  await card.getByLabel('Without names').check();
+  await card.getByLabel('Leave out names').check();
   expect(Object.keys((await csvOf(page))[0] ?? {})).not.toContain('name');
 
   await row.getByRole('button', { name: /^Replay/ }).click();
@@ -78,11 +78,11 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
   await expect(card.getByText('closed', { exact: true })).toBeVisible();
   await phone.getByRole('link', { name: '回到作业' }).tap();
   await expect(phone.getByText(/^这份作业已经截止/)).toBeVisible();
-  await card.getByRole('button', { name: 'Remove: Week 3' }).click();
-  await card.getByRole('button', { name: 'Yes, with all results and names' }).click();
-  await expect(page.getByText('Removed: Week 3.')).toBeVisible();
+  await card.getByRole('button', { name: 'Remove Week 3' }).click();
+  await card.getByRole('button', { name: 'Yes, delete all results and names too' }).click();
+  await expect(page.getByText('Assignment deleted: Week 3.')).toBeVisible();
   await phone.reload();
-  await expect(phone.getByRole('heading', { name: '没有这份作业' })).toBeVisible();
+  await expect(phone.getByRole('heading', { name: '找不到这份作业' })).toBeVisible();
 });
 
 test('the tab of lessons, and the page behind the link, look right', async ({ browser }) => {
@@ -106,7 +106,7 @@ test('the tab of lessons, and the page behind the link, look right', async ({ br
 async function play(phone: Page): Promise<void> {
   const button = (name: string | RegExp) => phone.getByRole('button', { name, exact: true });
   const seal = async (kind: string, time: string | null): Promise<void> => {
-    const [paper, more] = [button('再写一封信'), button('别的信')];
+    const [paper, more] = [button('再写一封信'), button('更多选项')];
     await expect(paper.or(more).first()).toBeVisible();
     if (await paper.isVisible()) await paper.tap();
     await more.tap();
@@ -139,7 +139,7 @@ async function play(phone: Page): Promise<void> {
   await button('进攻').tap();
   await phone.getByLabel('进攻时间', { exact: true }).last().fill('06:00');
   await button('下达命令').tap();
-  const [open, dawn] = [button(/^拆开/).last(), button('结束：让天亮')];
+  const [open, dawn] = [button(/^拆开/).last(), button('结束，等待天亮')];
   // Whoever has letters to open is not tempted to end the night, and another one may come at any moment.
   await expect(async () => {
     if (!(await pressIfThere(open, 'tap'))) await pressIfThere(dawn, 'tap');

@@ -36,36 +36,36 @@ test('everything by keyboard: seats, a move by hand, begin, freeze, go on, one r
   const tab = (name: string) => page.getByRole('tab', { name });
   await byKeyboard(page, tab('Now'), 'ArrowRight');
   await byKeyboard(page, tab('People'), 'ArrowRight');
-  await byKeyboard(page, instructor.button('Seat everyone who waits (7)'));
+  await byKeyboard(page, instructor.button('Seat waiting students (7)'));
   await first?.enterRoom();
   const { room = '', seat } = first?.desk.place ?? {};
   expect(seat).toBe('P1');
 
   await byKeyboard(page, page.getByRole('button', { name: /^Student 1\b/ }));
-  await byKeyboard(page, instructor.button('Back to the waiting room'));
+  await byKeyboard(page, instructor.button('Send to waiting room'));
   await first?.until(() => first.desk.place === null, 'the waiting room');
-  await byKeyboard(page, instructor.button('Seat everyone who waits (1)'));
+  await byKeyboard(page, instructor.button('Seat waiting students (1)'));
   await first?.until(() => first.desk.place !== null, 'a seat');
   expect(room).not.toBe('');
 
   await byKeyboard(page, tab('Seats'), 'ArrowRight');
   await byKeyboard(page, instructor.button('Start'));
   await expect(instructor.card(2)).toContainText('undecided');
-  await expect(instructor.opener(2)).toHaveAccessibleName('Room 2, undecided: open');
-  await expect(page.getByRole('heading', { name: 'Nobody needs help now' })).toBeVisible();
+  await expect(instructor.opener(2)).toHaveAccessibleName('Open room 2, undecided');
+  await expect(page.getByRole('heading', { name: 'No one needs help right now' })).toBeVisible();
   await byKeyboard(page, instructor.opener(2));
   await expect(page.getByRole('region', { name: 'Room 2' })).toBeVisible();
   await page.keyboard.press('Escape');
   await byKeyboard(page, instructor.button('Freeze and ask'));
   const question = page.getByRole('region', { name: 'Question 1' });
   await withOffersKept(page, async () => {
-    await byKeyboard(page, instructor.next('Show the answers'));
+    await byKeyboard(page, instructor.next('Show answers'));
     await byKeyboard(page, question.getByRole('button', { name: 'Go on' }));
     await expect(question).toBeHidden();
   });
   await byKeyboard(page, instructor.button(/^End$/));
   await byKeyboard(page, instructor.button('Yes, end 2 games'));
-  await byKeyboard(page, instructor.button('Next round, seats change'));
+  await byKeyboard(page, instructor.button('Next round, rotate seats'));
   await first?.until(() => first.desk.round === 2, 'the second round');
 });
 
@@ -73,18 +73,18 @@ test('everything by keyboard: seats, a move by hand, begin, freeze, go on, one r
 async function leadOn(instructor: Instructor, first: LiveStudent, press: (next: Locator) => Promise<void>) {
   await press(instructor.next('Seat everyone'));
   await first.enterRoom();
-  await press(instructor.next('Begin the game'));
+  await press(instructor.next('Start game'));
   await first.until(() => first.room?.game?.running === true, 'the game');
-  await press(instructor.next('Ask them now'));
+  await press(instructor.next('Ask the class'));
   await first.until(() => first.desk.ask?.on === true && first.room?.game?.running === false, 'the question');
   await setSpeed(instructor.page, 8);
-  await press(instructor.next('Show the answers'));
+  await press(instructor.next('Show answers'));
   await first.until(() => (first.desk.ask?.outcome ?? null) !== null, 'what was true');
   await press(instructor.next('Look back'));
   await first.until(() => first.desk.ask?.on !== true, 'no question');
   await first.until(() => first.room?.phase === 'over', 'the end of the game');
   await press(instructor.next('Take home'));
-  await press(instructor.rail.getByRole('button', { name: 'See the results' }));
+  await press(instructor.rail.getByRole('button', { name: 'View results' }));
   await expect(instructor.page.getByRole('tab', { name: 'Results' })).toHaveAttribute('aria-selected', 'true');
 }
 
@@ -97,7 +97,7 @@ test('the plan by keyboard: its length, each step, one taken back', async ({ pag
   await withOffersKept(page, async () => {
     await byKeyboard(page, instructor.next('Seat everyone'));
     await first.until(() => first.desk.place !== null, 'a seat');
-    await byKeyboard(page, instructor.button('Take it back'));
+    await byKeyboard(page, instructor.button('Undo'));
   });
   await leadOn(instructor, first, async (next) => byKeyboard(page, next));
 });

@@ -183,7 +183,7 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
     await expect(wall.getByText(words).first()).toBeVisible();
     await lookAtWalls(walls, state);
   };
-  await onWall('empty', 'Nobody is here yet.');
+  await onWall('empty', 'No one has joined yet.');
   await lookAround(page, 'class-now-empty', LOOKS);
   const strip = page.getByRole('button', { name: /^(Arrive|进场)/ });
   await strip.click();
@@ -196,7 +196,7 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
 
   const [ann] = await comeIn(origin, code);
   if (!ann) throw new Error('nobody came');
-  await onWall('code', '3 are here');
+  await onWall('code', '3 students have joined');
   await lookAround(page, 'class-now-arrive', LOOKS);
 
   await press(page, /Seat everyone|全部入座/);
@@ -207,15 +207,15 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
 
   await press(page, /Begin the game|开始对局/);
   await ann.until(() => ann.room?.game?.running === true, 'the game');
-  await onWall('game', 'Agree on one time of attack.');
+  await onWall('game', 'Agree on one attack time.');
   await lookAround(page, 'class-now-play', LOOKS);
 
   await press(page, /Ask them now|现在提问/);
-  await onWall('question', 'of 3 have answered');
+  await onWall('question', 'of 3 answered');
   await lookAround(page, 'class-now-ask', LOOKS);
   const call = () => press(page, /Show the answers|公布答案/);
   await inLastOrders(page, call, async () => {
-    await onWall('last-orders', 'Dawn is near');
+    await onWall('last-orders', 'Last orders');
     await lookAround(page, 'class-now-last-orders', LOOKS);
   });
   await setSpeed(page, 8);
@@ -232,7 +232,7 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   await lookAround(page, 'class-now-look-back', LOOKS);
 
   await press(page, /Take home|收尾/);
-  await onWall('end', 'To remember');
+  await onWall('end', 'Key points');
   await lookAround(page, 'class-now-end', LOOKS);
   await hold(page, 'rooms');
   await onWall('rooms', 'Room 1');

@@ -62,9 +62,9 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
   if (first === undefined) throw new Error('nobody came');
 
   await test.step('everybody is on the wall', async () => {
-    await expect(wall.getByRole('heading', { name: '42 are here' })).toBeVisible();
+    await expect(wall.getByRole('heading', { name: '42 students have joined' })).toBeVisible();
     await lookAtWall(wall, '1-code');
-    await expect(desk.getByText('42 of 42 are here')).toBeVisible();
+    await expect(desk.getByText('42 of 42 present')).toBeVisible();
   });
 
   await test.step('the phone seats everyone: the wall and each phone say the same place', async () => {
@@ -78,7 +78,7 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
   await test.step('the laptop begins all games', async () => {
     await next(desk).click();
     for (const { page } of people) await expect(page.getByRole('button', { name: 'Menu' })).toBeVisible();
-    await expect(wall.getByText('Agree on one time of attack.')).toBeVisible();
+    await expect(wall.getByText('Agree on one attack time.')).toBeVisible();
   });
 
   await test.step('a time is chosen in one room, and the wall says nothing of it', async () => {
@@ -115,7 +115,7 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
     const call = () => next(phone).click();
     await inLastOrders(desk, call, async () => {
       for (const page of [wall, desk, phone]) {
-        await expect(page.getByText('Dawn is near').first()).toBeVisible();
+        await expect(page.getByText('Last orders').first()).toBeVisible();
         await expect(page.getByText(/^\d+ s$/).first()).toBeVisible();
       }
       expect(await wall.locator('body').innerText()).not.toMatch(OUTCOMES);
@@ -132,19 +132,19 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
     await next(desk).click();
     await expect(wall.getByText(/^Room \d$/)).toBeVisible();
     await expect(wall.getByRole('heading', { level: 1 })).toBeVisible();
-    await expect(first.page.getByText('You are following.').first()).toBeVisible();
+    await expect(first.page.getByText('You’re following along.').first()).toBeVisible();
     await lookAtWall(wall, '6-replay');
   });
 
   await test.step('the second game, and to the end', async () => {
     for (const [does, scene] of [
       ['Begin', /Agree on one time/],
-      ['Ask them now', /Is an attack time chosen by now/],
-      ['Show the answers', /No letter can prove/],
+      ['Ask the class', /Is an attack time chosen by now/],
+      ['Show answers', /No letter can prove/],
       ['Look back', /Look back/],
       ['Take home', /Well played/],
     ] as const) {
-      if (does === 'Show the answers') await setSpeed(desk, 8);
+      if (does === 'Show answers') await setSpeed(desk, 8);
       // The wall may show a step before the desk does. Until then the button still asks for that same step.
       await expect(next(desk).locator('b').first()).toContainText(does);
       await next(desk).click();
@@ -153,7 +153,7 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
     }
     await lookAtWall(wall, '7-end');
     await expect(desk.getByRole('heading', { name: 'Grades' })).toBeVisible();
-    await expect(next(desk)).toContainText('See the results');
+    await expect(next(desk)).toContainText('View results');
   });
   for (const one of [instructor, ...simulated]) one.close();
 });
@@ -165,7 +165,7 @@ test('from the home page to a running game: three presses', async ({ page, baseU
   const student = new LiveStudent(baseURL ?? '', 'student');
   await student.attend(new URL(page.url()).pathname.slice('/desk/'.length), 'Ann');
   await next(page).click();
-  await expect(page.getByRole('heading', { name: 'Who sits where' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Seating plan' })).toBeVisible();
   await next(page).click();
   await student.enterRoom();
   await student.until(() => student.room?.phase === 'playing', 'the game');

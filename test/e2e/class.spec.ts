@@ -39,7 +39,7 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
     await instructor.seatWaiting(12);
     for (const program of programs) await program.enterRoom();
     for (const person of students.values()) {
-      await expect(person.page.getByRole('heading', { name: 'You are in' })).toBeHidden();
+      await expect(person.page.getByRole('heading', { name: 'You’re in' })).toBeHidden();
     }
     await expect(page.getByRole('region', { name: 'Room 2' })).toBeVisible();
     // As the wall calls it, and not by the room's code.
@@ -72,9 +72,9 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
     await student('Hana').page.close();
     await expect(instructor.card(1).getByText('general 2: Hana, away')).toBeAttached();
     await instructor.opener(1).click();
-    await instructor.button('Let a bot play').click();
+    await instructor.button('Let a bot take over').click();
     await page.keyboard.press('Escape');
-    await expect(instructor.card(1).getByText('general 2: a bot plays for Hana')).toBeAttached();
+    await expect(instructor.card(1).getByText('general 2: a bot is playing for Hana')).toBeAttached();
     const back = new Person(await context.newPage(), 'Hana');
     students.set('Hana', back);
     await back.page.goto(`/class/${instructor.code}`);
@@ -88,27 +88,27 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
     const { page: asked } = student('Ann');
     const sheet = asked.getByRole('dialog', { name: /Time stands still/ });
     await sheet
-      .getByRole('group', { name: 'Is an attack time chosen by now?' })
+      .getByRole('group', { name: 'Has an attack time been chosen yet?' })
       .getByText('no', { exact: true })
       .click();
     await sheet
-      .getByRole('group', { name: 'Is the choice of the time still open?' })
+      .getByRole('group', { name: 'Is the choice of time still open?' })
       .getByText('yes', { exact: true })
       .click();
-    await sheet.getByRole('button', { name: 'Send my answers' }).click();
-    await expect(sheet.getByText('Your answers are sent.')).toBeVisible();
-    await expect(page.getByText('1 of 12 have answered')).toBeVisible();
+    await sheet.getByRole('button', { name: 'Submit answers' }).click();
+    await expect(sheet.getByText('Your answers have been submitted.')).toBeVisible();
+    await expect(page.getByText('1 of 12 answered')).toBeVisible();
     await setSpeed(page, 8);
-    await instructor.next('Show the answers').click();
-    await expect(student('Kim').page.getByText('What was true in your room').first()).toBeVisible();
-    await page.getByRole('region', { name: 'Question 1' }).getByRole('button', { name: 'Close the answers' }).click();
+    await instructor.next('Show answers').click();
+    await expect(student('Kim').page.getByText('What really happened in your room').first()).toBeVisible();
+    await page.getByRole('region', { name: 'Question 1' }).getByRole('button', { name: 'Close answers' }).click();
     await expect(asked.getByRole('dialog')).toBeHidden();
   });
 
   await test.step('the next round, with officers and generals changed', async () => {
-    await expect(student('Ann').page.getByRole('heading', { name: 'The verdict' })).toBeVisible();
+    await expect(student('Ann').page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
     await setSpeed(page, 1);
-    await instructor.button('Next round, seats change').click();
+    await instructor.button('Next round, rotate seats').click();
     await instructor.button('Start').click();
     await student('Ann').atTable('A1');
     await student('Fay').atTable('P2');

@@ -34,21 +34,21 @@ test('an instructor leads three students; one wanders off and comes back, one re
     await instructor.button('Freeze and ask').click();
     const sheet = ann.page.getByRole('dialog', { name: /Time stands still/ });
     await sheet
-      .getByRole('group', { name: 'Is an attack time chosen by now?' })
+      .getByRole('group', { name: 'Has an attack time been chosen yet?' })
       .getByText('no', { exact: true })
       .click();
     await sheet
-      .getByRole('group', { name: 'Is the choice of the time still open?' })
+      .getByRole('group', { name: 'Is the choice of time still open?' })
       .getByText('yes', { exact: true })
       .click();
-    await sheet.getByRole('button', { name: 'Send my answers' }).click();
-    await instructor.next('Show the answers').click();
+    await sheet.getByRole('button', { name: 'Submit answers' }).click();
+    await instructor.next('Show answers').click();
     await endBeforeAnswers(page);
-    await expect(ann.page.getByRole('dialog', { name: 'What was true in your room' })).toBeVisible();
-    await page.getByRole('region', { name: 'Question 1' }).getByRole('button', { name: 'Close the answers' }).click();
+    await expect(ann.page.getByRole('dialog', { name: 'What really happened in your room' })).toBeVisible();
+    await page.getByRole('region', { name: 'Question 1' }).getByRole('button', { name: 'Close answers' }).click();
     // Nobody has to close it.
     for (const person of [ann, bo, cem]) await expect(person.page.getByRole('dialog')).toBeHidden();
-    await expect(ann.page.getByRole('heading', { name: 'The verdict' })).toBeVisible();
+    await expect(ann.page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
   });
 
   await test.step('the debrief begins: everyone sees the replay, where the instructor is', async () => {
@@ -56,11 +56,11 @@ test('an instructor leads three students; one wanders off and comes back, one re
     await instructor.button(/^Lead the debrief: round 1/).click();
     await expect(page).toHaveURL(/debrief=/);
     // Four pages open a replay at once.
-    await expect(page.getByText('Following you: 3, on their own: 0')).toBeVisible();
+    await expect(page.getByText('3 following, 0 exploring on their own')).toBeVisible();
     const seq = await moveTo(instructor, 'End');
     expect(seq).toBeGreaterThan(0);
     for (const { page: theirs } of students) {
-      await expect(bar(theirs)).toContainText('You are following.');
+      await expect(bar(theirs)).toContainText('You’re following along.');
       await stands(theirs, seq);
     }
     await expect(cem.page.getByText(`事件 ${seq}，`).first()).toBeVisible();
@@ -70,8 +70,8 @@ test('an instructor leads three students; one wanders off and comes back, one re
 
   await test.step('one looks elsewhere: the cursor of the others is a mark, until the student comes back', async () => {
     await ann.page.keyboard.press('Home');
-    await expect(bar(ann.page)).toContainText('You are looking on your own.');
-    await expect(page.getByText('Following you: 2, on their own: 1')).toBeVisible();
+    await expect(bar(ann.page)).toContainText('You’re exploring on your own.');
+    await expect(page.getByText('2 following, 1 exploring on their own')).toBeVisible();
     const seq = await moveTo(instructor, '5');
     await stands(bo.page, seq);
     await stands(ann.page, 0);
@@ -79,53 +79,53 @@ test('an instructor leads three students; one wanders off and comes back, one re
     await look(ann.page, 'debrief-wander', 'laptop-light-en');
     await ann.page.keyboard.press('b');
     await stands(ann.page, seq);
-    await expect(page.getByText('Following you: 3, on their own: 0')).toBeVisible();
+    await expect(page.getByText('3 following, 0 exploring on their own')).toBeVisible();
     // A thumb on the left end of the line.
-    await bo.page.getByRole('slider', { name: 'Place in the game' }).click({ position: { x: 12, y: 40 } });
-    await expect(bar(bo.page)).toContainText('You are looking on your own.');
+    await bo.page.getByRole('slider', { name: 'Position in the game' }).click({ position: { x: 12, y: 40 } });
+    await expect(bar(bo.page)).toContainText('You’re exploring on your own.');
     await look(bo.page, 'debrief-wander', 'phone-light-en');
-    await bo.button('Back to the others').click();
+    await bo.button('Rejoin the group').click();
     await stands(bo.page, seq);
   });
 
   await test.step('with other eyes, they follow as well', async () => {
     await page.getByRole('radio', { name: 'general 3' }).check({ force: true });
     await expect(ann.page.getByRole('radio', { name: 'general 3' })).toBeChecked();
-    await page.getByRole('radio', { name: 'everything' }).check({ force: true });
-    await expect(ann.page.getByRole('radio', { name: 'everything' })).toBeChecked();
+    await page.getByRole('radio', { name: 'everyone' }).check({ force: true });
+    await expect(ann.page.getByRole('radio', { name: 'everyone' })).toBeChecked();
   });
 
   await test.step('what was asked stands beside it, and leads to where it was', async () => {
-    const asked = page.getByRole('region', { name: 'What was asked, and what was true' });
-    await expect(asked).toContainText('1 of 3 have answered');
+    const asked = page.getByRole('region', { name: 'Questions and correct answers' });
+    await expect(asked).toContainText('1 of 3 answered');
     const there = asked.getByRole('button', { name: /at event/ });
     const seq = Number(/\d+/.exec((await there.textContent()) ?? '')?.[0]);
     await there.click();
     await stands(ann.page, seq);
-    await expect(ann.page.getByRole('region', { name: 'What was asked, and what was true' })).toBeVisible();
+    await expect(ann.page.getByRole('region', { name: 'Questions and correct answers' })).toBeVisible();
     await expect(ann.page.getByRole('heading', { name: 'Three things to remember' })).toBeVisible();
   });
 
   await test.step('a student who reloads still follows; so does everyone when the instructor reloads', async () => {
     await bo.page.reload();
-    await expect(bar(bo.page)).toContainText('You are following.');
-    await expect(page.getByText('Following you: 3, on their own: 0')).toBeVisible();
+    await expect(bar(bo.page)).toContainText('You’re following along.');
+    await expect(page.getByText('3 following, 0 exploring on their own')).toBeVisible();
     const seq = await moveTo(instructor, '9');
     await stands(bo.page, seq);
     await page.reload();
-    await expect(bar(page)).toContainText('You lead.');
+    await expect(bar(page)).toContainText('You’re leading.');
     await stands(page, seq);
     const next = await moveTo(instructor, 'Home');
     for (const { page: theirs } of students) await stands(theirs, next);
   });
 
   await test.step('the end', async () => {
-    await instructor.button('End the debrief').click();
+    await instructor.button('End debrief').click();
     await expect(instructor.button(/^Lead the debrief: round 1/)).toBeVisible();
     for (const { page: theirs } of students) {
       await expect(bar(theirs)).toBeHidden();
-      await expect(theirs.getByText('The debrief is over.')).toBeAttached();
-      await expect(theirs.getByRole('heading', { name: 'The verdict' })).toBeVisible();
+      await expect(theirs.getByText('The debrief has ended.')).toBeAttached();
+      await expect(theirs.getByRole('heading', { name: 'Verdict' })).toBeVisible();
     }
   });
 
@@ -141,10 +141,10 @@ test('an instructor leads three students; one wanders off and comes back, one re
     await expect(ann.page.getByText('Your instructor is leading the debrief.')).toBeVisible();
     await expect(number).toHaveValue('4');
     await ann.button('Follow').click();
-    await expect(bar(ann.page)).toContainText('You are following.');
+    await expect(bar(ann.page)).toContainText('You’re following along.');
     await ann.button('Leave').click();
     await expect(number).toHaveValue('4');
-    await expect(page.getByText('Following you: 0, on their own: 0')).toBeVisible();
+    await expect(page.getByText('0 following, 0 exploring on their own')).toBeVisible();
   });
 });
 
@@ -158,14 +158,14 @@ test('a host without a class leads whoever is in the room', async ({ browser, pa
     .button(/bots? on|Fill|Bots/)
     .first()
     .click();
-  await host.button('Begin the game').click();
+  await host.button('Start game').click();
   await guest.atTable('A1');
   await host.button('End now').click();
   await host.button(/^Yes/).click();
   await host.button('Lead the debrief').click();
-  await expect(bar(guest.page)).toContainText('You are following.');
-  await expect(page.getByText('Following you: 1, on their own: 0')).toBeVisible();
+  await expect(bar(guest.page)).toContainText('You’re following along.');
+  await expect(page.getByText('1 following, 0 exploring on their own')).toBeVisible();
   await page.goBack();
   await expect(bar(guest.page)).toBeHidden();
-  await expect(guest.page.getByRole('heading', { name: 'The verdict' })).toBeVisible();
+  await expect(guest.page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
 });

@@ -8,12 +8,12 @@ for (const [address, part, shared] of [
   ['/lessons/crossing', 'LessonPage', 'rules.js'],
   ['/replay/some-game', 'ReplayPage', 'rules.js'],
 ] as const) {
-  test(`${address} asks early for its script, and for its sentences in one language`, async ({ page }) => {
+  test(`${address} asks early for its script and for one language's catalogue`, async ({ page }) => {
     const asked: string[] = [];
     page.on('request', (request) => asked.push(request.url().replace(/^.*\/(.*)-[\w-]{8}\.(\w+)$/, '$1.$2')));
     await page.route('**/index-*.js', (route) => route.abort());
     await page.goto(address);
-    await expect.poll(() => asked).toEqual(expect.arrayContaining([`${part}.js`, `${part}-zh.json`, shared]));
-    expect(asked.filter((name) => name.endsWith('-en.json'))).toEqual([]);
+    await expect.poll(() => asked).toEqual(expect.arrayContaining([`${part}.js`, 'zh.json', shared]));
+    expect(asked).not.toContain('en.json');
   });
 }

@@ -6,17 +6,17 @@ import { Person } from './table/person.ts';
 /** By the link that the host has sent. */
 async function followLink({ page, name }: Person, code: string): Promise<void> {
   await page.goto(`/room/${code}`);
-  await page.getByLabel('your name').fill(name);
-  await page.getByRole('button', { name: 'Join the room' }).click();
+  await page.getByLabel('Your name').fill(name);
+  await page.getByRole('button', { name: 'Join room' }).click();
   await expect(page.getByRole('heading', { name: 'Seats' })).toBeVisible();
 }
 
 test('an address inside the page that is none says so, and leads home', async ({ page }) => {
   await page.goto('/room/no');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('That is not the code of a room.');
-  await page.getByRole('link', { name: 'To the first page' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('That isn’t a valid room code');
+  await page.getByRole('link', { name: 'Go to home page' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Three armies must agree');
-  await expect(page).toHaveTitle('Play Basic Paxos yourself · Three Armies');
+  await expect(page).toHaveTitle('Learn Basic Paxos by playing it · Three Armies');
   await expect(page.locator('main')).toBeFocused();
 });
 
@@ -35,17 +35,17 @@ test('a link to the judge opens without a reload, and back leads back', async ({
 test('what is wrong with a code or a name is said at the field', async ({ page, baseURL }) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'Join' }).click();
-  await expect(page.getByLabel('room or class code')).toBeFocused();
-  await expect(page.getByLabel('room or class code')).toHaveAccessibleDescription('A code has six letters and digits.');
-  await page.getByLabel('room or class code').fill('zzz-zzz');
-  await page.getByLabel('your name').fill('Bob');
+  await expect(page.getByLabel('Room or class code')).toBeFocused();
+  await expect(page.getByLabel('Room or class code')).toHaveAccessibleDescription('A code has six letters and digits.');
+  await page.getByLabel('Room or class code').fill('zzz-zzz');
+  await page.getByLabel('Your name').fill('Bob');
   await page.getByRole('button', { name: 'Join' }).click();
-  await expect(page.getByLabel('room or class code')).toHaveAccessibleDescription(/No room and no class has this code/);
+  await expect(page.getByLabel('Room or class code')).toHaveAccessibleDescription(/No room and no class has this code/);
   const ada = await new LivePlayer(baseURL ?? '', 'Ada').open();
-  await page.getByLabel('room or class code').fill(ada.code.toLowerCase());
-  await page.getByLabel('your name').fill('ADA');
+  await page.getByLabel('Room or class code').fill(ada.code.toLowerCase());
+  await page.getByLabel('Your name').fill('ADA');
   await page.getByRole('button', { name: 'Join' }).click();
-  await expect(page.getByLabel('your name')).toHaveAccessibleDescription(/Somebody here has this name/);
+  await expect(page.getByLabel('Your name')).toHaveAccessibleDescription(/Somebody here has this name/);
   ada.close();
 });
 
@@ -57,12 +57,12 @@ test('a code may be typed any way, and seats fill before everyone’s eyes', asy
   await expect(guest.page.getByText('the host begins the game')).toBeVisible();
   await guest.sit('A2');
   await expect(page.getByRole('listitem').filter({ hasText: /^general.*Bob/ })).toBeVisible();
-  await expect(page.getByText('Free seats: 5 of 6')).toBeVisible();
+  await expect(page.getByText('5 of 6 seats free')).toBeVisible();
 
-  const begin = host.button('Begin the game');
+  const begin = host.button('Start game');
   await expect(begin).toBeDisabled();
-  await expect(begin).toHaveAccessibleDescription('It cannot begin yet. Empty seats: 5.');
-  await host.button('Put bots on 5 empty seats').click();
+  await expect(begin).toHaveAccessibleDescription('You can’t start yet: 5 seats are still empty.');
+  await host.button('Put bots in the 5 empty seats').click();
   await begin.click();
   await guest.atTable('A2');
   await expect(page.getByRole('heading', { name: 'What happened' })).toBeVisible();
@@ -95,13 +95,13 @@ test('whoever is removed is told, and comes again once the host agrees', async (
   const guest = await Person.arrive(browser, 'Bob', {});
   await followLink(guest, code);
   await page.getByRole('button', { name: 'Remove Bob from the room' }).click();
-  await page.getByRole('button', { name: 'Really remove Bob?' }).click();
-  await expect(guest.page.getByRole('heading', { name: 'You are no longer in this room' })).toBeVisible();
+  await page.getByRole('button', { name: 'Remove Bob?' }).click();
+  await expect(guest.page.getByRole('heading', { name: 'You’re no longer in this room' })).toBeVisible();
   await guest.button('Join again').click();
-  await guest.button('Join the room').click();
-  await expect(guest.page.getByText('Only the host can let you in now.')).toBeVisible();
-  await guest.button('Ask to come in').click();
-  await expect(page.getByText('Bob asks to come in.')).toBeVisible();
+  await guest.button('Join room').click();
+  await expect(guest.page.getByText('You’ll need the host to let you in.')).toBeVisible();
+  await guest.button('Ask to join').click();
+  await expect(page.getByText('Bob is asking to join.')).toBeVisible();
   await page.getByRole('button', { name: 'Let them in' }).click();
   await expect(guest.page.getByRole('heading', { name: 'Seats' })).toBeVisible();
 });
@@ -124,13 +124,13 @@ test('a script that is none is refused line by line, and one that is right is ke
   await new Person(page, 'Ada').open();
   await page.getByText('Settings').click();
   await page.getByText('Advanced').click();
-  const script = page.getByLabel("The valley's script (JSON)");
+  const script = page.getByLabel('Valley script (JSON)');
   await script.fill('[{"match":{"from":"Q1"},"do":"capture"}]');
-  await page.getByRole('button', { name: 'Use this script' }).click();
+  await page.getByRole('button', { name: 'Apply script' }).click();
   await expect(script).toHaveAccessibleDescription(/Line 1, “match.from”: Write a seat, such as/);
   await script.fill('[{"match":{"from":"P1"},"do":"capture"}]');
-  await page.getByRole('button', { name: 'Use this script' }).click();
-  await expect(page.getByText('In use, lines: 1')).toBeVisible();
+  await page.getByRole('button', { name: 'Apply script' }).click();
+  await expect(page.getByText('Script applied (1 entry)')).toBeVisible();
   await page.reload();
   await page.getByText('Settings').click();
   await page.getByText('Advanced').click();
@@ -145,15 +145,15 @@ test('one tap plays with bots; the host ends it, reads the verdict and keeps the
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByText('The game is paused.', { exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Go on' }).click();
-  await page.getByRole('button', { name: 'Call the last orders' }).click();
+  await page.getByRole('button', { name: 'Call last orders' }).click();
   await expect(page.getByRole('heading', { name: 'Dawn is near: give your last order' })).toBeVisible();
   await expect(page.getByText(/^\d+ s$/)).toHaveCount(1);
   await page.getByRole('button', { name: 'End now' }).click();
   await page.getByRole('button', { name: 'Yes, end it now' }).click();
-  await expect(page.getByRole('heading', { name: 'What you did, as general 1' })).toBeVisible();
-  await expect(page.getByText('You broke no rule.')).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'What you did as general 1' })).toBeVisible();
+  await expect(page.getByText('You didn’t break any rules.')).toBeVisible();
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save the record' }).click();
+  await page.getByRole('button', { name: 'Download record' }).click();
   const lines = readFileSync(await (await saving).path(), 'utf8')
     .trimEnd()
     .split('\n');

@@ -15,7 +15,7 @@ test('a dropped record is judged in words', async ({ page }) => {
 
   const card = page.getByRole('article', { name: 'fatal.jsonl' });
   await expect(card).toContainText('two different times were chosen');
-  await expect(card.getByText('broken: different times were chosen')).toBeVisible();
+  await expect(card.getByText('Broken: more than one time was chosen')).toBeVisible();
   await expect(card.getByText('Blame')).toBeVisible();
   await expect(card.getByRole('img', { name: 'Rule O3' })).toHaveCount(2);
   await expect(card).toContainText('army 3');
@@ -28,10 +28,10 @@ test('several files at once, one of them damaged', async ({ page }) => {
   await page.setInputFiles('input[type=file]', [file('good.jsonl', SOUND), file('cut.jsonl', DAMAGED)]);
   await expect(page.getByRole('article', { name: 'good.jsonl' })).toContainText('Consensus was reached');
   const damaged = page.getByRole('article', { name: 'cut.jsonl' });
-  await expect(damaged).toContainText('This is not a record that can be judged');
+  await expect(damaged).toContainText('This isn’t a valid game record');
   await expect(damaged).toContainText('line 3');
   await expect(damaged).toContainText('not one whole JSON object');
-  await page.getByRole('button', { name: 'Put cut.jsonl away' }).click();
+  await page.getByRole('button', { name: 'Close cut.jsonl' }).click();
   await expect(damaged).toHaveCount(0);
   await expect(page.getByRole('article')).toHaveCount(1);
 });
@@ -46,7 +46,7 @@ test('with the keyboard alone: an example, its verdict, the next control', async
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'story-stubborn.jsonl' })).toBeFocused();
   await page.keyboard.press('Tab');
-  await expect(page.getByRole('button', { name: 'Put story-stubborn.jsonl away' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'Close story-stubborn.jsonl' })).toBeFocused();
 });
 
 test('a record cut at the end of a line is said to stop early', async ({ page }) => {
@@ -55,18 +55,18 @@ test('a record cut at the end of a line is said to stop early', async ({ page })
   await page.setInputFiles('input[type=file]', [file('cut.jsonl', whole.slice(0, -1).join('\n'))]);
   const card = page.getByRole('article', { name: 'cut.jsonl' });
   await expect(card).toContainText('stops before the end of the game');
-  await expect(card).toContainText(`events: ${whole.length - 2}`);
+  await expect(card).toContainText(`${whole.length - 2} events`);
 });
 
 test('who puts a card away goes on at the next one, then at the heading', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', [file('one.jsonl', SOUND), file('two.jsonl', SOUND)]);
-  await expect(page.getByRole('article', { name: 'two.jsonl' })).toContainText('sound');
-  await page.getByRole('button', { name: 'Put one.jsonl away' }).press('Enter');
+  await expect(page.getByRole('article', { name: 'two.jsonl' })).toContainText('Consensus reached');
+  await page.getByRole('button', { name: 'Close one.jsonl' }).press('Enter');
   await expect(page.getByRole('heading', { name: 'two.jsonl' })).toBeFocused();
-  await page.getByRole('button', { name: 'Put two.jsonl away' }).press('Enter');
+  await page.getByRole('button', { name: 'Close two.jsonl' }).press('Enter');
   await expect(page.getByRole('heading', { name: 'Verdicts' })).toBeFocused();
-  await expect(page.getByRole('status')).toHaveText('two.jsonl was put away.');
+  await expect(page.getByRole('status')).toHaveText('Closed two.jsonl.');
 });
 
 test('the file chooser opens from the keyboard', async ({ page }) => {
@@ -75,17 +75,17 @@ test('the file chooser opens from the keyboard', async ({ page }) => {
   await page.goto('/judge');
   await page.getByLabel('Choose record files').press('Enter');
   await (await chooser).setFiles(file('typed.jsonl', SOUND));
-  await expect(page.getByRole('article', { name: 'typed.jsonl' })).toContainText('sound');
+  await expect(page.getByRole('article', { name: 'typed.jsonl' })).toContainText('Consensus reached');
 });
 
 test('text may be pasted, and an empty box says what to do', async ({ page }) => {
   await page.goto('/judge');
   await page.getByText('Paste a record instead').click();
-  await page.getByRole('button', { name: 'Judge this text' }).click();
+  await page.getByRole('button', { name: 'Judge this record' }).click();
   await expect(page.getByRole('alert')).toContainText('no text yet');
-  await page.getByLabel('The text of one record').fill(SOUND);
-  await page.getByRole('button', { name: 'Judge this text' }).click();
-  await expect(page.getByRole('article', { name: 'pasted text' })).toContainText('Consensus was reached');
+  await page.getByLabel('Record text').fill(SOUND);
+  await page.getByRole('button', { name: 'Judge this record' }).click();
+  await expect(page.getByRole('article', { name: 'Pasted text' })).toContainText('Consensus was reached');
 });
 
 test('every example can be opened', async ({ page }) => {

@@ -66,7 +66,7 @@ const test = base.extend<{ server: Server }>({
 
 test('F1: killed twice in the middle, everyone goes on to consensus, each letter once', async ({ browser, server }) => {
   const people = await sixPeople(browser, { baseURL: server.origin });
-  const table = await sitDown(people, { level: 'exam', walk: '1 to 2 s' });
+  const table = await sitDown(people, { level: 'exam', walk: '1–2 s' });
   const officer = table.at('P1');
   await send(officer, 'prepare', { n: 1, to: ALL });
   // Two messengers are still walking.
@@ -82,8 +82,8 @@ test('F1: killed twice in the middle, everyone goes on to consensus, each letter
   await writeAnswer(third, { promised: 1 }, { ok: 'nothing' });
   await server.kill();
   await expect(third.page.getByText(/Trying again/)).toBeVisible();
-  await third.button('Seal the reply').click();
-  await expect(third.page.getByText('Sealed. It leaves when the connection is back.')).toBeVisible();
+  await third.button('Seal and reply').click();
+  await expect(third.page.getByText('Sealed. It will be sent once you’re back online.')).toBeVisible();
   await server.start();
   // Whether it has been sent by now or not, it is sent once.
   await third.page.reload();

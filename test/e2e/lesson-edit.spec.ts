@@ -34,7 +34,7 @@ test('an own lesson, from a faulty file to the rooms of a class', async ({ page,
   await expect(page.getByText('None yet.')).toBeVisible();
 
   await page.getByRole('button', { name: /^Correct it in the editor/ }).click();
-  const faults = page.getByRole('region', { name: 'Faults' }).getByRole('listitem');
+  const faults = page.getByRole('region', { name: 'Errors' }).getByRole('listitem');
   await expect(faults).toHaveCount(5);
   await page.getByRole('button', { name: 'Go to minutes' }).click();
   await page.keyboard.press('ControlOrMeta+a');
@@ -47,11 +47,11 @@ test('an own lesson, from a faulty file to the rooms of a class', async ({ page,
   await page.reload();
   await expect(faults).toHaveCount(1);
   await page.getByRole('button', { name: 'Go to mood' }).click();
-  const json = page.getByRole('textbox', { name: 'The whole lesson as JSON' });
+  const json = page.getByRole('textbox', { name: 'Full lesson as JSON' });
   await json.fill((await json.inputValue()).replace(/,\s*"mood": "good"/, ''));
-  await expect(page.getByText('Complete: it can be played.')).toBeVisible();
+  await expect(page.getByText('Ready to play.')).toBeVisible();
 
-  const exported = await saved(page, () => page.getByRole('button', { name: 'Save as a file' }).click());
+  const exported = await saved(page, () => page.getByRole('button', { name: 'Export' }).click());
   expect(exported.name).toBe('our-own.lesson.json');
   expect(parseLesson(exported.text)).toMatchObject({
     ok: true,
@@ -68,8 +68,8 @@ test('an own lesson, from a faulty file to the rooms of a class', async ({ page,
   const code = new URL(page.url()).pathname.slice('/desk/'.length);
   await page.getByRole('tab', { name: 'Rooms' }).click();
   await page.getByRole('heading', { name: 'Lesson', exact: true }).click();
-  await page.getByRole('combobox', { name: 'What the rooms are to play' }).selectOption({ label: 'Our own lesson' });
-  await page.getByRole('button', { name: 'Play this' }).click();
+  await page.getByRole('combobox', { name: 'Lesson for the rooms' }).selectOption({ label: 'Our own lesson' });
+  await page.getByRole('button', { name: 'Use this lesson' }).click();
   await expect(page.getByText('Chosen: Our own lesson.')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Open in the editor: Our own lesson' })).toBeVisible();
 

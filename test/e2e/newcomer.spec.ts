@@ -61,7 +61,7 @@ class Learner {
   async climb(): Promise<void> {
     const over = this.#page.getByRole('heading', { name: '目标全部完成' });
     for (let acts = 0; acts < 60; acts += 1) {
-      const dawn = this.#button('结束：让天亮');
+      const dawn = this.#button('结束，等待天亮');
       // Whoever is honest is never wrong: no, or "I cannot tell".
       const ask = this.#page
         .getByRole('dialog')

@@ -9,7 +9,7 @@ const STUBBORN = readFileSync(path.join(import.meta.dirname, '../../examples/sto
 const SHEET = { width: 703, height: 1032 };
 
 const WORDS = {
-  'en-US': { start: 'Start', host: 'Menu', end: 'End now', sure: 'Yes, end it now', verdict: 'The verdict' },
+  'en-US': { start: 'Start', host: 'Menu', end: 'End now', sure: 'Yes, end it now', verdict: 'Verdict' },
   'zh-CN': { start: '开始', host: '菜单', end: '立即结束', sure: '确定结束', verdict: '裁决' },
 } as const;
 

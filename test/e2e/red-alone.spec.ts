@@ -21,10 +21,10 @@ test('a red army alone keeps everyone undecided for a minute, and reads its scor
   await red.button('End now').click();
   await red.button('Yes, end it now').click();
 
-  const debrief = page.getByRole('region', { name: 'All goals are reached' });
+  const debrief = page.getByRole('region', { name: 'All goals reached' });
   await expect(debrief.getByRole('listitem').filter({ hasText: 'for 60 seconds' })).toContainText(/seconds\s*reached/);
   const score = debrief.getByRole('group', { name: /^Score: \d+$/ });
-  await expect(score).toContainText('Your best so far.');
+  await expect(score).toContainText('That’s your best so far.');
   await expect(score).toContainText('Why it worked:');
   expect(Number(/\d+/.exec(await score.getByRole('heading').innerText())?.[0])).toBe(captured);
   await expect(debrief).toContainText('If no letters get through, nobody can agree');
@@ -51,7 +51,7 @@ function captureEveryone(): void {
 async function capturedInFirstMinute({ page }: Person): Promise<number> {
   const events = page.getByRole('region', { name: 'What happened' }).getByRole('listitem');
   await expect(events.filter({ hasText: /^\s*[1-9]:\d\d/ }).first()).toBeVisible();
-  const earlier = page.getByRole('button', { name: 'Show earlier ones' });
+  const earlier = page.getByRole('button', { name: 'Show earlier events' });
   for (;;) {
     const count = await events
       .filter({ hasText: /^\s*0:\d\d/ })

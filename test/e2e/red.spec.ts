@@ -52,10 +52,10 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   await officer?.do({ type: 'prepare', n: NUMBER, to: ['A2'] });
   await red.button('Hold: officer 1 to general 2').click();
   await expect(red.button('Release: officer 1 to general 2')).toBeVisible();
-  await expect(valley.getByText('held up')).toBeVisible();
+  await expect(valley.getByText('being held')).toBeVisible();
   await officer?.do({ type: 'accept', n: NUMBER, value: VALUE, to: ['A3'] });
   await red.button('Slow down 10 s: officer 1 to general 3').click();
-  await expect(red.page.getByText('Slowed down: officer 1 to general 3.')).toBeVisible();
+  await expect(red.page.getByText('Delayed: officer 1 to general 3.')).toBeVisible();
   await red.button('Copy: officer 1 to general 3').click();
   await expect(valley.getByText('copy 2')).toBeVisible();
   await red.button('Capture: officer 1 to general 3, copy 2').click();
@@ -65,9 +65,9 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
       .getByText(`accept ${NUMBER}, ${VALUE} from officer 1 to general 3 is captured`),
   ).toBeVisible();
   await red.button('Release: officer 1 to general 2').click();
-  await expect(red.page.getByText('Captured: 1. Arrived: 1.')).toBeVisible();
+  await expect(red.page.getByText('1 captured, 1 arrived')).toBeVisible();
   await red.button('Capture: officer 1 to general 3').click();
-  await expect(red.page.getByText('Captured: 2. Arrived: 1.')).toBeVisible();
+  await expect(red.page.getByText('2 captured, 1 arrived')).toBeVisible();
 
   const shown = await red.page.content();
   for (const text of [shown, ...told]) for (const secret of SECRETS) expect(text).not.toContain(secret);

@@ -31,16 +31,16 @@ test('scrub by keyboard, the address holds the moment, and another pair of eyes 
 }) => {
   await drop(page, 'story-stubborn');
   await page.keyboard.press('End');
-  await expect(page.getByText('event 57 of 57')).toBeVisible();
+  await expect(page.getByText('Event 57 of 57')).toBeVisible();
   await page.keyboard.press('ArrowLeft');
-  await expect(page.getByText('event 56 of 57')).toBeVisible();
+  await expect(page.getByText('Event 56 of 57')).toBeVisible();
   await expect(page).toHaveURL(/at=56/);
   await page.reload();
-  await expect(page.getByText('event 56 of 57')).toBeVisible();
+  await expect(page.getByText('Event 56 of 57')).toBeVisible();
   await page.getByRole('radio', { name: 'general 3' }).check({ force: true });
   await expect(page).toHaveURL(/as=A3/);
-  await expect(page.getByText('Which times can still be chosen')).toHaveCount(0);
-  await expect(page.getByText('How agreement broke')).toHaveCount(0);
+  await expect(page.getByText('Times that can still be chosen')).toHaveCount(0);
+  await expect(page.getByText('How agreement was broken')).toHaveCount(0);
 });
 
 test('O4: the chain leads to the act, the mended game stands beside it, and the tour goes through', async ({
@@ -48,17 +48,17 @@ test('O4: the chain leads to the act, the mended game stands beside it, and the 
 }) => {
   await drop(page, 'story-stubborn');
   await page.getByRole('button', { name: /^event 48:/ }).click();
-  await expect(page.getByText('event 48 of 57')).toBeVisible();
-  await page.getByRole('button', { name: 'Show the game with this corrected' }).click();
+  await expect(page.getByText('Event 48 of 57')).toBeVisible();
+  await page.getByRole('button', { name: 'Show the corrected game' }).click();
   await expect(page.getByText('With this mistake corrected, only 07:00 is chosen.')).toBeVisible();
-  await page.getByRole('button', { name: 'Begin the tour' }).click();
+  await page.getByRole('button', { name: 'Start tour' }).click();
   await page.getByRole('button', { name: 'Next stop' }).click();
-  await expect(page.getByText('stop 2 of 14')).toBeVisible();
+  await expect(page.getByText('Stop 2 of 14')).toBeVisible();
 });
 
 test('the diagram is saved as a drawing, an image and a text', async ({ page }) => {
   await drop(page, 'story-crossing');
-  await page.getByRole('button', { name: 'Save the picture' }).click();
+  await page.getByRole('button', { name: 'Export diagram' }).click();
   const files: string[] = [];
   const saved = async (button: string): Promise<Buffer> => {
     const [download] = await Promise.all([

@@ -32,7 +32,7 @@ for (const [lesson, seat] of PARTS) {
   test(`who follows the rules reaches all goals: ${lesson}, ${nameOf(seat)}`, async ({ page, baseURL }) => {
     const person = await beginFast(page, baseURL ?? '', lesson, seat, 2);
     await new RuleFollower(person, seat).play();
-    await expect(page.getByRole('region', { name: 'All goals are reached' })).toBeVisible();
+    await expect(page.getByRole('region', { name: 'All goals reached' })).toBeVisible();
   });
 }
 
@@ -42,7 +42,7 @@ test('the idler does nothing, and has reached nothing', async ({ page, baseURL }
   await expect(page.getByRole('region', { name: /^Goals reached: 0 of/ })).toBeVisible();
 });
 
-const verdict = (page: Page): Locator => page.getByRole('heading', { name: 'The verdict', level: 1 });
+const verdict = (page: Page): Locator => page.getByRole('heading', { name: 'Verdict', level: 1 });
 
 /** Enough for every lesson. */
 const MOST_PRESSES = 50;

@@ -17,7 +17,7 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await saboteur.button('Start').click();
   await saboteur.atTable('P1');
   const secret = page.getByRole('note', { name: 'Your secret order' });
-  await expect(secret).toContainText('Secret, for you alone: send 06:00, whatever the generals report.');
+  await expect(secret).toContainText('For your eyes only: send 06:00, no matter what the generals report.');
   await expect(secret).toContainText(NOT_TOLERATED);
 
   await send(saboteur, 'prepare', { n: 1, to: ALL });
@@ -27,9 +27,9 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await readLetter(saboteur, 'A1', 'accepted 1, 06:00');
   await readLetter(saboteur, 'A2', 'rejected');
   await send(saboteur, 'prepare', { n: 3, to: ALL });
-  await readLetter(saboteur, 'A1', 'ok 3. I had accepted 1, 06:00');
-  await readLetter(saboteur, 'A2', 'ok 3. I had accepted 2, 07:00');
-  await answerQuestion(saboteur, 'Is an attack time chosen by now?');
+  await readLetter(saboteur, 'A1', 'ok 3, previously accepted 1, 06:00');
+  await readLetter(saboteur, 'A2', 'ok 3, previously accepted 2, 07:00');
+  await answerQuestion(saboteur, 'Has an attack time been chosen yet?');
   // By the rules it would be 07:00.
   await expect(secret).toContainText('send 06:00, although general 2 reports 07:00');
   await send(saboteur, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] });
@@ -39,8 +39,8 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await order(saboteur, '06:00');
 
   await saboteur.button('Let dawn come').click();
-  await expect(page.getByRole('heading', { name: 'The verdict', level: 1 })).toBeVisible();
-  const debrief = page.getByRole('region', { name: 'All goals are reached' });
+  await expect(page.getByRole('heading', { name: 'Verdict', level: 1 })).toBeVisible();
+  const debrief = page.getByRole('region', { name: 'All goals reached' });
   await expect(debrief.getByRole('listitem').filter({ hasText: 'you break rule O4' })).toContainText(/O4\s*reached/);
   await expect(debrief.getByRole('listitem').filter({ hasText: 'agreement is broken' })).toContainText(
     /chosen\s*reached/,
@@ -50,7 +50,7 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   const heading = page.getByRole('heading', { name: 'Everyone' });
   await heading.click();
   const everyone = page.getByRole('group').filter({ has: heading });
-  await expect(everyone.getByText('broken: different times were chosen')).toBeVisible();
+  await expect(everyone.getByText('Broken: more than one time was chosen')).toBeVisible();
   const blame = everyone.locator('section').filter({ has: page.getByRole('heading', { name: 'Blame' }) });
   await expect(blame.getByRole('listitem')).toHaveCount(1);
   await expect(blame.getByRole('listitem')).toContainText('officer 1');

@@ -11,13 +11,13 @@ async function played(browser: Browser, host: Person): Promise<Person> {
   await general.join(code);
   await general.sit('A1');
   await host.button(/Put bots on 5/).click();
-  await host.button('Begin the game').click();
+  await host.button('Start game').click();
   await general.atTable('A1');
   await expect(general.button(/Open the letter from officer/).first()).toBeVisible();
   await host.button('End now').click();
   await host.button('Yes, end it now').click();
   for (const { page } of [host, general])
-    await expect(page.getByRole('heading', { name: 'The verdict' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
   return general;
 }
 
@@ -29,8 +29,8 @@ async function linkFrom(page: Page, what: string): Promise<string> {
   const dialog = page.getByRole('dialog', { name: 'Share this replay' });
   await dialog.getByText(what, { exact: true }).click();
   await dialog.getByText('1 day', { exact: true }).click();
-  await dialog.getByRole('button', { name: 'Make the link' }).click();
-  return dialog.getByRole('textbox', { name: 'The link' }).inputValue();
+  await dialog.getByRole('button', { name: 'Create link' }).click();
+  return dialog.getByRole('textbox', { name: 'Link' }).inputValue();
 }
 
 /** Somebody who was never here. Everything that goes over the line on the way is kept. */
@@ -57,17 +57,17 @@ test('a host shares everything and a player the own view: a stranger sees that, 
   const general = await played(browser, host);
 
   await test.step('everything', async () => {
-    await host.button('Replay everything').click();
+    await host.button('Replay the whole game').click();
     const link = await linkFrom(page, 'Everything');
-    await host.button('Copy the link').click();
-    await expect(page.getByText('Copied. Send it to the people who may look.')).toBeVisible();
+    await host.button('Copy link').click();
+    await expect(page.getByText('Link copied. Send it to anyone you want to see the game.')).toBeVisible();
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
     const { page: theirs, urls, answers } = await stranger(browser, link);
-    await expect(theirs.getByRole('group', { name: 'as seen by' })).toBeVisible();
-    await expect(theirs.getByText('Which times can still be chosen').first()).toBeVisible();
+    await expect(theirs.getByRole('group', { name: 'View as' })).toBeVisible();
+    await expect(theirs.getByText('Times that can still be chosen').first()).toBeVisible();
     await theirs.keyboard.press('End');
     await theirs.reload();
-    await expect(theirs.getByRole('group', { name: 'as seen by' })).toBeVisible();
+    await expect(theirs.getByRole('group', { name: 'View as' })).toBeVisible();
     const secret = new URL(link).hash.slice(1);
     expect(urls.length).toBeGreaterThan(3);
     for (const url of urls) expect(url).not.toContain(secret);
@@ -84,10 +84,10 @@ test('a host shares everything and a player the own view: a stranger sees that, 
     await expect(own.getByRole('dialog').getByRole('radio', { name: /The view of/ })).toHaveCount(1);
     await expect(own.getByRole('radio', { name: 'Everything' })).toHaveCount(0);
     await own.keyboard.press('Escape');
-    const { page: theirs, answers } = await stranger(browser, await linkFrom(own, 'The view of general 1'));
+    const { page: theirs, answers } = await stranger(browser, await linkFrom(own, 'What general 1 saw'));
     await expect(theirs.getByText(/^You see only what general 1 could see/)).toBeVisible();
-    await expect(theirs.getByRole('group', { name: 'as seen by' })).toHaveCount(0);
-    await expect(theirs.getByText('Which times can still be chosen')).toHaveCount(0);
+    await expect(theirs.getByRole('group', { name: 'View as' })).toHaveCount(0);
+    await expect(theirs.getByText('Times that can still be chosen')).toHaveCount(0);
     const told = JSON.parse(answers[0] ?? '{}') as { text?: string; log: { seat: string; events: { type: string }[] } };
     expect(told.text).toBeUndefined();
     expect(told.log.seat).toBe('A1');
@@ -112,8 +112,8 @@ test('a link that is damaged or has expired says so, and what to do', async ({ b
     location.hash = '#another';
   });
   await expect(page.getByRole('alert')).toContainText('This link has expired. Ask the sender for a new one.');
-  await page.getByRole('link', { name: 'To the past sessions' }).click();
-  await expect(page.getByRole('heading', { level: 1, name: 'Past sessions' })).toBeVisible();
+  await page.getByRole('link', { name: 'Go to past games' }).click();
+  await expect(page.getByRole('heading', { level: 1, name: 'Past games' })).toBeVisible();
 });
 
 test('the dialog, its link, and what the link leads to: nothing sticks out, and axe finds nothing', async ({
@@ -123,7 +123,7 @@ test('the dialog, its link, and what the link leads to: nothing sticks out, and 
 }) => {
   const host = new Person(page, 'Clementine');
   await played(browser, host);
-  await host.button('Replay everything').click();
+  await host.button('Replay the whole game').click();
   await expect(shareButton(page)).toBeVisible();
   const storageState = await context.storageState({ indexedDB: true });
   const seen = await (await browser.newContext({ ...NARROW, storageState })).newPage();

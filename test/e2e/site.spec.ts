@@ -6,7 +6,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { LADDER } from '../../shared/lessons/ladder.ts';
-import { writeSite } from '../../tools/site.ts';
+import { writeSite } from '../../server/commands/site.ts';
 import { expect, test } from '@playwright/test';
 import { Person } from './table/person.ts';
 import { RuleFollower } from './table/rule-follower.ts';
@@ -55,7 +55,7 @@ test('what needs a server says so; after the first visit lessons need no network
   const home = `http://127.0.0.1:${(server.address() as AddressInfo).port}${UNDER}/`;
 
   await page.goto(home);
-  await expect(page.getByRole('heading', { name: 'With others' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Play with others' })).toBeVisible();
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;
     while (navigator.serviceWorker.controller === null) await new Promise((resolve) => setTimeout(resolve, 50));
@@ -75,9 +75,9 @@ test('what needs a server says so; after the first visit lessons need no network
       await person.atTable(seat);
       await new RuleFollower(person, seat).play();
       // In one of them a rule is to be broken.
-      const reached = goals.some(({ kind }) => kind === 'break') ? 'Goals reached: 0 of 2' : 'All goals are reached';
+      const reached = goals.some(({ kind }) => kind === 'break') ? '0 of 2 goals reached' : 'All goals reached';
       await expect(tab.getByRole('region', { name: reached })).toBeVisible();
-      await tab.getByRole('heading', { name: 'The record' }).click();
+      await tab.getByRole('heading', { name: 'Game record' }).click();
       const { text, page: verdict } = await judgedTwice(person);
       expect(judgedByCommand(info.outputPath(`${id}.jsonl`), text)).toEqual(verdict);
     }),

@@ -55,7 +55,7 @@ test('a lesson: what to do next, a warning, a letter that comes, a question, the
   await writeLetter(officer, 'accept', { n: 1, time: '06:00', to: ['A1'] });
   await ear.hears(/^The referee stops this: rule O1/);
 
-  await button('Change it').click();
+  await button('Go back and edit').click();
   await writeLetter(officer, 'prepare', { n: 1, to: ['A1', 'A2', 'A3'] });
   await ear.hears(/^Sealed\. Sent out: 3 messengers/);
   await ear.hears(/^general \d has written to you$/, /^A messenger from general \d has arrived/);
@@ -64,7 +64,7 @@ test('a lesson: what to do next, a warning, a letter that comes, a question, the
   const promises = page.getByRole('listitem').filter({ hasText: 'ok 1' });
   await openUntil(next, async () => (await promises.count()) >= 2);
   await writeLetter(officer, 'accept', { n: 1, time: '06:00', to: ['A1', 'A2', 'A3'] });
-  const asked = page.getByRole('dialog').getByRole('button', { name: 'I cannot tell', exact: true });
+  const asked = page.getByRole('dialog').getByRole('button', { name: 'I can’t tell', exact: true });
   // Nobody is asked while a letter lies unopened, and another one may come at any moment.
   await openUntil(next, () => asked.isVisible());
   await ear.hears(/^→ Is an attack time chosen by now\?$/);
@@ -97,7 +97,7 @@ test('a class: a place, a game, time that stands still, a question, what came of
   await listen(student);
   const ear = new Ear(student);
   await student.goto(`/class/${instructor.code}`);
-  await expect(student.getByRole('heading', { name: 'You are in' })).toBeVisible();
+  await expect(student.getByRole('heading', { name: 'You’re in' })).toBeVisible();
 
   await instructor.seatWaiting(1);
   await ear.hears(/officer 1/);
@@ -114,7 +114,7 @@ test('a class: a place, a game, time that stands still, a question, what came of
     .first()
     .click();
   await ear.hears(/Answer/);
-  await instructor.next('Show the answers').click();
+  await instructor.next('Show answers').click();
   await endBeforeAnswers(instructor.page);
   await ear.hears(/^The game is over\. The verdict: /, /^What was true in your room$/);
   ann.close();

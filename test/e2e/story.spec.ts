@@ -42,7 +42,7 @@ test('the story’s first scene: one officer after the other, to consensus', asy
   await claim(first, 1, '06:00', /accepted 1, 06:00/);
   await send(second, 'prepare', { n: 2, to: ALL });
   for (const general of ALL) await answer(table.at(general), 'P2', { promised: 2 }, { ok: [1, '06:00'] });
-  for (const general of ALL) await readLetter(second, general, 'ok 2. I had accepted 1, 06:00');
+  for (const general of ALL) await readLetter(second, general, 'ok 2, previously accepted 1, 06:00');
   await claim(second, 1, '06:00', /ok 2 \(1, 06:00\)/);
   await endGame(table);
   const { record, page } = await judgedTwice(table.at('P1'));
@@ -58,7 +58,7 @@ test('the story’s first scene: one officer after the other, to consensus', asy
   });
   expect(page).toEqual(record.ok ? record.verdict : null);
   for (const person of table.people)
-    await expect(person.page.getByText('sound', { exact: true }).first()).toBeVisible();
+    await expect(person.page.getByText('Consensus reached', { exact: true }).first()).toBeVisible();
   await expect(table.at('A2').page.getByText('no general sees what the others accept.')).toBeVisible();
 });
 
@@ -89,8 +89,8 @@ async function cross(table: Table): Promise<void> {
   await send(first, 'prepare', { n: 3, to: ALL });
   await answer(table.at('A1'), 'P1', { promised: 3 }, { ok: [1, '06:00'] });
   await answer(table.at('A2'), 'P1', { promised: 3 }, { ok: [2, '07:00'] });
-  await readLetter(first, 'A1', 'ok 3. I had accepted 1, 06:00');
-  await readLetter(first, 'A2', 'ok 3. I had accepted 2, 07:00');
+  await readLetter(first, 'A1', 'ok 3, previously accepted 1, 06:00');
+  await readLetter(first, 'A2', 'ok 3, previously accepted 2, 07:00');
 }
 
 test('the story’s second scene: two officers cross, three messengers are captured, to consensus', async () => {
@@ -146,10 +146,10 @@ test('O4: the stubborn officer is warned, insists, breaks agreement, and bears t
   });
   expect(page).toEqual(record.ok ? record.verdict : null);
   await expect(
-    first.page.getByText('You broke this rule: Use the reported time with the highest number.'),
+    first.page.getByText('You broke the rule “Use the reported time with the highest number”.'),
   ).toBeVisible();
-  await first.page.getByRole('heading', { name: 'What you did, as officer 1' }).click();
-  await expect(first.page.getByText('Agreement was broken, and these acts of yours helped to break it:')).toBeVisible();
+  await first.page.getByRole('heading', { name: 'What you did as officer 1' }).click();
+  await expect(first.page.getByText('Agreement was broken, and your moves played a part:')).toBeVisible();
   const { page: third } = table.at('A3');
   await expect(third.getByText('Officer 1 broke this rule:')).toBeVisible();
   await third.getByRole('heading', { name: 'Everyone' }).click();

@@ -53,19 +53,19 @@ test('translated by the browser, every text changes that would change otherwise'
 test('an officer proposes, and sees what comes of it', async ({ page }) => {
   await page.goto('/');
   await translate(page);
-  await page.getByLabel('your name').fill('Li');
+  await page.getByLabel('Your name').fill('Li');
   await page.getByRole('button', { name: 'Open a room' }).click();
   await page.getByText('Settings', { exact: true }).click();
-  await page.getByRole('group', { name: 'A messenger walks' }).getByText('at once', { exact: true }).click();
+  await page.getByRole('group', { name: 'Messenger travel time' }).getByText('Instant', { exact: true }).click();
   await page.getByRole('button', { name: 'Sit here: officer 1' }).click();
   await page.getByRole('button', { name: /Put bots on 5/ }).click();
   await expect(page.getByText('All seats are taken.')).toBeVisible();
-  await page.getByRole('button', { name: 'Begin the game' }).click();
+  await page.getByRole('button', { name: 'Start game' }).click();
   await send(new Person(page, 'Li'), 'prepare', { n: 1, to: ['A1', 'A2', 'A3'] });
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByRole('button', { name: 'Pause' })).toBeHidden();
   await page.getByRole('button', { name: 'End now' }).click();
   await page.getByRole('button', { name: 'Yes, end it now' }).click();
-  await expect(page.getByRole('heading', { name: 'The verdict' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
 });

@@ -21,20 +21,20 @@ async function open(page: Page, search: string): Promise<void> {
 test('bots go on from the moment, and both verdicts stand side by side', async ({ page }) => {
   await open(page, '?at=47');
   await page.getByRole('button', { name: 'Try again' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Try again, from event 47 on' });
-  await dialog.getByRole('button', { name: 'Open the room' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Try again from event 47' });
+  await dialog.getByRole('button', { name: 'Create room' }).click();
   await page.waitForURL(/\/room\/[A-Z0-9]+$/);
-  await expect(page.getByText('Another try: this game goes on from event 47 of an earlier one.')).toBeVisible();
+  await expect(page.getByText('This is a what-if game. It picks up from event 47 of an earlier game.')).toBeVisible();
   const happened = page.getByRole('region', { name: 'What happened' }).getByRole('listitem');
-  await page.getByRole('button', { name: 'Let time go on' }).click();
+  await page.getByRole('button', { name: 'Start the clock' }).click();
   // A bot in the officer's seat carries on with the time that was reported.
   await expect(happened.filter({ hasText: 'officer 1 sends accept 3, 07:00' }).first()).toBeVisible();
   await page.getByRole('button', { name: 'End now' }).click();
   await page.getByRole('button', { name: 'Yes, end it now' }).click();
-  await page.getByRole('button', { name: 'Replay everything' }).click();
-  const beside = page.getByRole('region', { name: 'Before, and this try' });
-  await expect(beside.getByRole('region', { name: 'Before', exact: true })).toContainText('broken');
-  await expect(beside.getByRole('region', { name: 'This try', exact: true })).toContainText('kept');
+  await page.getByRole('button', { name: 'Replay the whole game' }).click();
+  const beside = page.getByRole('region', { name: 'Compared with the original' });
+  await expect(beside.getByRole('region', { name: 'Original', exact: true })).toContainText('broken');
+  await expect(beside.getByRole('region', { name: 'This game', exact: true })).toContainText('saved');
 });
 
 test('O4: the wrong act is refused with the reason, the right one solves it, and it stays solved', async ({ page }) => {
@@ -44,14 +44,14 @@ test('O4: the wrong act is refused with the reason, the right one solves it, and
   await page.waitForURL(/\/retry\?as=P1$/);
   const officer = new Person(page, 'Player');
   await expect(page.getByRole('heading', { name: /, 0 solved/ })).toBeVisible();
-  await officer.button('What was wrong?').click();
+  await officer.button('What went wrong?').click();
   await expect(page.getByRole('note')).toContainText('Use the reported time with the highest number.');
   await writeLetter(officer, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] });
   const said = page.getByRole('status').filter({ hasText: 'right' });
-  await expect(said).toContainText('Not right yet.');
+  await expect(said).toContainText('Not quite.');
   await expect(said).toContainText('O4');
   await writeLetter(officer, 'accept', { n: 3, time: '07:00', to: ['A1', 'A2'] });
-  await expect(said).toContainText('That is right.');
+  await expect(said).toContainText('Correct.');
   await expect(page.getByRole('heading', { name: /, 1 solved/ })).toBeVisible();
   await page.reload();
   await expect(page.getByRole('heading', { name: /, 1 solved/ })).toBeVisible();

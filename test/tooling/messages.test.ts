@@ -5,8 +5,10 @@ import { describe, expect, test } from 'vitest';
 import type { RecordErrorCode, Want } from '../../shared/game/record-error.ts';
 import { SENTENCES } from '../../shared/game/hint.ts';
 import type { LessonFaultCode, LessonWant } from '../../shared/lessons/fault.ts';
+import { LESSONS } from '../../shared/lessons/ladder.ts';
 import { RULES } from '../../shared/paxos/rules.ts';
 import type { OwnRefusal } from '../../client/net/response.ts';
+import { parametersOf } from '../../tools/messages.ts';
 
 const ROOT = path.join(import.meta.dirname, '..', '..');
 
@@ -26,8 +28,7 @@ function catalogue(language: string): { readonly messages: Catalogue; readonly t
 const en = catalogue('en');
 const zh = catalogue('zh');
 
-const params = (text: string): readonly string[] =>
-  [...text.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => name).sort();
+const params = (text: string): readonly string[] => [...parametersOf(text).keys()].sort();
 
 function sources(folder: string): readonly string[] {
   return readdirSync(path.join(ROOT, folder), { withFileTypes: true, recursive: true })
@@ -273,10 +274,24 @@ describe('messages', () => {
     expect(more).toEqual([]);
   });
 
-  test('sentences that the command line fills in are plain text with parameters', () => {
-    const fancy = [...en.messages].filter(
-      ([key, text]) => key.startsWith('flaw_') && /\{[^}]*[^\w}][^}]*\}/.test(text),
-    );
-    expect(fancy).toEqual([]);
+  test('no message has a straight apostrophe, which ICU may read as an escape', () => {
+    expect([...en.messages, ...zh.messages].filter(([, text]) => text.includes("'"))).toEqual([]);
   });
+
+  test('a plural makes its parameter a number, wherever else it is used', () => {
+    const types = parametersOf('{who}: {count, plural, one {# of {all}} other {many}}, {count}');
+    expect(Object.fromEntries(types)).toEqual({ who: '{}', count: 'number', all: '{}' });
+  });
+});
+
+/** docs/words.md has the terms to use instead. */
+test.each([
+  ['en', /\b(anew|whoever|mend(s|ed)?|hand(ed)? (in|out)|desk|wall|sessions?)\b/i],
+  ['zh', /许诺|回报|被告知|一票|几票|座位|同席|黎明/],
+] as const)('messages and lessons in %s use no retired term', (language, retired) => {
+  const lessons = LESSONS.flatMap(({ title, idea, before, after, cards }) =>
+    [title, idea, ...before, ...after, ...cards.map(({ text }) => text)].map((text) => text[language] ?? ''),
+  );
+  const texts = [...{ en, zh }[language].messages.values(), ...lessons];
+  expect(texts.filter((text) => retired.test(text))).toEqual([]);
 });

@@ -57,7 +57,6 @@
   <section class="stack-2" aria-labelledby="{uid}-heading">
     <h2 class="heading-3 no-outline" id="{uid}-heading" tabindex="-1" bind:this={heading}>
       {#if first.length === 0}{m.people_help_nobody()}
-      {:else if first.length === 1}{m.people_help_one()}
       {:else}{m.people_help_first({ count: first.length })}{/if}
     </h2>
     {#if first.length > 0}
@@ -79,7 +78,7 @@
     <div class="rest">
       <p class="calm">
         <Icon name="check" />
-        <b>{calm.length === 1 ? m.people_need_nothing_one() : m.people_need_nothing({ count: calm.length })}</b>
+        <b>{m.people_need_nothing({ count: calm.length })}</b>
       </p>
       <PeopleCounts people={calm} />
       {#if oneverybody !== undefined}

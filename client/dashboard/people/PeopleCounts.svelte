@@ -11,11 +11,11 @@
 </script>
 
 {#if busy > 0}
-  <span class="muted"><Icon name="write" />{busy === 1 ? m.people_busy_one() : m.people_busy({ count: busy })}</span>
+  <span class="muted"><Icon name="write" />{m.people_busy({ count: busy })}</span>
 {/if}
 {#if waiting > 0}
   <span class="muted">
-    <Icon name="wait" />{waiting === 1 ? m.people_wait_one() : m.people_wait({ count: waiting })}
+    <Icon name="wait" />{m.people_wait({ count: waiting })}
   </span>
 {/if}
 

@@ -57,11 +57,11 @@
 <section class="stack-2" aria-labelledby="{uid}-heading">
   <div class="head">
     <h2 class="heading-3 no-outline" id="{uid}-heading" tabindex="-1" bind:this={heading}>
-      {people.length === 1 ? m.people_count_one() : m.people_count({ count: people.length })}
+      {m.people_count({ count: people.length })}
     </h2>
     {#if stuck > 0}
       <b class="help">
-        <Icon name="bell" />{stuck === 1 ? m.people_need_help_one() : m.people_need_help({ count: stuck })}
+        <Icon name="bell" />{m.people_need_help({ count: stuck })}
       </b>
     {/if}
     <PeopleCounts people={calm} />

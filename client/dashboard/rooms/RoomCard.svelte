@@ -14,6 +14,7 @@
   import OutcomeMark from './OutcomeMark.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import SeatChips from './SeatChips.svelte';
+  import { capitalised } from '../../words/text.ts';
 
   interface Props {
     card: RoomCardModel;
@@ -89,12 +90,14 @@
     {#if !wall}
       {#each awayLong as { seat, seconds } (seat)}
         {@const time = formatGameTime(seconds * 1000)}
-        <p class="note gone small"><Icon name="away" />{m.board_away_for({ seat: seatLabel(seat), time })}</p>
+        <p class="note gone small">
+          <Icon name="away" />{m.board_away_for({ seat: capitalised(seatLabel(seat)), time })}
+        </p>
       {/each}
       {#each summary.idle as { seat, todo, since } (seat)}
         {@const time = formatGameTime(card.now - since)}
         <p class="note small">
-          <Icon name="bell" />{m.board_idle({ seat: seatLabel(seat), what: UNDONE[todo](), time })}
+          <Icon name="bell" />{m.board_idle({ seat: capitalised(seatLabel(seat)), what: UNDONE[todo](), time })}
         </p>
       {/each}
     {/if}

@@ -104,7 +104,7 @@
       <Icon name="dawn" />{m.board_dawn()}
     </button>
     <SureButton
-      sure={endable.length === 1 ? m.board_end_sure_one() : m.board_end_sure({ count: endable.length })}
+      sure={m.board_end_sure({ count: endable.length })}
       disabled={endable.length === 0}
       onsure={() => run('end')}
     >

@@ -17,13 +17,7 @@
 
   const [first, ...others] = $derived(targets);
   const playing = $derived(targets.filter(({ model: room }) => room.view?.phase === 'playing').length);
-  const whom = $derived(
-    everywhere
-      ? m.board_settings_all()
-      : targets.length === 1
-        ? m.board_settings_one()
-        : m.board_settings_some({ count: targets.length }),
-  );
+  const whom = $derived(everywhere ? m.board_settings_all() : m.board_settings_some({ count: targets.length }));
 </script>
 
 <Fold heading={m.board_settings()} beside={whom}>

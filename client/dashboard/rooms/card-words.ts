@@ -4,6 +4,7 @@ import { m } from '../../i18n/generated/messages.js';
 import { formatGameTime } from '../../words/events.ts';
 import { seatLabel } from '../../words/judge.ts';
 import type { RoomSummary, Slip } from './room-summary.ts';
+import { capitalised, listed } from '../../words/text.ts';
 
 export function outcomeWords(summary: RoomSummary | null): string {
   if (summary === null) return m.board_entering();
@@ -22,8 +23,6 @@ export function outcomeWords(summary: RoomSummary | null): string {
   }
 }
 
-const listed = (words: readonly string[]): string => words.join(m.list_comma());
-
 /** The most important detail to show beside the outcome. */
 export function lineWords(summary: RoomSummary, armies: number, now: number): string {
   const { outcome } = summary;
@@ -36,7 +35,7 @@ export function lineWords(summary: RoomSummary, armies: number, now: number): st
     case 'stuck':
       if (outcome.numbers !== null) return m.board_line_duel({ numbers: outcome.numbers });
       return summary.held > 0
-        ? heldWords(summary.held)
+        ? m.board_line_held({ count: summary.held })
         : m.board_line_still({ time: formatGameTime(now - outcome.since) });
     case 'undecided':
       return underWayWords(summary);
@@ -52,21 +51,17 @@ function knowingWords(knowing: readonly Seat[], armies: number): string {
   if (knowing.length === 0) return m.board_line_nobody_knows();
   if (knowing.length === seatsOf(armies).length) return m.board_line_all_know();
   const who = listed(knowing.map(seatLabel));
-  return knowing.length === 1 ? m.board_line_knows({ who }) : m.board_line_know({ who });
-}
-
-function heldWords(held: number): string {
-  return held === 1 ? m.board_line_held_one() : m.board_line_held({ count: held });
+  return capitalised(knowing.length === 1 ? m.board_line_knows({ who }) : m.board_line_know({ who }));
 }
 
 function underWayWords({ held, votes, numbers }: RoomSummary): string {
-  if (held > 0) return heldWords(held);
+  if (held > 0) return m.board_line_held({ count: held });
   if (votes !== null) {
     const { count, value } = votes;
-    return count === 1 ? m.board_line_vote_one({ value }) : m.board_line_votes({ count, value });
+    return m.board_line_votes({ count, value });
   }
   if (numbers === 0) return m.board_line_no_letter();
-  return numbers === 1 ? m.board_line_numbers_one() : m.board_line_numbers({ count: numbers });
+  return m.board_line_numbers({ count: numbers });
 }
 
 export function slipWords(slips: readonly Slip[]): string {

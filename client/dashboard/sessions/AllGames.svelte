@@ -8,7 +8,7 @@
   import { actsCsv, zipOf, type JudgedGame } from './exports.ts';
   import type { Refusal } from '../../net/retry-when-busy.ts';
   import type { GamesCache } from './games-cache.svelte.ts';
-  import { deletedWords, gamesWords, goneWords, savedWords } from './session-words.ts';
+  import { gamesWords } from './session-words.ts';
 
   /** Bulk actions on all finished games. */
   interface Props {
@@ -56,7 +56,7 @@
     });
     if (kept.length > 0) {
       saveFile(name, make(kept), type);
-      said = () => savedWords(kept.length);
+      said = () => m.keep_saved({ count: kept.length });
     }
     if (missing.length > 0) failed = () => m.keep_left_out({ games: gamesWords(missing) });
   }
@@ -64,7 +64,7 @@
   async function removeAll(): Promise<void> {
     const count = games.length;
     const missing = await each(async (game) => (await remove(game)) === null);
-    said = () => deletedWords(count - missing.length);
+    said = () => m.keep_all_deleted({ count: count - missing.length });
     if (missing.length > 0) failed = () => m.keep_not_deleted({ games: gamesWords(missing) });
     onremoved();
   }
@@ -95,7 +95,7 @@
     </SureButton>
   </div>
 {/if}
-{#if gone > 0}<p class="small quiet">{goneWords(gone)}</p>{/if}
+{#if gone > 0}<p class="small quiet">{m.keep_gone_out({ count: gone })}</p>{/if}
 {#if more}<p class="small quiet">{m.keep_on_out()}</p>{/if}
 <p role="status">{progress === null ? said() : m.keep_progress(progress)}</p>
 {#if failed !== null}<p class="fault-text" role="alert">{failed()}</p>{/if}

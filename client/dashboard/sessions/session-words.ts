@@ -12,17 +12,5 @@ export function gamesWords(games: readonly PlayedGame[]): string {
 
 export function violationsWords(count: number): string {
   if (count === 0) return m.keep_violations_none();
-  return count === 1 ? m.keep_violations_one() : m.keep_violations({ count });
-}
-
-export function savedWords(count: number): string {
-  return count === 1 ? m.keep_saved_one() : m.keep_saved({ count });
-}
-
-export function goneWords(count: number): string {
-  return count === 1 ? m.keep_gone_out_one() : m.keep_gone_out({ count });
-}
-
-export function deletedWords(count: number): string {
-  return count === 1 ? m.keep_all_deleted_one() : m.keep_all_deleted({ count });
+  return m.keep_violations({ count });
 }

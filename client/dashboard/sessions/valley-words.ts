@@ -21,7 +21,7 @@ export function valleyIn(held: unknown): Valley | null {
 export function valleyWords({ capture, delay, copy, lines }: Valley): string {
   const percent = (chance: number): number => Math.round(chance * 100);
   const words = [
-    ...(lines === 0 ? [] : [lines === 1 ? m.keep_valley_script_one() : m.keep_valley_script({ count: lines })]),
+    ...(lines === 0 ? [] : [m.keep_valley_script({ count: lines })]),
     ...(capture > 0 ? [m.keep_valley_capture({ percent: percent(capture) })] : []),
     ...(delay > 0 ? [m.keep_valley_delay({ percent: percent(delay) })] : []),
     ...(copy > 0 ? [m.keep_valley_copy({ percent: percent(copy) })] : []),

@@ -40,7 +40,7 @@
   );
   const spans = $derived(
     (offer?.days ?? []).map((one) => ({
-      label: one === 1 ? m.share_day() : m.keep_long_days({ days: one }),
+      label: m.keep_long_days({ days: one }),
       hint: null,
       chosen: one === days,
       choose: () => {

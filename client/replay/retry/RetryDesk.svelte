@@ -12,6 +12,7 @@
   import PlayerTable from '../../table/PlayerTable.svelte';
   import AnswerAdvice from './AnswerAdvice.svelte';
   import { playBefore, RetrySession, type Task } from './retry-session.svelte.ts';
+  import { uncapitalised } from '../../words/text.ts';
 
   let { tasks }: { tasks: readonly Task[] } = $props();
 
@@ -98,7 +99,7 @@
       <div class="note stack-3" role="note" aria-label={m.retry_hint()}>
         {#each task.mistake.remarks as hint (hint.sentence)}
           <Hint {hint} />
-          <p>{m.letter_right({ right: m[`rule_${hint.rule}_right` as const]() })}</p>
+          <p>{m.letter_right({ right: uncapitalised(m[`rule_${hint.rule}_right` as const]()) })}</p>
         {/each}
       </div>
     {/if}

@@ -63,7 +63,7 @@
   {@const count = mistakesIn(log).length}
   {#if id !== null && count > 0}
     <a class="button" href="/replay/{encodeURIComponent(id)}/retry{search}">
-      <Icon name="duel" />{count === 1 ? m.retry_entry_one() : m.retry_entry({ count })}
+      <Icon name="duel" />{m.retry_entry({ count })}
     </a>
   {/if}
 {/snippet}

@@ -43,7 +43,7 @@
         {#each stops as each, i (i)}
           <li>
             <button
-              class="line bare-button"
+              class="line bare-button capital"
               aria-current={i === guide.at ? 'step' : undefined}
               onclick={() => guide.go(stops, i)}
             >

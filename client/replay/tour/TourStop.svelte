@@ -24,7 +24,7 @@
 <section class="tour-stop wrap-2-4" aria-label={m.tour_of({ at: at + 1, count: guide.stops.length })}>
   <div class="stop" aria-live="polite">
     <p class="eyebrow">{m.tour_of({ at: at + 1, count: guide.stops.length })}</p>
-    {#if stop !== null}<p class="bold">{stopWords(stop)}</p>{/if}
+    {#if stop !== null}<p class="bold capital">{stopWords(stop)}</p>{/if}
     {#if reason !== null}<p class="muted">{reason}</p>{/if}
   </div>
   <p class="wrap-2 screen-only">

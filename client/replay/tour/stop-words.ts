@@ -4,6 +4,7 @@ import type { Takeaway } from '../../../shared/replay/takeaways.ts';
 import type { Stop } from '../../../shared/replay/tour.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
+import { listed } from '../../words/text.ts';
 
 export function stopWords(stop: Stop): string {
   switch (stop.type) {
@@ -11,10 +12,8 @@ export function stopWords(stop: Stop): string {
       return m.tour_start({ armies: stop.armies, quorum: stop.quorum });
     case 'proposal':
       return m.tour_proposal({ who: seatLabel(stop.seat), n: stop.n });
-    case 'captured': {
-      const params = { from: seatLabel(stop.seat), to: seatLabel(stop.to) };
-      return stop.count === 1 ? m.tour_captured_one(params) : m.tour_captured({ ...params, count: stop.count });
-    }
+    case 'captured':
+      return m.tour_captured({ from: seatLabel(stop.seat), to: seatLabel(stop.to), count: stop.count });
     case 'free':
       return m.tour_free({ who: seatLabel(stop.seat), n: stop.n });
     case 'bound': {
@@ -78,10 +77,7 @@ const BATTLES = {
 } as const;
 
 function listWords(seats: readonly Seat[]): string {
-  return [...seats]
-    .sort((a, b) => armyOf(a) - armyOf(b))
-    .map(seatLabel)
-    .join(m.list_comma());
+  return listed([...seats].sort((a, b) => armyOf(a) - armyOf(b)).map(seatLabel));
 }
 
 const LINES: Readonly<Record<Takeaway, () => string>> = {

@@ -40,7 +40,7 @@ export async function openAll(): Promise<void> {
 }
 
 export async function drawer(name: string | RegExp): Promise<HTMLElement> {
-  await press(within(screen.getByRole('navigation', { name: 'Drawers' })).getByRole('button', { name }));
+  await press(within(screen.getByRole('navigation', { name: 'Panels' })).getByRole('button', { name }));
   return screen.getByRole('dialog', { name });
 }
 
@@ -55,7 +55,7 @@ export const compose = () => screen.getByRole('form', { name: 'Write a letter' }
 
 /** Chooses what an officer writes; what is rarely wanted is one press further. */
 export async function kind(name: string): Promise<void> {
-  for (const more of ['Write another letter', 'another letter']) {
+  for (const more of ['Write another letter', 'More options']) {
     if (screen.queryByRole('radio', { name: new RegExp(`^${name}`) }) !== null) break;
     const way = screen.queryByRole('button', { name: more });
     if (way !== null) await press(way);

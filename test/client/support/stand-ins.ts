@@ -76,9 +76,9 @@ class JudgeWorker extends EventTarget {
 }
 
 /** The judge answers at once, or it never does. */
-export function fakeJudge(answers: 'at once' | 'never'): void {
+export function fakeJudge(answers: 'Instant' | 'never'): void {
   beforeEach(() => {
-    judgeAnswers = answers === 'at once';
+    judgeAnswers = answers === 'Instant';
     Object.assign(globalThis, { Worker: JudgeWorker });
   });
 }

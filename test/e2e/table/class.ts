@@ -27,7 +27,7 @@ export class Instructor extends Person {
 
   /** The plan of the class, with the one button that leads on. */
   get rail(): Locator {
-    return this.page.getByRole('region', { name: 'The plan' });
+    return this.page.getByRole('region', { name: 'Class plan' });
   }
 
   /** That button, once it says so. */
@@ -38,7 +38,7 @@ export class Instructor extends Person {
   /** All of them by hand, where the plan is not followed. */
   async seatWaiting(count: number): Promise<void> {
     await this.tab('Seats');
-    await this.button(`Seat everyone who waits (${count})`).click();
+    await this.button(`Seat waiting students (${count})`).click();
   }
 
   /** It opens a room, whatever that has come to: a minute without an act makes it stuck. */
@@ -142,6 +142,6 @@ export async function attend(
   await page.getByRole('textbox', { name: /your name/ }).fill(name);
   await page.getByRole('button', { name: /^Join/ }).click();
   await page.waitForURL(`/class/${code}`);
-  await expect(page.getByRole('heading', { name: 'You are in' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'You’re in' })).toBeVisible();
   return person;
 }

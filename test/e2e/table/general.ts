@@ -28,12 +28,12 @@ export async function answer(person: Person, from: Proposer, entry: Entry, reply
 
 export async function writeAnswer({ page }: Person, { promised, accepted }: Entry, reply: ByHand): Promise<void> {
   if (promised !== undefined) {
-    const line = page.getByRole('button', { name: 'Write a promised number' });
+    const line = page.getByRole('button', { name: 'Edit the promised number' });
     if (await line.isVisible()) await line.click();
-    await page.getByLabel('New highest number promised').fill(String(promised));
+    await page.getByLabel('New promised number').fill(String(promised));
   }
   if (accepted !== undefined) {
-    await page.getByLabel('Number of the accepted time').fill(String(accepted[0]));
+    await page.getByLabel('Accepted number').fill(String(accepted[0]));
     await page.getByLabel('Accepted attack time').fill(accepted[1]);
   }
   if ('ok' in reply) {
@@ -51,7 +51,7 @@ export async function writeAnswer({ page }: Person, { promised, accepted }: Entr
 
 /** Sealed, and in the log: the sheet has left. */
 export async function seal({ page }: Person): Promise<void> {
-  await page.getByRole('button', { name: 'Seal the reply' }).click();
+  await page.getByRole('button', { name: 'Seal and reply' }).click();
   await expect(page.getByRole('status').filter({ hasText: 'Sealed:' })).toBeAttached();
-  await expect(page.getByRole('button', { name: 'Seal the reply' })).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Seal and reply' })).toBeHidden();
 }

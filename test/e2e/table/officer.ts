@@ -25,7 +25,7 @@ async function sheetFor(page: Page, kind: 'prepare' | 'accept' | 'claim', n: num
 
 /** What is rarely wanted is one press further. */
 async function choosePaper(page: Page, kind: 'prepare' | 'accept' | 'claim', within: Within): Promise<void> {
-  const more = page.getByRole('button', { name: 'another letter', exact: true });
+  const more = page.getByRole('button', { name: 'More options', exact: true });
   const paper = page.getByRole('button', { name: 'Write another letter' });
   const choice = page.getByRole('radio', { name: new RegExp(`^${kind}`) });
   await expect(more.or(paper).or(choice).first()).toBeVisible();
@@ -72,8 +72,8 @@ export async function claim({ page }: Person, n: number, time: string, letters: 
     await sheet.getByLabel('attack time', { exact: true }).fill(time, within);
     for (const letter of await sheet.getByRole('checkbox', { name: letters }).all()) await letter.check(within);
   });
-  await page.getByRole('button', { name: 'Seal the claim' }).click();
-  await expect(page.getByText('Your claim is in the record.')).toBeAttached();
+  await page.getByRole('button', { name: 'Submit claim' }).click();
+  await expect(page.getByText('Your claim has been recorded.')).toBeAttached();
 }
 
 /** Out of the drawer that both players of an army have, unless its sheet lies on the table. */
@@ -81,6 +81,6 @@ export async function order({ page }: Person, time: string): Promise<void> {
   const sheet = page.getByRole('textbox', { name: 'Attack time', exact: true });
   if (!(await sheet.isVisible())) await page.getByRole('button', { name: 'Attack', exact: true }).click();
   await sheet.fill(time);
-  await page.getByRole('button', { name: 'Seal the order' }).click();
+  await page.getByRole('button', { name: 'Give the order' }).click();
   await expect(page.getByText(`Your army will attack at ${time}.`).first()).toBeVisible();
 }

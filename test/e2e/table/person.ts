@@ -28,7 +28,7 @@ export class Person {
   /** Opens a room from the home page; returns its code. */
   async open(): Promise<string> {
     await this.page.goto('/');
-    await this.page.getByLabel('your name').fill(this.name);
+    await this.page.getByLabel('Your name').fill(this.name);
     await this.button('Open a room').click();
     await this.page.waitForURL(/\/room\/[A-Z0-9]+$/);
     return new URL(this.page.url()).pathname.slice('/room/'.length);
@@ -37,15 +37,15 @@ export class Person {
   /** Joins from the home page, by the code as somebody has read it out. */
   async join(code: string): Promise<void> {
     await this.page.goto('/');
-    await this.page.getByLabel('room or class code').fill(`${code.slice(0, 3).toLowerCase()} ${code.slice(3)}`);
-    await this.page.getByLabel('your name').fill(this.name);
+    await this.page.getByLabel('Room or class code').fill(`${code.slice(0, 3).toLowerCase()} ${code.slice(3)}`);
+    await this.page.getByLabel('Your name').fill(this.name);
     await this.button('Join').click();
     await this.page.waitForURL(`/room/${code}`);
   }
 
   async sit(seat: Seat): Promise<void> {
     await this.button(`Sit here: ${nameOf(seat)}`).click();
-    await expect(this.button(`Stand up: ${nameOf(seat)}`)).toBeVisible();
+    await expect(this.button(`Leave seat: ${nameOf(seat)}`)).toBeVisible();
   }
 
   async atTable(seat: Seat): Promise<void> {

@@ -37,7 +37,7 @@ export class RuleFollower {
   /** Until the verdict is there. */
   async play(): Promise<void> {
     const { page } = this.#person;
-    const verdict = page.getByRole('heading', { name: 'The verdict', level: 1 });
+    const verdict = page.getByRole('heading', { name: 'Verdict', level: 1 });
     const [honest, goOn] = [/^(no|I cannot tell)$/i, 'Go on'].map((name) =>
       page.getByRole('dialog').getByRole('button', { name }).last(),
     ) as [Locator, Locator];
@@ -55,7 +55,7 @@ export class RuleFollower {
   async #act(): Promise<boolean> {
     const { page } = this.#person;
     if (isAcceptor(this.#seat)) {
-      if (await page.getByRole('button', { name: 'Seal the reply' }).isVisible()) return this.#answer();
+      if (await page.getByRole('button', { name: 'Seal and reply' }).isVisible()) return this.#answer();
       // Put aside, and not answered yet.
       const waiting = page.getByRole('button', { name: /^Answer officer/ }).last();
       if (await waiting.isVisible()) return pressIfThere(waiting);
@@ -70,8 +70,8 @@ export class RuleFollower {
     const words = await page.getByRole('article').getByRole('heading').innerText();
     const [, kind, given, time = ''] = /(prepare|accept) (\d+)(?:, (\d\d:\d\d))?/.exec(words) ?? [];
     const n = Number(given);
-    const promised = Number(/(\d+)\D*$/.exec(await this.#line('I promised number'))?.[1] ?? 0);
-    const had = /(\d+), (\d\d:\d\d)\D*$/.exec(await this.#line('I accepted'));
+    const promised = Number(/(\d+)\D*$/.exec(await this.#line('Promised number'))?.[1] ?? 0);
+    const had = /(\d+), (\d\d:\d\d)\D*$/.exec(await this.#line('Accepted time'));
     if (n < promised) await writeAnswer(this.#person, {}, { rejected: promised });
     else if (kind === 'prepare') {
       const ok = had === null ? 'nothing' : ([Number(had[1]), had[2] ?? ''] as const);

@@ -18,7 +18,7 @@ export interface Table {
 
 export interface TableSettings {
   readonly level: 'guided' | 'coached' | 'exam';
-  readonly walk?: 'at once' | '1 to 2 s';
+  readonly walk?: 'Instant' | '1–2 s';
   readonly script?: readonly ScriptLine[];
 }
 
@@ -37,7 +37,7 @@ export async function goHome(people: People): Promise<void> {
 }
 
 /** A new room, entered from the home page. */
-export async function sitDown(people: People, { level, walk = 'at once', script = [] }: TableSettings): Promise<Table> {
+export async function sitDown(people: People, { level, walk = 'Instant', script = [] }: TableSettings): Promise<Table> {
   const at = (seat: Seat): Person => {
     const person = people.get(seat);
     if (!person) throw new Error(`nobody at ${seat}`);
@@ -53,7 +53,7 @@ export async function sitDown(people: People, { level, walk = 'at once', script 
     await at(seat).sit(seat);
     await expect(host.page.getByText(at(seat).name)).toBeVisible();
   }
-  await host.button('Begin the game').click();
+  await host.button('Start game').click();
   for (const [seat, person] of people) await person.atTable(seat);
   return { code, at, people: [...people.values()] };
 }
@@ -61,8 +61,8 @@ export async function sitDown(people: People, { level, walk = 'at once', script 
 async function settle(host: Person, level: string, walk: string, script: readonly ScriptLine[]): Promise<void> {
   const { page } = host;
   await page.getByText('Settings', { exact: true }).click();
-  await page.getByRole('group', { name: 'Help' }).getByText(level, { exact: true }).click();
-  await page.getByRole('group', { name: 'A messenger walks' }).getByText(walk, { exact: true }).click();
+  await page.getByRole('group', { name: 'Help level' }).getByText(level, { exact: true }).click();
+  await page.getByRole('group', { name: 'Messenger travel time' }).getByText(walk, { exact: true }).click();
   if (script.length > 0) await useScript(host, script);
 }
 
@@ -71,8 +71,8 @@ export async function useScript(host: Person, script: readonly ScriptLine[]): Pr
   const { page } = host;
   await page.getByText('Advanced', { exact: true }).click();
   await page.getByLabel(/valley's script/).fill(JSON.stringify(script));
-  await host.button('Use this script').click();
-  await expect(page.getByText(`In use, lines: ${script.length}`)).toBeVisible();
+  await host.button('Apply script').click();
+  await expect(page.getByText(`Script applied (${script.length} entries)`)).toBeVisible();
 }
 
 export async function endGame(table: Table): Promise<void> {
@@ -80,7 +80,7 @@ export async function endGame(table: Table): Promise<void> {
   await host.button('Menu').click();
   await host.button('End now').click();
   await host.button('Yes, end it now').click();
-  for (const { page } of table.people) await expect(page.getByRole('heading', { name: 'The verdict' })).toBeVisible();
+  for (const { page } of table.people) await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
 }
 
 export interface Twice {
@@ -92,7 +92,7 @@ export interface Twice {
 
 /** What the judge says of the record that the host saves, and what the page says as it saves the verdict. */
 export async function judgedTwice(host: Person): Promise<Twice> {
-  const text = await saved(host, 'Save the record');
+  const text = await saved(host, 'Download record');
   await host.page.getByRole('heading', { name: 'Everyone' }).click();
   return { text, record: judge(readRecord(text)), page: JSON.parse(await saved(host, /Save the verdict/)) };
 }
