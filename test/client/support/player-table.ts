@@ -45,7 +45,7 @@ export async function drawer(name: string | RegExp): Promise<HTMLElement> {
 }
 
 /** Whichever seal there is on the card. */
-export async function seal(name: RegExp | string = /^Seal (?!.*anyway)/): Promise<void> {
+export async function seal(name: RegExp | string = /^(Seal (?!.*anyway)|Give the order|Submit claim)/): Promise<void> {
   await press(button(name));
   await settled();
 }

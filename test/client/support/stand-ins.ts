@@ -76,9 +76,9 @@ class JudgeWorker extends EventTarget {
 }
 
 /** The judge answers at once, or it never does. */
-export function fakeJudge(answers: 'Instant' | 'never'): void {
+export function fakeJudge(answers: 'at once' | 'never'): void {
   beforeEach(() => {
-    judgeAnswers = answers === 'Instant';
+    judgeAnswers = answers === 'at once';
     Object.assign(globalThis, { Worker: JudgeWorker });
   });
 }
