@@ -1,4 +1,4 @@
-/** A student's grade from 0 to 100, with its breakdown. docs/lessons.md explains the rule to instructors. */
+/** A student's grade from 0 to 100, with its breakdown. docs/grades.md explains the rule to instructors. */
 import type { Result } from '../lessons/result.ts';
 import type { StudentActivity } from './activity-by-person.ts';
 import type { Guess, GroundTruth, Student } from './events.ts';

@@ -1,4 +1,4 @@
-/** docs/lessons.md keeps up with the exports: whoever opens one finds there what each column means. */
+/** docs/grades.md describes every column of every CSV export. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
@@ -7,10 +7,10 @@ import { gradesCsv } from '../../client/dashboard/results/grade-files.ts';
 import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import type { AssignmentView } from '../../shared/wire/class-view.ts';
 
-const docs = readFileSync(path.join(import.meta.dirname, '../../docs/lessons.md'), 'utf8');
+const docs = readFileSync(path.join(import.meta.dirname, '../../docs/grades.md'), 'utf8');
 /** The columns of each table that explains an export. */
 const tables = docs
-  .split('| column | what |\n')
+  .split('| Column | Description |\n')
   .slice(1)
   .map((table) => {
     const rows = table.slice(0, table.indexOf('\n\n')).split('\n').slice(1);

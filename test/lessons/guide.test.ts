@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { parseLesson } from '../../shared/lessons/check.ts';
+import { LESSONS } from '../../shared/lessons/ladder.ts';
 import { ASKS, DEFINITIONS, type Lesson } from '../../shared/lessons/lesson.ts';
 import { TEMPERS } from '../../shared/game/script.ts';
 import { playLesson } from '../support/lesson-play.ts';
@@ -25,8 +26,16 @@ test('its example is a lesson, and ends as it says', () => {
   }
 });
 
+test('it lists the built-in lessons in order, with their titles, lengths and levels', () => {
+  const rows = [...guide.matchAll(/\| ([^|]+) \| `([\w-]+)` \| (\d+) \| (\w+) \|/g)];
+  expect(rows.map(([, title, id, minutes, level]) => [title, id, Number(minutes), level?.toLowerCase()])).toEqual(
+    LESSONS.map(({ title, id, minutes, level }) => [title.en, id, minutes, level]),
+  );
+});
+
 test('its table has every field', () => {
-  const rows = [...guide.matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, cell = '']) => cell.match(/[\w-]+/g) ?? []);
+  const fields = guide.split('\n## Fields\n')[1]?.split('\n## ')[0] ?? '';
+  const rows = [...fields.matchAll(/^\| (`[^|]*) \|/gm)].flatMap(([, cell = '']) => cell.match(/[\w-]+/g) ?? []);
   expect(rows).toEqual(expect.arrayContaining(Object.keys(exampleLesson())));
 });
 

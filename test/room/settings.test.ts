@@ -18,7 +18,8 @@ describe.each(names)('the setting %s', (name) => {
   test('is described in docs/protocol.md and docs/lessons.md', () => {
     const section = textOf('docs/protocol.md').split('\n## Settings\n')[1]?.split('\n## ')[0];
     expect(section).toMatch(new RegExp(`["\`]${name}["\`]`));
-    if (name !== 'lesson') expect(textOf('docs/lessons.md')).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
+    const fields = textOf('docs/lessons.md').split('\n## Fields\n')[1]?.split('\n## ')[0];
+    if (name !== 'lesson') expect(fields).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
   });
 });
 

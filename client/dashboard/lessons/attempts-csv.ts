@@ -1,4 +1,4 @@
-/** Attempts at an assignment as comma-separated values, one a row; docs/lessons.md says what its columns mean. */
+/** Exports an assignment's attempts as CSV, one per row. docs/grades.md describes the columns. */
 import type { Goal } from '../../../shared/lessons/lesson.ts';
 import type { AssignmentView, AttemptView } from '../../../shared/wire/class-view.ts';
 import { csvText } from '../csv-text.ts';

@@ -1,4 +1,4 @@
-/** Exports grades for Moodle, for Canvas, and as a full table. docs/lessons.md lists the formats and their sources. */
+/** Exports grades for Moodle, for Canvas, and as a full table. docs/grades.md lists the formats and their sources. */
 import Papa from 'papaparse';
 import type { Part } from '../../../shared/class/grade.ts';
 import { csvText, FORMULA } from '../csv-text.ts';
