@@ -1,0 +1,140 @@
+/** What a release offered still works, and what it stored still opens. See README.md in this folder. */
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import Papa from 'papaparse';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
+import { canvasCsv, gradesCsv, moodleCsv } from '../../client/dashboard/results/grade-files.ts';
+import { assignmentRows, classRows } from '../../client/dashboard/results/grade-rows.ts';
+import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
+import { progressIn } from '../../client/lessons/stored-progress.ts';
+import { configFrom } from '../../server/config.ts';
+import { restore } from '../../server/store/backup.ts';
+import { openFolder } from '../../server/store/open-data-folder.ts';
+import { openDatabase } from '../../server/store/open-postgres.ts';
+import { actRows } from '../../shared/class/acts-spreadsheet.ts';
+import { readRecord } from '../../shared/game/record.ts';
+import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import type { Store } from '../../shared/host/base/store.ts';
+import { hasPostgres } from '../../tools/local-postgres.ts';
+import { startServer } from '../support/live-server.ts';
+import { PATIENCE_MS } from '../support/patience.ts';
+import { newDatabase, sql } from '../support/postgres.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { FIRST_VISIT, RETURN_VISIT } from './driver.ts';
+import { exportsOf } from './exports.ts';
+import { unexplained } from './known-differences.ts';
+import { differences, replay } from './replay.ts';
+import { kindOf, readReleases } from './transcript.ts';
+
+const EXPORT_CODE = {
+  ...{ readRecord, actRows, csvOf, attemptsCsv },
+  ...{ classRows, assignmentRows, gradesCsv, moodleCsv, canvasCsv },
+};
+
+/** Rows are keyed by column name, so a file may gain columns. */
+function tablesOf(files: Readonly<Record<string, string>>): object {
+  return Object.fromEntries(
+    Object.entries(files).map(([name, text]) => [name, Papa.parse(text, { header: true, delimiter: ',' }).data]),
+  );
+}
+
+describe.each(readReleases())('release $name', (release) => {
+  const { name, wireVersion } = release;
+  const fixture = (file: string) => path.join(release.folder, file);
+
+  /** Old tokens and links show the same rooms, games and class, exports match, and a paused game can be finished. */
+  async function expectStoredData(opened: Store | string): Promise<void> {
+    if (typeof opened === 'string') throw new Error(opened);
+    const replayed = await replay(release.returnVisit, { store: () => opened, start: RETURN_VISIT, wireVersion });
+    expect(unexplained(name, 'stored', replayed.differences)).toEqual([]);
+
+    vi.stubGlobal('navigator', { language: 'en' });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const exported = exportsOf(EXPORT_CODE, replayed.steps);
+    expect(differences(tablesOf(release.exports), tablesOf(exported), 'exports')).toEqual([]);
+  }
+
+  test('its requests still get the same answers and frames', async () => {
+    const replayed = await replay(release.firstVisit, { store: memoryStore, start: FIRST_VISIT, wireVersion });
+    expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
+  });
+
+  test('its transcript covers every request and command that it offered', () => {
+    const accepted = release.firstVisit.filter(({ answer }) => (answer as { ok?: boolean } | undefined)?.ok);
+    const covered = accepted.map(kindOf);
+    expect(release.requests.filter((kind) => !covered.includes(kind))).toEqual([]);
+  });
+
+  test('its data folder opens with nothing lost', async () => {
+    const folder = temporaryFolder();
+    cpSync(fixture('sqlite'), folder, { recursive: true });
+    await expectStoredData(await openFolder(folder, console));
+  });
+
+  if (existsSync(fixture('backup.db'))) {
+    test('its backup restores with nothing lost', async () => {
+      const folder = temporaryFolder();
+      expect(restore(folder, fixture('backup.db'))).toEqual({ before: null });
+      await expectStoredData(await openFolder(folder, console));
+    });
+  }
+
+  if (existsSync(fixture('postgres.sql'))) {
+    test.runIf(hasPostgres)('its PostgreSQL database opens with nothing lost', async () => {
+      const address = await newDatabase();
+      await sql(address, readFileSync(fixture('postgres.sql'), 'utf8'));
+      await expectStoredData(await openDatabase(address, console, { databaseMs: PATIENCE_MS }));
+    });
+  }
+
+  test("a learner's stored progress is read with nothing lost", () => {
+    const found = differences(JSON.parse(release.progress), progressIn(release.progress), 'progress');
+    expect(unexplained(name, 'progress', found)).toEqual([]);
+  });
+
+  test('its page addresses are still served', async () => {
+    const page = temporaryFolder();
+    for (const file of ['index.html', 'page.html', '404.html']) writeFileSync(path.join(page, file), '<html></html>');
+    const server = await startServer({ page });
+    onTestFinished(server.close);
+    expect(release.pages).toContain('/room/:code');
+    for (const address of release.pages) {
+      const response = await fetch(server.origin + address.replaceAll(/:\w+/g, '234567'), { method: 'HEAD' });
+      expect.soft(response.status, address).toBe(200);
+    }
+  });
+
+  test('its environment variables are still read and accepted', () => {
+    const unread = new Set(Object.keys(release.variables));
+    const get = (variables: NodeJS.ProcessEnv, variable: string) => {
+      unread.delete(variable);
+      return variables[variable];
+    };
+    configFrom(new Proxy({ ...release.variables }, { get }), '.');
+    expect([...unread]).toEqual([]);
+  });
+
+  test('its LIMITS keys are still accepted', () => {
+    const refused = Object.entries(release.limits).flatMap(([key, value]) => {
+      try {
+        configFrom({ LIMITS: JSON.stringify({ [key]: value }) }, '.');
+        return [];
+      } catch (error) {
+        return [{ at: key, expected: 'accepted', actual: String(error) }];
+      }
+    });
+    expect(unexplained(name, 'limits', refused)).toEqual([]);
+  });
+});
+
+test('the comparison allows new fields, but no missing field, changed value or extra item', () => {
+  const recorded = { name: 'Ada', seats: ['P1'], game: { over: null } };
+  const paths = (actual: object) => differences(recorded, actual, 'view').map(({ at }) => at);
+  expect(paths({ ...recorded, game: { over: null, speed: 1 } })).toEqual([]);
+  expect(paths({ name: 'Bo', seats: ['P1', 'A1'], game: {} })).toEqual([
+    'view.name',
+    'view.seats.length',
+    'view.game.over',
+  ]);
+});

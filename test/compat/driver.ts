@@ -1,0 +1,146 @@
+/**
+ * Performs actions against a server in this process, one at a time. The recorder and the tests share it. The server
+ * runs on a fake clock and finishes all its work before that clock moves, so machine load cannot change a result.
+ */
+import { setImmediate, setTimeout } from 'node:timers/promises';
+import { io, type Socket } from 'socket.io-client';
+import { fakeClock } from '../support/fake-clock.ts';
+import { PATIENCE_MS } from '../support/patience.ts';
+import type { Action, ByClient, Step } from './transcript.ts';
+
+/** The server's wall clock always starts on one of these dates, so stored games and links never expire. */
+export const FIRST_VISIT = Date.UTC(2026, 0, 5, 9);
+export const RETURN_VISIT = Date.UTC(2026, 0, 6, 9);
+export const SEED = 'the-same-seed-for-every-game-000';
+
+/** How far the clock moves after each action. It exceeds the delay with which class views are batched. */
+const TICK_MS = 100;
+/** The server is idle after this many turns of the event loop without a pending call to its store or judge. */
+const IDLE_TURNS = 10;
+
+interface LogFrame {
+  readonly session: string;
+  readonly events: unknown[];
+}
+
+export class Driver {
+  readonly clock = fakeClock();
+  /** The server's address. Set it before the first action. */
+  origin = '';
+  readonly #start: number;
+  readonly #wireVersion: number;
+  readonly #sockets = new Map<string, Socket>();
+  readonly #views: ByClient<Record<string, unknown>> = {};
+  #frames: ByClient<unknown[][]> = {};
+  #pending = 0;
+  #calls = 0;
+
+  constructor(start: number, wireVersion: number) {
+    this.#start = start;
+    this.#wireVersion = wireVersion;
+  }
+
+  readonly wallTime = (): number => this.#start + this.clock.now();
+
+  /** Holds back the next action until this work is done. */
+  async track<Result>(work: Promise<Result>): Promise<Result> {
+    this.#pending += 1;
+    this.#calls += 1;
+    try {
+      return await work;
+    } finally {
+      this.#pending -= 1;
+    }
+  }
+
+  /** Wraps a store so that every call to it is tracked. */
+  tracked<Store extends object>(store: Store): Store {
+    const methods = Object.entries(store) as [string, (...args: unknown[]) => Promise<unknown>][];
+    return Object.fromEntries(
+      methods.map(([name, method]) => [name, (...args: unknown[]) => this.track(method(...args))]),
+    ) as Store;
+  }
+
+  async perform(action: Action): Promise<Step> {
+    this.#frames = {};
+    const isWait = action.request === 'wait';
+    const answer = isWait ? undefined : await this.#send(action);
+    await this.#idle();
+    for (let left = isWait ? Number(action.payload) : TICK_MS; left > 0; left -= TICK_MS) {
+      this.clock.advance(TICK_MS);
+      await this.#idle();
+    }
+    await Promise.all([...this.#sockets.values()].filter(({ connected }) => connected).map(flush));
+    return { ...action, answer, frames: this.#frames, views: structuredClone(this.#views) };
+  }
+
+  close(): void {
+    for (const socket of this.#sockets.values()) socket.close();
+  }
+
+  async #idle(): Promise<void> {
+    for (let turns = 0; turns < IDLE_TURNS;) {
+      const calls = this.#calls;
+      const busy = this.#pending > 0;
+      await (busy ? setTimeout(1) : setImmediate());
+      turns = busy || this.#calls !== calls ? 0 : turns + 1;
+    }
+  }
+
+  async #send({ who, request, payload, noCallback }: Action): Promise<unknown> {
+    const [method = '', route] = request.split(' ');
+    if (route !== undefined) return this.#fetch(method, route, payload);
+    const socket = this.#sockets.get(who) ?? (await this.#connect(who));
+    if (!noCallback) return socket.timeout(PATIENCE_MS).emitWithAck(request, payload);
+    socket.emit(request, payload);
+    await flush(socket);
+    return undefined;
+  }
+
+  async #fetch(method: string, route: string, payload: unknown): Promise<object> {
+    const response = await fetch(this.origin + route, {
+      method,
+      headers: { 'Content-Type': 'application/json' },
+      body: payload === undefined ? null : JSON.stringify(payload),
+    });
+    const { status, headers } = response;
+    const text = await response.text();
+    if (headers.get('Content-Type')?.includes('json')) return { status, ...(JSON.parse(text) as object) };
+    const metrics = [...text.matchAll(/^# TYPE (three_armies_\w+) (\w+)/gm)].map((match) => match.slice(1));
+    return { status, metrics: Object.fromEntries(metrics) as object };
+  }
+
+  async #connect(who: string): Promise<Socket> {
+    const socket = io(this.origin, {
+      auth: { version: this.#wireVersion },
+      transports: ['websocket'],
+      forceNew: true,
+      reconnection: false,
+      timeout: PATIENCE_MS,
+    });
+    this.#sockets.set(who, socket);
+    socket.onAny((name: string, ...args: unknown[]) => {
+      this.#receive(who, name, args);
+    });
+    await new Promise<void>((resolve, reject) => socket.once('connect', resolve).once('connect_error', reject));
+    return socket;
+  }
+
+  /** How the server batches views and log events is not part of the protocol, so both are merged here. */
+  #receive(who: string, name: string, args: unknown[]): void {
+    if (name === 'room' || name === 'class') {
+      const view = args[0] as { code: string };
+      (this.#views[who] ??= {})[view.code] = view;
+      return;
+    }
+    const frames = ((this.#frames[who] ??= {})[name] ??= []);
+    const [last, next] = [frames.at(-1)?.[0], args[0]] as (LogFrame | undefined)[];
+    if (name === 'log' && last && last.session === next?.session) last.events.push(...next.events);
+    else frames.push(args);
+  }
+}
+
+/** A socket delivers in order, so all earlier frames have arrived once the server has refused this unknown request. */
+function flush(socket: Socket): Promise<unknown> {
+  return socket.timeout(PATIENCE_MS).emitWithAck('flush', {});
+}

@@ -1,0 +1,60 @@
+/** Builds the dashboard's CSV files from the answers of a return visit, with the code of any release. */
+import type { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
+import type { canvasCsv, gradesCsv, moodleCsv } from '../../client/dashboard/results/grade-files.ts';
+import type { assignmentRows, classRows } from '../../client/dashboard/results/grade-rows.ts';
+import type { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
+import type { actRows } from '../../shared/class/acts-spreadsheet.ts';
+import type { readRecord } from '../../shared/game/record.ts';
+import type { DeskView } from '../../shared/wire/class-view.ts';
+import type { RequestName } from '../../shared/wire/schemas.ts';
+import type { Answer } from '../../shared/wire/wire.ts';
+import type { Step } from './transcript.ts';
+
+declare global {
+  /** The CSV writer takes its separator from the browser's language. Callers of `exportsOf` provide it. */
+  var navigator: { readonly language: string };
+}
+
+export interface ExportCode {
+  readonly readRecord: typeof readRecord;
+  readonly actRows: typeof actRows;
+  readonly csvOf: typeof csvOf;
+  readonly attemptsCsv: typeof attemptsCsv;
+  readonly classRows: typeof classRows;
+  readonly assignmentRows: typeof assignmentRows;
+  readonly gradesCsv: typeof gradesCsv;
+  readonly moodleCsv: typeof moodleCsv;
+  readonly canvasCsv: typeof canvasCsv;
+}
+
+export function exportsOf(code: ExportCode, steps: readonly Step[]): Record<string, string> {
+  const answerTo = <Name extends RequestName>(name: Name) =>
+    steps
+      .filter(({ request }) => request === name)
+      .map(({ answer }) => answer as Answer<Name>)
+      .find((answer) => answer.ok) as Extract<Answer<Name>, { ok: true }>;
+  const desk = answerTo('enterClass').class as DeskView;
+  const { attempts } = answerTo('results');
+  const { text, verdict, players } = answerTo('session');
+  const [game] = desk.played;
+  const [assignment] = desk.assignments;
+  const read = code.readRecord(text);
+  if (!game || !assignment || !verdict || !read.ok) throw new Error('The class has lost its game or its assignment.');
+
+  const nameOf = (id: string) => desk.students.find(({ student }) => student === id)?.name ?? null;
+  const files = {
+    acts: code.csvOf([[{ ...game, players }, code.actRows(read.record, verdict.verdict.violations)]], nameOf),
+    attempts: code.attemptsCsv(assignment, attempts, true),
+  };
+  // The first release had no grades.
+  if (!steps.some(({ request }) => request === 'deeds')) return files;
+  const activity = answerTo('deeds').games[game.session] ?? [];
+  const grades = code.classRows(desk, [{ round: game.round, activity }]);
+  return {
+    ...files,
+    classGrades: code.gradesCsv(grades, ['part', 'answers', 'rules']),
+    assignmentGrades: code.gradesCsv(code.assignmentRows(desk.roster, assignment, attempts), ['goals', 'answers']),
+    moodle: code.moodleCsv(grades, 'Paxos'),
+    canvas: code.canvasCsv(grades, 'Paxos'),
+  };
+}

@@ -1,0 +1,77 @@
+/** Where today's code is known to differ from a release. Any other difference fails the tests. */
+import type { Difference } from './replay.ts';
+
+type Check = 'wire' | 'stored' | 'limits' | 'progress';
+
+interface KnownDifference {
+  readonly checks: readonly Check[];
+  /** Matches `Difference.at`. */
+  readonly at: RegExp;
+  readonly reason: string;
+}
+
+const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
+  '56be35dc': [
+    // Broken, and still to be repaired.
+    {
+      checks: ['wire', 'stored'],
+      at: /^\w+ (teach collect|teach drop-sheets|study hand-in|sheets):|\.(sheets|collecting|handedIn)$/,
+      reason: 'Students can no longer upload their progress, and uploaded progress cannot be read.',
+    },
+    { checks: ['wire'], at: /^teacher roster:/, reason: 'A roster that is sent as `names` is refused.' },
+    {
+      checks: ['limits'],
+      at: /^(attemptsPerName|passphrasesInAll|passphrasesOfItsOwn|sheetsPerStudent)$/,
+      reason: 'These limits were removed, and naming one stops the server from starting.',
+    },
+    {
+      checks: ['wire', 'stored'],
+      at: /^ada debrief: answer\.asks\.0\.right\.\w+$/,
+      reason: 'Answers are marked by newer rules, even if they were given before the upgrade.',
+    },
+    {
+      checks: ['progress'],
+      at: /^progress\.lessons\.crossing\.done$/,
+      reason: 'The date on which a lesson was first completed is dropped.',
+    },
+
+    // Changed on purpose.
+    {
+      checks: ['stored'],
+      at: /\.roster\.\d$/,
+      reason: "The dashboard's roster holds objects with a name, an id and an email address instead of names.",
+    },
+    { checks: ['wire'], at: /^jo act prepare: answer\./, reason: 'Very high proposal numbers are refused.' },
+    { checks: ['wire'], at: /^late join:/, reason: "Joining a running game needs the host's approval." },
+    {
+      checks: ['wire'],
+      at: /^teacher results: answer\.attempts\.1\.result\.goals\.\d$/,
+      reason: 'An attempt without any move no longer reaches goals.',
+    },
+    {
+      checks: ['wire'],
+      at: /^tutor (teach next-round|enterClass): .*\.place\.seat$/,
+      reason: "In a room with bots, rotating the seats gives people the officers' seats first.",
+    },
+    {
+      checks: ['wire'],
+      at: /^lecturer teach show: views\./,
+      reason: 'Showing the answers during a game calls dawn, and the class sees them only once the game is over.',
+    },
+  ],
+};
+
+/** Lists the differences that are not known, and the known ones that no longer occur. */
+export function unexplained(release: string, check: Check, found: readonly Difference[]): readonly string[] {
+  const known = (KNOWN[release] ?? []).filter(({ checks }) => checks.includes(check));
+  const stale = known.filter((entry) => !found.some(({ at }) => entry.at.test(at)));
+  return [
+    ...found.filter(({ at }) => !known.some((entry) => entry.at.test(at))).map(describe),
+    ...stale.map(({ reason }) => `No longer true, so remove it from known-differences.ts: ${reason}`),
+  ];
+}
+
+function describe({ at, expected, actual, line }: Difference): string {
+  const where = line === undefined ? at : `line ${line}, ${at}`;
+  return `${where} was ${JSON.stringify(expected)}, is now ${JSON.stringify(actual)}`;
+}

@@ -1,0 +1,101 @@
+/** Replays a release's transcript against today's server and lists everything that no longer matches. */
+import { onTestFinished } from 'vitest';
+import { judgeGame } from '../../shared/host/base/judge-game.ts';
+import type { Store } from '../../shared/host/base/store.ts';
+import { startServer } from '../support/live-server.ts';
+import { Driver, SEED } from './driver.ts';
+import { kindOf, parseLines, type Step } from './transcript.ts';
+
+export interface Difference {
+  /** The client, its request and the path of the field, as in `host enter: answer.room.seats.0.name`. */
+  readonly at: string;
+  readonly expected: unknown;
+  readonly actual: unknown;
+  /** The line in the transcript. */
+  readonly line?: number;
+}
+
+/** These times depend on the moment at which a view is sent, so any number will do. */
+const SENT_AT = /\.(now|elapsed|awayFor|claims\.\d+\.since)$/;
+
+const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
+
+/** Maps a transcript's random ids to today's. Each id takes the first value that appears in its place. */
+class IdMap {
+  readonly #mapped = new Map<string, string>();
+  readonly #unmapped = new Set<string>();
+
+  announce(ids: readonly string[] = []): void {
+    for (const id of ids) this.#unmapped.add(id);
+  }
+
+  learn(recorded: string, actual: string): void {
+    if (this.#unmapped.delete(recorded)) this.#mapped.set(recorded, actual);
+  }
+
+  translate(text: string): string {
+    return [...this.#mapped].reduce((result, [recorded, actual]) => result.replaceAll(recorded, actual), text);
+  }
+}
+
+/** Objects may have gained fields. Everything else must be equal, including the length of each array. */
+export function differences(expected: unknown, actual: unknown, at: string, ids = new IdMap()): Difference[] {
+  if (typeof expected === 'string' && typeof actual === 'string') {
+    const isRecord = at.endsWith('.text') && expected.startsWith('{');
+    if (isRecord) return differences(parseLines(expected), parseLines(actual), at, ids);
+    ids.learn(expected, actual);
+    if (expected === actual || ids.translate(expected) === actual) return [];
+  } else if (isObject(expected) && isObject(actual) && Array.isArray(expected) === Array.isArray(actual)) {
+    const fields = [...Object.keys(expected), ...(Array.isArray(expected) ? ['length'] : [])];
+    return fields.flatMap((key) => differences(expected[key], actual[ids.translate(key)], `${at}.${key}`, ids));
+  } else if (expected === actual || (SENT_AT.test(at) && typeof expected === typeof actual)) return [];
+  return [{ at, expected, actual }];
+}
+
+export interface Replayed {
+  readonly steps: readonly Step[];
+  readonly differences: readonly Difference[];
+}
+
+/** Closes the store when the test ends. */
+export async function replay(
+  transcript: readonly Step[],
+  { store, start, wireVersion }: { store: (wallTime: () => number) => Store; start: number; wireVersion: number },
+): Promise<Replayed> {
+  const driver = new Driver(start, wireVersion);
+  const server = await startServer({
+    store: driver.tracked(store(driver.wallTime)),
+    clock: driver.clock,
+    wallTime: driver.wallTime,
+    ids: { seed: () => SEED },
+    judge: (text) => Promise.resolve(judgeGame(text)),
+  });
+  driver.origin = server.origin;
+  onTestFinished(async () => {
+    driver.close();
+    await server.close();
+  });
+
+  const ids = new IdMap();
+  const views: Step['views'] = {};
+  const steps: Step[] = [];
+  const found: Difference[] = [];
+  for (const [i, recorded] of transcript.entries()) {
+    const { answer, frames = {}, views: changes = {}, ids: newIds, ...action } = recorded;
+    const step = await driver.perform(JSON.parse(ids.translate(JSON.stringify(action))) as typeof action);
+    steps.push(step);
+    ids.announce(newIds);
+    // Each view that changed is compared in full.
+    const changed: Step['views'] = {};
+    for (const [who, byCode] of Object.entries(changes)) {
+      for (const [code, fields] of Object.entries(byCode)) {
+        (changed[who] ??= {})[code] = Object.assign(((views[who] ??= {})[code] ??= {}), fields);
+      }
+    }
+    for (const [part, expected] of Object.entries({ answer, frames, views: changed })) {
+      const inPart = differences(expected, step[part as keyof Step], `${action.who} ${kindOf(action)}: ${part}`, ids);
+      found.push(...inPart.map((difference) => ({ ...difference, line: i + 1 })));
+    }
+  }
+  return { steps, differences: found };
+}

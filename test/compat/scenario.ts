@@ -1,0 +1,401 @@
+/** What the recorder does on a release's server. The tests replay the transcripts and never run this file. */
+import type { DeskView } from '../../shared/wire/class-view.ts';
+import type { RoomView } from '../../shared/wire/room-view.ts';
+import type { Action } from './transcript.ts';
+
+/** The fields of answers that later requests need. */
+export interface Reply {
+  readonly code: string;
+  readonly token: string;
+  readonly text: string;
+  readonly link: string;
+  readonly room: RoomView;
+  readonly class: DeskView;
+}
+
+export interface Recording {
+  /** Throws unless the request succeeds, or is refused with exactly the code `refusal`. */
+  readonly perform: (action: Action, refusal?: string) => Promise<Reply>;
+  /** Whether the release has this request or command, as in `teach plan`. */
+  readonly offers: (kind: string) => boolean;
+  /** The id of the latest letter that appeared in this client's log. */
+  readonly lastLetter: (who: string) => string;
+}
+
+const VALLEY = { walk: [500, 500], capture: 0, delay: 0, hiding: [0, 0], copy: 0, ownCampAtOnce: false, script: [] };
+
+/** Bots think for longer than any game lasts, so the transcripts do not depend on their strategy. */
+const SETTINGS = {
+  armies: 2,
+  acceptRule: 'textbook',
+  tent: 'separate',
+  level: 'coached',
+  valley: VALLEY,
+  wishes: ['06:00', '07:00'],
+  pace: [60_000, 60_000],
+  dawn: 1000,
+};
+
+export const CUSTOM_LESSON = {
+  ...SETTINGS,
+  format: 'three-armies.lesson/1',
+  id: 'first-promise',
+  title: { en: 'A first promise', zh: '第一个承诺' },
+  idea: { en: 'A general writes down a promise before sending it.', zh: '将军先记下承诺，再回信。' },
+  minutes: 3,
+  before: [{ en: 'Officer 1 sends number 1.', zh: '参谋1送出编号 1。' }],
+  after: [{ en: 'One promise is not a majority.', zh: '一个承诺不构成多数派。' }],
+  seats: ['A1'],
+  pace: [0, 0],
+  night: null,
+  stage: {
+    P1: { cues: [{ when: null, do: { type: 'prepare', to: ['A1'], n: 1 } }], then: 'rest' },
+    P2: { then: 'rest' },
+    A2: { then: 'rest' },
+  },
+  questions: [{ at: { type: 'delivered', kind: 'prepare', to: 'A1', n: 1 }, ask: 'chosen' }],
+  goals: [{ kind: 'undecided' }, { kind: 'clean' }],
+  cards: [
+    {
+      cites: 'quorum',
+      text: { en: 'With two generals, a majority needs both.', zh: '只有两位将军时，多数派需要两位。' },
+    },
+  ],
+  expect: { outcome: ['undecided'] },
+};
+
+const PASSPHRASE = 'three armies at dawn';
+const PROMISE = { entry: { promised: 1 }, reply: { kind: 'promise', accepted: null } };
+const ACCEPTED = { entry: { promised: 1, accepted: { n: 1, value: '06:00' } }, reply: { kind: 'accepted' } };
+
+const tokenOf = (who: string): string => who.padEnd(32, '-');
+
+let commands = 0;
+
+function clientOf({ perform, lastLetter }: Recording, who: string) {
+  const send = (request: string, payload?: unknown, refusal?: string) => perform({ who, request, payload }, refusal);
+  const commandOf =
+    (request: string) =>
+    (type: string, fields: object = {}, refusal?: string) =>
+      send(request, { id: `command-${(commands += 1)}`, command: { type, ...fields } }, refusal);
+  const act = commandOf('act');
+  const token = tokenOf(who);
+  return {
+    token,
+    send,
+    act,
+    arrange: commandOf('arrange'),
+    teach: commandOf('teach'),
+    study: commandOf('study'),
+    wait: (milliseconds = 500) => send('wait', milliseconds),
+    enter: (code: string, own = token) => send('enter', { code, token: own, session: null, have: 0 }),
+    answer: (fields: object) => act('answer', { re: lastLetter(who), ...fields }),
+    lastLetter: () => lastLetter(who),
+  };
+}
+
+function clientsOf<Name extends string>(recording: Recording, ...names: Name[]) {
+  const clients = names.map((name) => [name, clientOf(recording, name)]);
+  return Object.fromEntries(clients) as Record<Name, ReturnType<typeof clientOf>>;
+}
+
+/** A complete game with a chosen time, a broken rule and the red army, followed by its debrief, links and a fork. */
+async function finishedRoom(recording: Recording) {
+  const { host, li, bo, cy, red, web } = clientsOf(recording, 'host', 'li', 'bo', 'cy', 'red', 'web');
+  const { code, token } = await host.send('open', { name: 'Ms Wu' });
+  await host.enter(code, token);
+  await host.arrange('settle', { settings: SETTINGS });
+  await li.send('look', { code });
+  const players = [[li, '李明'] as const, [bo, 'Bo'] as const, [cy, 'Cy'] as const, [red, 'Mei'] as const];
+  for (const [player, name] of players) await player.send('join', { code, name, token: player.token });
+  for (const [player] of players) await player.enter(code);
+  await li.arrange('sit', { seat: 'P1' });
+  await bo.arrange('sit', { seat: 'P1' }, 'seat-taken');
+  await bo.arrange('sit', { seat: 'A1' });
+  await cy.arrange('sit', { seat: 'A2' });
+  await red.arrange('command');
+  await host.arrange('bot', { seat: 'P2', on: true });
+  await host.arrange('start');
+  const session = (await host.enter(code, token)).room.game?.session;
+  for (const [player] of players) await player.enter(code);
+
+  await li.act('prepare', { to: ['A1', 'A2'], n: 1 });
+  await host.wait();
+  const evidence = [];
+  for (const general of [bo, cy]) await general.answer(PROMISE);
+  await host.wait();
+  await li.act('accept', { to: ['A1', 'A2'], n: 1, value: '06:00' });
+  await host.wait();
+  for (const general of [bo, cy]) {
+    await general.answer(ACCEPTED);
+    await host.wait();
+    evidence.push(li.lastLetter());
+  }
+  await li.act('claim', { n: 1, value: '06:00', evidence });
+  await li.act('announce', { to: ['A2'], value: '06:00' });
+  const messenger = { letter: red.lastLetter(), copy: 1 };
+  await red.act('delay', { ...messenger, by: 1000 });
+  for (const type of ['copy', 'hold', 'release']) await red.act(type, messenger);
+  await red.act('capture', { ...messenger, copy: 2 });
+  await cy.act('write', { entry: { accepted: null } });
+  await li.act('order', { value: '06:00' });
+  await host.act('pause');
+  await li.act('order', { value: null }, 'paused');
+  await host.act('resume');
+  await host.act('dawn', { within: 1000 });
+  await host.wait(1000);
+
+  await li.send('record', {}, 'record-closed');
+  await host.arrange('release');
+  const { text } = await li.send('record', {});
+  await host.send('lead', { cursor: { session, seq: 3, at: 0, eyes: 'P1' } });
+  await li.send('follow', { stance: 'follows' });
+  await host.send('lead', { cursor: null });
+  await web.send('POST /shares/offer', { code, token: li.token, session });
+  const links = [];
+  for (const seat of [null, 'A1']) {
+    links.push((await web.send('POST /shares', { code, token, session, seat, days: 7 })).link);
+  }
+  await web.send('POST /shared', { link: links[1] });
+  await web.send('POST /shared', { link: 'not.signed' }, 'bad-link');
+  const opening = `${text.split('\n').slice(0, 8).join('\n')}\n`;
+  const fork = await web.send('POST /forks', { name: 'Ada', seat: 'P1', token: web.token, text: opening });
+  return { code, token, links, fork };
+}
+
+/** A game that is still running, with one unanswered letter and one on its way, when the server stops. */
+async function unfinishedRoom(recording: Recording) {
+  const { dee, eli, guest } = clientsOf(recording, 'dee', 'eli', 'guest');
+  const settings = { ...SETTINGS, acceptRule: 'seed', level: 'guided' };
+  const { code, token } = await dee.send('open', { name: 'Dee', settings });
+  await dee.enter(code, token);
+  await eli.send('join', { code, name: 'Eli', token: eli.token });
+  await guest.enter(code, (await guest.send('join', { code, name: 'Flo' })).token);
+  await guest.arrange('sit', { seat: 'any' });
+  await guest.arrange('stand');
+  await guest.arrange('leave');
+  await dee.arrange('sit', { seat: 'P1' });
+  await eli.enter(code);
+  await eli.arrange('sit', { seat: 'A1' });
+  await dee.arrange('fill');
+  await dee.arrange('start');
+  await dee.enter(code, token);
+  await dee.act('prepare', { to: ['A1'], n: 1 });
+  await dee.wait();
+  await dee.act('accept', { to: ['A1'], n: 1, value: '06:00' }, 'blocked');
+  // Pausing keeps this letter on its way while the rest of the scenario runs.
+  await dee.act('prepare', { to: ['A2'], n: 1 });
+  await dee.act('pause');
+  return { code, token };
+}
+
+/** A class that plays one round, answers a question about it, and is led through the debrief. */
+async function classRound(recording: Recording) {
+  const { teacher, ada, ben, eve } = clientsOf(recording, 'teacher', 'ada', 'ben', 'eve');
+  const settings = { room: SETTINGS, leftovers: 'bots' };
+  const { code } = await teacher.send('openClass', { token: tokenOf('first-link'), passphrase: PASSPHRASE });
+  await teacher.send('recover', { code, passphrase: PASSPHRASE, token: tokenOf('second-link') });
+  await teacher.send('enterClass', { code, token: tokenOf('second-link') });
+  await teacher.send('relink', { token: teacher.token });
+  await teacher.send('enterClass', { code, token: teacher.token });
+  await teacher.teach('settle', { settings });
+  await teacher.teach('keep', { days: 90 });
+  await ada.send('look', { code });
+  for (const [student, name] of [[ada, 'Ada'] as const, [ben, 'Ben'] as const, [eve, 'Eve'] as const]) {
+    await student.send('attend', { code, name, token: student.token });
+    await student.send('enterClass', { code, token: student.token });
+  }
+  await teacher.send('nameStudent', { student: 's2', name: '王本' });
+  await teacher.send('nudge', { student: 's1' });
+  await teacher.teach('remove', { student: 's3' });
+  await teacher.teach('seat', { all: false });
+  const [room = ''] = (await teacher.send('enterClass', { code, token: teacher.token })).class.rooms;
+  await teacher.teach('move', { student: 's2', place: null });
+  await teacher.teach('move', { student: 's1', place: { room, seat: 'A1', role: 'player' } });
+  await teacher.teach('move', { student: 's2', place: { room, seat: 'P1', role: 'player' } });
+  await teacher.teach('swap', { students: ['s1', 's2'] });
+  const entry = { code: room, token: teacher.token, session: null, have: 0, beside: true };
+  await teacher.send('enter', entry);
+  await teacher.arrange('fill');
+  await teacher.arrange('start');
+  const session = (await teacher.send('enter', entry)).room.game?.session;
+  for (const student of [ada, ben]) await student.enter(room);
+  await ada.act('prepare', { to: ['A1'], n: 1 });
+  await ada.wait();
+  await ben.answer({ ...PROMISE, entry: {} });
+  if (recording.offers('stuck')) await ben.send('stuck', { on: { session, rule: 'G1', since: 0 } });
+  await teacher.teach('freeze', { rooms: [room] });
+  await ben.study('guess', { guess: { chosen: false, value: null, open: true, known: [] } });
+  await ada.study('guess', { guess: { chosen: true, value: '06:00', open: false, known: ['P1'] } });
+  await teacher.act('end');
+  await teacher.teach('show');
+  await teacher.teach('thaw');
+  await teacher.send('session', { session });
+  await teacher.send('breaches', { sessions: [session] });
+  if (recording.offers('deeds')) await teacher.send('deeds', { sessions: [session] });
+  await teacher.send('lead', { cursor: { session, seq: 2, at: 0, eyes: 'all' } });
+  await ada.send('debrief', {});
+  await teacher.send('lead', { cursor: null });
+  return { code, room, session };
+}
+
+/** An assignment of a custom lesson with three attempts: a good one, one without any move, and a deleted one. */
+async function assignment(recording: Recording, code: string) {
+  const { teacher, good, idle, deleted } = clientsOf(recording, 'teacher', 'good', 'idle', 'deleted');
+  await teacher.teach('keep-lesson', { lesson: CUSTOM_LESSON });
+  await teacher.send('lesson', { lesson: CUSTOM_LESSON.id });
+  await teacher.teach('assign', { lesson: CUSTOM_LESSON.id, own: true, title: 'Week 3', until: null });
+  await teacher.teach('set-assignment', { assignment: 1, open: true, until: Date.UTC(2026, 1, 1) });
+  await good.send('assignment', { code, assignment: 1 });
+  const rooms = [];
+  for (const [player, name] of [[good, 'Ada'] as const, [idle, '王本'] as const, [deleted, 'Eve'] as const]) {
+    const attempt = await player.send('attempt', { code, assignment: 1, name, role: 'A1', token: player.token });
+    const { room } = await player.enter(attempt.code);
+    await player.wait(2000);
+    if (player === good) {
+      await player.arrange('reply', { question: 0, answer: false });
+      await player.answer(PROMISE);
+    }
+    await player.act('dawn', { within: 500 });
+    await player.wait();
+    rooms.push(room);
+  }
+  await teacher.send('deleteSession', { session: rooms[2]?.game?.session });
+  await teacher.send('results', { assignment: 1 });
+  return rooms[0]?.code ?? '';
+}
+
+/** The remaining commands, in a second class and a third room so that the first ones keep their data. */
+async function administration(recording: Recording) {
+  const { tutor, gus, phone, ivy, web } = clientsOf(recording, 'tutor', 'gus', 'phone', 'ivy', 'web');
+  const { code } = await tutor.send('openClass', {
+    token: tutor.token,
+    settings: { room: SETTINGS, leftovers: 'bots' },
+  });
+  const enterClass = () => tutor.send('enterClass', { code, token: tutor.token });
+  await enterClass();
+  await gus.send('attend', { code, name: 'Gus', token: gus.token });
+  await gus.send('enterClass', { code, token: gus.token });
+  await tutor.teach('seat', { all: true });
+  await tutor.teach('next-round', { rotate: true });
+  await tutor.teach('close', { room: (await enterClass()).class.rooms[0] });
+  await tutor.teach('keep-lesson', { lesson: CUSTOM_LESSON });
+  await tutor.teach('drop-lesson', { lesson: CUSTOM_LESSON.id });
+  await tutor.teach('assign', { lesson: 'one-officer', own: false, title: null, until: null });
+  await tutor.teach('drop-assignment', { assignment: 1 });
+  await tutor.teach('lock', { on: true });
+  await phone.send('attend', { code, name: 'Hal', token: phone.token }, 'class-locked');
+  if (recording.offers('teach plan')) {
+    await tutor.teach('plan', { steps: ['arrive', 'end'].map((kind) => ({ kind, minutes: 5 })) });
+    await tutor.teach('step', { from: 0, to: 1 });
+    await tutor.teach('hold-wall', { scene: 'code' });
+  }
+  let student = gus;
+  if (recording.offers('claim')) {
+    await phone.send('claim', { code, name: 'Gus', token: phone.token, again: false });
+    await tutor.send('answerClaim', { claim: (await enterClass()).class.claims[0]?.claim, admit: true });
+    await phone.send('claim', { code, name: 'Gus', token: phone.token, again: true });
+    await phone.send('enterClass', { code, token: phone.token });
+    student = phone;
+  }
+  await student.study('leave');
+
+  const room = await ivy.send('open', { name: 'Ivy', settings: { ...SETTINGS, tent: 'shared' } });
+  await gus.send('join', { code: room.code, name: 'Gus', token: gus.token });
+  await gus.enter(room.code);
+  await ivy.enter(room.code, room.token);
+  await ivy.arrange('speed', { speed: 2 });
+  await ivy.arrange('remove', { member: 'm2' });
+  await ivy.send('look', { code: 42 }, 'bad-request');
+  await recording.perform({ who: 'ivy', request: 'look', payload: { code }, noCallback: true });
+  const probes = recording.offers('claim') ? ['healthz', 'readyz', 'livez'] : ['healthz'];
+  for (const route of [...probes, 'metrics']) await web.send(`GET /${route}`);
+}
+
+/** Shows the answers to a question while the game is still running. */
+async function earlyAnswers(recording: Recording) {
+  const { lecturer, max } = clientsOf(recording, 'lecturer', 'max');
+  const { token } = lecturer;
+  const { code } = await lecturer.send('openClass', { token, settings: { room: SETTINGS, leftovers: 'bots' } });
+  await max.send('attend', { code, name: 'Max', token: max.token });
+  await lecturer.send('enterClass', { code, token });
+  await lecturer.teach('seat', { all: false });
+  const { rooms } = (await lecturer.send('enterClass', { code, token })).class;
+  await lecturer.enter(rooms[0] ?? '');
+  await lecturer.arrange('fill');
+  await lecturer.arrange('start');
+  await lecturer.teach('freeze', { rooms });
+  await lecturer.teach('show');
+}
+
+/** Requests that differ between releases. They come late, so that a refusal in a replay affects no other step. */
+async function releaseSpecifics(recording: Recording) {
+  const { teacher, ada, jo, late } = clientsOf(recording, 'teacher', 'ada', 'jo', 'late');
+  if (!recording.offers('sheets')) {
+    const students = ['Ada', '王本', 'Zoe'].map((name, i) => ({ name, id: `100${i}`, email: `s${i}@example.org` }));
+    await teacher.send('roster', { students, only: true });
+    return;
+  }
+  const { code, token } = await jo.send('open', { name: 'Jo', settings: SETTINGS });
+  await jo.enter(code, token);
+  await jo.arrange('sit', { seat: 'P1' });
+  await jo.arrange('fill');
+  await jo.arrange('start');
+  await jo.act('prepare', { to: ['A1'], n: 1_000_000 });
+  await late.send('join', { code, name: 'Kim', token: late.token });
+  await teacher.teach('collect', { on: true });
+  await teacher.teach('drop-sheets');
+  const sheet = { lessons: { crossing: { times: 2, best: 1, goals: 2 } }, mistakes: { G1: 1 } };
+  await ada.study('hand-in', { sheet, named: true });
+  await teacher.send('sheets', {});
+  await teacher.send('roster', { names: ['Ada', '王本', 'Zoe'], only: true });
+}
+
+export async function firstVisit(recording: Recording) {
+  const finished = await finishedRoom(recording);
+  const unfinished = await unfinishedRoom(recording);
+  const course = await classRound(recording);
+  const attempt = await assignment(recording, course.code);
+  await administration(recording);
+  await releaseSpecifics(recording);
+  await earlyAnswers(recording);
+  return { finished, unfinished, course, attempt };
+}
+
+/** Everyone comes back with their old token and looks at what is stored. Then the unfinished game is played on. */
+export async function returnVisit(recording: Recording, stored: Awaited<ReturnType<typeof firstVisit>>) {
+  const { finished, unfinished, course, attempt } = stored;
+  const { host, li, red, web, dee, eli } = clientsOf(recording, 'host', 'li', 'red', 'web', 'dee', 'eli');
+  await host.enter(finished.code, finished.token);
+  await li.enter(finished.code);
+  await red.enter(finished.code);
+  await li.send('record', {});
+  for (const link of finished.links) await web.send('POST /shared', { link });
+  await web.enter(finished.fork.code);
+
+  const { teacher, ada, good } = clientsOf(recording, 'teacher', 'ada', 'good');
+  const { code, room, session } = course;
+  await teacher.send('enterClass', { code, token: tokenOf('second-link') }, 'bad-token');
+  await teacher.send('enterClass', { code, token: teacher.token });
+  await teacher.send('session', { session });
+  await teacher.send('breaches', { sessions: [session] });
+  if (recording.offers('deeds')) await teacher.send('deeds', { sessions: [session] });
+  await teacher.send('lesson', { lesson: CUSTOM_LESSON.id });
+  await teacher.send('results', { assignment: 1 });
+  if (recording.offers('sheets')) await teacher.send('sheets', {});
+  await ada.send('enterClass', { code, token: ada.token });
+  await ada.enter(room);
+  await teacher.send('lead', { cursor: { session, seq: 2, at: 0, eyes: 'all' } });
+  await ada.send('debrief', {});
+  await good.send('assignment', { code, assignment: 1 });
+  await good.enter(attempt);
+  await teacher.send('recover', { code, passphrase: PASSPHRASE, token: tokenOf('third-link') });
+
+  await dee.enter(unfinished.code, unfinished.token);
+  await eli.enter(unfinished.code);
+  await dee.act('resume');
+  await eli.answer(PROMISE);
+  await dee.wait();
+  await dee.act('end');
+  await dee.send('record', {});
+}

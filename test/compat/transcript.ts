@@ -1,0 +1,78 @@
+/** The files that `record.ts` writes for each release. */
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+
+export const RELEASES_FOLDER = path.join(import.meta.dirname, 'releases');
+
+/** One action of one client. */
+export interface Action {
+  readonly who: string;
+  /** A socket request such as `join`, an HTTP request such as `POST /forks`, or `wait`. */
+  readonly request: string;
+  /** For `wait`, the number of milliseconds. */
+  readonly payload?: unknown;
+  /** Sends the socket request without an acknowledgement callback. */
+  readonly noCallback?: true;
+}
+
+/** Values by client, then by frame name or by the code of a room or class. */
+export type ByClient<Value> = Record<string, Record<string, Value>>;
+
+/** An action and everything that the server sent because of it. */
+export interface Step extends Action {
+  readonly answer?: unknown;
+  /** The arguments of each pushed frame, except for `room` and `class`. */
+  readonly frames?: ByClient<unknown[][]>;
+  /** The latest `room` and `class` frames. A transcript holds only the fields that changed in this step. */
+  readonly views?: ByClient<Record<string, unknown>>;
+  /** The random ids that first appear in this step. A replay maps them to the ids that it gets instead. */
+  readonly ids?: readonly string[];
+}
+
+/** What a release offered, as read from its own code. */
+export interface Manifest {
+  readonly wireVersion: number;
+  /** Each request, or each of its commands, as in `teach lock`. */
+  readonly requests: readonly string[];
+  readonly pages: readonly string[];
+  readonly variables: Readonly<Record<string, string>>;
+  readonly limits: Readonly<Record<string, number>>;
+  /** The CSV files that the dashboard exported from the stored class. */
+  readonly exports: Readonly<Record<string, string>>;
+  /** A learner's progress, as the page wrote it to `localStorage`. */
+  readonly progress: string;
+}
+
+export interface Release extends Manifest {
+  readonly name: string;
+  readonly folder: string;
+  /** Starts on an empty server and produces the stored data. */
+  readonly firstVisit: readonly Step[];
+  /** Starts on the stored data, after a restart. */
+  readonly returnVisit: readonly Step[];
+}
+
+/** The name of a request, followed by the type of its command if it has one. */
+export function kindOf({ request, payload }: Action): string {
+  const type = (payload as { command?: { type: string } } | undefined)?.command?.type;
+  return type === undefined ? request : `${request} ${type}`;
+}
+
+export function parseLines(text: string): unknown[] {
+  const lines = text.trimEnd().split('\n');
+  return lines.map((line) => JSON.parse(line) as unknown);
+}
+
+export function readReleases(): readonly Release[] {
+  return readdirSync(RELEASES_FOLDER).map((name) => {
+    const folder = path.join(RELEASES_FOLDER, name);
+    const read = (file: string) => readFileSync(path.join(folder, file), 'utf8');
+    return {
+      ...(JSON.parse(read('manifest.json')) as Manifest),
+      name,
+      folder,
+      firstVisit: parseLines(read('first-visit.jsonl')) as Step[],
+      returnVisit: parseLines(read('return-visit.jsonl')) as Step[],
+    };
+  });
+}
