@@ -82,7 +82,11 @@ async function build(): Promise<void> {
           'judge-thread': 'server/judge/judge-thread.ts',
           'sqlite-thread': 'server/store/sqlite-thread.ts',
         },
-        output: { entryFileNames: ({ name }) => (THREADS.includes(name) ? '[name].mjs' : '[name].js') },
+        output: {
+          entryFileNames: ({ name }) => (THREADS.includes(name) ? '[name].mjs' : '[name].js'),
+          // A chunk that starts a worker looks for it in its own folder.
+          chunkFileNames: '[name]-[hash].js',
+        },
       },
     },
   });
