@@ -102,9 +102,9 @@ describe('the cards', () => {
     const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
     await board([one], { students: [student({ is: 'away', awayFor: 118 })] });
     expect(within(card(1)).queryByText(/away/)).toBeTruthy();
-    expect(within(card(1)).queryByText('general 2 away 2:00')).toBeNull();
+    expect(within(card(1)).queryByText('General 2 away for 2:00')).toBeNull();
     await vi.advanceTimersByTimeAsync(2000);
-    expect(within(card(1)).getByText('general 2 away 2:00')).toBeTruthy();
+    expect(within(card(1)).getByText('General 2 away for 2:00')).toBeTruthy();
   });
 
   test('say which letter lies unanswered', async () => {
@@ -114,7 +114,7 @@ describe('the cards', () => {
     ];
     await board([await deskRoom('ROOM01', { events, people: { A2: {} } })]);
     await vi.advanceTimersByTimeAsync(61_000);
-    expect(within(card(1)).getByText(/^general 2: letter unanswered, 1:0/)).toBeTruthy();
+    expect(within(card(1)).getByText(/^General 2: letter unanswered, 1:0/)).toBeTruthy();
   });
 });
 
@@ -186,10 +186,10 @@ describe('running rooms', () => {
     const { teach } = await board(all);
     await fireEvent.click(screen.getByText('Game settings'));
     await fireEvent(screen.getByText('Game settings').closest('details') as HTMLElement, new Event('toggle'));
-    await fireEvent.click(screen.getByLabelText('exam'));
+    await fireEvent.click(screen.getByLabelText('Exam'));
     expect(teach.mock.lastCall?.[0]).toMatchObject({ type: 'settle', settings: { room: { level: 'exam' } } });
     await fireEvent.click(screen.getByRole('checkbox', { name: 'Select room 2' }));
-    await fireEvent.click(screen.getByLabelText('guided'));
+    await fireEvent.click(screen.getByLabelText('Guided'));
     expect(all.map(({ line }) => line.asked)).toEqual([[], ['arrange']]);
     expect(teach).toHaveBeenCalledTimes(1);
   });
@@ -232,10 +232,12 @@ describe('freezing and asking', () => {
     await fireEvent.click(screen.getByText('Correct answers and responses so far'));
     const [, row] = screen.getAllByRole('row');
     expect(row?.textContent).toMatch(
-      /Room 1.*True: *yes.*1 of 1 right.*True: *06:00.*1 of 1 right.*True: *officer 1$/s,
+      /Room 1.*In fact: *yes.*1 of 1 correct.*In fact: *06:00.*1 of 1 correct.*In fact: *officer 1$/s,
     );
     await fireEvent.click(
-      within(screen.getByRole('region', { name: 'Question 1' })).getByRole('button', { name: 'Resume without answers' }),
+      within(screen.getByRole('region', { name: 'Question 1' })).getByRole('button', {
+        name: 'Resume without answers',
+      }),
     );
     expect(teach).toHaveBeenLastCalledWith({ type: 'thaw' });
   });
@@ -245,10 +247,10 @@ describe('freezing and asking', () => {
     const all = [await deskRoom('ROOM01', asked), await deskRoom('ROOM02', { running: false })];
     await board(all);
     const controls = screen.getByRole('region', { name: 'Room controls' });
-    await fireEvent.click(within(controls).getByRole('button', { name: 'Go on' }));
+    await fireEvent.click(within(controls).getByRole('button', { name: 'Resume' }));
     expect(all.map(({ line }) => line.asked)).toEqual([[], ['act']]);
-    await fireEvent.click(button(/^Room 1.*: open$/));
-    await fireEvent.click(button('Go on'));
+    await fireEvent.click(button(/^Open room 1, /));
+    await fireEvent.click(button('Resume'));
     expect(screen.getByText('The game will resume for the whole class once the question is over.')).toBeTruthy();
     expect(all.map(({ line }) => line.asked)).toEqual([[], ['act']]);
   });
@@ -284,9 +286,9 @@ describe('a room whose game is over', () => {
     one.line.send('verdict', { session: 'g-ROOM01', verdict: judged.verdict, extent: judged.extent });
     await one.line.flush();
     await board([one]);
-    await fireEvent.click(button(/^Room 1.*: open$/));
+    await fireEvent.click(button(/^Open room 1, /));
     expect(screen.getByText('still on the way when the game ended')).toBeTruthy();
-    for (const name of ['Capture', 'Hold', 'End now', 'Go on', 'Call last orders'])
+    for (const name of ['Capture', 'Hold', 'End now', 'Resume', 'Call last orders'])
       expect(screen.queryByRole('button', { name })).toBeNull();
     expect(button('Download record')).toBeTruthy();
   });
@@ -299,7 +301,7 @@ describe('a room whose game is over', () => {
     await board([await deskRoom('ROOM01', over)], { played, round: 2 });
     expect(within(card(1)).getByText('not started')).toBeTruthy();
     expect(within(card(1)).queryByText('Rules broken: O1')).toBeNull();
-    expect(within(card(1)).queryByRole('img', { name: /in small/ })).toBeNull();
+    expect(within(card(1)).queryByRole('img', { name: /thumbnail/ })).toBeNull();
     await fireEvent.click(button('Open room 1, not started'));
     expect(screen.queryByText('In the valley')).toBeNull();
   });

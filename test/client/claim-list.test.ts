@@ -17,8 +17,8 @@ test('one press lets somebody back in to their place, another turns them down; t
   render(ClaimList, { view, requests: new DashboardRequests(model) });
   const [ann, bob] = screen.getAllByRole('listitem');
   if (!ann || !bob) throw new Error('nobody waits');
-  expect(ann.textContent).toMatch(/Ann.*Somebody has this place open now/s);
-  expect(bob.textContent).toMatch(/Bob.*Nobody has this place open now/s);
+  expect(ann.textContent).toMatch(/Ann.*Someone is already connected under this name/s);
+  expect(bob.textContent).toMatch(/Bob.*No one is connected under this name/s);
   await fireEvent.click(within(bob).getByRole('button', { name: 'Let them in' }));
   await fireEvent.click(within(ann).getByRole('button', { name: 'Decline' }));
   expect(request.mock.calls).toEqual([

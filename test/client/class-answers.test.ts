@@ -9,11 +9,13 @@ const truth = (told: readonly Seat[]): GroundTruth => ({
 });
 
 test('the class is told of announcements only where there were some', () => {
-  expect(whyClass([truth([])])).toBe('A time had been chosen, but only players with replies from a majority could know that.');
-  expect(whyClass([truth(['A2'])])).toMatch(/An announcement can tell it, too\.$/);
+  expect(whyClass([truth([])])).toBe(
+    'A time had been chosen, but only players with replies from a majority could know that.',
+  );
+  expect(whyClass([truth(['A2'])])).toMatch(/players could also hear it from an announcement\.$/);
 });
 
 test('whoever an announcement has reached reads why both answers are right', () => {
-  expect(whyStudent(truth(['A2']), 'A2')).toMatch(/your letters do not prove it\. So “I cannot tell” is right, too\.$/);
-  expect(whyStudent(truth(['A2']), 'A3')).toMatch(/^Your letters could not prove it/);
+  expect(whyStudent(truth(['A2']), 'A2')).toMatch(/your letters don’t prove it, so “I can’t tell” is also correct\.$/);
+  expect(whyStudent(truth(['A2']), 'A3')).toMatch(/^Your letters didn’t prove it/);
 });

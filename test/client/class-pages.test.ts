@@ -86,18 +86,18 @@ describe('waiting and being seated', () => {
   test('whoever waits sees how many wait, and moves on alone when seated', async () => {
     await come(studentView({ waiting: 4 }));
     expect(screen.getByRole('heading', { name: 'You’re in' })).toBeTruthy();
-    expect(screen.getByText(/you included: 4/)).toBeTruthy();
+    expect(screen.getByText(/^4 people are waiting for a seat, including you/)).toBeTruthy();
     await show(seatedView(ROOM));
     await sit(inRoom({ session: null, phase: 'lobby' }));
     expect(screen.queryByRole('heading', { name: 'You’re in' })).toBeNull();
     expect(screen.getByText('You’re playing officer 1 in room 1.')).toBeTruthy();
-    expect(screen.getByText(/Your instructor starts the game/)).toBeTruthy();
+    expect(screen.getByText(/Your instructor will start the game/)).toBeTruthy();
   });
 
   test('in a class nobody seats themselves, nor leaves the room', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom({ session: null, phase: 'lobby' }));
-    expect(screen.queryByRole('button', { name: /Sit here|Stand up|Take any seat|Leave the room/ })).toBeNull();
+    expect(screen.queryByRole('button', { name: /Sit here|Leave seat|Take any seat|Leave room/ })).toBeNull();
   });
 
   test('whoever the room has no place for can ask the class again, and enters when it has', async () => {
@@ -110,7 +110,7 @@ describe('waiting and being seated', () => {
       .answer({ ok: true, class: seatedView(ROOM) });
     await flush();
     await sit(inRoom({ session: null, phase: 'lobby' }));
-    expect(screen.getByText(/Your instructor starts the game/)).toBeTruthy();
+    expect(screen.getByText(/Your instructor will start the game/)).toBeTruthy();
   });
 
   test('a seat without a person is called a bot, as on the wall', async () => {
@@ -138,16 +138,16 @@ describe('waiting and being seated', () => {
     const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
     await sit(inRoom({ seat: 'P1' }), { seq: 1, at: 0, type: 'sent', letter } as unknown as PlayerEvent);
     expect(screen.getByText('You’re now officer 1.')).toBeTruthy();
-    expect(screen.getByText(/^You take over this place/)).toBeTruthy();
+    expect(screen.getByText(/^You’re taking over this seat/)).toBeTruthy();
     await press(button('Write another letter'));
     await press(screen.getByRole('radio', { name: /^prepare/ }));
-    await fireEvent.input(screen.getByLabelText('number'), { target: { value: '4' } });
+    await fireEvent.input(screen.getByLabelText('Number'), { target: { value: '4' } });
     await press(button('Seal and send 3 letters'));
     line()
       .take('act')
       .answer({ ok: true, log: { session: 'g1', from: 1, events: [] } });
     await flush();
-    expect(screen.queryByText(/^You take over this place/)).toBeNull();
+    expect(screen.queryByText(/^You’re taking over this seat/)).toBeNull();
   });
 
   test('that is still said after a reload, until it is closed', async () => {
@@ -162,11 +162,11 @@ describe('waiting and being seated', () => {
     await show(seatedView(ROOM));
     await sit(inRoom({ seat: 'P1' }), before);
     await reload();
-    expect(screen.getByText(/^You take over this place/)).toBeTruthy();
+    expect(screen.getByText(/^You’re taking over this seat/)).toBeTruthy();
     await press(button('Dismiss'));
-    expect(screen.queryByText(/^You take over this place/)).toBeNull();
+    expect(screen.queryByText(/^You’re taking over this seat/)).toBeNull();
     await reload();
-    expect(screen.queryByText(/^You take over this place/)).toBeNull();
+    expect(screen.queryByText(/^You’re taking over this seat/)).toBeNull();
   });
 
   test('in a guided game without a lesson, whether to promise is for the general to decide', async () => {
@@ -185,16 +185,16 @@ describe('waiting and being seated', () => {
   test('in the first game nobody has another seat than before', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom());
-    expect(screen.queryByText(/Now you are/)).toBeNull();
+    expect(screen.queryByText(/You’re now/)).toBeNull();
   });
 
   test('after a game it says what comes next', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom({ session: null, phase: 'over' }));
-    expect(screen.getByText(/Your instructor starts the next round/)).toBeTruthy();
+    expect(screen.getByText(/Your instructor will start the next round/)).toBeTruthy();
     await show(seatedView(ROOM, { more: false }));
     expect(screen.queryByText(/next round/)).toBeNull();
-    expect(screen.getByText(/This was the last game/)).toBeTruthy();
+    expect(screen.getByText(/That was the last game/)).toBeTruthy();
   });
 
   test('leaving is asked twice, and gives the place up', async () => {
@@ -215,15 +215,15 @@ describe('while a game is on', () => {
   test('a nudge is said in a live region until it is heeded, and the next one is said again', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom());
-    expect(screen.queryByText(/asks you to go on/)).toBeNull();
+    expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
     line().send('nudged');
     await flush();
-    expect(screen.getByText(/asks you to go on/).closest('[role=status]')).toBeTruthy();
+    expect(screen.getByText(/A reminder from your instructor/).closest('[role=status]')).toBeTruthy();
     await press(button('Got it'));
-    expect(screen.queryByText(/asks you to go on/)).toBeNull();
+    expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
     line().send('nudged');
     await flush();
-    expect(screen.getByText(/asks you to go on/)).toBeTruthy();
+    expect(screen.getByText(/A reminder from your instructor/)).toBeTruthy();
   });
 
   test('a nudge goes when the class is asked something, and does not come back', async () => {
@@ -231,11 +231,11 @@ describe('while a game is on', () => {
     await sit(inRoom());
     line().send('nudged');
     await flush();
-    expect(screen.getByText(/asks you to go on/)).toBeTruthy();
+    expect(screen.getByText(/A reminder from your instructor/)).toBeTruthy();
     await show(seatedView(ROOM, { ask: studentAsk() }));
-    expect(screen.queryByText(/asks you to go on/)).toBeNull();
+    expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
     await show(seatedView(ROOM));
-    expect(screen.queryByText(/asks you to go on/)).toBeNull();
+    expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
   });
 
   test('a nudge goes once its student acts', async () => {
@@ -244,11 +244,11 @@ describe('while a game is on', () => {
     line().send('nudged');
     await flush();
     await press(button('Attack'));
-    expect(screen.getByText(/asks you to go on/)).toBeTruthy();
+    expect(screen.getByText(/A reminder from your instructor/)).toBeTruthy();
     await press(screen.getByRole('radio', { name: /^hold/ }));
     await press(button('Give the order'));
     await flush();
-    expect(screen.queryByText(/asks you to go on/)).toBeNull();
+    expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
   });
 
   test('a partner reads the table, is told who writes, and can seal nothing', async () => {
@@ -256,7 +256,7 @@ describe('while a game is on', () => {
     const room = inRoom({ seat: 'A1', role: 'partner' });
     const seats = room.seats.map((one) => (one.seat === 'A1' ? { ...one, name: 'Bea', member: 'm7' } : one));
     await sit({ ...room, seats });
-    expect(screen.getByText(/Bea writes, and you help/)).toBeTruthy();
+    expect(screen.getByText(/You’re helping Bea, who does the writing/)).toBeTruthy();
     await press(button('Attack'));
     const seals = screen.getAllByRole('button', { name: /Seal|Give the order|Write it down|Announce/i });
     expect(seals.length).toBeGreaterThan(0);
@@ -285,11 +285,11 @@ describe('while time stands still for a question', () => {
   test('the question takes the focus; the table stays, with all that was typed', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom({ seat: 'P1' }));
-    const field = screen.getByLabelText<HTMLInputElement>('number');
+    const field = screen.getByLabelText<HTMLInputElement>('Number');
     await fireEvent.input(field, { target: { value: '3' } });
     await show(asked());
     expect(document.activeElement).toBe(screen.getByRole('dialog'));
-    expect(screen.getByLabelText<HTMLInputElement>('number').value).toBe('3');
+    expect(screen.getByLabelText<HTMLInputElement>('Number').value).toBe('3');
   });
 
   test('all four answers go with one button, and can be changed', async () => {
@@ -297,8 +297,8 @@ describe('while time stands still for a question', () => {
     await sit(inRoom());
     await press(button('Submit answers'));
     expect(line().asked).toEqual([]);
-    expect(screen.getByText(/Answer both questions/)).toBeTruthy();
-    await yes(/chosen by now/, 'yes');
+    expect(screen.getByText(/Please answer both questions/)).toBeTruthy();
+    await yes(/been chosen yet/, 'yes');
     await fireEvent.input(screen.getByLabelText('Chosen time'), { target: { value: '600' } });
     await yes(/still open/, 'no');
     await press(within(screen.getByRole('dialog')).getByRole('checkbox', { name: 'general 2' }));
@@ -309,9 +309,9 @@ describe('while time stands still for a question', () => {
     answer({ ok: true });
     await flush();
     await show(asked({ guess }));
-    expect(screen.getByText(/Your answers are sent/)).toBeTruthy();
-    expect(screen.queryByRole('button', { name: /^Send/ })).toBeNull();
-    await yes(/chosen by now/, 'no');
+    expect(screen.getByText(/Your answers have been submitted/)).toBeTruthy();
+    expect(screen.queryByRole('button', { name: /^(Submit|Update) answers/ })).toBeNull();
+    await yes(/been chosen yet/, 'no');
     await press(button('Update answers'));
     expect(line().take('study').request.command).toEqual({
       type: 'guess',
@@ -323,8 +323,8 @@ describe('while time stands still for a question', () => {
     const letter = { id: 'L1', from: 'P2', to: 'P1', kind: 'announce', value: '07:00' } as const;
     await come(asked());
     await sit(inRoom({ seat: 'P1' }), { at: 1, type: 'delivered', letter });
-    expect(screen.getByText(/^Unopened letters: 1/)).toBeTruthy();
-    await yes(/chosen by now/, 'no');
+    expect(screen.getByText(/^You have 1 unopened letter\./)).toBeTruthy();
+    await yes(/been chosen yet/, 'no');
     await yes(/still open/, 'yes');
     await press(button('Submit answers'));
     expect(line().take('study').request.command).toMatchObject({ guess: { chosen: false, unopened: true } });
@@ -333,7 +333,7 @@ describe('while time stands still for a question', () => {
   test('an answer that is refused says why, and stays on the sheet', async () => {
     await come(asked());
     await sit(inRoom());
-    await yes(/chosen by now/, 'no');
+    await yes(/been chosen yet/, 'no');
     await yes(/still open/, 'yes');
     await press(button('Submit answers'));
     line().take('study').answer(refused('not-asked'));
@@ -345,8 +345,8 @@ describe('while time stands still for a question', () => {
   test('folded away it keeps what was answered', async () => {
     await come(asked());
     await sit(inRoom());
-    await yes(/chosen by now/, 'yes');
-    await press(button('Time stands still. What do you think? Hide'));
+    await yes(/been chosen yet/, 'yes');
+    await press(button('The game is frozen. What do you think? Hide'));
     expect(screen.queryByLabelText('Chosen time')?.closest('[hidden]')).toBeTruthy();
     // All of the bar brings it back: whoever taps the question finds it.
     await press(screen.getByText('The game is frozen. What do you think?'));
@@ -368,12 +368,12 @@ describe('while time stands still for a question', () => {
   test('what was true stands against the own answer, with what the class said', async () => {
     await come(asked({ guess: { chosen: true, value: '07:00', open: false, known: ['P1'] }, outcome }));
     await sit(inRoom());
-    expect(screen.getAllByText('right')).toHaveLength(3);
+    expect(screen.getAllByText('Correct')).toHaveLength(3);
     expect(screen.getAllByText('Not quite')).toHaveLength(1);
     expect(screen.getByText('Your letters prove that a time has been chosen.')).toBeTruthy();
     expect(screen.getByText('The class said: 3 yes, 1 no, 0 can’t tell')).toBeTruthy();
-    expect(screen.getByText('The class named: 06:00 ×2, 07:00 ×1')).toBeTruthy();
-    expect(screen.queryByRole('button', { name: 'Close, and go on' })).toBeNull();
+    expect(screen.getByText('The class said: 06:00 ×2, 07:00 ×1')).toBeTruthy();
+    expect(screen.queryByRole('button', { name: /^(Close|Continue)/ })).toBeNull();
   });
 
   test('an answer that only happens to be true is no right one, and the page says why', async () => {
@@ -382,8 +382,10 @@ describe('while time stands still for a question', () => {
     await come(asked({ guess, outcome: { ...outcome, truth } }));
     await sit(inRoom());
     expect(screen.getByText('True, but you couldn’t have known')).toBeTruthy();
-    expect(screen.getAllByText('right')).toHaveLength(1);
-    expect(screen.getByText('Your letters didn’t prove it either way, so the correct answer was “I can’t tell”.')).toBeTruthy();
+    expect(screen.getAllByText('Correct')).toHaveLength(1);
+    expect(
+      screen.getByText('Your letters didn’t prove it either way, so the correct answer was “I can’t tell”.'),
+    ).toBeTruthy();
   });
 
   test('closes once time goes on; the next question comes anyway', async () => {

@@ -52,17 +52,17 @@ test('a server that cannot write, and no connection, are said', async () => {
   await enter();
   line.send('class', { ...EMPTY, stalled: true });
   await line.flush();
-  expect(screen.getByText(/^The server cannot write/)).toBeTruthy();
+  expect(screen.getByText(/^The server can’t save/)).toBeTruthy();
   line.drop();
   await tick();
-  expect(screen.getByText(/^No connection\. Trying again/)).toBeTruthy();
+  expect(screen.getByText(/^Connection lost\. .* while we reconnect/)).toBeTruthy();
 });
 
 test('rooms that cannot be read are said, by their numbers', async () => {
   await enter();
   for (const [unreadable, words] of [
-    [['R00M02'], /^Room 2 cannot be read/],
-    [['R00M01', 'R00M02'], /^Rooms 1, 2 cannot be read/],
+    [['R00M02'], /^Room 2 can’t be loaded/],
+    [['R00M01', 'R00M02'], /^Rooms 1 and 2 can’t be loaded/],
   ] as const) {
     line.send('class', { ...EMPTY, rooms: ['R00M01', 'R00M02'], unreadable });
     await line.flush();

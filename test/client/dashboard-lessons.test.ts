@@ -60,7 +60,7 @@ describe('a lesson for the rooms of a class', () => {
     expect(screen.getByText('8 min')).toBeTruthy();
     await press('Use this lesson');
     expect(taught).toEqual([{ type: 'settle', settings: { leftovers: 'pairs', room: settingsOf(crossing, false) } }]);
-    expect(screen.getByText('Chosen: Two officers at the same time.')).toBeTruthy();
+    expect(screen.getByText('Lesson selected: Two officers at the same time.')).toBeTruthy();
   });
 
   test('one of this browser is saved in the class first; refused there, nothing is set', async () => {
@@ -98,7 +98,7 @@ describe('a lesson for the rooms of a class', () => {
     await choose(fiveArmies.title.en ?? '');
     await press('Use this lesson');
     expect(one.set).toHaveLength(1);
-    expect(screen.getByText(/Choose it for all rooms/)).toBeTruthy();
+    expect(screen.getByText(/you can only choose it for all rooms/)).toBeTruthy();
   });
 
   test('none: the usual settings, with as many armies as before', async () => {

@@ -91,7 +91,7 @@ test('the roster is handed in without what was remarked on, and says who is miss
   const { model, request } = fakeModel(view);
   render(RosterCard, { view, requests: new DashboardRequests(model) });
   expect(screen.getByText('Not here yet: Zoe')).toBeTruthy();
-  await fireEvent.input(screen.getByLabelText(/^Names, one a line/), { target: { value: 'Ann\nann\nBob' } });
+  await fireEvent.input(screen.getByLabelText(/^Paste names, one per line/), { target: { value: 'Ann\nann\nBob' } });
   expect(screen.getByText('Line 2: ann is already on line 1')).toBeTruthy();
   await fireEvent.click(screen.getByRole('checkbox'));
   await press('Upload roster');
@@ -103,7 +103,7 @@ test('a file’s columns are shown as they are taken, and may be taken for somet
   render(RosterCard, { view: deskView(), requests: new DashboardRequests(model) });
   // In GBK.
   const bytes = [0xd0, 0xd5, 0xc3, 0xfb, 44, 65, 10, 0xc0, 0xee, 0xc4, 0xc8, 44, 49, 50, 51, 52];
-  const input = screen.getByLabelText<HTMLInputElement>(/^or a file/);
+  const input = screen.getByLabelText<HTMLInputElement>(/^Or choose a file/);
   Object.defineProperty(input, 'files', { value: [new File([new Uint8Array(bytes)], 'list.csv')] });
   await fireEvent.change(input);
   const column = await screen.findByRole<HTMLSelectElement>('combobox', { name: 'Column 2: A' });
@@ -133,7 +133,7 @@ test('the link is replaced when asked twice, and the class goes on with the new 
   render(OwnLink, { place: PLACE, view, requests: new DashboardRequests(model), onplace });
   await press('Replace link');
   expect(request).not.toHaveBeenCalled();
-  await press(/^Really\?/);
+  await press(/^Replace it\?/);
   await waitFor(() => {
     expect(onplace).toHaveBeenCalledOnce();
   });
@@ -150,12 +150,12 @@ test('a link that was not replaced stays, and the same new one is asked for agai
   const onplace = vi.fn();
   render(OwnLink, { place: PLACE, view, requests: new DashboardRequests(model), onplace });
   await press('Replace link');
-  await press(/^Really\?/);
+  await press(/^Replace it\?/);
   await Promise.resolve();
   expect(onplace).not.toHaveBeenCalled();
   expect(recallOwnClass(PLACE.code)).toEqual(PLACE);
   await press('Replace link');
-  await press(/^Really\?/);
+  await press(/^Replace it\?/);
   expect(request.mock.calls[1]).toEqual(request.mock.calls[0]);
 });
 

@@ -127,7 +127,7 @@ test('everyone is seated anew, a room closed, only when asked twice in a row', a
 test('a double click is not two answers', async () => {
   const { taught } = board();
   await press('Reseat everyone');
-  await fireEvent.click(button(/^Really\?/), { detail: 2 });
+  await fireEvent.click(button(/^Close all rooms and reseat\?/), { detail: 2 });
   expect(taught).toEqual([]);
 });
 
@@ -135,10 +135,10 @@ test('a change of settings is built upon before it is back, and not once it is r
   const { taught, refusals } = board();
   const choose = (name: RegExp) => fireEvent.click(screen.getByRole('radio', { name }));
   await choose(/^5 armies, 10 seats/);
-  await choose(/^pairs/);
+  await choose(/^Pairs/);
   refusals.push(refused('game-on'));
   await choose(/^2 armies/);
-  await choose(/^watch/);
+  await choose(/^Spectators/);
   const settled = taught.map((one) =>
     one.type === 'settle' ? [one.settings.room.armies, one.settings.leftovers] : one,
   );
@@ -190,12 +190,12 @@ test('the menu nudges, renames, forgets a name and removes; the last two are ask
   await menuOf(/^Ann/);
   await press('Remind');
   const menu = await menuOf(/^Ann/);
-  await fireEvent.input(within(menu).getByLabelText('name'), { target: { value: 'Anna' } });
+  await fireEvent.input(within(menu).getByLabelText('Name'), { target: { value: 'Anna' } });
   await press('Rename');
   await menuOf(/^Ann/);
   await press('Delete name');
   expect(request).toHaveBeenCalledTimes(2);
-  await press(/^Really delete it/);
+  await press(/^Delete it from every room/);
   await menuOf(/^Ann/);
   await press('Remove from class');
   expect(taught).toEqual([]);

@@ -194,7 +194,7 @@ describe('whoever is led', () => {
     return page;
   }
 
-  const stands = () => screen.getByText(/^event \d+ of/).textContent;
+  const stands = () => screen.getByText(/^Event \d+ of/).textContent;
   const press = (key: string) => {
     dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
     flushSync();
@@ -218,7 +218,9 @@ describe('whoever is led', () => {
     flushSync();
     expect(stands()).toBe('Event 0 of 57');
     expect(screen.getByText('Everyone else is at event 30.')).toBeTruthy();
-    expect(document.querySelector('[role=slider] .presenter title')?.textContent).toBe('Everyone else is here, at event 30');
+    expect(document.querySelector('[role=slider] .presenter title')?.textContent).toBe(
+      'Everyone else is here, at event 30',
+    );
     press('b');
     expect(line.take('follow').request).toEqual({ stance: 'follows' });
     expect(stands()).toBe('Event 30 of 57');
@@ -237,7 +239,7 @@ describe('whoever is led', () => {
     press('ArrowRight');
     expect(statuses()).toContain('You’re now exploring on your own.');
     expect(event()).toBe('polite');
-    await fireEvent.click(screen.getByRole('button', { name: /Back to the others/ }));
+    await fireEvent.click(screen.getByRole('button', { name: /Rejoin the group/ }));
     expect(statuses()).toContain('You’re following along again.');
     led.take({ room: null, cursor: null });
     flushSync();

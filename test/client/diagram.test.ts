@@ -46,7 +46,9 @@ describe('the thumbnail', () => {
   test('says in words what it shows, and carries none itself', () => {
     render(Thumbnail, { armies, session: 'game-1', seen, now: END });
     const picture = screen.getByRole('img', { name: 'Space-time diagram thumbnail' });
-    expect(picture.querySelector('desc')?.textContent).toBe('Letters so far: 27. On their way: 0. Chosen: 07:00.');
+    expect(picture.querySelector('desc')?.textContent).toBe(
+      '27 letters sent so far, with none on the way. Chosen: 07:00.',
+    );
     expect(picture.querySelector('text')).toBeNull();
   });
 

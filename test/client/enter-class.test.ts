@@ -58,16 +58,16 @@ async function enterAsAnn(): Promise<void> {
 
 test.each([
   [true, /This class is locked/],
-  [false, /Your instructor gives you a seat/],
+  [false, /Your instructor will give you a seat/],
 ])('it says whether the class is locked: %s', async (locked, words) => {
   await look(locked);
   expect(screen.getByText(words)).toBeTruthy();
 });
 
 test.each([
-  ['class-locked', /The class is locked/],
-  ['class-full', /The class is full/],
-  ['not-on-roster', /This name is not on/],
+  ['class-locked', /This class is locked/],
+  ['class-full', /This class is full/],
+  ['not-on-roster', /That name isn’t on/],
 ] as const)('%s is said at the field of the name', async (code, words) => {
   await look(false);
   await enterAsAnn();
@@ -87,7 +87,7 @@ test('a name that is taken is no error: it may be their own', async () => {
   await settled();
   line().take('attend').answer(refused('name-taken'));
   await flush();
-  expect(screen.getByRole('status').textContent).toMatch(/Somebody here has this name. Is it you/);
+  expect(screen.getByRole('status').textContent).toMatch(/Someone here already has this name. If that’s you/);
   expect(screen.queryByRole('alert')).toBeNull();
   expect(screen.getByLabelText('Your name').getAttribute('aria-invalid')).toBe('false');
 });
@@ -102,7 +102,7 @@ test('where many come at once it says so calmly, and lets one in by itself, with
     .take('look')
     .answer(refused('too-many', { seconds: 2 }));
   await flush();
-  expect(screen.getByText(/Many people are coming in/)).toBeTruthy();
+  expect(screen.getByText(/Lots of people are joining/)).toBeTruthy();
   await vi.advanceTimersByTimeAsync(10_000);
   line().open();
   await settled();
@@ -116,7 +116,7 @@ test('where many come at once it says so calmly, and lets one in by itself, with
     say(answer ?? { ok: true, code: CODE, token: request.token });
     await flush();
     if (answer === null) break;
-    expect(screen.getByText(/lets you in by itself/)).toBeTruthy();
+    expect(screen.getByText(/you’ll be let in automatically/)).toBeTruthy();
     expect(screen.getByRole('timer').textContent).toMatch(/3\d s/);
     expect(screen.queryByText(/Too many/)).toBeNull();
     expect(screen.queryByRole('alert')).toBeNull();
@@ -145,7 +145,7 @@ test('whoever has lost their place asks for it with one press, and comes in by i
   const first = await claim(false);
   first.answer({ ok: true, in: false });
   await flush();
-  expect(screen.getByText(/It lets you in by itself/)).toBeTruthy();
+  expect(screen.getByText(/It will update as soon as you’re let in/)).toBeTruthy();
   // Nothing else is to be done, and nothing was wrong.
   expect(screen.queryByRole('alert')).toBeNull();
   expect(screen.queryByRole('button', { name: 'Join class' })).toBeNull();

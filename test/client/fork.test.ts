@@ -15,7 +15,7 @@ import BesideParent from '../../client/replay/retry/BesideParent.svelte';
 import { firstDifference } from '../../client/replay/retry/first-difference.ts';
 import { fakeJudge, fakeWays } from './support/stand-ins.ts';
 
-fakeJudge('Instant');
+fakeJudge('at once');
 const forkAlone = vi.fn<typeof alone.forkAlone>();
 beforeEach(() => {
   vi.spyOn(alone, 'forkAlone').mockImplementation(forkAlone);
@@ -80,7 +80,7 @@ describe('another try', () => {
     const whole = session(exampleText('story-stubborn'));
     const { unmount } = render(TryAgain, { session: whole, id: 'kept', seq: 47, as: 'P1' });
     await press('Try again');
-    expect(screen.getByRole('link', { name: /wrong$/ }).getAttribute('href')).toBe('/replay/kept/retry?as=P1');
+    expect(screen.getByRole('link', { name: /wrong moves?$/ }).getAttribute('href')).toBe('/replay/kept/retry?as=P1');
     await fireEvent.click(screen.getByRole('radio', { name: 'Watch only' }));
     expect(screen.queryByRole('link')).toBeNull();
     unmount();
@@ -95,7 +95,7 @@ describe('another try', () => {
     await press('Try again');
     screen.getByRole('dialog', { name: 'Try again from the beginning' });
     await press('Create room');
-    expect((await screen.findByRole('alert')).textContent).toContain('Line 7');
+    expect((await screen.findByRole('alert')).textContent).toContain('line 7');
     expect(goToRoom).not.toHaveBeenCalled();
   });
 
@@ -133,7 +133,7 @@ describe('another try', () => {
 
   test('without the earlier game it says so; a game that is no fork says nothing', async () => {
     const { unmount } = render(BesideParent, { session: forkOf('story-crossing') });
-    await screen.findByText(/not in this browser/);
+    await screen.findByText(/isn’t stored in this browser/);
     unmount();
     render(BesideParent, { session: session(exampleText('story-crossing')) });
     expect(screen.queryByRole('region')).toBeNull();

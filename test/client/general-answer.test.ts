@@ -44,7 +44,7 @@ describe('the sheet becomes one act', () => {
     const re = seat.prepare(2);
     sit(seat);
     await open();
-    await press(radio('ok 2 had accepted nothing'));
+    await press(radio('ok 2 nothing accepted'));
     await press(radio('ok 2 had accepted 1, 06:00'));
     await seal();
     const reply = { kind: 'promise', accepted: { n: 1, value: '06:00' } };
@@ -118,7 +118,7 @@ describe('the sheet becomes one act', () => {
     await press(radio(/^no reply/));
     await press(button('Write it down'));
     expect(seat.commands).toEqual([]);
-    expect(screen.getByText(/^Nothing is written, and no letter leaves/)).toBeTruthy();
+    expect(screen.getByText(/^There’s nothing to write down or send/)).toBeTruthy();
   });
 
   test('nothing is written for the player', async () => {
@@ -199,7 +199,7 @@ describe('each letter has its own replies', () => {
     await open('officer 3');
     expect(screen.getByText('we attack at 06:00')).toBeTruthy();
     expect(replies()).toEqual([]);
-    await press(button('Go on'));
+    await press(button('Continue'));
     expect(screen.queryByText('we attack at 06:00')).toBeNull();
   });
 });

@@ -82,8 +82,8 @@ describe('help', () => {
     const { seat } = await lowAccept('guided');
     await acceptIt();
     expect(seat.commands).toEqual([]);
-    expect(screen.getByRole('alert').textContent).toContain('stops this: rule G3');
-    expect(screen.getByRole('alert').textContent).toContain('Refuse, and name the highest number');
+    expect(screen.getByRole('alert').textContent).toContain('Blocked by the referee: rule G3');
+    expect(screen.getByRole('alert').textContent).toContain('reject the letter and give the highest number');
     expect(screen.queryByRole('button', { name: 'Seal and send anyway' })).toBeNull();
   });
 

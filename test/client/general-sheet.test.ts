@@ -153,7 +153,7 @@ describe('the inbox', () => {
     await seat.act({ type: 'answer', re: second, entry: { promised: 2 }, reply: null });
     const inbox = inboxOf(seat.play.view, (id) => id !== second);
     expect(inbox.map(({ letter }) => letter.kind)).toEqual(['announce', 'prepare', 'prepare']);
-    expect(inbox.map(stateWords)).toEqual(['read', 'no reply', 'replied “ok”']);
+    expect(inbox.map(stateWords)).toEqual(['read', 'no reply sent', 'replied “ok”']);
   });
 
   test('what was answered has been opened, on whatever device', async () => {

@@ -115,7 +115,7 @@ describe('letters', () => {
     const re = seat.prepare(1);
     await seat.act({ type: 'answer', re, entry: { promised: 1 }, reply: { kind: 'promise', accepted: null } });
     sit(seat);
-    await again(/^prepare 1, from officer 1.*answered ok/);
+    await again(/^prepare 1, from officer 1.*replied “ok”/);
     expect(screen.getByText('You replied: ok 1, nothing accepted')).toBeTruthy();
     await press(button('Reply again'));
     await press(radio(/^ok/));
@@ -174,7 +174,9 @@ describe('a screen reader', () => {
     sit(seat);
     seat.receive({ id, from: 'P1', to: 'A2', kind: 'prepare', n: 1 });
     await tick();
-    expect(heard()).toBe('A messenger from officer 1 has brought a copy of an earlier letter. You have 1 unopened letter.');
+    expect(heard()).toBe(
+      'A messenger from officer 1 has brought a copy of an earlier letter. You have 1 unopened letter.',
+    );
   });
 
   test('hears how many came at once', async () => {
@@ -212,5 +214,5 @@ test('dawn comes while a letter lies open: the last orders come forward, and not
   await settled();
   window.removeEventListener('error', note);
   expect(errors).toEqual([]);
-  expect(screen.getByRole('form', { name: /Dawn is near|Order for your army/ })).toBeTruthy();
+  expect(screen.getByRole('form', { name: /Dawn is near|Your army’s order/ })).toBeTruthy();
 });

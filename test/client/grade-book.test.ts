@@ -40,7 +40,7 @@ test('each student has a row that says how the grade came about; assignments hav
   const rows = within(screen.getByRole('table')).getAllByRole('row').slice(1);
   const words = rows.map((row) => [...row.children].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim()));
   expect(words).toEqual([
-    ['Ann 0012', '100', '67 rounds: 1 of 1', 'no questions asked', '33 0 broken'],
+    ['Ann 0012', '100', '67 1 of 1 round', 'no questions asked', '33 0 broken'],
     ['Bob not on the roster', '0', 'Made no moves'],
     ['Zoe 0014', '0', 'Absent'],
   ]);
@@ -48,9 +48,9 @@ test('each student has a row that says how the grade came about; assignments hav
 
 test('what does not count is said: games that cannot be read or are deleted, and whoever has left', async () => {
   await open();
-  expect(screen.getByText(/^These games cannot be read/)).toBeTruthy();
+  expect(screen.getByText(/^These games couldn’t be read/)).toBeTruthy();
   expect(screen.getByText('1 old game has been deleted and isn’t counted.')).toBeTruthy();
-  expect(screen.getByText(/^Students who leave .* So far: 1\.$/)).toBeTruthy();
+  expect(screen.getByText(/^1 student has left the class, .* removed\.$/)).toBeTruthy();
 });
 
 test('while not all is known that counts, no file is saved', async () => {
@@ -65,8 +65,8 @@ test('while not all is known that counts, no file is saved', async () => {
 
 test('the file for Moodle leaves out who has no id, and the page names them', async () => {
   await open();
-  expect(screen.getByText(/^Not on the roster: Bob\. .* gets 0/)).toBeTruthy();
-  expect(screen.queryByText(/the roster has no ID/)).toBeNull();
+  expect(screen.getByText(/^Not on the roster: Bob\. .* will get 0/)).toBeTruthy();
+  expect(screen.queryByText(/The Moodle file leaves out/)).toBeNull();
   await fireEvent.click(screen.getByRole('button', { name: /^For Moodle/ }));
   expect(saved[0]?.name).toBe('three-armies-K7Q4MX-moodle.csv');
   expect(await saved[0]?.blob.text()).toBe('ID number,Three Armies K7Q4MX\r\n0012,100\r\n0014,0');
@@ -75,7 +75,7 @@ test('the file for Moodle leaves out who has no id, and the page names them', as
 test('without any id there is nothing for Moodle, and the page says what it takes', async () => {
   await open({ ...VIEW, roster: [] });
   expect(screen.queryByRole('button', { name: /^For Moodle/ })).toBeNull();
-  expect(screen.getByText(/Hand in a roster that has them/)).toBeTruthy();
+  expect(screen.getByText(/Upload a roster that includes one of these/)).toBeTruthy();
   cleanup();
 });
 

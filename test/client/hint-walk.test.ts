@@ -2,6 +2,7 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import { hintWords } from '../../client/words/hints.ts';
+import { uncapitalised } from '../../client/words/text.ts';
 import { m } from '../../client/i18n/generated/messages.js';
 import { language } from '../../client/i18n/language.svelte.ts';
 import RefereeSays from '../../client/letters/RefereeSays.svelte';
@@ -78,7 +79,7 @@ test('each rule has its sentence: guided stops what is certain and names what is
         expect(mayGoOn, where).toBe(!blocks);
         expect(said, where).toContain(hintWords(remark));
         expect(said, where).toContain(blocks ? m.letter_referee_blocks({ rule }) : m.letter_referee_warns({ rule }));
-        expect(said?.includes(m[`rule_${rule}_right` as const]()), where).toBe(blocks);
+        expect(said?.includes(uncapitalised(m[`rule_${rule}_right` as const]())), where).toBe(blocks);
         expect(said, where).not.toMatch(/[{}]|undefined|null|NaN/);
         sentences.add(hintWords(remark));
       }

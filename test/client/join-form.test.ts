@@ -88,7 +88,7 @@ test('a code that is neither a room’s nor a class’s says so', async () => {
   const looking = await nextLine();
   looking.take('look').answer(refused('unknown-room'));
   await letDown(looking);
-  expect(screen.getByRole('alert').textContent).toContain('No room and no class has this code');
+  expect(screen.getByRole('alert').textContent).toContain('There’s no room or class with that code');
 });
 
 test.each([
@@ -115,7 +115,7 @@ test('where many join at once it waits, and joins by itself', async () => {
     const joining = await nextLine();
     joining.take('join').answer(many ? refused('too-many', { seconds: 5 }) : { ok: true, code: CODE, token: TOKEN });
     await letDown(joining);
-    if (many) expect(screen.getByText(/lets you in by itself/)).toBeTruthy();
+    if (many) expect(screen.getByText(/you’ll be let in automatically/)).toBeTruthy();
     await vi.advanceTimersByTimeAsync(10_000);
   }
   expect(goToRoom).toHaveBeenCalledWith(CODE);

@@ -79,28 +79,30 @@ describe('the debrief', () => {
     await over({ lesson: { id: 'crossing', own: null, played: 'crossing', saboteurs: [] } });
     expect(screen.queryByText('The full story')).toBeNull();
     expect(document.body.textContent).not.toContain('took 07:00 because its number was higher');
-    expect(screen.getByText(/^06:00 was chosen after \d+ seconds: generals 1 and 2 accepted it\.$/)).toBeTruthy();
+    expect(
+      screen.getByText(/^06:00 was chosen after \d+ seconds, when generals 1 and 2 had accepted it\.$/),
+    ).toBeTruthy();
   });
 
   test('whoever did nothing has reached nothing', async () => {
     localStorage.removeItem('choices');
     await over({ lesson: RETRY }, {}, [{ at: 2, type: 'ended' }]);
-    expect(screen.getByRole('region', { name: /^Goals reached: 0 of 3/ })).toBeTruthy();
+    expect(screen.getByRole('region', { name: /^0 of 3 goals reached/ })).toBeTruthy();
   });
 
   test('O1: who erred at first decides again, on other letters; the first button alone leads nowhere', async () => {
     chose(false);
     await over({ lesson: RETRY });
     const again = () => screen.getByRole('region', { name: 'Try again with different letters' });
-    expect(screen.getByRole('region', { name: /^Goals reached: 2 of 3/ })).toBeTruthy();
+    expect(screen.getByRole('region', { name: /^2 of 3 goals reached/ })).toBeTruthy();
     for (let i = 0; i < 12; i += 1) {
       const [first] = within(again()).getAllByRole('button');
       if (first === undefined) throw new Error('nothing to choose');
       await fireEvent.click(first);
     }
-    expect(again().textContent).toContain('No.');
+    expect(again().textContent).toContain('Not quite.');
     for (let i = 0; i < 2; i += 1) await choose(again());
-    expect(screen.getByRole('region', { name: 'All goals reached' }).textContent).toContain('twice in a row');
+    expect(screen.getByRole('region', { name: 'All goals reached' }).textContent).toContain('two in a row');
     expect(progress.climbed('retry')).toMatchObject({ times: 1, best: 3 });
   });
 

@@ -90,9 +90,9 @@ describe('an officer', () => {
     render(InLesson, { seat });
     await settled();
     expect(voice()).toBe('It’s your turn. You’ve done this before.');
-    expect(field('number').value).toBe('');
+    expect(field('Number').value).toBe('');
     await press(button('Write it for me'));
-    expect(field('number').value).toBe('1');
+    expect(field('Number').value).toBe('1');
     await seal();
     expect(seat.commands).toEqual([{ type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 }]);
   });

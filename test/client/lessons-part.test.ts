@@ -37,7 +37,7 @@ describe('directionFor', () => {
   test('a cue that is due is said, and may be written where the level is guided', () => {
     const seat = new OfficerSeat({ level: 'guided' });
     const direction = nextStepFor(new LessonContext(() => part([PREPARE])), seat.play.view);
-    expect(direction.words).toBe('Ask generals 1, 2 to promise number 1.');
+    expect(direction.words).toBe('Ask generals 1 and 2 to promise number 1.');
     expect(direction.button).toEqual({ does: 'write', act: PREPARE.do });
     const silent = new OfficerSeat({ level: 'exam' });
     expect(nextStepFor(new LessonContext(() => part([PREPARE])), silent.play.view)).toMatchObject({
@@ -90,7 +90,7 @@ describe('directionFor', () => {
     const due = () => part([PREPARE, COMMIT], { done: 1 });
     const decisions: readonly Decision[] = [{ by: 'P1', act: 'accept' }];
     const step = nextStepFor(new LessonContext(due, () => decisions), seat.play.view);
-    expect(step).toMatchObject({ words: 'Which time do you send under number 1?', button: null, free: false });
+    expect(step).toMatchObject({ words: 'Which time will you send under number 1?', button: null, free: false });
     expect(step.words + step.help?.steps.join(' ')).not.toContain('06:00');
     expect(step.help).toMatchObject({ act: COMMIT.do, steps: [expect.any(String), expect.any(String)] });
     const other = nextStepFor(new LessonContext(due, () => [{ by: 'P1', act: 'accept', n: 2 }]), seat.play.view);
@@ -129,7 +129,7 @@ describe('directionFor', () => {
       button: null,
     });
     const without = new LessonContext(() => part([], { due: false, rests: true }));
-    expect(nextStepFor(without, seat.play.view).words).toMatch(/^You have no letters to write in this story/);
+    expect(nextStepFor(without, seat.play.view).words).toMatch(/^You don’t write any letters in this story/);
   });
 
   test('a general that was told a time is shown the order that follows', () => {

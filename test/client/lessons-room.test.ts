@@ -57,7 +57,7 @@ describe('the table of a lesson', () => {
     await sit(lessonView(guided));
     expect(voice()).toBe('Ask all the generals to promise number 1.');
     await press('Write it for me');
-    expect(within(compose()).getByLabelText<HTMLInputElement>('number').value).toBe('1');
+    expect(within(compose()).getByLabelText<HTMLInputElement>('Number').value).toBe('1');
   });
 
   test('a part’s cue goes before everything else', async () => {
@@ -72,7 +72,7 @@ describe('the table of a lesson', () => {
     await sit({ ...room, you: { ...room.you, part } });
     expect(voice()).toBe('Ask general 2 to promise number 5.');
     await press('Write it for me');
-    expect(within(compose()).getByLabelText<HTMLInputElement>('number').value).toBe('5');
+    expect(within(compose()).getByLabelText<HTMLInputElement>('Number').value).toBe('5');
     const chosen = within(compose()).getAllByRole<HTMLInputElement>('checkbox', { checked: true });
     expect(chosen.map((box) => box.getAttribute('aria-label'))).toEqual(['general 2']);
   });
@@ -82,9 +82,9 @@ describe('the table of a lesson', () => {
     const room = lessonView();
     await sit({ ...room, you: { ...room.you, part } });
     const order = screen.getByRole('note', { name: 'Your secret order' });
-    expect(order.textContent).toContain('send 06:00, whatever the generals report');
+    expect(order.textContent).toContain('send 06:00, no matter what the generals report');
     expect(order.textContent).toContain('breaks rule O3');
-    expect(order.textContent).toContain('These rules are called Paxos');
+    expect(order.textContent).toContain('The rules you’re playing by are called Paxos');
     cleanup();
     await sit(room);
     expect(screen.queryByRole('note', { name: 'Your secret order' })).toBeNull();
@@ -106,8 +106,8 @@ describe('the table of a lesson', () => {
     await press('Rules (2 new)');
     const card = screen.getByRole('dialog', { name: 'Rules for officer 1' });
     expect(card.textContent).toContain('Never share a number with another officer');
-    expect(card.textContent).toContain('Your numbers: 1, 4, 7, …');
-    expect(card.textContent).not.toContain('The highest report');
+    expect(card.textContent).toContain('Your numbers are 1, 4, 7 and so on.');
+    expect(card.textContent).not.toContain('Use the reported time with the highest number');
     expect(within(card).getAllByText('new')).toHaveLength(2);
     card.dispatchEvent(new Event('close'));
     await tick();
@@ -164,7 +164,7 @@ describe('a question', () => {
     expect(request.command).toEqual({ type: 'pause' });
     await press('I can’t tell');
     expect(screen.getByRole('dialog').textContent).toContain('Correct.');
-    await press('Go on');
+    await press('Continue');
     expect(screen.queryByRole('dialog')).toBeNull();
     expect(answers.of('g1')).toEqual([{ index: 0, ask: 'chosen', answer: null, right: true }]);
     model.close();
@@ -192,9 +192,9 @@ describe('a question', () => {
       await fireEvent.click(screen.getAllByRole('button', { name: new RegExp(from) }).at(-1) ?? document.body);
     await settled();
     await press('no', screen.getByRole('dialog'));
-    await press('Go on', screen.getByRole('dialog'));
+    await press('Continue', screen.getByRole('dialog'));
     await settled();
-    expect(screen.queryByRole('button', { name: 'Go on' })).toBeNull();
+    expect(screen.queryByRole('button', { name: 'Continue' })).toBeNull();
     model.close();
   });
 
@@ -202,7 +202,7 @@ describe('a question', () => {
     const still = lessonView({ game: { running: false } });
     const { line, model } = await asked(still, first, second);
     await press('yes');
-    await press('Go on');
+    await press('Continue');
     await settled();
     expect(line.take('act').request.command).toEqual({ type: 'resume' });
     cleanup();
@@ -216,7 +216,7 @@ describe('a question', () => {
     const paused = line.take('act');
     expect(paused.request.command).toEqual({ type: 'pause' });
     await press('yes');
-    await press('Go on');
+    await press('Continue');
     await settled();
     expect(line.asked).toEqual([]);
     paused.answer({ ok: true, log: null });
@@ -230,7 +230,7 @@ describe('a question', () => {
     line.take('act').answer({ ok: false, code: 'paused', params: {} });
     await line.flush();
     await press('yes');
-    await press('Go on');
+    await press('Continue');
     await settled();
     expect(line.asked).toEqual([]);
     model.close();

@@ -131,8 +131,8 @@ describe('taking files in', () => {
     expect((await shelf.list()).map(({ name }) => name).sort()).toEqual(['also-good.jsonl', 'good.jsonl']);
     render(IntakeList, { incoming: intake.cases });
     const bad = screen.getByText('bad.jsonl').closest('li');
-    expect(bad?.textContent).toContain('line 2');
-    expect(bad?.textContent).toContain('seq 1, but it has 7');
+    expect(bad?.textContent).toMatch(/line 2/i);
+    expect(bad?.textContent).toContain('seq 7, but 1 was expected');
     expect(within(screen.getByRole('status')).getAllByRole('link')).toHaveLength(2);
   });
 
