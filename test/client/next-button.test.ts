@@ -28,7 +28,7 @@ const ENDS = /Ends the game/;
 
 test('what ends the game says so, waits for five seconds, and can be taken back until then', async () => {
   const { taught } = button(3, { asks: [ASK] });
-  const next = screen.getByRole('button', { name: /Show the answers/ });
+  const next = screen.getByRole('button', { name: /Show answers/ });
   expect(next.textContent).toMatch(ENDS);
   await fireEvent.click(next);
   await vi.advanceTimersByTimeAsync(4000);
@@ -42,15 +42,15 @@ test('what ends the game says so, waits for five seconds, and can be taken back 
 
 test('nothing is ended by a press that something else has made idle', async () => {
   const { taught, props, rerender } = button(3, { asks: [ASK] });
-  await fireEvent.click(screen.getByRole('button', { name: /Show the answers/ }));
+  await fireEvent.click(screen.getByRole('button', { name: /Show answers/ }));
   await rerender({ ...props, view: { ...props.view, asks: [{ ...ASK, on: false }], plan: { ...FIRST_STEP, at: 2 } } });
   await vi.advanceTimersByTimeAsync(9000);
   expect(taught).toEqual([]);
 });
 
 test('a game that is over is not ended again', async () => {
-  const { taught } = button(3, {}, 'finished');
-  const next = screen.getByRole('button', { name: /Look back/ });
+  const { taught } = button(3, {}, 'over');
+  const next = screen.getByRole('button', { name: /Start debrief/ });
   expect(next.textContent).not.toMatch(ENDS);
   await fireEvent.click(next);
   expect(taught).toEqual([{ type: 'step', from: 3, to: 4 }]);

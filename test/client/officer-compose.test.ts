@@ -15,7 +15,7 @@ describe('what an officer writes', () => {
   test('a prepare goes to the chosen generals with the number written by hand', async () => {
     const seat = new OfficerSeat();
     sit(seat);
-    await type('number', '3');
+    await type('Number', '3');
     await to('general 3', 'general 1');
     await seal();
     expect(seat.commands).toEqual([{ type: 'prepare', to: ['A1', 'A3'], n: 3 }]);
@@ -29,10 +29,10 @@ describe('what an officer writes', () => {
     'O6: before a number of another officer goes out, the sheet says which are the own: %s',
     async (level, says) => {
       sit(new OfficerSeat({ level }));
-      await type('number', '4');
+      await type('Number', '4');
       expect(screen.queryByText(/Your numbers/)).toBeNull();
-      await type('number', '5');
-      expect(screen.queryByText(/Your numbers: 1, 4, 7, …/) !== null).toBe(says);
+      await type('Number', '5');
+      expect(screen.queryByText(/Your numbers are 1, 4, 7 and so on/) !== null).toBe(says);
     },
   );
 
@@ -40,8 +40,8 @@ describe('what an officer writes', () => {
     const seat = new OfficerSeat();
     sit(seat);
     await kind('accept');
-    await type('number', '12');
-    await type('attack time', '630');
+    await type('Number', '12');
+    await type('Attack time', '630');
     await seal();
     expect(seat.commands).toEqual([{ type: 'accept', to: ['A1', 'A2', 'A3'], n: 12, value: '06:30' }]);
   });
@@ -56,7 +56,7 @@ describe('what an officer writes', () => {
     await openAll();
     seat.answer('A3');
     await kind('claim');
-    expect([field('number').value, field('attack time').value]).toEqual(['1', '06:00']);
+    expect([field('Number').value, field('Attack time').value]).toEqual(['1', '06:00']);
     const letters = within(compose()).getAllByRole<HTMLInputElement>('checkbox');
     expect(letters.filter(({ checked }) => checked)).toHaveLength(2);
     expect(letters).toHaveLength(5);
@@ -72,8 +72,8 @@ describe('what an officer writes', () => {
     sit(seat);
     await openAll();
     await kind('claim');
-    await type('number', '1');
-    await type('attack time', '06:00');
+    await type('Number', '1');
+    await type('Attack time', '06:00');
     await press(screen.getByRole('checkbox', { name: /general 1: accepted 1, 06:00/ }));
     await press(screen.getByRole('checkbox', { name: /general 2: rejected 1/ }));
     await press(screen.getByRole('checkbox', { name: /general 2: rejected 1/ }));
@@ -99,12 +99,12 @@ describe('what an officer writes', () => {
     sit(seat);
     await openAll();
     const times = within(screen.getByRole('group', { name: 'Suggested times' }));
-    expect(times.getAllByRole('button').map(({ textContent }) => textContent)).toEqual(['06:00', '07:00', 'another']);
+    expect(times.getAllByRole('button').map(({ textContent }) => textContent)).toEqual(['06:00', '07:00', 'Other']);
     await press(times.getByRole('button', { name: '07:00' }));
-    expect(field('attack time').value).toBe('07:00');
+    expect(field('Attack time').value).toBe('07:00');
     await press(times.getByRole('button', { name: 'Other' }));
-    expect(document.activeElement).toBe(field('attack time'));
-    await type('attack time', '7:30');
+    expect(document.activeElement).toBe(field('Attack time'));
+    await type('Attack time', '7:30');
     await seal();
     expect(seat.commands).toEqual([{ type: 'accept', to: ['A1', 'A2', 'A3'], n: 4, value: '07:30' }]);
   });
@@ -113,7 +113,7 @@ describe('what an officer writes', () => {
     const seat = new OfficerSeat();
     sit(seat);
     await kind('accept');
-    await type('number', '0');
+    await type('Number', '0');
     await to();
     await seal();
     expect(seat.commands).toEqual([]);
@@ -126,17 +126,17 @@ describe('what an officer writes', () => {
     const seat = new OfficerSeat();
     seat.refusal = refused('paused');
     sit(seat);
-    await type('number', '7');
+    await type('Number', '7');
     await seal();
     expect(within(compose()).getByRole('alert').textContent).toMatch(/paused/i);
-    expect(within(compose()).getByLabelText('number')).toHaveProperty('value', '7');
+    expect(within(compose()).getByLabelText('Number')).toHaveProperty('value', '7');
   });
 
   test('while the line is down the act waits, sealed once, and the sheet is cleared when it is in the log', async () => {
     const seat = new OfficerSeat();
     seat.hold();
     sit(seat, { connected: false });
-    await type('number', '1');
+    await type('Number', '1');
     await seal();
     await seal();
     expect(seat.commands).toHaveLength(1);
@@ -151,7 +151,7 @@ describe('what an officer writes', () => {
   test('in a pause nothing can be sealed', async () => {
     const seat = new OfficerSeat();
     sit(seat, { paused: true });
-    await type('number', '1');
+    await type('Number', '1');
     await seal();
     expect(seat.commands).toEqual([]);
   });

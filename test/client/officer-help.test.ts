@@ -30,8 +30,8 @@ describe('help', () => {
   async function writeWrong(): Promise<void> {
     await openAll();
     await kind('accept');
-    await type('number', '4');
-    await type('attack time', '06:00');
+    await type('Number', '4');
+    await type('Attack time', '06:00');
     await to('general 1', 'general 2');
   }
 
@@ -59,7 +59,7 @@ describe('help', () => {
     await seal();
     await press(button('Go back and edit'));
     expect(within(compose()).queryByRole('alert')).toBeNull();
-    await type('attack time', '07:00');
+    await type('Attack time', '07:00');
     await seal();
     expect(seat.commands).toEqual([{ type: 'accept', to: ['A1', 'A2'], n: 4, value: '07:00' }]);
   });
@@ -71,8 +71,8 @@ describe('help', () => {
     await seal();
     const alert = within(compose()).getByRole('alert');
     expect(alert.textContent).toContain('Blocked by the referee: rule O4');
-    expect(alert.textContent).toContain('Use the reported time with the highest number.');
-    expect(alert.textContent).toContain('If a time is already chosen');
+    expect(alert.textContent).toContain('Do this instead: use the reported time with the highest number.');
+    expect(alert.textContent).toContain('If a time has already been chosen');
     expect(within(compose()).queryByRole('button', { name: ANYWAY })).toBeNull();
     expect(seat.commands).toEqual([]);
   });
@@ -94,15 +94,15 @@ describe('help', () => {
     await settled();
     expect(voice()).toBe('general 1 has written to you');
     await openAll();
-    await askAndSeal('Ask all generals to accept 06:00 under number 1');
+    await askAndSeal('Ask all the generals to accept 06:00 under number 1');
     seat.answer('A1', 'A3');
     await openAll();
-    await askAndSeal('Prove it');
-    await askAndSeal('Announce it to everybody');
+    await askAndSeal('Attach their letters to prove it');
+    await askAndSeal('Announce it to everyone');
     await askAndSeal('attack at 06:00');
     expect(seat.commands.map((command) => command.type)).toEqual(['prepare', 'accept', 'claim', 'announce', 'order']);
     expect(seat.commands.at(-1)).toEqual({ type: 'order', value: '06:00' });
-    expect(voice()).toContain('All is done');
+    expect(voice()).toContain('You’re done');
   });
 
   test('guided, what was done is not asked for again, though a new letter lies unopened', async () => {
@@ -119,12 +119,12 @@ describe('help', () => {
     const evidence = votes.filter(({ kind }) => kind === 'accepted').map(({ id }) => id);
     seat.by('P1', { type: 'claim', n: 1, value: '06:00', evidence });
     await settled();
-    expect(voice()).toContain('Announce it to everybody');
+    expect(voice()).toContain('Announce it to everyone');
     seat.answer('A3');
     await settled();
     seat.by('P1', { type: 'announce', to: ['A2', 'P2', 'A3', 'P3'], value: '06:00' });
     await settled();
-    expect(voice()).not.toContain('Announce it to everybody');
+    expect(voice()).not.toContain('Announce it to everyone');
   });
 
   test('guided among people, a refused officer is told whom to wait for', async () => {
@@ -142,9 +142,9 @@ describe('help', () => {
     const seat = new OfficerSeat({ level: 'guided' });
     render(InLesson, { seat });
     await settled();
-    await type('number', '9');
+    await type('Number', '9');
     await settled();
-    expect(field('number').value).toBe('9');
+    expect(field('Number').value).toBe('9');
   });
 
   test('exam: silence, whatever is sent', async () => {

@@ -17,15 +17,15 @@ describe('what an officer sees', () => {
     const { container } = sit(seat);
     expect(container.textContent).not.toContain('07:00');
     await openAll();
-    const heading = screen.getByRole('heading', { name: 'general 2: ok 4. I had accepted 2, 07:00' });
+    const heading = screen.getByRole('heading', { name: 'general 2: ok 4, previously accepted 2, 07:00' });
     expect(document.activeElement).toBe(heading);
     const replies = screen.getByRole('list', { name: 'Replies to prepare 4' });
     expect(within(replies).getAllByRole('listitem')).toHaveLength(3);
-    expect(replies.textContent).toContain('general 1: ok 4. I had accepted 1, 06:00');
+    expect(replies.textContent).toContain('general 1: ok 4, previously accepted 1, 06:00');
     expect(within(replies).getByText('no reply').closest('li')?.textContent).toContain('general 3');
     cleanup();
     sit(seat);
-    expect(screen.getByRole('heading', { name: 'general 2: ok 4. I had accepted 2, 07:00' })).toBeTruthy();
+    expect(screen.getByRole('heading', { name: 'general 2: ok 4, previously accepted 2, 07:00' })).toBeTruthy();
   });
 
   test('whoever has all that it takes to write goes on writing; what comes then waits on the slope', async () => {
@@ -66,7 +66,7 @@ describe('what an officer sees', () => {
     await settled();
     expect(received?.arrivals).toBe(2);
     expect(screen.queryByRole('button', { name: /^Open the letter/ })).toBeNull();
-    expect(screen.getAllByText(/a letter that you already have/)).toHaveLength(1);
+    expect(screen.getAllByText(/a copy of an earlier letter/)).toHaveLength(1);
     expect(screen.getByText('duplicate, counts once')).toBeTruthy();
   });
 
@@ -78,7 +78,7 @@ describe('what an officer sees', () => {
     await open('general 1');
     const places = screen.getByRole('list', { name: 'Replies to prepare 1' });
     expect(places.textContent).toMatch(/general 2\s*sealed/);
-    expect(places.textContent).toMatch(/general 3\s*no answer/);
+    expect(places.textContent).toMatch(/general 3\s*no reply/);
   });
 
   test('the letters lie by number, with a column for each general', async () => {
@@ -90,7 +90,7 @@ describe('what an officer sees', () => {
       .map((row) => [...row.children].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim()));
     expect(rows.filter(([first]) => first?.startsWith('Number'))).toEqual([['Number 4'], ['Number 1']]);
     expect(rows.find(([first]) => first?.startsWith('prepare 4'))?.slice(1)).toEqual([
-      ...['ok 1, 06:00', 'ok 2, 07:00', 'no answer…'],
+      ...['ok 1, 06:00', 'ok 2, 07:00', 'no reply…'],
     ]);
     expect(rows.find(([first]) => first?.startsWith('accept 1'))?.slice(1)).toEqual([
       ...['accepted', 'rejected promised 2', ''],
@@ -102,7 +102,7 @@ describe('what an officer sees', () => {
     seat.by('P1', { type: 'prepare', to: ['A1', 'A3'], n: 1 });
     sit(seat);
     expect(screen.getByText('You can’t know').parentElement?.textContent).toContain(
-      'No reply from general 1, general 3. Delayed or captured?',
+      'No reply from general 1 and general 3. Delayed or captured?',
     );
     expect(screen.queryByText('You know')).toBeNull();
     seat.answer('A3');
@@ -127,7 +127,7 @@ describe('what an officer sees', () => {
       return html;
     });
     await settled();
-    expect(tables[0]).toContain('No answer from general 2, general 3.');
+    expect(tables[0]).toContain('No reply from general 2 and general 3.');
     expect(new Set(tables).size).toBe(1);
   });
 
@@ -184,12 +184,12 @@ describe('what an officer keeps', () => {
     const seat = new OfficerSeat();
     sit(seat);
     await kind('accept');
-    await type('number', '4');
+    await type('Number', '4');
     await to('general 2');
     cleanup();
     sit(seat);
     expect(screen.getByRole('radio', { name: 'accept' })).toHaveProperty('checked', true);
-    expect(within(compose()).getByLabelText('number')).toHaveProperty('value', '4');
+    expect(within(compose()).getByLabelText('Number')).toHaveProperty('value', '4');
     const chosen = within(compose()).getAllByRole<HTMLInputElement>('checkbox', { checked: true });
     expect(chosen.map((box) => box.getAttribute('aria-label'))).toEqual(['general 2']);
   });

@@ -66,7 +66,7 @@ describe('the valley as one player knows it', () => {
   test('it says in words what the picture shows', () => {
     const { getByRole } = render(TableValley, { view: crossing().play.view, ...around });
     expect(getByRole('img').getAttribute('aria-label')).toBe(
-      'The valley as officer 1 knows it; you have sent letters to general 3; ' + 'the last letter came from general 2',
+      'The valley as officer 1 sees it; you have sent letters to general 3; ' + 'the last letter came from general 2',
     );
   });
 

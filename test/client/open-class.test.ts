@@ -67,7 +67,7 @@ test('whoever opens a class again, because nobody answered, asks with the same t
 
 test('the password is asked for once the server wants one, and then the class is gone to', async () => {
   render(OpenClass);
-  await fireEvent.input(screen.getByLabelText(/^passphrase/), { target: { value: 'swordfish' } });
+  await fireEvent.input(screen.getByLabelText(/^Passphrase/), { target: { value: 'swordfish' } });
   expect(screen.queryByLabelText('Server password')).toBeNull();
   await fireEvent.click(screen.getByRole('button', { name: 'Start a class' }));
   const first = await answering();
@@ -89,11 +89,11 @@ test('the password is asked for once the server wants one, and then the class is
 
 test('a passphrase that is too short is said at once, where it is typed', async () => {
   render(OpenClass);
-  const passphrase = screen.getByLabelText(/^passphrase/);
+  const passphrase = screen.getByLabelText(/^Passphrase/);
   await fireEvent.input(passphrase, { target: { value: '1234567' } });
   await fireEvent.click(screen.getByRole('button', { name: 'Start a class' }));
   await tick();
-  expect(screen.getByRole('alert').textContent).toMatch(/^The passphrase needs at least 8 characters/);
+  expect(screen.getByRole('alert').textContent).toMatch(/^The passphrase must be at least 8 characters/);
   expect(document.activeElement).toBe(passphrase);
 });
 
@@ -191,7 +191,7 @@ test('a browser leads back to the classes that it opened, the latest first, and 
 
 test('the page of all desks lists them, and gets one back that this browser does not lead', async () => {
   render(DesksPage);
-  expect(screen.getByText(/You lead no class in this browser yet/)).toBeTruthy();
+  expect(screen.getByText(/You haven’t run any classes from this browser yet/)).toBeTruthy();
   cleanup();
   rememberOwnClass({ code: CODE, token: TOKEN });
   render(DesksPage);

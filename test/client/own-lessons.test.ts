@@ -217,11 +217,11 @@ describe('the editor', () => {
     const own = opened(OWN);
     const lesson = () => JSON.parse(own.all[0]?.text ?? '') as Record<string, unknown[]>;
     const { before = [], goals = [] } = lesson();
-    await fireEvent.click(screen.getByRole('button', { name: 'Add to: The story before' }));
+    await fireEvent.click(screen.getByRole('button', { name: 'Add to “Story before the game”' }));
     expect(lesson()['before']).toEqual([...before, {}]);
-    await fireEvent.click(screen.getAllByRole('button', { name: /^Remove: Paragraph/ })[before.length] as HTMLElement);
+    await fireEvent.click(screen.getAllByRole('button', { name: /^Remove Paragraph/ })[before.length] as HTMLElement);
     expect(lesson()['before']).toEqual(before);
-    await fireEvent.click(screen.getByRole('button', { name: 'Add to: Questions while time stands still' }));
+    await fireEvent.click(screen.getByRole('button', { name: 'Add to “Questions that pause the game”' }));
     await fireEvent.change(screen.getByRole('combobox', { name: `Goal 1` }), { target: { value: 'delay' } });
     expect(lesson()['goals']).toEqual([{ kind: 'delay', for: 60_000 }, ...goals.slice(1)]);
     await fireEvent.input(screen.getByRole('textbox', { name: 'Seconds' }), { target: { value: '90' } });

@@ -128,7 +128,7 @@ describe('the red table', () => {
     await take(departed('L1', 'P1', 'A2'));
     open();
     const way = 'officer 1 to general 2';
-    expect(names()).toEqual([`Capture: ${way}`, `Hold: ${way}`, `Slow down 10 s: ${way}`, `Copy: ${way}`]);
+    expect(names()).toEqual([`Capture: ${way}`, `Hold: ${way}`, `Delay by 10 s: ${way}`, `Copy: ${way}`]);
     for (const name of names()) await press(name ?? '');
     const one = { letter: 'L1', copy: 1 };
     expect(ordered).toEqual([
@@ -139,7 +139,7 @@ describe('the red table', () => {
       ],
       { type: 'copy', ...one },
     ]);
-    expect(screen.getByText(/cannot change or forge a letter/)).toBeTruthy();
+    expect(screen.getByText(/can’t alter or forge a letter/)).toBeTruthy();
     expect(screen.queryByRole('textbox')).toBeNull();
   });
 
@@ -166,7 +166,7 @@ describe('the red table', () => {
     expect(said()).toBe('');
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
     expect(said()).toBe('Set out: general 3 to officer 1.');
-    expect(screen.getByRole('img', { name: /Messengers on the way: 2\./ })).toBeTruthy();
+    expect(screen.getByRole('img', { name: /with 2 messengers on the way\./ })).toBeTruthy();
     await take(gone('captured', 'L1'));
     expect(said()).toBe('Captured: officer 1 to general 2.');
     await take(gone('delivered', 'L2'));
@@ -191,7 +191,7 @@ describe('the red table', () => {
     await take(diverted('L2', true));
     expect(document.activeElement?.getAttribute('aria-label')).toBe('Release: general 3 to officer 1');
     await take(diverted('L2', false));
-    screen.getByRole('button', { name: 'Slow down 10 s: general 3 to officer 1' }).focus();
+    screen.getByRole('button', { name: 'Delay by 10 s: general 3 to officer 1' }).focus();
     await take(diverted('L2', true));
     expect(document.activeElement?.getAttribute('aria-label')).toBe('Capture: general 3 to officer 1');
   });

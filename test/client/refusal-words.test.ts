@@ -10,7 +10,7 @@ afterEach(() => {
 
 test('a refusal is said in the reader’s language, with what it tells', () => {
   expect(refusalWords(refused('too-fast', { seconds: 3 }))).toBe('You’re going too fast. Try again in 3 seconds.');
-  expect(refusalWords(OFFLINE)).toContain('No answer from the server');
+  expect(refusalWords(OFFLINE)).toContain('The server isn’t responding');
   language.choose('zh');
   expect(refusalWords(refused('too-fast', { seconds: 3 }))).toContain('3 秒');
 });

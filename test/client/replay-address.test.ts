@@ -50,7 +50,7 @@ describe('the page of a session', () => {
     history.replaceState(null, '', '/');
   });
 
-  const where = () => screen.getByText(/^event \d+ of \d+$/).textContent;
+  const where = () => screen.getByText(/^Event \d+ of \d+$/).textContent;
 
   function press(key: string): void {
     window.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
@@ -67,7 +67,7 @@ describe('the page of a session', () => {
     render(OpenSession, { id: 'story-crossing', session, name: 'Crossing' });
     for (let i = 0; i < 20; i += 1) press('ArrowLeft');
     press('Home');
-    press('End now');
+    press('End');
     vi.advanceTimersByTime(1000);
     expect(location.search).toBe('?at=57');
     expect(written).toHaveBeenCalledOnce();
@@ -80,6 +80,6 @@ describe('the page of a session', () => {
     window.dispatchEvent(new PopStateEvent('popstate'));
     flushSync();
     expect(screen.getByRole('heading', { name: 'general 2' })).toBeTruthy();
-    expect(where()).toMatch(/^event \d of 13$/);
+    expect(where()).toMatch(/^Event \d of 13$/);
   });
 });

@@ -241,7 +241,7 @@ describe('jumps', () => {
       await fireEvent.click(chosen);
       expect(head.seq).toBe(seq);
     }
-    await fireEvent.click(screen.getByRole('button', { name: /^Knows/ }));
+    await fireEvent.click(screen.getByRole('button', { name: /^Known/ }));
     expect(head.seq).toBe(34);
   });
 
@@ -268,7 +268,7 @@ describe('what held at the cursor', () => {
 
   test('as one moves, forwards and back', async () => {
     const { head } = await openAll(crossing, 46);
-    expect(card('Times that can still be chosen').getByText('07:00 is chosen')).toBeTruthy();
+    expect(card('Times that can still be chosen').getByText('07:00 has been chosen')).toBeTruthy();
     expect(card('Notebooks').getByRole('row', { name: /general 2/ }).textContent).toMatch(
       /struck out: 1.*struck out: 2.*3.*2, 07:00/s,
     );

@@ -44,7 +44,7 @@ test('a flawed record is not shown but explained, by its line', async () => {
   const [header = ''] = exampleText('story-crossing').split('\n');
   body = { kind: 'record', text: `${header}\nnonsense\n` };
   render(ReplayPage);
-  expect((await screen.findByRole('alert')).textContent).toMatch(/line 2/);
+  expect((await screen.findByRole('alert')).textContent).toMatch(/Line 2/);
   expect(screen.queryByRole('slider')).toBeNull();
 });
 

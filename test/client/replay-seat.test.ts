@@ -80,7 +80,7 @@ describe('as one player saw it', () => {
   test.each(['P1', 'A2'] as const)('%s: nothing can be written, sealed or sent', (seat) => {
     open(crossing, 30, seat);
     expect(document.querySelector('form, textarea, input')).toBeNull();
-    expect(screen.queryByRole('button', { name: /^(Seal|Write|Give|Answer)/ })).toBeNull();
+    expect(screen.queryByRole('button', { name: /^(Seal|Submit|Write|Edit|Give|Reply)/ })).toBeNull();
   });
 
   test.each(['P1', 'A2'] as const)('%s: drafts of the game that is on are neither read nor touched', (seat) => {
@@ -123,7 +123,9 @@ describe('what a player kept of its own', () => {
 test.each(['P1', 'P3', 'A3'] as const)('a finished game tells %s nothing to do', (seat) => {
   for (const at of [0, 9, 40]) {
     open(crossing, at, seat);
-    expect(document.body.textContent).not.toMatch(/Write the first one|Open a letter|your army will hold/);
+    expect(document.body.textContent).not.toMatch(
+      /Ask the generals for a promise|Open (the|your new) letter|your army will hold/,
+    );
     cleanup();
   }
 });

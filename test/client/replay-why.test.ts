@@ -51,10 +51,10 @@ describe('verdict and why', () => {
       .getAllByRole('button')
       .map(({ textContent }) => textContent);
     expect(links).toEqual([
-      'event 53: general 2 replies to accept 3, 06:00 with accepted 3, 06:00',
-      'event 48: officer 1 sends accept 3, 06:00 to general 1',
+      'Event 53: general 2 replies to accept 3, 06:00 with accepted 3, 06:00',
+      'Event 48: officer 1 sends accept 3, 06:00 to general 1',
     ]);
-    expect(within(chain).getByText('Broken: Use the reported time with the highest number')).toBeTruthy();
+    expect(within(chain).getByText('Rule broken: Use the reported time with the highest number')).toBeTruthy();
   });
 
   test('the mended game chooses the time that was chosen first, and says what became otherwise', () => {
@@ -88,9 +88,10 @@ describe('the guided tour', () => {
     expect(screen.getByText('Stop 1 of 14')).toBeTruthy();
     for (let i = 0; i < 7; i += 1) press('Next stop');
     expect(head.seq).toBe(32);
-    expect(screen.getAllByText('07:00 is now chosen: a majority (general 2, general 3) has accepted it under number 2.').length).toBe(
-      2,
-    );
+    expect(
+      screen.getAllByText('07:00 is now chosen: a majority (general 2 and general 3) has accepted it under number 2.')
+        .length,
+    ).toBe(2);
     press('Back');
     expect(head.seq).toBe(26);
     for (let i = 0; i < 7; i += 1) press('Next stop');

@@ -76,7 +76,7 @@ describe('the desk', () => {
   test('the table stands as it did before the mistake, with the letter open; nothing of it is kept', () => {
     render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
     expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Mistake 1 of 2 (0 solved)');
-    expect(screen.getByText(/You are general 1/).textContent).toContain('at 0:03');
+    expect(screen.getByText(/You’re general 1/).textContent).toContain('0:03 into the game');
     expect(screen.getAllByRole('radio', { name: /reject/i }).length).toBeGreaterThan(0);
     expect(localStorage.length).toBe(0);
   });
@@ -85,15 +85,15 @@ describe('the desk', () => {
     render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
     await fireEvent.click(screen.getByRole('button', { name: 'Do nothing' }));
     expect(screen.getByText('Not quite.')).toBeTruthy();
-    expect(screen.getByText(/still waits for an answer/)).toBeTruthy();
+    expect(screen.getByText(/still needs a reply/)).toBeTruthy();
     expect(screen.queryByRole('note')).toBeNull();
     await fireEvent.click(screen.getByRole('button', { name: 'What went wrong?' }));
     expect(screen.getByRole('note', { name: 'What went wrong?' }).textContent).toContain('G1');
-    await fireEvent.click(screen.getByRole('button', { name: /^Show a right act/ }));
-    expect(screen.getByRole('note', { name: /^Show a right act/ }).textContent).toMatch(/5/);
+    await fireEvent.click(screen.getByRole('button', { name: /^Show a correct move/ }));
+    expect(screen.getByRole('note', { name: /^Show a correct move/ }).textContent).toMatch(/5/);
     await press(radio(/^rejected/));
     await seal();
-    await waitFor(() => screen.getByText(/^That is right\. You saw the answer/));
+    await waitFor(() => screen.getByText(/^Correct, but you saw the answer/));
     expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('0 solved');
   });
 

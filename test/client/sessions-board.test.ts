@@ -47,7 +47,7 @@ describe('the games worth showing', () => {
     await answerAll();
     const [first, ...others] = region.getAllByRole('listitem');
     expect(others).toHaveLength(1);
-    expect(first?.textContent).toContain('was chosen');
+    expect(first?.textContent).toContain('was ever chosen');
     expect(first?.textContent).toContain('goal reached');
     await fireEvent.click(region.getAllByRole('button', { name: 'Show the class: Room 1' })[0] as HTMLElement);
     expect(onlead).toHaveBeenCalledExactlyOnceWith('g2', facing);
@@ -64,7 +64,7 @@ describe('the games worth showing', () => {
 describe('the list of games', () => {
   test('says so while there is none', () => {
     open(desk());
-    expect(screen.getByText(/^No game has been played yet/)).toBeTruthy();
+    expect(screen.getByText(/^No games have been played yet/)).toBeTruthy();
     expect(screen.queryByRole('button', { name: /ZIP/ })).toBeNull();
   });
 
@@ -92,7 +92,7 @@ describe('the list of games', () => {
     open(desk({ played: [{ ...game, at: MORNING.begun }] }));
     await settled();
     const said = () => screen.getAllByRole('listitem')[0]?.textContent.replaceAll(/\s+/g, ' ');
-    expect(said()).toContain('begun Mar 9, 2026, 10:03 AM');
+    expect(said()).toContain('started Mar 9, 2026, 10:03 AM');
     await answerAll();
     expect(said()).toContain('Mar 9, 2026, 10:03 – 10:21 AM');
     expect(said()).toContain('3 armies');
@@ -132,11 +132,11 @@ describe('the list of games', () => {
   test('the verdict opens in its place, and closes', async () => {
     open(desk({ played: played(1) }));
     await answerAll();
-    const show = button(/^Show the verdict/);
+    const show = button(/^Show verdict/);
     expect(show.getAttribute('aria-expanded')).toBe('false');
     await fireEvent.click(show);
     expect(screen.getByRole('button', { name: 'Download verdict (JSON)' })).toBeTruthy();
-    await press(/^Hide the verdict/);
+    await press(/^Hide verdict/);
     expect(screen.queryByRole('button', { name: 'Download verdict (JSON)' })).toBeNull();
   });
 
@@ -155,7 +155,7 @@ describe('the list of games', () => {
     expect(screen.getByText('not judged yet')).toBeTruthy();
     await press(/^Try again/);
     await answerAll();
-    expect(button(/^Show the verdict/)).toBeTruthy();
+    expect(button(/^Show verdict/)).toBeTruthy();
   });
 
   test('asked faster than it may, it waits as long as it is told; another refusal is said', async () => {
@@ -179,8 +179,8 @@ describe('saving', () => {
     open(desk({ played: played(1) }));
     await answerAll();
     await press(/^Record: /);
-    await press(/^Acts \(CSV\): /);
-    await press(/^Show the verdict: /);
+    await press(/^Moves \(CSV\): /);
+    await press(/^Show verdict: /);
     await press('Download verdict (JSON)');
     expect(saved.map(({ name }) => name)).toEqual([
       ...['round-1-K7Q4MX-g1.jsonl', 'round-1-K7Q4MX-g1.csv', `${VERDICT.record}.verdict.json`],
@@ -194,7 +194,7 @@ describe('saving', () => {
     await answerAll();
     await press('Everything (ZIP)');
     await settled();
-    expect(statuses()).toContain('12 of 14 …');
+    expect(statuses()).toContain('12 of 14…');
     await answerAll(({ request }) =>
       sessionIn(request) === 'g1' ? refused('unknown-session') : judged(sessionIn(request)),
     );
@@ -214,7 +214,9 @@ describe('saving', () => {
     // Its room is closed, and so the page holds none.
     open(desk({ played: played(1), rooms: [], students: [student('s7', 'Ada')] }));
     await answerAll(() => ({ ...judged('g1'), text, players: { m2: 's7' } }));
-    const box = screen.getByRole<HTMLInputElement>('checkbox', { name: 'Include names alongside pseudonyms in the CSV' });
+    const box = screen.getByRole<HTMLInputElement>('checkbox', {
+      name: 'Include names alongside pseudonyms in the CSV',
+    });
     expect(box.checked).toBe(false);
     await press('All moves (CSV)');
     await settled();

@@ -29,25 +29,27 @@ describe('how long games are kept', () => {
 
   test('says what goes when, and offers nothing that the server would not do', () => {
     open(desk({ keeping: { ...KEEPING, most: 100 } }));
-    expect(screen.getByText(/^A finished game is deleted 30 days after its end/)).toBeTruthy();
+    expect(screen.getByText(/^A finished game is deleted 30 days after it ends/)).toBeTruthy();
     expect(screen.getByText('An unfinished game is deleted once no one has played it for 7 days.')).toBeTruthy();
     expect(screen.queryByLabelText('365 days')).toBeNull();
-    expect(screen.queryByRole('button', { name: /^Keep games for/ })).toBeNull();
+    expect(screen.queryByRole('button', { name: /^Store games for/ })).toBeNull();
   });
 
   test('another choice says what it brings about, and counts once it is confirmed', async () => {
     open(desk());
     await choose('90 days');
     expect(screen.getByText(/^Nothing has changed yet/)).toBeTruthy();
-    expect(screen.getByText(/^A finished game is deleted 90 days after its end/)).toBeTruthy();
+    expect(screen.getByText(/^A finished game is deleted 90 days after it ends/)).toBeTruthy();
     expect(screen.queryByText(/within an hour/)).toBeNull();
     await choose('7 days');
-    expect(screen.getByText(/^Games that are older than 7 days now are deleted within an hour/)).toBeTruthy();
+    expect(
+      screen.getByText(/^Games that are already more than 7 days old will be permanently deleted within an hour/),
+    ).toBeTruthy();
     expect(taught).toEqual([]);
     await press('Store games for 7 days');
     expect(taught).toEqual([{ type: 'keep', days: 7 }]);
     await settled();
-    expect(screen.queryByRole('button', { name: /^Keep games for/ })).toBeNull();
+    expect(screen.queryByRole('button', { name: /^Store games for/ })).toBeNull();
   });
 
   test('a game that is gone says so, is not asked for, and is in no file', async () => {
@@ -79,7 +81,7 @@ describe('deleting', () => {
     await press('Yes, delete permanently');
     expect(asked.map(({ name, request }) => [name, request])).toEqual([['deleteSession', { session: 'g2' }]]);
     await answerAll(() => ({ ok: true }));
-    expect(statuses()).toContain('Deleted: round 2, room K7Q 4MX.');
+    expect(statuses()).toContain('Game deleted (round 2, room K7Q 4MX).');
     expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'Games played' }));
   });
 
@@ -106,6 +108,6 @@ describe('deleting', () => {
     await press('Yes, delete permanently');
     await answerAll(() => OFFLINE);
     expect(screen.getByRole('alert').textContent).not.toBe('');
-    expect(statuses().some((words) => words.startsWith('Deleted'))).toBe(false);
+    expect(statuses().some((words) => /^(Game deleted|Deleted)/.test(words))).toBe(false);
   });
 });

@@ -124,7 +124,7 @@ describe('the dialog', () => {
     await press('Share');
     await screen.findByRole('dialog', { name: 'Share this replay' });
     await waitFor(() => {
-      expect(screen.queryByText(/server is asked/)).toBeNull();
+      expect(screen.queryByText(/Checking what you can share/)).toBeNull();
     });
   }
 
@@ -138,7 +138,7 @@ describe('the dialog', () => {
     const field = await screen.findByRole<HTMLInputElement>('textbox', { name: 'Link' });
     expect(sent('/shares')).toEqual({ code: 'K7Q4MX', token: TOKEN, session: 'Ab-_9', seat: 'A1', days: 1 });
     expect(field.value).toBe(`${location.origin}/replay/shared#pay.load`);
-    expect(screen.getByText(/^It works until May 5, 2030/)).toBeTruthy();
+    expect(screen.getByText(/^The link works until May 5, 2030/)).toBeTruthy();
     await choose('Everything');
     expect(screen.queryByRole('textbox')).toBeNull();
     await press('Create link');
@@ -170,7 +170,7 @@ describe('the dialog', () => {
     expect(screen.getByRole<HTMLInputElement>('radio', { name: '1 day' }).checked).toBe(true);
     cleanup();
     await opened({ ok: true, everything: false, seats: [], days: [1, 7, 30] });
-    screen.getByText(/You cannot share anything here yet/);
+    screen.getByText(/There’s nothing you can share yet/);
     cleanup();
     await opened({ ok: true, everything: true, seats: ['A1'], days: [] });
     screen.getByText('Link sharing is turned off on this server.');
@@ -182,7 +182,7 @@ describe('the dialog', () => {
     fetched.mockImplementation(() => Promise.reject(new TypeError('no network')));
     render(ShareButton, { card: cardOf(['K7Q4MX']) });
     await press('Share');
-    expect((await screen.findByRole('alert')).textContent).toContain('No answer from the server');
+    expect((await screen.findByRole('alert')).textContent).toContain('The server isn’t responding');
     answering({
       '/shares/offer': { status: 200, body: OFFER },
       '/shares': { status: 410, body: { ok: false, code: 'session-gone', params: {} } },
@@ -191,7 +191,7 @@ describe('the dialog', () => {
     await screen.findByText('What the link shows');
     expect(screen.queryByRole('alert')).toBeNull();
     await press('Create link');
-    expect((await screen.findByRole('alert')).textContent).toContain('does not keep this game any more');
+    expect((await screen.findByRole('alert')).textContent).toContain('no longer stored on the server');
   });
 });
 
@@ -215,20 +215,20 @@ describe('the page that a link leads to', () => {
     const { log } = ownSession('story-crossing', 'A2');
     answering({ '/shared': { status: 200, body: { ok: true, until, log } } });
     render(SharedPage);
-    await screen.findByText(/^You see only what general 2 could see/);
+    await screen.findByText(/^You’re seeing only what general 2 could see/);
     screen.getByRole('heading', { level: 1, name: 'Shared game, as seen by general 2: replay' });
     expect(screen.queryByRole('group', { name: 'View as' })).toBeNull();
     expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
     expect(screen.queryByText('The referee is reviewing the game…')).toBeNull();
-    expect(screen.queryByRole('link', { name: /wrong$/ })).toBeNull();
+    expect(screen.queryByRole('link', { name: /wrong moves?$/ })).toBeNull();
   });
 
   test.each([
-    ['bad-link', 'This link is damaged', 'Copy the whole link again', false],
+    ['bad-link', 'This link is broken', 'Make sure you’ve copied all of it', false],
     ['link-expired', 'This link has expired.', 'Ask the sender for a new one.', false],
-    ['session-gone', 'This game is no longer stored on the server.', 'saved the record as a file', false],
-    ['game-on', 'You can’t do that during a game.', 'opens when the game is over', true],
-    ['store-down', 'The server cannot write', '', true],
+    ['session-gone', 'This game is no longer stored on the server.', 'downloaded its record', false],
+    ['game-on', 'You can’t do that during a game.', 'will work once the game is over', true],
+    ['store-down', 'The server can’t save changes', '', true],
   ])('%s: what has happened, and what to do', async (code, what, advice, passes) => {
     answering({ '/shared': { status: 400, body: { ok: false, code, params: {} } } });
     render(SharedPage);
@@ -246,7 +246,7 @@ describe('the page that a link leads to', () => {
     const { log } = ownSession('story-crossing', 'P1');
     answering({ '/shared': { status: 200, body: { ok: true, until, log } } });
     await press('Try again');
-    await screen.findByText(/^You see only what officer 1 could see/);
+    await screen.findByText(/^You’re seeing only what officer 1 could see/);
     answering({ '/shared': { status: 403, body: { ok: false, code: 'bad-link', params: {} } } });
     location.hash = '#other';
     await fireEvent(window, new Event('hashchange'));

@@ -10,7 +10,7 @@ import { exampleSession } from './support/replays.ts';
 import { fakeJudge } from './support/stand-ins.ts';
 import LeadDebrief from '../../client/pages/LeadDebrief.svelte';
 
-fakeJudge('Instant');
+fakeJudge('at once');
 
 afterEach(cleanup);
 
@@ -32,7 +32,7 @@ test('the wall asks what should come next, and tells it only when it has come', 
   expect(before).toContain('officer 2 has promises from a majority for number 2.');
   expect(before).toContain('Which time may officer 2 propose now?');
   // Neither the answer, nor what the officer did instead.
-  expect(document.body.textContent).not.toMatch(/may propose|07:00|O3/);
+  expect(document.body.textContent).not.toMatch(/(may( only)?|free to) propose|07:00|O3/);
   expect(await stand(23)).toContain('officer 2 breaks a rule: “Use a reported time, not your own”.');
   expect(document.body.textContent).toContain('O3');
   // Seats have the names that players know.
@@ -45,15 +45,15 @@ test('in the middle of a game the desk and the wall say so; whoever leads can sh
   const at = session.record.events[21]?.at ?? 0;
   line.take({ room: null, cursor: startOf(session.record.header.id, { seq: 22, at }) });
   render(WallReplay, { line, session, name: 'Room 1' });
-  expect(screen.getByText(/^at \d+:\d\d of the game$/)).toBeTruthy();
+  expect(screen.getByText(/^\d+:\d\d into the game$/)).toBeTruthy();
   cleanup();
   render(LeadReplay, { line, session, asks: [], name: 'Room 1' });
   await settled();
   flushSync();
-  const said = () => screen.queryByText(/^It begins at \d+:\d\d, before a turning point/);
+  const said = () => screen.queryByText(/^The debrief starts at \d+:\d\d, just before a turning point/);
   expect(said()).toBeTruthy();
   await fireEvent.click(screen.getByRole('button', { name: 'Go to the beginning' }));
-  expect(screen.getByText(/^event 0 of/)).toBeTruthy();
+  expect(screen.getByText(/^Event 0 of/)).toBeTruthy();
   expect(said()).toBeNull();
 });
 
@@ -101,6 +101,6 @@ test('a question about a general names the letter that it has opened, and the la
   await stand();
   const pictures: string[] = [];
   for (const place of line.halts?.places ?? []) pictures.push(await stand(place));
-  expect(pictures.join()).toMatch(/general 2 reads “accept 1, 06:00”\. What should the answer be\?/);
+  expect(pictures.join()).toMatch(/general 2 reads “accept 1, 06:00”\. How should they reply\?/);
   expect(pictures.filter((one) => one.includes('End of the game'))).toEqual(pictures.slice(-1));
 });

@@ -23,7 +23,7 @@ test('a flaw says in words what a field should have been', () => {
 
 test('a flaw keeps a wanted thing that is not a code', () => {
   expect(recordErrorWords({ line: 9, code: 'seq-gap', params: { want: 8, got: 9 } })).toContain(
-    'should have seq 8, but it has 9',
+    'has seq 9, but 8 was expected',
   );
 });
 
