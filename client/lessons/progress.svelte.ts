@@ -71,6 +71,7 @@ export class LearnerProgress {
         lessons: {
           ...kept.lessons,
           [lesson]: {
+            ...before,
             times: (before?.times ?? 0) + 1,
             best,
             goals,

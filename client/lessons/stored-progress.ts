@@ -19,6 +19,8 @@ export interface Climbed {
   readonly goals: number;
   /** The best score of the red army: the fewest messengers that it had to stop. Left out where there is none. */
   readonly fewest?: number;
+  /** When the lesson was first completed, in epoch milliseconds. Only the first release recorded it, and it is preserved. */
+  readonly done?: number;
 }
 
 export interface Progress {
@@ -98,6 +100,7 @@ export function merged(one: Progress, other: Progress): Progress {
 function better(one: Climbed, other: Climbed): Climbed {
   const best = one.best * other.goals >= other.best * one.goals ? one : other;
   return {
+    ...doneOf(one.done, other.done),
     times: Math.max(one.times, other.times),
     best: best.best,
     goals: best.goals,
@@ -111,6 +114,12 @@ export function fewestOf(...scores: readonly (number | null | undefined)[]): Pic
   return counts.length === 0 ? {} : { fewest: Math.min(...counts) };
 }
 
+/** The earliest valid time. */
+function doneOf(...times: readonly unknown[]): Pick<Climbed, 'done'> {
+  const valid = times.filter((time): time is number => Number.isSafeInteger(time));
+  return valid.length === 0 ? {} : { done: Math.min(...valid) };
+}
+
 function most<Key extends string>(
   one: Readonly<Partial<Record<Key, number>>>,
   other: Readonly<Partial<Record<Key, number>>>,
@@ -120,9 +129,9 @@ function most<Key extends string>(
   return Object.fromEntries(counts) as Partial<Record<Key, number>>;
 }
 
-function climbedIn({ times, best, goals, fewest }: JsonObject): Climbed | null {
+function climbedIn({ times, best, goals, fewest, done }: JsonObject): Climbed | null {
   if (!isCount(times) || !isCount(best) || !isCount(goals) || best > goals || times === 0) return null;
-  return { times, best, goals, ...(isCount(fewest) ? { fewest } : {}) };
+  return { times, best, goals, ...(isCount(fewest) ? { fewest } : {}), ...doneOf(done) };
 }
 
 function countsIn<Key extends string>(given: unknown, keys: readonly Key[]): Partial<Record<Key, number>> {

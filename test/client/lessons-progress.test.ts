@@ -39,6 +39,15 @@ describe('LearnerProgress', () => {
     expect(progress.climbed('one-officer')).toEqual({ times: 3, best: 2, goals: 2 });
   });
 
+  test('the completion time that the first release stored survives another game and a merge', () => {
+    const old = { ...NO_PROGRESS, lessons: { 'one-officer': { times: 1, best: 2, goals: 2, done: 1767603600000 } } };
+    localStorage.setItem('progress', JSON.stringify(old));
+    new LearnerProgress().note(result());
+    expect(new LearnerProgress().climbed('one-officer')).toMatchObject({ times: 2, done: 1767603600000 });
+    const newer = { ...NO_PROGRESS, lessons: { 'one-officer': { times: 3, best: 2, goals: 2 } } };
+    expect(merged(newer, old).lessons['one-officer']).toMatchObject({ times: 3, done: 1767603600000 });
+  });
+
   test('a game counts once, after a reload as well', () => {
     new LearnerProgress().note(result({ broken: ['G4'] }));
     const later = new LearnerProgress();

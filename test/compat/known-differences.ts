@@ -29,11 +29,6 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
       at: /^ada debrief: answer\.asks\.0\.right\.\w+$/,
       reason: 'Answers are marked by newer rules, even if they were given before the upgrade.',
     },
-    {
-      checks: ['progress'],
-      at: /^progress\.lessons\.crossing\.done$/,
-      reason: 'The date on which a lesson was first completed is dropped.',
-    },
 
     // Changed on purpose.
     {
