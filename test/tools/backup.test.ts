@@ -28,18 +28,18 @@ test('a backup of a running server brings back what was in it, and nothing later
   const first = await startProcess(data);
   const table = await seatTable(first);
   await table.at('A1').do({ type: 'order', value: '06:00' });
-  expect(await command('backup', data, 'games.backup')).toMatch(/^0 All games are in .*games\.backup\./);
+  expect(await command('backup', data, 'games.backup')).toMatch(/^0 Backed up .*data to .*games\.backup\./);
   await table.at('A1').do({ type: 'order', value: '07:00' });
   expect(readdirSync(folder).sort()).toEqual(['data', 'games.backup']);
 
-  expect(await command('backup', data, 'games.backup')).toMatch(/^1 .*exists already\. Choose another name/);
-  expect(await command('restore', data, 'games.backup')).toMatch(/^1 A server is running in .*process \d+/);
+  expect(await command('backup', data, 'games.backup')).toMatch(/^1 .*already exists\. Choose another name/);
+  expect(await command('restore', data, 'games.backup')).toMatch(/^1 A server is using .*process \d+/);
   const player = table.at('A1');
   table.close();
   await first.end('SIGTERM');
 
   const restored = await command('restore', data, 'games.backup');
-  const [, before = ''] = /^0 .* are back\.\nThose from before are in (\S+\.db)\./.exec(restored) ?? [];
+  const [, before = ''] = /^0 Restored .*\nThe previous database is now (\S+\.db)\./.exec(restored) ?? [];
   expect(existsSync(before)).toBe(true);
   const second = await startProcess(data);
   const back = await secondTab(second.origin, player, 'back');
@@ -56,8 +56,9 @@ test('what cannot be is said in a sentence, and changes nothing', async () => {
   expect(await command('backup', data, 'a.backup')).toMatch(/^1 There are no games in /);
   expect(await command('backup', '', 'a.backup')).toMatch(/^1 DATA is empty\./);
   expect(await command('restore', data, 'missing')).toMatch(/^1 .*missing does not exist\./);
-  expect(await command('restore', data, 'letter.txt')).toMatch(/^1 .*letter\.txt is no backup of Three Armies/);
+  expect(await command('restore', data, 'letter.txt')).toMatch(/^1 .*letter\.txt is not a Three Armies backup/);
   expect(await command('backup', 'postgresql://ann:secret@db/games', 'a.backup')).toMatch(/^1 .*PostgreSQL.* pg_dump /);
-  expect(await command('restore', data)).toMatch(/^2 usage: npm run restore -- FILE/);
+  expect(await command('restore', data)).toMatch(/^2 .*\nusage: npm run restore -- FILE/);
+  expect(await command('backup', data, 'a.backup', '--data', 'other')).toContain(path.join(folder, 'other'));
   expect(readdirSync(folder)).toEqual(['letter.txt']);
 });

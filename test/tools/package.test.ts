@@ -1,40 +1,54 @@
-/** The package as people get it: built, packed and installed by the lines of the Dockerfile, in folders that are empty before. */
-import { spawnSync } from 'node:child_process';
+/** The installed package. The Dockerfile's instructions build, pack and install it in empty folders. */
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
+import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { isBuilt } from '../../tools/build.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { build, type Container } from '../support/dockerfile.ts';
+import { LivePlayer } from '../support/live-player.ts';
+import { endAndRead } from '../support/live-record.ts';
+import { secondTab } from '../support/live-return.ts';
 import { seatTable } from '../support/live-table.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { newDatabase } from '../support/postgres.ts';
+import { isLong } from '../support/seeds.ts';
 import { readyAt } from '../support/server-process.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
+const BIN = 'node_modules/.bin/three-armies';
 const read = (file: string): string => readFileSync(path.join(ROOT, file), 'utf8');
 
 let folder: string;
 let container: Container;
 
-/** What .dockerignore lets through. The packages are there as from a run before, and so is the build, unless it is old. */
+/** Copies everything that .dockerignore lets through. */
+function copySource(to: string): void {
+  const ignored = read('.dockerignore').trim().split('\n');
+  cpSync(ROOT, to, { recursive: true, filter: (file) => !ignored.includes(path.relative(ROOT, file)) });
+}
+
+/** Reuses this clone's packages, and its build if that is current. */
 function copyContext(to: string): void {
-  const left = read('.dockerignore').trim().split('\n');
-  cpSync(ROOT, to, { recursive: true, filter: (file) => !left.includes(path.relative(ROOT, file)) });
+  copySource(to);
   symlinkSync(path.join(ROOT, 'node_modules'), path.join(to, 'node_modules'));
   if (isBuilt()) cpSync(path.join(ROOT, 'dist'), path.join(to, 'dist'), { recursive: true });
 }
 
-/** Node 20 gets a driver whose binary is fetched from elsewhere, or compiled for a minute. Here it is the one that we have. */
+/** On Node 20 the driver's binary is downloaded from GitHub or compiled. This hands npm the one that we already have. */
 function givenDriver(): Readonly<Record<string, string>> {
   const driver = path.join(ROOT, 'node_modules/better-sqlite3');
   const { version } = JSON.parse(readFileSync(path.join(driver, 'package.json'), 'utf8')) as { version: string };
   const { platform, arch, versions } = process;
   const name = `better-sqlite3-v${version}-node-v${versions.modules}-${platform}-${arch}.tar.gz`;
   const binaries = path.join(folder, 'binaries');
-  mkdirSync(binaries);
+  mkdirSync(binaries, { recursive: true });
   spawnSync('tar', ['czf', path.join(binaries, name), '-C', driver, 'build/Release/better_sqlite3.node']);
   return { npm_config_better_sqlite3_local_prebuilds: binaries };
 }
@@ -97,22 +111,113 @@ test.runIf(hasPostgres)(
   },
 );
 
-test('only the driver of the database is a package of its own', () => {
-  const { dependencies } = JSON.parse(read('package.json')) as { dependencies: object };
-  expect(Object.keys(dependencies)).toEqual(['better-sqlite3']);
+test('the package can be published, and depends only on the SQLite driver', () => {
+  const manifest = JSON.parse(read('package.json'));
+  expect(manifest).not.toHaveProperty('private');
+  expect(Object.keys(manifest.dependencies)).toEqual(['better-sqlite3']);
+});
+
+/** `npm install git+file://…`, from a repository that holds the working tree and no build. Returns the executable. */
+function installFromGit(): string {
+  const [repository, project] = [path.join(folder, 'repository'), path.join(folder, 'project')];
+  copySource(repository);
+  const git = (...args: string[]) => execFileSync('git', args, { cwd: repository, stdio: 'pipe' });
+  git('init');
+  git('add', '.');
+  git('-c', 'user.name=Test', '-c', 'user.email=test@example.org', 'commit', '--no-gpg-sign', '-m', 'Test');
+  mkdirSync(project);
+  execFileSync('npm', ['install', '--prefix', '.', `git+${pathToFileURL(repository).href}`], {
+    cwd: project,
+    env: { ...process.env, ...givenDriver() },
+    stdio: 'pipe',
+  });
+  return path.join(project, BIN);
+}
+
+const fromTarball = (): string => path.join(folder, 'build/build/app', BIN);
+
+/** Runs the installed command in a folder, which is also the user's home folder. */
+function commandIn(cwd: string, executable = fromTarball()) {
+  const options = { cwd, env: { ...process.env, ...PATIENT_SERVER, HOME: cwd }, encoding: 'utf8' } as const;
+  return {
+    run: (...args: string[]) => spawnSync(process.execPath, [executable, ...args], options),
+    async serve(...args: string[]) {
+      const server = spawn(process.execPath, [executable, '--host', '127.0.0.1', '--port', '0', ...args], options);
+      onTestFinished(() => void server.kill('SIGKILL'));
+      return readyAt(server);
+    },
+  };
+}
+
+test.each([['a tarball', fromTarball] as const, ...(isLong ? [['a git URL', installFromGit] as const] : [])])(
+  'installed from %s, it serves a lesson, judges its record, backs up, restores and writes a site',
+  async (_, install) => {
+    const cwd = temporaryFolder();
+    const { run, serve } = commandIn(cwd, install());
+    const origin = await serve();
+    const host = await new LivePlayer(origin, 'host').open(settingsOf(oneOfficer, false));
+    await host.arrange({ type: 'fill' });
+    await host.arrange({ type: 'start' });
+    await host.arrange({ type: 'speed', speed: 8 });
+    await host.enter(true);
+    await host.until(() => host.log.some(({ type }) => type === 'claimed'), 'the bots to reach consensus');
+    const { text } = await endAndRead(host);
+    host.close();
+
+    writeFileSync(path.join(cwd, 'game.jsonl'), text);
+    expect(JSON.parse(run('judge', 'game.jsonl').stdout)).toMatchObject({ outcome: 'consensus' });
+
+    expect(run('backup', 'games.backup')).toMatchObject({ status: 0, stderr: '' });
+    expect(run('restore', 'games.backup', '--data', 'restored')).toMatchObject({ status: 0, stderr: '' });
+    const back = await secondTab(await serve('--data', 'restored'), host, 'host');
+    expect(await back.request('record', {})).toMatchObject({ text });
+    back.close();
+
+    expect(run('site')).toMatchObject({ status: 0, stderr: '' });
+    expect(readFileSync(path.join(cwd, 'site/lessons/one-officer/index.html'), 'utf8')).toContain('../../no-server.js');
+    const notices = await (await fetch(`${origin}/licenses.txt`)).text();
+    expect(readFileSync(path.join(cwd, 'site/licenses.txt'), 'utf8')).toBe(notices);
+    // Only a worker imports @noble/hashes.
+    for (const name of ['three-armies', 'svelte', 'socket.io-client', '@noble/hashes']) {
+      expect(notices).toMatch(new RegExp(`^${name} [\\d.]+ \\(MIT\\)\\n[^]{0,200}Copyright`, 'm'));
+    }
+  },
+);
+
+test('site refuses a folder with other files, and updates its own without deleting what was added', () => {
+  const cwd = temporaryFolder();
+  const { run } = commandIn(cwd);
+  mkdirSync(path.join(cwd, 'www/.git'), { recursive: true });
+  expect(run('site', 'www').status).toBe(0);
+  expect(run('site', '.')).toMatchObject({ status: 1, stderr: expect.stringContaining('contains other files') });
+  expect(readdirSync(cwd)).toEqual(['www']);
+
+  for (const name of ['CNAME', 'assets/outdated.js']) writeFileSync(path.join(cwd, 'www', name), '');
+  expect(run('site', 'www').status).toBe(0);
+  expect(readdirSync(path.join(cwd, 'www'))).toEqual(expect.arrayContaining(['.git', 'CNAME', 'index.html']));
+  expect(readdirSync(path.join(cwd, 'www/assets'))).not.toContain('outdated.js');
 });
 
 test.each([
   [['--version'], 0, /^\d+\.\d+\.\d+\n$/],
-  [['--help'], 0, /--port NUMBER .* 3000 if left out\n[^]*--data FOLDER .*three-armies if left out\n/],
-  [['--port', 'nowhere'], 1, /^The port must be a number from 0 to 65535, not "nowhere"\.\n$/],
+  [['--help'], 0, /--port NUMBER .*3000[^]*--data FOLDER .*three-armies\)[^]*judge[^]*backup[^]*restore[^]*site/],
+  [['judge', '--help'], 0, /^usage: three-armies judge [^]*--timeline/],
+  [['backup', '--help'], 0, /^usage: three-armies backup FILE [^]*--data FOLDER/],
+  [['restore', '-h'], 0, /^usage: three-armies restore FILE [^]*--data FOLDER/],
+  [['site', '--help'], 0, /^usage: three-armies site \[FOLDER\]/],
+  [['--port', 'nowhere'], 1, /0 to 65535.*"nowhere"/],
   [['--data='], 1, /^DATA is empty\. /],
   [['--data'], 2, /^--data needs a value\.\n/],
-  [['--prot', '80'], 2, /^There is no option "--prot"\.\n/],
-  [['80'], 2, /^There is no option "80"\.\n/],
-])('three-armies %j ends with %i and says so', (args, code, words) => {
-  const command = path.join(folder, 'build/build/app/node_modules/.bin/three-armies');
-  const { status, stdout, stderr } = spawnSync(process.execPath, [command, ...args], { encoding: 'utf8' });
+  [['--data', '--port', '80'], 2, /^--data needs a value\.\n/],
+  [['--prot', '80'], 2, /^Unknown option "--prot"\.\n/],
+  [['bakcup'], 2, /^Unknown command "bakcup"\. The commands are judge, backup, restore and site\.\n/],
+  [['judge', '--timeline=yes', 'a'], 2, /^--timeline takes no value\.\n/],
+  [['backup', 'a', 'b'], 2, /^Name exactly one backup file\.\nusage: /],
+  [['restore', 'a', '--data', ':memory:'], 1, /^--data is ":memory:"/],
+  [['site', 'a', 'b'], 2, /^Name one folder\.\nusage: /],
+])('three-armies %j exits with %i and leaves no files', (args, code, words) => {
+  const cwd = temporaryFolder();
+  const { status, stdout, stderr } = commandIn(cwd).run(...args);
   expect(status === 0 ? stdout : stderr).toMatch(words);
-  expect(status).toBe(code);
+  expect([status, readdirSync(cwd)]).toEqual([code, []]);
 });
