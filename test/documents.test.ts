@@ -1,5 +1,5 @@
-/** The documents name files and folders that exist. */
-import { readdirSync, readFileSync } from 'node:fs';
+/** The documents name files that exist, and their links lead somewhere. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { LIMITS } from '../server/limits/limits.ts';
@@ -9,7 +9,7 @@ const FOLDERS = ['bench', 'client', 'docs', 'examples', 'messages', 'server', 's
 const files = FOLDERS.flatMap((folder) =>
   readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((file) => `/${folder}/${file}`),
 ).concat(readdirSync(root).map((file) => `/${file}`));
-const documents = ['ARCHITECTURE.md', 'CONTRIBUTING.md', 'README.md', 'SECURITY.md', 'SPEC.md'].concat(
+const documents = ['ARCHITECTURE.md', 'CONTRIBUTING.md', 'README.md', 'README.zh.md', 'SECURITY.md', 'SPEC.md'].concat(
   files.filter((file) => file.startsWith('/docs/') && file.endsWith('.md')),
 );
 /** `folder/file.ts`, `file.ts` or `folder/`. A name that begins with a capital may be a placeholder. */
@@ -19,6 +19,26 @@ test.each(documents)('%s', (document) => {
   const names = [...readFileSync(path.join(root, document), 'utf8').matchAll(NAMED)].map(([, name = '']) => name);
   const missing = names.filter((name) => !files.some((file) => `${file}/`.endsWith(`/${name.replace(/\/$/, '')}/`)));
   expect(missing).toEqual([]);
+});
+
+const prose = (file: string): string => readFileSync(file, 'utf8').replaceAll(/^```[^]*?^```/gm, '');
+
+/** The anchors that GitHub gives to a file's headings. */
+const anchorsOf = (file: string): readonly string[] =>
+  [...prose(file).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
+  );
+
+test.each(documents)('%s has no dead links', (document) => {
+  const file = path.join(root, document);
+  const dead = [...prose(file).matchAll(/\]\((?!\w+:)([^)#]*)(?:#([^)]*))?\)/g)].filter(([, name = '', anchor]) => {
+    const target = name === '' ? file : path.join(path.dirname(file), name);
+    return !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor));
+  });
+  expect(dead.map(([link]) => link)).toEqual([]);
 });
 
 test('SECURITY.md has the defaults of how long data is kept', () => {
