@@ -38,8 +38,9 @@ export function install() {
   console.error('Installing packages (npm ci). If the SQLite driver has to be compiled, this takes a few minutes…');
   const npm = process.env['npm_execpath'];
   const [command, ...first] = npm === undefined ? ['npm'] : [process.execPath, npm];
-  // Development packages are needed to build, even where NODE_ENV says production.
-  const done = spawnSync(command, [...first, 'ci', '--include=dev', '--no-audit', '--no-fund'], {
+  // The build needs the development packages, even if NODE_ENV is production or the caller is `npm install --global`.
+  const flags = ['--include=dev', '--global=false', '--no-audit', '--no-fund'];
+  const done = spawnSync(command, [...first, 'ci', ...flags], {
     cwd: root,
     stdio: ['ignore', 2, 2],
     shell: npm === undefined && process.platform === 'win32',

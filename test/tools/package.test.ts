@@ -128,7 +128,7 @@ function installFromGit(): string {
   mkdirSync(project);
   execFileSync('npm', ['install', '--prefix', '.', `git+${pathToFileURL(repository).href}`], {
     cwd: project,
-    env: { ...process.env, ...givenDriver() },
+    env: { ...process.env, ...givenDriver(), npm_config_allow_git: 'all' },
     stdio: 'pipe',
   });
   return path.join(project, BIN);
