@@ -20,10 +20,12 @@ test('whoever plays alone from the home page is guided', async ({ page }) => {
 test.describe('by touch', () => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true, locale: 'en-US' });
 
-  test('an officer proposes to bots, claims what they accepted, orders, and reads the verdict', async ({ page }) => {
+  test('an officer proposes to bots, claims what they accepted, orders, and reads the verdict @long', async ({
+    page,
+  }) => {
     await page.goto('/');
     await page.getByLabel('Your name').fill('Li');
-    await page.getByRole('button', { name: 'Open a room' }).tap();
+    await page.getByRole('button', { name: 'Create room' }).tap();
     await page.getByText('Settings', { exact: true }).tap();
     await page.getByRole('group', { name: 'Messenger travel time' }).getByText('Instant', { exact: true }).tap();
     const officer = new Person(page, 'Li');
@@ -33,7 +35,7 @@ test.describe('by touch', () => {
       { match: { from: 'P3' }, do: 'capture' },
     ]);
     await page.getByRole('button', { name: 'Sit here: officer 1' }).tap();
-    await page.getByRole('button', { name: /Put bots on 5/ }).tap();
+    await page.getByRole('button', { name: 'Put bots in the 5 empty seats' }).tap();
     await page.getByRole('button', { name: 'Start game' }).tap();
     await send(officer, 'prepare', { n: 1, to: ALL });
     await openUntil(page, 'ok 1, nothing accepted', 2);
@@ -59,23 +61,23 @@ test.describe('by keyboard', () => {
     const keys = new Keys(page);
     await page.goto('/');
     await keys.type('Your name', 'Wu');
-    await keys.press('Open a room');
+    await keys.press('Create room');
     await page.waitForURL(/\/room\//);
     await keys.press('Settings');
     await keys.choose('Messenger travel time', 'Instant');
     await keys.press('Sit here: general 1');
-    await keys.press('Put bots on 5 empty seats');
-    await keys.press('Begin the game');
+    await keys.press('Put bots in the 5 empty seats');
+    await keys.press('Start game');
     await new Person(page, 'Wu').atTable('A1');
     await keys.press('Open the letter from officer 1');
     await keys.type('New promised number', '1');
     await keys.mark('ok');
-    await keys.press('Seal the reply');
+    await keys.press('Seal and reply');
     await keys.press('Open the letter from officer 1');
     await keys.type('Accepted number', '1');
     await keys.type('Accepted attack time', '06:00');
     await keys.mark('accepted');
-    await keys.press('Seal the reply');
+    await keys.press('Seal and reply');
     await expect(page.getByRole('button', { name: 'Open the letter from officer 1' })).toBeVisible();
     await keys.press('Menu');
     await keys.press('End now');
@@ -93,7 +95,8 @@ test('a game that is played alone goes on at the server, from where it stands', 
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: 'Continue with others' }).click();
   await page.waitForURL(/\/room\/[^0]/);
-  await expect(page.getByText(/this game goes on from event \d+ of an earlier one/)).toBeVisible();
+  await expect(page.getByText(/It picks up from event \d+ of an earlier game/)).toBeVisible();
+  await expect(page.getByText('The game is paused.').first()).toBeAttached();
   await page.getByRole('button', { name: 'Start the clock' }).click();
   await expect(page.getByText('The game is paused.')).toHaveCount(0);
 });

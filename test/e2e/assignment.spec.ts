@@ -36,15 +36,15 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
   const phone = student.page;
   await phone.goto(pathname);
   await expect(phone.getByRole('heading', { level: 1, name: 'Week 3' })).toBeVisible();
-  await expect(phone.getByText('出错之前没有人提醒你。')).toBeVisible();
-  await expect(phone.getByText(/^2099年1月1日.*之前可以开始。$/)).toBeVisible();
+  await expect(phone.getByText('出错前不会有提醒')).toBeVisible();
+  await expect(phone.getByText(/^请在 2099年1月1日.*之前开始。$/)).toBeVisible();
   await look(phone, 'assignment-start', 'phone-dark-zh');
   await phone.getByRole('button', { name: '开始作业' }).tap();
   await expect(phone.getByText('请填写姓名，以便老师知道这是谁的成绩。')).toBeVisible();
   await phone.getByLabel('你的姓名或学号').fill(NAME);
   await phone.getByRole('button', { name: '开始作业' }).tap();
   await phone.waitForURL(/\/room\//);
-  await expect(card.getByText('People: 1 · attempts: 1 · finished: 0')).toBeVisible();
+  await expect(card.getByText('1 student · 1 attempt (0 finished)')).toBeVisible();
   await expect(card.getByText('Started but not finished.')).toBeVisible();
   await play(phone);
   await look(phone, 'assignment-over', 'phone-dark-zh');
@@ -52,7 +52,7 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
 
   // Live: nobody reloads the desk.
   const row = card.getByRole('row', { name: NAME });
-  await expect(card.getByText('People: 1 · attempts: 1 · finished: 1')).toBeVisible();
+  await expect(card.getByText('1 student · 1 attempt (1 finished)')).toBeVisible();
   await expect(row.getByText('2 of 2')).toBeVisible();
   await expect(row.getByText('Consensus reached', { exact: true })).toBeVisible();
   await expect(row.getByText('no rules broken')).toBeVisible();
@@ -78,22 +78,22 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed', a
   await expect(card.getByText('closed', { exact: true })).toBeVisible();
   await phone.getByRole('link', { name: '回到作业' }).tap();
   await expect(phone.getByText(/^这份作业已经截止/)).toBeVisible();
-  await card.getByRole('button', { name: 'Remove Week 3' }).click();
+  await card.getByRole('button', { name: 'Delete: Week 3' }).click();
   await card.getByRole('button', { name: 'Yes, delete all results and names too' }).click();
   await expect(page.getByText('Assignment deleted: Week 3.')).toBeVisible();
   await phone.reload();
   await expect(phone.getByRole('heading', { name: '找不到这份作业' })).toBeVisible();
 });
 
-test('the tab of lessons, and the page behind the link, look right', async ({ browser }) => {
+test('the tab of lessons, and the page behind the link, look right @long', async ({ browser }) => {
   const { page } = await Person.arrive(browser, 'Ms Wu', NARROW);
   await page.goto('/');
-  await page.getByRole('button', { name: /^(Start a class|开课堂)$/ }).click();
+  await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();
   await page.waitForURL(/\/desk\//);
   await page.getByRole('tab', { name: /^(Lessons|课程)$/ }).click();
-  await page.getByText(/^(Hand out a lesson|布置一课)$/).click();
+  await page.getByText(/^(Assign a lesson|布置一课)$/).click();
   await lookAround(page, 'assignment-form');
-  await page.getByRole('button', { name: /^(Hand out|布置)$/ }).click();
+  await page.getByRole('button', { name: /^(Assign|布置)$/ }).click();
   const link = page.getByRole('textbox', { name: /^(Link for students|给学生的链接)$/ });
   await expect(link).toBeVisible();
   await lookAround(page, 'assignment-card');

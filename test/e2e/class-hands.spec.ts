@@ -49,7 +49,7 @@ test('everything by keyboard: seats, a move by hand, begin, freeze, go on, one r
   expect(room).not.toBe('');
 
   await byKeyboard(page, tab('Seats'), 'ArrowRight');
-  await byKeyboard(page, instructor.button('Start'));
+  await byKeyboard(page, instructor.button(/^Start$/));
   await expect(instructor.card(2)).toContainText('undecided');
   await expect(instructor.opener(2)).toHaveAccessibleName('Open room 2, undecided');
   await expect(page.getByRole('heading', { name: 'No one needs help right now' })).toBeVisible();
@@ -60,10 +60,10 @@ test('everything by keyboard: seats, a move by hand, begin, freeze, go on, one r
   const question = page.getByRole('region', { name: 'Question 1' });
   await withOffersKept(page, async () => {
     await byKeyboard(page, instructor.next('Show answers'));
-    await byKeyboard(page, question.getByRole('button', { name: 'Go on' }));
+    await byKeyboard(page, question.getByRole('button', { name: 'Resume without answers' }));
     await expect(question).toBeHidden();
   });
-  await byKeyboard(page, instructor.button(/^End$/));
+  await byKeyboard(page, instructor.button('End now'));
   await byKeyboard(page, instructor.button('Yes, end 2 games'));
   await byKeyboard(page, instructor.button('Next round, rotate seats'));
   await first?.until(() => first.desk.round === 2, 'the second round');
@@ -80,15 +80,15 @@ async function leadOn(instructor: Instructor, first: LiveStudent, press: (next: 
   await setSpeed(instructor.page, 8);
   await press(instructor.next('Show answers'));
   await first.until(() => (first.desk.ask?.outcome ?? null) !== null, 'what was true');
-  await press(instructor.next('Look back'));
+  await press(instructor.next('Start debrief'));
   await first.until(() => first.desk.ask?.on !== true, 'no question');
   await first.until(() => first.room?.phase === 'over', 'the end of the game');
-  await press(instructor.next('Take home'));
+  await press(instructor.next('Wrap up'));
   await press(instructor.rail.getByRole('button', { name: 'View results' }));
   await expect(instructor.page.getByRole('tab', { name: 'Results' })).toHaveAttribute('aria-selected', 'true');
 }
 
-test('the plan by keyboard: its length, each step, one taken back', async ({ page, baseURL }) => {
+test('the plan by keyboard: its length, each step, one taken back @long', async ({ page, baseURL }) => {
   const instructor = await instructorAt(page);
   const [first] = await fill(instructor, baseURL ?? '', 2);
   if (!first) throw new Error('nobody came');
@@ -97,7 +97,7 @@ test('the plan by keyboard: its length, each step, one taken back', async ({ pag
   await withOffersKept(page, async () => {
     await byKeyboard(page, instructor.next('Seat everyone'));
     await first.until(() => first.desk.place !== null, 'a seat');
-    await byKeyboard(page, instructor.button('Undo'));
+    await byKeyboard(page, instructor.button(/^Undo$/));
   });
   await leadOn(instructor, first, async (next) => byKeyboard(page, next));
 });
@@ -105,11 +105,11 @@ test('the plan by keyboard: its length, each step, one taken back', async ({ pag
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the button that leads on lies under the thumb at each step', async ({ page, baseURL }) => {
+  test('the button that leads on lies under the thumb at each step @long', async ({ page, baseURL }) => {
     const instructor = await instructorAt(page);
     const [first] = await fill(instructor, baseURL ?? '', 6);
     if (!first) throw new Error('nobody came');
-    const strip = instructor.rail.getByRole('button', { name: /^Arrive/ });
+    const strip = instructor.rail.getByRole('button', { name: /^Arrival/ });
     await strip.tap();
     await instructor.rail.getByRole('button', { name: '20', exact: true }).tap();
     await expect(instructor.rail.getByRole('listitem')).toHaveCount(6);
@@ -133,24 +133,27 @@ test.describe('on a phone', () => {
     await instructor.seatWaiting(6);
     await first?.enterRoom();
     await instructor.tab('Rooms');
-    await instructor.button('Start').tap();
+    await instructor.button(/^Start$/).tap();
     await expect(instructor.card(1)).toContainText('undecided');
-    for (const name of ['Pause', 'Freeze and ask', 'End']) {
-      const box = await instructor.button(name).boundingBox();
+    for (const name of ['Pause', 'Freeze and ask', 'End now']) {
+      const box = await page.getByRole('button', { name, exact: true }).boundingBox();
       expect(box?.height ?? 0, name).toBeGreaterThanOrEqual(44);
     }
-    await instructor.button('Pause').tap();
+    await instructor.button(/^Pause$/).tap();
     await first?.until(() => first.room?.game?.running === false, 'time to stand still');
-    await instructor.button('Go on').tap();
+    await instructor.button(/^Resume$/).tap();
     await first?.until(() => first.room?.game?.running === true, 'time to go on');
     await instructor.button('Freeze and ask').tap();
     await first?.until(() => first.desk.ask?.on === true, 'the question');
-    await page.getByRole('region', { name: 'Question 1' }).getByRole('button', { name: 'Go on' }).tap();
+    await page
+      .getByRole('region', { name: 'Question 1' })
+      .getByRole('button', { name: 'Resume without answers' })
+      .tap();
     await first?.until(() => first.desk.ask === null, 'no question');
     await instructor.opener(1).tap();
     await expect(page.getByRole('heading', { name: 'In the valley' })).toBeVisible();
     await instructor.button('All rooms').tap();
-    await instructor.button(/^End$/).tap();
+    await instructor.button('End now').tap();
     // Tapped as fast as a program can it would be a double tap, which is one answer, not two.
     await instructor.button(/Yes, end/).click();
     await first?.until(() => first.room?.phase === 'over', 'the end');

@@ -4,6 +4,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { endBeforeAnswers, inLastOrders, setSpeed } from './table/class.ts';
 import { look, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
+import { variantsFor } from './table/sample.ts';
 
 const LIGHT = { locale: 'en-US', colorScheme: 'light' } as const;
 const LOOKS: readonly Looks[] = [
@@ -44,7 +45,7 @@ const pageFor = (student: LiveStudent, code: string, browser: Browser, options: 
 
 async function openClass(page: Page): Promise<string> {
   await page.goto('/');
-  await press(page, /^(Start a class|开课堂)$/);
+  await press(page, /^(Start a class|创建课堂)$/);
   await page.waitForURL(/\/desk\//);
   return new URL(page.url()).pathname.slice('/desk/'.length);
 }
@@ -68,12 +69,14 @@ async function openWalls(page: Page, code: string, browser: Browser, baseURL: st
 }
 
 async function lookAtWalls(walls: readonly Page[], state: string): Promise<void> {
-  for (const [i, wall] of walls.entries()) await look(wall, `class-wall-${state}`, WALLS[i]?.name ?? '');
+  for (const [i, wall] of variantsFor(state, [...walls.entries()])) {
+    await look(wall, `class-wall-${state}`, WALLS[i]?.name ?? '');
+  }
 }
 
 /** On the wall until the next step, whatever the plan says. */
 const hold = (page: Page, scene: 'rooms' | 'end') =>
-  page.getByRole('combobox', { name: /^(On the wall now|大屏幕正在显示)$/ }).selectOption(scene);
+  page.getByRole('combobox', { name: /^(On the projector|大屏幕正在显示)$/ }).selectOption(scene);
 
 const TABS = ['now', 'people', 'seats', 'rooms', 'lessons', 'results'] as const;
 const goTo = (page: Page, tab: (typeof TABS)[number]) => page.getByRole('tab').nth(TABS.indexOf(tab)).click();
@@ -82,7 +85,7 @@ const press = (page: Page, name: RegExp) => page.getByRole('button', { name }).f
 
 test.use(NARROW);
 
-test('a class, from its opening to its records', async ({ page, browser, baseURL }) => {
+test('a class, from its opening to its records @long', async ({ page, browser, baseURL }) => {
   const origin = baseURL ?? '';
   const options = { ...NARROW, baseURL: origin };
   const code = await openClass(page);
@@ -138,7 +141,7 @@ test('a class, from its opening to its records', async ({ page, browser, baseURL
   ).toBeVisible();
   await press(page, /^1×$/);
   await lookAround(page, 'class-rooms', LOOKS);
-  await press(page, /: open$|^打开房间/);
+  await press(page, /^(Open room|打开房间)/);
   await lookAround(page, 'class-room', LOOKS);
   await lookAround(red, 'class-red', LOOKS);
   if (partner) await lookAround(partner, 'class-partner', LOOKS);
@@ -148,17 +151,17 @@ test('a class, from its opening to its records', async ({ page, browser, baseURL
   await expect(player.getByRole('dialog')).toBeVisible();
   await lookAround(player, 'class-question', LOOKS);
   await lookAround(page, 'class-ask', LOOKS);
-  await press(page, /Show the answers|公布答案/);
+  await press(page, /Show answers|公布答案/);
   await endBeforeAnswers(page);
-  await expect(player.getByText(/True:|实际/).first()).toBeVisible();
+  await expect(player.getByText(/In fact:|实际/).first()).toBeVisible();
   await lookAround(player, 'class-outcome', LOOKS);
   await page
     .getByRole('region', { name: /1/ })
-    .getByRole('button', { name: /Close the answers|关闭答案/ })
+    .getByRole('button', { name: /Close answers|关闭答案/ })
     .first()
     .click();
   await goTo(page, 'results');
-  await expect(page.getByRole('button', { name: /^(Show the verdict|显示裁决)/ }).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: /^(Show verdict|显示裁决)/ }).first()).toBeVisible();
   await lookAround(page, 'class-sessions', LOOKS);
   for (const one of [player, red, partner]) await one?.context().close();
 
@@ -185,11 +188,11 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   };
   await onWall('empty', 'No one has joined yet.');
   await lookAround(page, 'class-now-empty', LOOKS);
-  const strip = page.getByRole('button', { name: /^(Arrive|进场)/ });
+  const strip = page.getByRole('button', { name: /^(Arrival|进场)/ });
   await strip.click();
   await press(page, /^20$/);
   await lookAround(page, 'class-plan-unfolded', LOOKS);
-  await press(page, /^(Change|修改)$/);
+  await press(page, /^(Edit|修改)$/);
   await lookAround(page, 'class-plan-editor', LOOKS);
   await page.keyboard.press('Escape');
   await strip.click();
@@ -205,15 +208,15 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   await expect(wall.getByRole('row', { name: /Room 1/ })).toContainText('Ann');
   await lookAround(page, 'class-now-sit', LOOKS);
 
-  await press(page, /Begin the game|开始对局/);
+  await press(page, /Start game|开始对局/);
   await ann.until(() => ann.room?.game?.running === true, 'the game');
   await onWall('game', 'Agree on one attack time.');
   await lookAround(page, 'class-now-play', LOOKS);
 
-  await press(page, /Ask them now|现在提问/);
+  await press(page, /Ask the class|现在提问/);
   await onWall('question', 'of 3 answered');
   await lookAround(page, 'class-now-ask', LOOKS);
-  const call = () => press(page, /Show the answers|公布答案/);
+  const call = () => press(page, /Show answers|公布答案/);
   await inLastOrders(page, call, async () => {
     await onWall('last-orders', 'Last orders');
     await lookAround(page, 'class-now-last-orders', LOOKS);
@@ -222,16 +225,16 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   await onWall('result', /No letter can prove/);
   await lookAround(page, 'class-now-shown', LOOKS);
 
-  await press(page, /Look back|回看对局/);
+  await press(page, /Start debrief|开始复盘/);
   // Who is to act next, or what is known so far.
-  await onWall('replay', /do now\?|answer be\?|generals|majority/);
+  await onWall('replay', /do now\?|they reply\?|generals|majority/);
   await lookAround(page, 'class-now-lead', LOOKS);
-  await press(page, /^(End the debrief|结束复盘)$/);
-  await expect(page.getByRole('button', { name: /^(Show it: |给全班看：)/ })).toBeVisible();
+  await press(page, /^(End debrief|结束复盘)$/);
+  await expect(page.getByRole('button', { name: /^(Show the class: |给全班看：)/ })).toBeVisible();
   await onWall('look-back', 'One of your games will be shown here.');
   await lookAround(page, 'class-now-look-back', LOOKS);
 
-  await press(page, /Take home|收尾/);
+  await press(page, /Wrap up|收尾/);
   await onWall('end', 'Key points');
   await lookAround(page, 'class-now-end', LOOKS);
   await hold(page, 'rooms');

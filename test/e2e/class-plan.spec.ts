@@ -21,6 +21,8 @@ const WALLS = [
 ];
 /** What a room came to, in whatever words. */
 const OUTCOMES = /\d\d:00\b|undecided|stuck|broken|knows|\b[PA]\d\b/;
+/** How well the class answered. */
+const SCORES = /correct|lucky|right/;
 
 const next = (page: Page) => page.locator('.next').getByRole('button').last();
 
@@ -31,7 +33,7 @@ async function lookAtWall(wall: Page, scene: string): Promise<void> {
   }
 }
 
-test('the plan of fifty minutes, by the next button alone, from a laptop and from a phone', async ({
+test('the plan of fifty minutes, by the next button alone, from a laptop and from a phone @long', async ({
   browser,
   baseURL,
 }) => {
@@ -107,7 +109,7 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
     }
     await expect(wall.getByRole('status')).toContainText(`${SIMULATED}`);
     expect(await wall.locator('body').innerText()).not.toMatch(OUTCOMES);
-    expect(await wall.locator('body').innerText()).not.toMatch(/right/);
+    expect(await wall.locator('body').innerText()).not.toMatch(SCORES);
     await lookAtWall(wall, '4-question');
   });
 
@@ -119,11 +121,11 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
         await expect(page.getByText(/^\d+ s$/).first()).toBeVisible();
       }
       expect(await wall.locator('body').innerText()).not.toMatch(OUTCOMES);
-      expect(await wall.locator('body').innerText()).not.toMatch(/right/);
+      expect(await wall.locator('body').innerText()).not.toMatch(SCORES);
       await lookAtWall(wall, '5-last-orders');
     });
     await setSpeed(desk, 8);
-    await expect(wall.getByText(/\d right/).first()).toBeVisible();
+    await expect(wall.getByText(/\d correct/).first()).toBeVisible();
     await setSpeed(desk, 1);
     await lookAtWall(wall, '5-result');
   });
@@ -138,11 +140,11 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
 
   await test.step('the second game, and to the end', async () => {
     for (const [does, scene] of [
-      ['Begin', /Agree on one time/],
-      ['Ask the class', /Is an attack time chosen by now/],
+      ['Start', /Agree on one attack time/],
+      ['Ask the class', /Has an attack time been chosen yet/],
       ['Show answers', /No letter can prove/],
-      ['Look back', /Look back/],
-      ['Take home', /Well played/],
+      ['Start debrief', /Class debrief/],
+      ['Wrap up', /Well played/],
     ] as const) {
       if (does === 'Show answers') await setSpeed(desk, 8);
       // The wall may show a step before the desk does. Until then the button still asks for that same step.
@@ -161,7 +163,7 @@ test('the plan of fifty minutes, by the next button alone, from a laptop and fro
 test('from the home page to a running game: three presses', async ({ page, baseURL }) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'Start a class now' }).click();
-  await expect(page.getByText('Show the wall.')).toBeVisible();
+  await expect(page.getByText('Open the projector view so students can see')).toBeVisible();
   const student = new LiveStudent(baseURL ?? '', 'student');
   await student.attend(new URL(page.url()).pathname.slice('/desk/'.length), 'Ann');
   await next(page).click();

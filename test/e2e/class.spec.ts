@@ -12,7 +12,7 @@ const NAMES = ['Ann', 'Bo', '王小明', 'Chen', 'Dina', 'Eli', 'Fay', 'Gus', 'H
 /** Those whose pages are looked at. Programs sit where the others would. */
 const IN_BROWSERS: ReadonlySet<string> = new Set(['Ann', 'Bo', 'Fay', 'Hana', 'Kim']);
 
-test('an instructor and twelve students: seating, a drop-out, a question, the red army, the next round, export', async ({
+test('an instructor and twelve students: seating, a drop-out, a question, the red army, the next round, export @long', async ({
   browser,
   page,
   baseURL,
@@ -48,7 +48,7 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
 
   await test.step('all rooms begin', async () => {
     await instructor.tab('Rooms');
-    await instructor.button('Start').click();
+    await instructor.button(/^Start$/).click();
     await student('Ann').atTable('P1');
     await student('Bo').atTable('P1');
     await student('Kim').atTable('A3');
@@ -56,8 +56,8 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
   });
 
   await test.step('a red army that captures by hand: the messenger never arrives, and nobody is told', async () => {
-    await instructor.button('Pause').click();
-    await instructor.button('Go on').click();
+    await instructor.button(/^Pause$/).click();
+    await instructor.button(/^Resume$/).click();
     await instructor.opener(1).click();
     await send(student('Ann'), 'prepare', { n: 1, to: ['A2', 'A3'] });
     const messengers = page.getByRole('region', { name: 'In the valley' });
@@ -86,7 +86,7 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
   await test.step('freeze and ask: private answers, the last orders, and then the class sees the answers', async () => {
     await instructor.button('Freeze and ask').click();
     const { page: asked } = student('Ann');
-    const sheet = asked.getByRole('dialog', { name: /Time stands still/ });
+    const sheet = asked.getByRole('dialog', { name: /^The game is frozen/ });
     await sheet
       .getByRole('group', { name: 'Has an attack time been chosen yet?' })
       .getByText('no', { exact: true })
@@ -109,10 +109,10 @@ test('an instructor and twelve students: seating, a drop-out, a question, the re
     await expect(student('Ann').page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
     await setSpeed(page, 1);
     await instructor.button('Next round, rotate seats').click();
-    await instructor.button('Start').click();
+    await instructor.button(/^Start$/).click();
     await student('Ann').atTable('A1');
     await student('Fay').atTable('P2');
-    await instructor.button(/^End$/).click();
+    await instructor.button('End now').click();
     await instructor.button('Yes, end 2 games').click();
   });
 

@@ -11,11 +11,11 @@ const stands = (page: Page, seq: number) => expect(page.getByText(`event ${seq} 
 
 async function moveTo(instructor: Instructor, key: string): Promise<number> {
   await instructor.page.keyboard.press(key);
-  const words = await instructor.page.getByText(/^event \d+ of \d+$/).textContent();
+  const words = await instructor.page.getByText(/^Event \d+ of \d+$/).textContent();
   return Number(/\d+/.exec(words ?? '')?.[0]);
 }
 
-test('an instructor leads three students; one wanders off and comes back, one reloads, and it ends for all', async ({
+test('an instructor leads three students; one wanders off and comes back, one reloads, and it ends for all @long', async ({
   browser,
   page,
 }) => {
@@ -27,12 +27,12 @@ test('an instructor leads three students; one wanders off and comes back, one re
   const students = [ann, bo];
   await instructor.seatWaiting(3);
   await instructor.tab('Rooms');
-  await instructor.button('Start').click();
+  await instructor.button(/^Start$/).click();
   await ann.atTable('P1');
 
   await test.step('a question of that game, answered and shown', async () => {
     await instructor.button('Freeze and ask').click();
-    const sheet = ann.page.getByRole('dialog', { name: /Time stands still/ });
+    const sheet = ann.page.getByRole('dialog', { name: /^The game is frozen/ });
     await sheet
       .getByRole('group', { name: 'Has an attack time been chosen yet?' })
       .getByText('no', { exact: true })
@@ -132,9 +132,9 @@ test('an instructor leads three students; one wanders off and comes back, one re
   await test.step('nobody is torn out of a game: it is offered, and what is half written stays', async () => {
     await instructor.tab('Rooms');
     await instructor.button('Next round').first().click();
-    await instructor.button('Start').click();
+    await instructor.button(/^Start$/).click();
     await ann.atTable('P1');
-    const number = ann.page.getByRole('textbox', { name: /number/ }).first();
+    const number = ann.page.getByRole('textbox', { name: 'Number', exact: true }).first();
     await number.fill('4');
     await instructor.tab('Results');
     await instructor.button(/^Lead the debrief: round 1/).click();
@@ -154,10 +154,7 @@ test('a host without a class leads whoever is in the room', async ({ browser, pa
   const guest = await Person.arrive(browser, 'Ann', {});
   await guest.join(code);
   await guest.sit('A1');
-  await host
-    .button(/bots? on|Fill|Bots/)
-    .first()
-    .click();
+  await host.button('Put bots in the 5 empty seats').click();
   await host.button('Start game').click();
   await guest.atTable('A1');
   await host.button('End now').click();

@@ -3,7 +3,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { instructorAt } from './table/class.ts';
 
-test('a tab, an opened room, the selection and the order last; going back leads from a room to the board', async ({
+test('a tab, an opened room, the selection and the order last; going back leads from a room to the board @long', async ({
   page,
   baseURL,
 }) => {
@@ -31,7 +31,7 @@ test('a tab, an opened room, the selection and the order last; going back leads 
   });
 
   await test.step('a room stays open through tabs and a reload', async () => {
-    await instructor.button(/^Room 1\b.*: open$/).click();
+    await instructor.opener(1).click();
     await expect(instructor.button('All rooms')).toBeFocused();
     await instructor.button('Next room').click();
     await expect(room(2)).toBeVisible();
@@ -46,21 +46,21 @@ test('a tab, an opened room, the selection and the order last; going back leads 
 
   await test.step('back leads to the board, to the card of the room; forward into it again', async () => {
     await page.goBack();
-    await expect(instructor.button(/^Room 2\b.*: open$/)).toBeFocused();
+    await expect(instructor.opener(2)).toBeFocused();
     await page.goForward();
     await expect(room(2)).toBeVisible();
     await page.keyboard.press('Escape');
-    await expect(instructor.button(/^Room 2\b.*: open$/)).toBeFocused();
+    await expect(instructor.opener(2)).toBeFocused();
   });
 
   await test.step('the button back leaves nothing behind to go back to', async () => {
     await page.goto(`/desk/${instructor.code}?tab=rooms`);
     const before = await page.evaluate(() => history.length);
-    await instructor.button(/^Room 1\b.*: open$/).click();
+    await instructor.opener(1).click();
     await expect(room(1)).toBeVisible();
     await page.keyboard.press('Escape');
-    await expect(instructor.button(/^Room 1\b.*: open$/)).toBeFocused();
-    await instructor.button(/^Room 2\b.*: open$/).click();
+    await expect(instructor.opener(1)).toBeFocused();
+    await instructor.opener(2).click();
     await expect(room(2)).toBeVisible();
     expect(await page.evaluate(() => history.length)).toBe(before + 1);
   });

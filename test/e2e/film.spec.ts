@@ -13,8 +13,8 @@ test('film, heading and what decided the game are in sight, and the page is two 
     await page.getByRole('button', { name, exact: true }).click();
   }
   const parts = [
-    page.getByRole('img', { name: /^(A film of this game|这一局在山谷里)/ }),
-    page.getByRole('heading', { name: /^(Nobody attacks|没有人进攻)$/ }),
+    page.getByRole('img', { name: /^(An animation of this game|这一局的山谷动画)/ }),
+    page.getByRole('heading', { name: /^(No one attacked|没有人进攻)$/ }),
     page.getByText(/^(No time was chosen\.|没有选定进攻时间。)$/),
   ];
   for (const locale of ['en-US', 'zh-CN'] as const) {

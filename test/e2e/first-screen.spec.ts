@@ -4,6 +4,7 @@ import { isAcceptor } from '../../shared/paxos/seats.ts';
 import { expect, test } from './fixtures.ts';
 import { inSight, isWhollyInSight } from './table/in-sight.ts';
 import { change, LAPTOP, NARROW } from './table/look.ts';
+import { sampleOf } from './table/sample.ts';
 
 const PHONE = { width: 390, height: 844 };
 const SMALL = { width: 360, height: 640 };
@@ -14,9 +15,9 @@ const MOST = { 'en-US': 45, 'zh-CN': 90, controls: 8 } as const;
 test.use({ ...NARROW, viewport: PHONE });
 
 test('the way into each lesson is in sight, and so is the first one on the first page', async ({ page }) => {
-  for (const path of ['/', ...LADDER.map(({ id }) => `/lessons/${id}`)]) {
+  for (const path of ['/', ...sampleOf(LADDER).map(({ id }) => `/lessons/${id}`)]) {
     await page.goto(path);
-    const start = page.getByRole('button', { name: /^(Start|开始|Start to play|开始玩)$/ });
+    const start = page.getByRole('button', { name: /^(Start|开始|Start playing|开始玩)$/ });
     await expect(start).toBeVisible();
     // What fits the small phone fits a larger one. The language changes once for all sizes.
     for (const locale of LOCALES) {
@@ -30,7 +31,7 @@ test('the way into each lesson is in sight, and so is the first one on the first
 
 test('the table of each lesson begins with few words and few controls', async ({ page }) => {
   // The red army's table fills by itself, as messengers set out.
-  for (const { id } of LADDER.filter(({ seats }) => seats[0] !== 'red')) {
+  for (const { id } of sampleOf(LADDER).filter(({ seats }) => seats[0] !== 'red')) {
     await page.goto(`/lessons/${id}`);
     await page.getByRole('button', { name: /^(Start|开始)$/ }).click();
     await page.waitForURL(/\/room\//);
@@ -59,7 +60,7 @@ test('a letter, the notebook, the reply and the seal fit one screen', async ({ p
     page.getByRole('article'),
     page.getByRole('region', { name: /^(Your notebook|你的记录本)$/ }),
     page.getByRole('radiogroup'),
-    page.getByRole('button', { name: /^(Seal the reply|盖印，交给通信兵)$/ }),
+    page.getByRole('button', { name: /^(Seal and reply|盖印，交给通信兵)$/ }),
   ];
   for (const locale of LOCALES) {
     await change(page, { ...NARROW, viewport: PHONE, locale });

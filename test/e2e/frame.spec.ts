@@ -36,16 +36,18 @@ test('what is wrong with a code or a name is said at the field', async ({ page, 
   await page.goto('/');
   await page.getByRole('button', { name: 'Join' }).click();
   await expect(page.getByLabel('Room or class code')).toBeFocused();
-  await expect(page.getByLabel('Room or class code')).toHaveAccessibleDescription('A code has six letters and digits.');
+  await expect(page.getByLabel('Room or class code')).toHaveAccessibleDescription('Enter the six-character code.');
   await page.getByLabel('Room or class code').fill('zzz-zzz');
   await page.getByLabel('Your name').fill('Bob');
   await page.getByRole('button', { name: 'Join' }).click();
-  await expect(page.getByLabel('Room or class code')).toHaveAccessibleDescription(/No room and no class has this code/);
+  await expect(page.getByLabel('Room or class code')).toHaveAccessibleDescription(
+    /There’s no room or class with that code/,
+  );
   const ada = await new LivePlayer(baseURL ?? '', 'Ada').open();
   await page.getByLabel('Room or class code').fill(ada.code.toLowerCase());
   await page.getByLabel('Your name').fill('ADA');
   await page.getByRole('button', { name: 'Join' }).click();
-  await expect(page.getByLabel('Your name')).toHaveAccessibleDescription(/Somebody here has this name/);
+  await expect(page.getByLabel('Your name')).toHaveAccessibleDescription(/Someone here already has this name/);
   ada.close();
 });
 
@@ -54,7 +56,7 @@ test('a code may be typed any way, and seats fill before everyone’s eyes', asy
   const code = await host.open();
   const guest = await Person.arrive(browser, 'Bob', {});
   await guest.join(code);
-  await expect(guest.page.getByText('the host begins the game')).toBeVisible();
+  await expect(guest.page.getByText('The host will start the game')).toBeVisible();
   await guest.sit('A2');
   await expect(page.getByRole('listitem').filter({ hasText: /^general.*Bob/ })).toBeVisible();
   await expect(page.getByText('5 of 6 seats free')).toBeVisible();
@@ -74,7 +76,7 @@ test('F6: a place that is open twice says so in both tabs', async ({ page, conte
   const code = await new Person(page, 'Ada').open();
   const twin = await context.newPage();
   await twin.goto(`/room/${code}`);
-  const words = 'You have this place open in 2 tabs.';
+  const words = 'You have this room open in 2 tabs';
   await expect(page.getByText(words)).toBeVisible();
   await expect(twin.getByText(words)).toBeVisible();
   await twin.close();
@@ -106,13 +108,13 @@ test('whoever is removed is told, and comes again once the host agrees', async (
   await expect(guest.page.getByRole('heading', { name: 'Seats' })).toBeVisible();
 });
 
-test('two people at one browser have a place each, and the host keeps theirs', async ({ page, context }) => {
+test('two people at one browser have a place each, and the host keeps theirs @long', async ({ page, context }) => {
   const code = await new Person(page, 'Ada').open();
   const other = new Person(await context.newPage(), 'Bob');
   await other.join(code);
   await other.sit('A2');
   await page.reload();
-  await expect(page.getByRole('button', { name: /Put bots on 5/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Put bots in the 5 empty seats' })).toBeVisible();
   // Closed, and come again from the first page under the same name.
   await other.page.close();
   const again = new Person(await context.newPage(), 'Bob');
@@ -122,17 +124,17 @@ test('two people at one browser have a place each, and the host keeps theirs', a
 
 test('a script that is none is refused line by line, and one that is right is kept', async ({ page }) => {
   await new Person(page, 'Ada').open();
-  await page.getByText('Settings').click();
+  await page.getByText('Settings', { exact: true }).click();
   await page.getByText('Advanced').click();
   const script = page.getByLabel('Valley script (JSON)');
   await script.fill('[{"match":{"from":"Q1"},"do":"capture"}]');
   await page.getByRole('button', { name: 'Apply script' }).click();
-  await expect(script).toHaveAccessibleDescription(/Line 1, “match.from”: Write a seat, such as/);
+  await expect(script).toHaveAccessibleDescription(/Entry 1, “match.from”: Expected a seat, such as/);
   await script.fill('[{"match":{"from":"P1"},"do":"capture"}]');
   await page.getByRole('button', { name: 'Apply script' }).click();
   await expect(page.getByText('Script applied (1 entry)')).toBeVisible();
   await page.reload();
-  await page.getByText('Settings').click();
+  await page.getByText('Settings', { exact: true }).click();
   await page.getByText('Advanced').click();
   await expect(script).toHaveValue(/"from":"P1"/);
 });
@@ -144,7 +146,7 @@ test('one tap plays with bots; the host ends it, reads the verdict and keeps the
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByText('The game is paused.', { exact: true })).toBeVisible();
-  await page.getByRole('button', { name: 'Go on' }).click();
+  await page.getByRole('button', { name: 'Resume' }).click();
   await page.getByRole('button', { name: 'Call last orders' }).click();
   await expect(page.getByRole('heading', { name: 'Dawn is near: give your last order' })).toBeVisible();
   await expect(page.getByText(/^\d+ s$/)).toHaveCount(1);

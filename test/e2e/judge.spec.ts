@@ -16,21 +16,23 @@ test('a dropped record is judged in words', async ({ page }) => {
   const card = page.getByRole('article', { name: 'fatal.jsonl' });
   await expect(card).toContainText('two different times were chosen');
   await expect(card.getByText('Broken: more than one time was chosen')).toBeVisible();
-  await expect(card.getByText('Blame')).toBeVisible();
+  await expect(card.getByText('What broke agreement')).toBeVisible();
   await expect(card.getByRole('img', { name: 'Rule O3' })).toHaveCount(2);
   await expect(card).toContainText('army 3');
-  await expect(card).toContainText('Broken: Attack only at a time that you know or were told');
-  await expect(page.getByRole('status')).toContainText('fatal.jsonl: fatal.');
+  await expect(card).toContainText('Rule broken: Only attack at a time you know or were told');
+  await expect(page.getByRole('status')).toContainText('fatal.jsonl: Agreement broken.');
 });
 
 test('several files at once, one of them damaged', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', [file('good.jsonl', SOUND), file('cut.jsonl', DAMAGED)]);
-  await expect(page.getByRole('article', { name: 'good.jsonl' })).toContainText('Consensus was reached');
+  await expect(page.getByRole('article', { name: 'good.jsonl' })).toContainText(
+    'A time was chosen, and no one made an unsafe move',
+  );
   const damaged = page.getByRole('article', { name: 'cut.jsonl' });
   await expect(damaged).toContainText('This isn’t a valid game record');
-  await expect(damaged).toContainText('line 3');
-  await expect(damaged).toContainText('not one whole JSON object');
+  await expect(damaged).toContainText('Line 3');
+  await expect(damaged).toContainText('isn’t a complete JSON object');
   await page.getByRole('button', { name: 'Close cut.jsonl' }).click();
   await expect(damaged).toHaveCount(0);
   await expect(page.getByRole('article')).toHaveCount(1);
@@ -82,15 +84,17 @@ test('text may be pasted, and an empty box says what to do', async ({ page }) =>
   await page.goto('/judge');
   await page.getByText('Paste a record instead').click();
   await page.getByRole('button', { name: 'Judge this record' }).click();
-  await expect(page.getByRole('alert')).toContainText('no text yet');
+  await expect(page.getByRole('alert')).toContainText('Paste the text of a record first.');
   await page.getByLabel('Record text').fill(SOUND);
   await page.getByRole('button', { name: 'Judge this record' }).click();
-  await expect(page.getByRole('article', { name: 'Pasted text' })).toContainText('Consensus was reached');
+  await expect(page.getByRole('article', { name: 'Pasted text' })).toContainText(
+    'A time was chosen, and no one made an unsafe move',
+  );
 });
 
 test('every example can be opened', async ({ page }) => {
   await page.goto('/judge');
-  const examples = page.getByRole('region', { name: /No record at hand/ }).getByRole('button');
+  const examples = page.getByRole('region', { name: /Don’t have a record/ }).getByRole('button');
   // `count` waits for nothing.
   await expect(examples.first()).toBeVisible();
   const count = await examples.count();
@@ -106,14 +110,14 @@ test('the raw verdict can be saved', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', file('good.jsonl', SOUND));
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save the verdict' }).click();
+  await page.getByRole('button', { name: 'Download verdict' }).click();
   const download = await saving;
   expect(download.suggestedFilename()).toBe('sound.verdict.json');
   const verdict = JSON.parse(readFileSync(await download.path(), 'utf8')) as Record<string, unknown>;
   expect(verdict).toMatchObject({ record: 'sound', outcome: 'consensus', quadrant: 'sound' });
 });
 
-test('a file of ten megabytes is judged while the page stays alive', async ({ page }) => {
+test('a file of ten megabytes is judged while the page stays alive @long', async ({ page }) => {
   const filler = Array.from({ length: 120_000 }, (_, i) =>
     JSON.stringify({ seq: i + 1, at: i, type: 'hint', note: 'nothing that the judge reads, but long enough to weigh' }),
   );
@@ -131,5 +135,5 @@ test('what is no text at all gets a reason, too', async ({ page }) => {
   await page.goto('/judge');
   const bytes = Buffer.from([0xff, 0xfe, 0x00, 0x80, 0x81]);
   await page.setInputFiles('input[type=file]', { name: 'photo.jpg', mimeType: 'image/jpeg', buffer: bytes });
-  await expect(page.getByRole('article', { name: 'photo.jpg' })).toContainText('not UTF-8');
+  await expect(page.getByRole('article', { name: 'photo.jpg' })).toContainText('isn’t encoded in UTF-8');
 });

@@ -64,14 +64,17 @@ const test = base.extend<{ server: Server }>({
   },
 });
 
-test('F1: killed twice in the middle, everyone goes on to consensus, each letter once', async ({ browser, server }) => {
+test('F1: killed twice in the middle, everyone goes on to consensus, each letter once @long', async ({
+  browser,
+  server,
+}) => {
   const people = await sixPeople(browser, { baseURL: server.origin });
-  const table = await sitDown(people, { level: 'exam', walk: '1–2 s' });
+  const table = await sitDown(people, { level: 'Exam', walk: '1–2 s' });
   const officer = table.at('P1');
   await send(officer, 'prepare', { n: 1, to: ALL });
   // Two messengers are still walking.
   await server.kill();
-  await expect(officer.page.getByText(/Trying again/)).toBeVisible();
+  await expect(officer.page.getByText(/Connection lost/)).toBeVisible();
   await server.start();
   await answer(table.at('A1'), 'P1', { promised: 1 }, { ok: 'nothing' });
   await answer(table.at('A2'), 'P1', { promised: 1 }, { ok: 'nothing' });
@@ -81,7 +84,7 @@ test('F1: killed twice in the middle, everyone goes on to consensus, each letter
   await openLetter(third, 'P1');
   await writeAnswer(third, { promised: 1 }, { ok: 'nothing' });
   await server.kill();
-  await expect(third.page.getByText(/Trying again/)).toBeVisible();
+  await expect(third.page.getByText(/Connection lost/)).toBeVisible();
   await third.button('Seal and reply').click();
   await expect(third.page.getByText('Sealed. It will be sent once you’re back online.')).toBeVisible();
   await server.start();

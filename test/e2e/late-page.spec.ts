@@ -7,10 +7,10 @@ test('a page that cannot be fetched says so, and opens once the network is back'
   await page.route(away, (route) => route.abort());
   await page.locator('a[href="/lessons"]').first().click();
   await page.locator('a[href="/glossary"]').first().click();
-  await expect(page.getByText(/^This page cannot be loaded now/)).toBeVisible();
+  await expect(page.getByText(/^This page can’t be loaded right now/)).toBeVisible();
   await page.unroute(away);
   await expect(page).toHaveURL(/\/glossary$/);
-  await expect(page.getByText(/^This page cannot be loaded now/)).toBeHidden();
+  await expect(page.getByText(/^This page can’t be loaded right now/)).toBeHidden();
 });
 
 test('after an update of the server, a page whose old files are gone is loaded whole', async ({ page }) => {
@@ -23,6 +23,6 @@ test('after an update of the server, a page whose old files are gone is loaded w
     return isOld ? route.fulfill({ status: 404 }) : route.continue();
   });
   await page.locator('header a[href="/"]').click();
-  await expect(page.getByRole('button', { name: 'Open a room' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Create room' })).toBeVisible();
   await expect(page).toHaveURL('/');
 });

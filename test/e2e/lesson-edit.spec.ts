@@ -16,7 +16,7 @@ const fileOf = (name: string, value: unknown) => {
 };
 const bring = (page: Page, ...files: ReturnType<typeof fileOf>[]) =>
   page
-    .getByLabel(/^(Bring lesson files|导入课程文件)$/)
+    .getByLabel(/^(Import lesson files|导入课程文件)$/)
     .and(page.locator('input'))
     .setInputFiles(files);
 
@@ -29,11 +29,11 @@ test('an own lesson, from a faulty file to the rooms of a class', async ({ page,
   await page.goto('/lessons/edit');
   const file = fileOf('faulty.lesson.json', FAULTY);
   await bring(page, file);
-  const messages = page.getByRole('list', { name: 'Faults: faulty.lesson.json' }).getByRole('listitem');
+  const messages = page.getByRole('list', { name: 'Errors: faulty.lesson.json' }).getByRole('listitem');
   await expect(messages).toHaveCount(5);
-  await expect(page.getByText('None yet.')).toBeVisible();
+  await expect(page.getByText('No lessons yet.')).toBeVisible();
 
-  await page.getByRole('button', { name: /^Correct it in the editor/ }).click();
+  await page.getByRole('button', { name: /^Fix in editor/ }).click();
   const faults = page.getByRole('region', { name: 'Errors' }).getByRole('listitem');
   await expect(faults).toHaveCount(5);
   await page.getByRole('button', { name: 'Go to minutes' }).click();
@@ -70,8 +70,8 @@ test('an own lesson, from a faulty file to the rooms of a class', async ({ page,
   await page.getByRole('heading', { name: 'Lesson', exact: true }).click();
   await page.getByRole('combobox', { name: 'Lesson for the rooms' }).selectOption({ label: 'Our own lesson' });
   await page.getByRole('button', { name: 'Use this lesson' }).click();
-  await expect(page.getByText('Chosen: Our own lesson.')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Open in the editor: Our own lesson' })).toBeVisible();
+  await expect(page.getByText('Lesson selected: Our own lesson.')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Open in editor: Our own lesson' })).toBeVisible();
 
   const student = new LiveStudent(baseURL ?? '', 'Ann');
   expect(await student.attend(code, 'Ann')).toMatchObject({ ok: true });
@@ -91,12 +91,12 @@ test('exported as it was imported, letter for letter; the same id is replaced, o
   await page.goto('/lessons/edit');
   const file = fileOf('mine.json', OWN);
   await bring(page, file);
-  const save = page.getByRole('button', { name: 'Save as a file: Our own lesson' });
+  const save = page.getByRole('button', { name: 'Export: Our own lesson' });
   expect(await saved(page, () => save.click())).toEqual({ name: 'our-own.lesson.json', text: file.buffer.toString() });
   const other = fileOf('other.json', { ...OWN, minutes: 7 });
   await bring(page, other, fileOf('twin.json', { ...OWN, minutes: 8 }));
   await page.getByRole('button', { name: 'Keep both: twin.json' }).click();
-  await page.getByRole('button', { name: 'Replace it: other.json' }).click();
+  await page.getByRole('button', { name: 'Replace: other.json' }).click();
   await expect(page.getByRole('heading', { name: 'Our own lesson' })).toHaveCount(2);
   const names: string[] = [];
   for (let i = 0; i < 2; i += 1) {
@@ -110,7 +110,7 @@ test('exported as it was imported, letter for letter; the same id is replaced, o
 test.describe('looked at', () => {
   test.use(NARROW);
 
-  test('the pages of own lessons, and the choice at the desk', async ({ page }) => {
+  test('the pages of own lessons, and the choice at the desk @long', async ({ page }) => {
     await page.goto('/lessons/edit');
     await bring(page, fileOf('mine.json', OWN), fileOf('faulty.json', FAULTY));
     await expect(page.getByRole('heading', { level: 3 })).toHaveCount(1);
@@ -122,16 +122,16 @@ test.describe('looked at', () => {
     await lookAround(page, 'lesson-editor');
     await page.goto('/');
     await page
-      .getByRole('button', { name: /^(Start a class|开课堂)$/ })
+      .getByRole('button', { name: /^(Start a class|创建课堂)$/ })
       .first()
       .click();
     await page.waitForURL(/\/desk\//);
     await page.getByRole('tab', { name: /^(Rooms|房间)$/ }).click();
     await page.getByRole('heading', { name: /^(Lesson|课程)$/ }).click();
-    const choice = page.getByRole('combobox', { name: /^(What the rooms are to play|房间要玩的课程)$/ });
+    const choice = page.getByRole('combobox', { name: /^(Lesson for the rooms|房间要玩的课程)$/ });
     await expect(choice.getByRole('option').last()).toHaveText(/Our own|我们自己/);
     await choice.selectOption({ index: (await choice.getByRole('option').count()) - 1 });
-    await page.getByRole('button', { name: /^(Save in the class|保存到课堂)$/ }).click();
+    await page.getByRole('button', { name: /^(Save to class|保存到课堂)$/ }).click();
     await expect(page.getByRole('listitem').filter({ hasText: /Our own|我们自己/ })).toBeVisible();
     await lookAround(page, 'class-lesson');
   });

@@ -30,5 +30,5 @@ test('lessons look right', async ({ page }) => {
   await expect(page.getByRole('heading', { name: /In the valley|山谷里/ })).toBeVisible();
   await lookAround(page, 'lesson-red');
   await page.goto('/lessons/none-such');
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(/no such lesson|没有这一课/);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(/Lesson not found|找不到这一课/);
 });

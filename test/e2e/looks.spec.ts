@@ -2,6 +2,7 @@ import { expect, test } from './fixtures.ts';
 import { DAMAGED, FATAL, SOUND } from './records.ts';
 import { violations } from './table/axe.ts';
 import { change, check, LAPTOP, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
+import { variantsFor } from './table/sample.ts';
 
 /** Each size in each language and theme. */
 const EVERY: readonly Looks[] = [PHONE, LAPTOP].flatMap((viewport) =>
@@ -24,14 +25,14 @@ test.use(NARROW);
 test('the judge, before and after: nothing sticks out, and axe finds nothing', async ({ page }) => {
   await page.goto('/judge');
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-  for (const looks of EVERY) {
+  for (const looks of variantsFor('judge', EVERY)) {
     await change(page, looks);
     await check(page, looks.name);
   }
   await page.setInputFiles('input[type=file]', records);
   await expect(page.locator('article.judged, article.flawed')).toHaveCount(records.length);
   await page.getByText(/Paste a record instead|改为粘贴记录文本/).click();
-  for (const looks of EVERY) {
+  for (const looks of variantsFor('judge with records', EVERY)) {
     await change(page, looks);
     await check(page, `${looks.name}, with records`);
   }
@@ -48,8 +49,8 @@ test('axe finds words that are too pale, in a colour that it has met before', as
 test('a way through a room: first page, lobby, watching, verdict', async ({ page, browser }) => {
   await page.goto('/');
   await lookAround(page, 'home');
-  await page.getByLabel(/your name|你的名字/).fill('Ada 小明');
-  await page.getByRole('button', { name: /^(Open a room|开房间)$/ }).click();
+  await page.getByLabel(/Your name|你的名字/).fill('Ada 小明');
+  await page.getByRole('button', { name: /^(Create room|创建房间)$/ }).click();
   await page.getByText(/^(Settings|设置)$/).click();
   await page.getByText(/^(Advanced|高级设置)$/).click();
   await lookAround(page, 'lobby');
@@ -57,12 +58,12 @@ test('a way through a room: first page, lobby, watching, verdict', async ({ page
   const guest = await (await browser.newContext(NARROW)).newPage();
   await guest.goto(page.url());
   await lookAround(guest, 'join');
-  await guest.getByLabel(/your name|你的名字/).fill('عبد');
-  await guest.getByRole('button', { name: /Join the room|加入房间/ }).click();
+  await guest.getByLabel(/Your name|你的名字/).fill('عبد');
+  await guest.getByRole('button', { name: /Join room|加入房间/ }).click();
   await expect(guest.getByRole('heading', { name: /^(Seats|席位)$/ })).toBeVisible();
 
-  await page.getByRole('button', { name: /Put bots on|个空席位安排机器人/ }).click();
-  await page.getByRole('button', { name: /Begin the game|开始对局/ }).click();
+  await page.getByRole('button', { name: /Put bots in|个空席位安排机器人/ }).click();
+  await page.getByRole('button', { name: /Start game|开始对局/ }).click();
   await expect(page.getByText(/officer 1 sends|参谋1送出/).first()).toBeVisible();
   await lookAround(page, 'watch');
   await lookAround(guest, 'spectator');
@@ -70,6 +71,6 @@ test('a way through a room: first page, lobby, watching, verdict', async ({ page
 
   await page.getByRole('button', { name: /End now|立即结束/ }).click();
   await page.getByRole('button', { name: /Yes, end it now|确定结束/ }).click();
-  await expect(page.getByRole('button', { name: /Save the record|保存记录/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /Download record|下载记录/ })).toBeVisible();
   await lookAround(page, 'verdict');
 });

@@ -17,8 +17,7 @@ test.use({
 /** Before the first letter is sealed, in milliseconds: half of what a person may take, as a person has to read. */
 const FIRST_LETTER = 30_000;
 
-test('a newcomer seals the first letter at once, and climbs through the first lessons', async ({ page }) => {
-  const learner = new Learner(page);
+async function sealFirstLetter(page: Page): Promise<void> {
   await page.goto('/');
   const begun = Date.now();
   await page.getByRole('button', { name: '开始玩' }).tap();
@@ -26,8 +25,16 @@ test('a newcomer seals the first letter at once, and climbs through the first le
   await page.getByRole('button', { name: /^盖印/ }).tap();
   await expect(page.getByText('已送出：我们在 06:00 进攻。')).toBeAttached();
   expect(Date.now() - begun).toBeLessThan(FIRST_LETTER * measureSlowness());
-  await look(page, 'lesson-table', 'newcomer');
+}
 
+test('a newcomer seals the first letter at once', async ({ page }) => {
+  await sealFirstLetter(page);
+  await look(page, 'lesson-table', 'newcomer');
+});
+
+test('a newcomer climbs through the first lessons @long', async ({ page }) => {
+  const learner = new Learner(page);
+  await sealFirstLetter(page);
   await learner.climb();
   await look(page, 'lesson-debrief', 'newcomer');
   await page.getByRole('link', { name: '下一课' }).tap();

@@ -8,6 +8,7 @@ import { expect, test } from './fixtures.ts';
 import { DAMAGED, FATAL, SOUND } from './records.ts';
 import { change, NARROW, smallFields } from './table/look.ts';
 import { overflowing } from './table/overflow.ts';
+import { sampleOf, variantsFor } from './table/sample.ts';
 
 const LOCALES = ['en-US', 'zh-CN'] as const;
 const RECORDS = Object.entries({ FATAL, SOUND, DAMAGED }).map(([name, text]) => ({
@@ -35,13 +36,13 @@ async function unfold(page: Page): Promise<void> {
 test.use(NARROW);
 
 test('lessons, each of them, and the glossary', async ({ page }) => {
-  for (const path of ['/', '/lessons', '/glossary', ...LESSONS.map(({ id }) => `/lessons/${id}`)]) {
+  for (const path of ['/', '/lessons', '/glossary', ...sampleOf(LESSONS).map(({ id }) => `/lessons/${id}`)]) {
     await page.goto(path);
     await fits(page, path);
   }
 });
 
-test('the judge, the library and a replay', async ({ page }) => {
+test('the judge, the library and a replay @long', async ({ page }) => {
   await page.goto('/judge');
   await page.setInputFiles('input[type=file]', RECORDS);
   await expect(page.locator('article.judged, article.flawed')).toHaveCount(RECORDS.length);
@@ -56,7 +57,7 @@ test('the judge, the library and a replay', async ({ page }) => {
   await opened.click();
   await expect(page.getByRole('slider').last()).toBeVisible();
   await page.keyboard.press('End');
-  await expect(page.getByText(/How agreement broke|一致性是怎样被破坏的/).first()).toBeVisible();
+  await expect(page.getByText(/How agreement was broken|一致性是怎样被破坏的/).first()).toBeVisible();
   await unfold(page);
   await fits(page, 'replay');
 });
@@ -69,25 +70,25 @@ test('lessons of one’s own, sound and with faults', async ({ page }) => {
   await unfold(page);
   await fits(page, 'editor');
   await page.goto('/lessons/edit');
-  await page.getByRole('button', { name: /^(Begin empty|从空白开始)$/ }).click();
+  await page.getByRole('button', { name: /^(Start from scratch|从空白开始)$/ }).click();
   await page.waitForURL(/\/lessons\/edit\/./);
   await unfold(page);
   await fits(page, 'editor with faults');
 });
 
-test('words fit, and no field makes an iPhone zoom in: a lobby, an empty class, and where nothing is', async ({
+test('words fit, and no field makes an iPhone zoom in: a lobby, an empty class, and where nothing is @long', async ({
   page,
 }) => {
   await page.goto('/');
-  await page.getByLabel(/your name|你的名字/).fill('Ada 小明');
-  await page.getByRole('button', { name: /^(Open a room|开房间)$/ }).click();
+  await page.getByLabel(/Your name|你的名字/).fill('Ada 小明');
+  await page.getByRole('button', { name: /^(Create room|创建房间)$/ }).click();
   await page.waitForURL(/\/room\/[A-Z0-9]+$/);
   await unfold(page);
   await fits(page, 'lobby');
   await page.goto('/');
-  await page.getByRole('button', { name: /^(Start a class|开课堂)$/ }).click();
+  await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();
   await page.waitForURL(/\/desk\/[A-Z0-9]+$/);
-  await page.getByRole('button', { name: /^(Arrive|进场)/ }).click();
+  await page.getByRole('button', { name: /^(Arrival|进场)/ }).click();
   await fits(page, 'the plan of a class');
   const tabs = page.getByRole('tab');
   await expect(tabs).toHaveCount(6);
@@ -102,7 +103,7 @@ test('words fit, and no field makes an iPhone zoom in: a lobby, an empty class, 
   }
 });
 
-for (const locale of LOCALES) {
+for (const locale of variantsFor('too long', LOCALES)) {
   test(`a message that is too long for its place is found: ${locale}`, async ({ page }) => {
     await page.goto('/lessons/one-officer');
     await change(page, { ...NARROW, locale });

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
+import { variantsFor } from './table/sample.ts';
 
 const STUBBORN = readFileSync(path.join(import.meta.dirname, '../../examples/story-stubborn.jsonl'));
 /** A4 between its margins, in pixels. */
@@ -46,7 +47,7 @@ async function onPaper(page: Page): Promise<void> {
   expect(beyond).toBeLessThanOrEqual(0);
 }
 
-for (const locale of ['en-US', 'zh-CN'] as const) {
+for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
   const words = WORDS[locale];
 
   test.describe(locale, () => {
@@ -71,7 +72,7 @@ for (const locale of ['en-US', 'zh-CN'] as const) {
       await expect(page.getByRole('button', { name: /^(Print|打印)$/ })).toBeVisible();
       await expect(letters.first()).toBeHidden();
       await onPaper(page);
-      for (const heading of [/Goals|目标/, /To remember|本课要点/, /Notebook|记录本/, /Letters|信件/]) {
+      for (const heading of [/Goals|目标/, /Key points|本课要点/, /Notebook|记录本/, /Letters|信件/]) {
         await expect(page.getByRole('heading', { name: heading })).toBeVisible();
       }
       await expect(page.getByRole('row')).toHaveCount(10);
@@ -88,12 +89,12 @@ for (const locale of ['en-US', 'zh-CN'] as const) {
       await expect(page.getByRole('heading', { name: words.verdict, level: 1 })).toBeVisible();
       const all = page.getByRole('heading', { name: /^(Everyone|所有人)$/ });
       await expect(all).toBeVisible();
-      const folded = page.getByText(/^(kept: no time was chosen|未被破坏：.*)$/);
+      const folded = page.getByText(/^(Held: no time was chosen|未被破坏：.*)$/);
       await expect(folded).toBeHidden();
       await onPaper(page);
       await expect(all).toBeVisible();
       await expect(folded).toBeVisible();
-      await expect(page.getByRole('heading', { name: /To remember|本课要点/ })).toBeVisible();
+      await expect(page.getByRole('heading', { name: /Key points|本课要点/ })).toBeVisible();
       await expect(page.getByRole('form')).toHaveCount(0);
     });
 
@@ -103,7 +104,7 @@ for (const locale of ['en-US', 'zh-CN'] as const) {
       await page.setInputFiles('input[type=file]', file);
       await page.getByRole('status').getByRole('link').first().click();
       await expect(page.getByRole('slider').last()).toBeVisible();
-      await expect(page.getByText(/How agreement broke|一致性是怎样被破坏的/).first()).toBeVisible();
+      await expect(page.getByText(/How agreement was broken|一致性是怎样被破坏的/).first()).toBeVisible();
       await onPaper(page);
       await expect(page.getByRole('slider')).toHaveCount(0);
       const { x = -1, width = 0 } = (await page.locator('.space-time svg').first().boundingBox()) ?? {};

@@ -5,7 +5,7 @@ import { Person } from './table/person.ts';
 
 test.use({ locale: 'en-US' });
 
-test('a red army alone keeps everyone undecided for a minute, and reads its score and why it worked', async ({
+test('a red army alone keeps everyone undecided for a minute, and reads its score and why it worked @long', async ({
   page,
 }) => {
   const red = new Person(page, 'Player');

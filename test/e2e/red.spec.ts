@@ -29,7 +29,9 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   await page.getByRole('button', { name: /^Rosa\b/ }).click();
   await page.getByLabel('Move to').selectOption('red army');
   await page.getByRole('button', { name: 'Move', exact: true }).click();
-  await expect(red.page.getByRole('status').filter({ hasText: /^You command the red army in room/ })).toBeAttached();
+  await expect(
+    red.page.getByRole('status').filter({ hasText: /^You’re commanding the red army in room/ }),
+  ).toBeAttached();
 
   // From here on, with its own connection, all that this page is told of the game.
   const told: string[] = [];
@@ -42,7 +44,7 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   await red.page.reload();
 
   await instructor.tab('Rooms');
-  await instructor.button('Start').click();
+  await instructor.button(/^Start$/).click();
   await page.getByRole('group', { name: 'Speed' }).getByRole('button', { name: '½×' }).click();
   await expect(red.page.getByRole('heading', { name: 'You command the red army' })).toBeVisible();
   await instructor.opener(1).click();
@@ -54,7 +56,7 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   await expect(red.button('Release: officer 1 to general 2')).toBeVisible();
   await expect(valley.getByText('being held')).toBeVisible();
   await officer?.do({ type: 'accept', n: NUMBER, value: VALUE, to: ['A3'] });
-  await red.button('Slow down 10 s: officer 1 to general 3').click();
+  await red.button('Delay by 10 s: officer 1 to general 3').click();
   await expect(red.page.getByText('Delayed: officer 1 to general 3.')).toBeVisible();
   await red.button('Copy: officer 1 to general 3').click();
   await expect(valley.getByText('copy 2')).toBeVisible();

@@ -22,9 +22,9 @@ test('looking back looks right, and nothing moves for whoever wants none of it',
   await opened.click();
   await expect(page.getByRole('slider').last()).toBeVisible();
   await page.keyboard.press('End');
-  await expect(page.getByText(/How agreement broke|一致性是怎样被破坏的/).first()).toBeVisible();
+  await expect(page.getByText(/How agreement was broken|一致性是怎样被破坏的/).first()).toBeVisible();
   await lookAround(page, 'replay');
-  await page.getByRole('button', { name: /Begin the tour|开始导览/ }).click();
+  await page.getByRole('button', { name: /Start tour|开始导览/ }).click();
   await lookAround(page, 'replay-tour');
   const address = new URL(page.url());
   address.searchParams.set('as', 'A2');

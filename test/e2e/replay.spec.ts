@@ -47,7 +47,7 @@ test('O4: the chain leads to the act, the mended game stands beside it, and the 
   page,
 }) => {
   await drop(page, 'story-stubborn');
-  await page.getByRole('button', { name: /^event 48:/ }).click();
+  await page.getByRole('button', { name: /^Event 48:/ }).click();
   await expect(page.getByText('Event 48 of 57')).toBeVisible();
   await page.getByRole('button', { name: 'Show the corrected game' }).click();
   await expect(page.getByText('With this mistake corrected, only 07:00 is chosen.')).toBeVisible();

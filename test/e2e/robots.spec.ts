@@ -9,18 +9,17 @@ import { RuleFollower } from './table/rule-follower.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 844 } });
 
-/** Every seat of every lesson with a decision. Always these; a long run takes all. */
-const ALWAYS: ReadonlySet<string> = new Set(['crossing P1', 'crossing A2']);
+/** Every seat of every lesson with a decision. In the default run, only site.spec.ts plays a lesson by the rules. */
 const PARTS = LESSONS.flatMap(({ id, seats, goals }) =>
   goals.some(({ kind }) => kind === 'decide' || kind === 'answer')
     ? seats.flatMap((seat) => (seat === 'red' ? [] : [[id, seat] as const]))
     : [],
-).filter(([id, seat]) => process.env['SEEDS'] === 'all' || ALWAYS.has(`${id} ${seat}`));
+);
 
-const MISSED = /^Goals reached: \d of \d/;
+const MISSED = /^\d of \d goals? reached/;
 
 for (const [lesson, seat] of PARTS) {
-  test(`the masher presses what is most prominent: ${lesson}, ${nameOf(seat)}`, async ({ page, baseURL }) => {
+  test(`the masher presses what is most prominent: ${lesson}, ${nameOf(seat)} @long`, async ({ page, baseURL }) => {
     await beginFast(page, baseURL ?? '', lesson, seat, 4);
     await mash(page);
     await end(page);
@@ -29,7 +28,7 @@ for (const [lesson, seat] of PARTS) {
 }
 
 for (const [lesson, seat] of PARTS) {
-  test(`who follows the rules reaches all goals: ${lesson}, ${nameOf(seat)}`, async ({ page, baseURL }) => {
+  test(`who follows the rules reaches all goals: ${lesson}, ${nameOf(seat)} @long`, async ({ page, baseURL }) => {
     const person = await beginFast(page, baseURL ?? '', lesson, seat, 2);
     await new RuleFollower(person, seat).play();
     await expect(page.getByRole('region', { name: 'All goals reached' })).toBeVisible();
@@ -39,7 +38,7 @@ for (const [lesson, seat] of PARTS) {
 test('the idler does nothing, and has reached nothing', async ({ page, baseURL }) => {
   await beginFast(page, baseURL ?? '', 'crossing', 'P1', 4);
   await end(page);
-  await expect(page.getByRole('region', { name: /^Goals reached: 0 of/ })).toBeVisible();
+  await expect(page.getByRole('region', { name: /^0 of \d goals? reached/ })).toBeVisible();
 });
 
 const verdict = (page: Page): Locator => page.getByRole('heading', { name: 'Verdict', level: 1 });
@@ -63,7 +62,7 @@ async function mash(page: Page): Promise<void> {
 /** Where something is to be chosen: what stands first. */
 async function chooseFirst(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog').getByRole('button', { name: /^yes$/i });
-  const time = page.getByRole('group', { name: 'Times' }).getByRole('button');
+  const time = page.getByRole('group', { name: 'Suggested times' }).getByRole('button');
   const choice = page.locator('main fieldset label:has(input[type=radio]:enabled)');
   for (const one of [dialog, time, choice]) await pressIfThere(one);
 }

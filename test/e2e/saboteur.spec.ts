@@ -5,7 +5,7 @@ import { claim, order, readLetter, send } from './table/officer.ts';
 import { Person } from './table/person.ts';
 
 const ALL: readonly Acceptor[] = ['A1', 'A2', 'A3'];
-const NOT_TOLERATED = 'These rules are called Paxos.';
+const NOT_TOLERATED = 'The rules you’re playing by are called Paxos.';
 
 test.use({ locale: 'en-US' });
 
@@ -31,14 +31,14 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await readLetter(saboteur, 'A2', 'ok 3, previously accepted 2, 07:00');
   await answerQuestion(saboteur, 'Has an attack time been chosen yet?');
   // By the rules it would be 07:00.
-  await expect(secret).toContainText('send 06:00, although general 2 reports 07:00');
+  await expect(secret).toContainText('send 06:00, even though general 2 reported 07:00');
   await send(saboteur, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] });
   await readLetter(saboteur, 'A1', 'accepted 3, 06:00');
   await readLetter(saboteur, 'A2', 'accepted 3, 06:00');
   await claim(saboteur, 3, '06:00', /accepted 3, 06:00/);
   await order(saboteur, '06:00');
 
-  await saboteur.button('Let dawn come').click();
+  await saboteur.button('Finish and wait for dawn').click();
   await expect(page.getByRole('heading', { name: 'Verdict', level: 1 })).toBeVisible();
   const debrief = page.getByRole('region', { name: 'All goals reached' });
   await expect(debrief.getByRole('listitem').filter({ hasText: 'you break rule O4' })).toContainText(/O4\s*reached/);
@@ -51,16 +51,18 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await heading.click();
   const everyone = page.getByRole('group').filter({ has: heading });
   await expect(everyone.getByText('Broken: more than one time was chosen')).toBeVisible();
-  const blame = everyone.locator('section').filter({ has: page.getByRole('heading', { name: 'Blame' }) });
+  const blame = everyone
+    .locator('section')
+    .filter({ has: page.getByRole('heading', { name: 'What broke agreement' }) });
   await expect(blame.getByRole('listitem')).toHaveCount(1);
   await expect(blame.getByRole('listitem')).toContainText('officer 1');
   await expect(blame.getByRole('img', { name: 'Rule O4' })).toBeVisible();
-  await expect(blame).toContainText('One act was enough');
+  await expect(blame).toContainText('It only took one move');
 });
 
 async function answerQuestion({ page }: Person, words: string): Promise<void> {
   const question = page.getByRole('dialog', { name: words });
   await question.getByRole('button', { name: 'yes', exact: true }).click();
-  await question.getByRole('button', { name: 'Go on', exact: true }).click();
+  await question.getByRole('button', { name: 'Continue', exact: true }).click();
   await expect(question).toHaveCount(0);
 }

@@ -10,14 +10,13 @@ async function played(browser: Browser, host: Person): Promise<Person> {
   const general = await Person.arrive(browser, 'Bartholomew', {});
   await general.join(code);
   await general.sit('A1');
-  await host.button(/Put bots on 5/).click();
+  await host.button('Put bots in the 5 empty seats').click();
   await host.button('Start game').click();
   await general.atTable('A1');
   await expect(general.button(/Open the letter from officer/).first()).toBeVisible();
   await host.button('End now').click();
   await host.button('Yes, end it now').click();
-  for (const { page } of [host, general])
-    await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
+  for (const { page } of [host, general]) await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
   return general;
 }
 
@@ -47,7 +46,7 @@ async function stranger(browser: Browser, address: string): Promise<{ page: Page
   return { page, urls, answers: await Promise.all(answers) };
 }
 
-test('a host shares everything and a player the own view: a stranger sees that, no more, and no name', async ({
+test('a host shares everything and a player the own view: a stranger sees that, no more, and no name @long', async ({
   browser,
   page,
   context,
@@ -81,11 +80,11 @@ test('a host shares everything and a player the own view: a stranger sees that, 
     const { page: own } = general;
     await own.getByRole('link', { name: 'Replay my game' }).or(general.button('Replay my game')).click();
     await shareButton(own).click();
-    await expect(own.getByRole('dialog').getByRole('radio', { name: /The view of/ })).toHaveCount(1);
+    await expect(own.getByRole('dialog').getByRole('radio', { name: /^What .* saw/ })).toHaveCount(1);
     await expect(own.getByRole('radio', { name: 'Everything' })).toHaveCount(0);
     await own.keyboard.press('Escape');
     const { page: theirs, answers } = await stranger(browser, await linkFrom(own, 'What general 1 saw'));
-    await expect(theirs.getByText(/^You see only what general 1 could see/)).toBeVisible();
+    await expect(theirs.getByText(/^You’re seeing only what general 1 could see/)).toBeVisible();
     await expect(theirs.getByRole('group', { name: 'View as' })).toHaveCount(0);
     await expect(theirs.getByText('Times that can still be chosen')).toHaveCount(0);
     const told = JSON.parse(answers[0] ?? '{}') as { text?: string; log: { seat: string; events: { type: string }[] } };
@@ -100,8 +99,8 @@ test('a host shares everything and a player the own view: a stranger sees that, 
 test('a link that is damaged or has expired says so, and what to do', async ({ browser }) => {
   const page = await (await browser.newContext({ locale: 'en-US' })).newPage();
   await page.goto('/replay/shared#eyJz.cut');
-  await expect(page.getByRole('alert')).toContainText('This link is damaged');
-  await expect(page.getByRole('alert')).toContainText('Copy the whole link again');
+  await expect(page.getByRole('alert')).toContainText('This link is broken');
+  await expect(page.getByRole('alert')).toContainText('Make sure you’ve copied all of it');
   // Another one, in the same tab; the server's clock is not ours to move.
   await page.route('**/shared', (route) =>
     route.request().method() === 'POST'
@@ -116,7 +115,7 @@ test('a link that is damaged or has expired says so, and what to do', async ({ b
   await expect(page.getByRole('heading', { level: 1, name: 'Past games' })).toBeVisible();
 });
 
-test('the dialog, its link, and what the link leads to: nothing sticks out, and axe finds nothing', async ({
+test('the dialog, its link, and what the link leads to: nothing sticks out, and axe finds nothing @long', async ({
   browser,
   page,
   context,

@@ -7,7 +7,8 @@ import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { LADDER } from '../../shared/lessons/ladder.ts';
 import { writeSite } from '../../server/commands/site.ts';
-import { expect, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
+import { isLong } from '../support/seeds.ts';
 import { Person } from './table/person.ts';
 import { RuleFollower } from './table/rule-follower.ts';
 import { judgedTwice } from './table/table.ts';
@@ -45,8 +46,17 @@ function judgedByCommand(file: string, text: string): unknown {
   return JSON.parse(stdout);
 }
 
+/** The footer's link opens the licence notices in a new tab. */
+async function expectLicences(page: Page, home: string): Promise<void> {
+  const link = page.getByRole('contentinfo').getByRole('link', { name: 'Licences' });
+  const [tab] = await Promise.all([page.context().waitForEvent('page'), link.click()]);
+  await expect(tab).toHaveURL(`${home}licenses.txt`);
+  await expect(tab.locator('body')).toContainText(/svelte[^]*Svelte Contributors[^]*Permission is hereby granted/);
+  await tab.close();
+}
+
 /** The first lessons of the ladder. Some are played each time; a long run plays all. */
-const LESSONS = LADDER.slice(0, 6).filter((_, step) => process.env['SEEDS'] === 'all' || step === 3);
+const LESSONS = LADDER.slice(0, 6).filter((_, step) => isLong || step === 3);
 
 test('what needs a server says so; after the first visit lessons need no network', async ({ page, context }, info) => {
   const folder = info.outputPath('site');
@@ -56,12 +66,14 @@ test('what needs a server says so; after the first visit lessons need no network
 
   await page.goto(home);
   await expect(page.getByRole('heading', { name: 'Play with others' })).toBeVisible();
+  await expectLicences(page, home);
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;
     while (navigator.serviceWorker.controller === null) await new Promise((resolve) => setTimeout(resolve, 50));
   });
   server.closeAllConnections();
   server.close();
+  await expectLicences(page, home);
 
   await Promise.all(
     LESSONS.map(async ({ id, goals, seats: [seat] }) => {

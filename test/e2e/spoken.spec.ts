@@ -10,6 +10,8 @@ import { Person } from './table/person.ts';
 
 test.use({ locale: 'en-US' });
 
+const VERDICT = /^The game is over\. (A time was chosen|No one made an unsafe move)/;
+
 /** Said since the last time that this was asked. */
 class Ear {
   #heard = 0;
@@ -53,12 +55,12 @@ test('a lesson: what to do next, a warning, a letter that comes, a question, the
 
   const officer = new Person(page, 'Player');
   await writeLetter(officer, 'accept', { n: 1, time: '06:00', to: ['A1'] });
-  await ear.hears(/^The referee stops this: rule O1/);
+  await ear.hears(/^Blocked by the referee: rule O1/);
 
   await button('Go back and edit').click();
   await writeLetter(officer, 'prepare', { n: 1, to: ['A1', 'A2', 'A3'] });
-  await ear.hears(/^Sealed\. Sent out: 3 messengers/);
-  await ear.hears(/^general \d has written to you$/, /^A messenger from general \d has arrived/);
+  await ear.hears(/^Sealed and sent with 3 messengers/);
+  await ear.hears(/^general \d has written to you$/, /^A messenger has arrived from general \d/);
 
   const next = page.getByRole('button', { name: /^Open the letter from/ }).last();
   const promises = page.getByRole('listitem').filter({ hasText: 'ok 1' });
@@ -67,14 +69,14 @@ test('a lesson: what to do next, a warning, a letter that comes, a question, the
   const asked = page.getByRole('dialog').getByRole('button', { name: 'I can’t tell', exact: true });
   // Nobody is asked while a letter lies unopened, and another one may come at any moment.
   await openUntil(next, () => asked.isVisible());
-  await ear.hears(/^→ Is an attack time chosen by now\?$/);
+  await ear.hears(/^→ Has an attack time been chosen yet\?$/);
   await asked.click();
-  await ear.hears(/^(Right|Not quite)\./);
+  await ear.hears(/^(Correct|Not quite)\./);
 
   await button('Menu').click();
   await button('End now').click();
   await button('Yes, end it now').click();
-  await ear.hears(/^The game is over\. The verdict: /);
+  await ear.hears(VERDICT);
 });
 
 test('a class: a place, a game, time that stands still, a question, what came of it, the end', async ({
@@ -102,20 +104,20 @@ test('a class: a place, a game, time that stands still, a question, what came of
   await instructor.seatWaiting(1);
   await ear.hears(/officer 1/);
   await instructor.tab('Rooms');
-  await instructor.button('Start').first().click();
+  await instructor
+    .button(/^Start$/)
+    .first()
+    .click();
   await ear.hears(/^→ /);
   await instructor
     .button(/Freeze and ask/)
     .first()
     .click();
-  await ear.hears(/^The game is paused\./, /^→ Time stands still\. What do you think\?$/);
-  await student
-    .getByRole('button', { name: /Answer|Send/ })
-    .first()
-    .click();
-  await ear.hears(/Answer/);
+  await ear.hears(/^The game is paused\./, /^→ The game is frozen\. What do you think\?$/);
+  await student.getByRole('button', { name: 'Submit answers' }).click();
+  await ear.hears(/^Please answer both questions/);
   await instructor.next('Show answers').click();
   await endBeforeAnswers(instructor.page);
-  await ear.hears(/^The game is over\. The verdict: /, /^What was true in your room$/);
+  await ear.hears(VERDICT, /^What really happened in your room$/);
   ann.close();
 });

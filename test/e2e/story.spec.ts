@@ -31,7 +31,7 @@ async function accept(table: Table, general: Acceptor, officer: Proposer, n: num
 }
 
 test('the story’s first scene: one officer after the other, to consensus', async () => {
-  const table = await sitDown(people, { level: 'exam' });
+  const table = await sitDown(people, { level: 'Exam' });
   const [first, second] = [table.at('P1'), table.at('P2')];
   await send(first, 'prepare', { n: 1, to: ALL });
   for (const general of ALL) await promise(table, general, 'P1', 1);
@@ -59,7 +59,7 @@ test('the story’s first scene: one officer after the other, to consensus', asy
   expect(page).toEqual(record.ok ? record.verdict : null);
   for (const person of table.people)
     await expect(person.page.getByText('Consensus reached', { exact: true }).first()).toBeVisible();
-  await expect(table.at('A2').page.getByText('no general sees what the others accept.')).toBeVisible();
+  await expect(table.at('A2').page.getByText('a general can’t see what the others accept.')).toBeVisible();
 });
 
 /** Up to its step 11, where officer 1 holds two reports. */
@@ -94,7 +94,7 @@ async function cross(table: Table): Promise<void> {
 }
 
 test('the story’s second scene: two officers cross, three messengers are captured, to consensus', async () => {
-  const table = await sitDown(people, { level: 'exam', script: CAPTURES });
+  const table = await sitDown(people, { level: 'Exam', script: CAPTURES });
   const first = table.at('P1');
   await cross(table);
   await send(first, 'accept', { n: 3, time: '07:00', to: ['A1', 'A2'] });
@@ -121,13 +121,13 @@ test('the story’s second scene: two officers cross, three messengers are captu
   expect(page).toEqual(record.ok ? record.verdict : null);
 });
 
-test('O4: the stubborn officer is warned, insists, breaks agreement, and bears the blame', async () => {
-  const table = await sitDown(people, { level: 'coached', script: CAPTURES });
+test('O4: the stubborn officer is warned, insists, breaks agreement, and bears the blame @long', async () => {
+  const table = await sitDown(people, { level: 'Coached', script: CAPTURES });
   const first = table.at('P1');
   await cross(table);
   await writeLetter(first, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] });
   await expect(first.page.getByText('rule O4')).toBeVisible();
-  await expect(first.page.getByText(/highest number, 2, says 07:00/)).toBeVisible();
+  await expect(first.page.getByText('The highest-numbered report is 07:00 under number 2.')).toBeVisible();
   await first.button('Seal and send anyway').click();
   await expectSent(first);
   await accept(table, 'A1', 'P1', 3, '06:00');
@@ -151,7 +151,9 @@ test('O4: the stubborn officer is warned, insists, breaks agreement, and bears t
   await first.page.getByRole('heading', { name: 'What you did as officer 1' }).click();
   await expect(first.page.getByText('Agreement was broken, and your moves played a part:')).toBeVisible();
   const { page: third } = table.at('A3');
-  await expect(third.getByText('Officer 1 broke this rule:')).toBeVisible();
+  await expect(
+    third.getByText('Officer 1 broke the rule “Use the reported time with the highest number”.'),
+  ).toBeVisible();
   await third.getByRole('heading', { name: 'Everyone' }).click();
-  await expect(third.getByRole('heading', { name: 'Blame' })).toBeVisible();
+  await expect(third.getByRole('heading', { name: 'What broke agreement' })).toBeVisible();
 });

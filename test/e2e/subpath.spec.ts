@@ -38,7 +38,7 @@ test('under a path: links, a room, its address for others, a reload, a record, a
   await expect(page).toHaveURL(new RegExp(`^${home}/?$`));
 
   await page.getByLabel('Your name').fill('Ann');
-  await page.getByRole('button', { name: 'Open a room' }).click();
+  await page.getByRole('button', { name: 'Create room' }).click();
   const link = page.getByRole('textbox', { name: 'Link to this room' });
   await expect(link).toHaveValue(new RegExp(`^${home}/room/\\w{6}$`));
   expect(page.url()).toBe(await link.inputValue());

@@ -64,7 +64,7 @@ test('the tables, from the first letter to a broken agreement', async ({ browser
     .click();
   await lookAround(general, 'general-letter');
   await general.getByRole('radio', { name: /^rejected/i }).check();
-  await general.getByRole('button', { name: /Seal the reply|交给通信兵/ }).click();
+  await general.getByRole('button', { name: /Seal and reply|交给通信兵/ }).click();
   await expect(general.getByRole('alert').first()).toBeVisible();
   await lookAround(general, 'general-warned');
 
@@ -79,13 +79,13 @@ test('the tables, from the first letter to a broken agreement', async ({ browser
   await officer.getByRole('button', { name: /^(Letters|信件)$/ }).click();
   await lookAround(officer, 'officer-letters');
   await officer.getByRole('button', { name: /^(Close|关闭)$/ }).click();
-  await officer.getByRole('button', { name: /^(another letter|别的信)$/ }).click();
+  await officer.getByRole('button', { name: /^(More options|更多选项)$/ }).click();
   await officer.getByRole('radio', { name: /^(claim|声明)/ }).check();
   await lookAround(officer, 'officer-claim');
   await officer.getByRole('radio', { name: /^(accept|commit)/ }).check();
-  await officer.getByRole('textbox', { name: /^(number|编号)$/ }).fill('2');
+  await officer.getByRole('textbox', { name: /^(Number|编号)$/ }).fill('2');
   await officer
-    .getByRole('textbox', { name: /^(attack time|进攻时间)$/ })
+    .getByRole('textbox', { name: /^(Attack time|进攻时间)$/ })
     .first()
     .fill('06:00');
   await officer
@@ -119,12 +119,12 @@ test('the tables, from the first letter to a broken agreement', async ({ browser
   await expect(general.getByText(/Dawn is near|天快亮了/).first()).toBeVisible();
   await lookAround(general, 'general-dawn');
   await general.context().setOffline(true);
-  await expect(general.getByText(/Trying again|正在重连/).first()).toBeVisible();
+  await expect(general.getByText(/Connection lost|正在重连/).first()).toBeVisible();
   await lookAround(general, 'general-offline');
   await general.context().setOffline(false);
 
   await host.do({ type: 'end' });
-  await expect(general.getByRole('heading', { name: /The verdict|裁决/ })).toBeVisible();
+  await expect(general.getByRole('heading', { name: /Verdict|裁决/ })).toBeVisible();
   await lookAround(general, 'verdict-broken');
   for (const page of [officer, general]) await page.context().close();
   for (const player of [host, ...players]) player.close();

@@ -54,11 +54,11 @@ test('an officer proposes, and sees what comes of it', async ({ page }) => {
   await page.goto('/');
   await translate(page);
   await page.getByLabel('Your name').fill('Li');
-  await page.getByRole('button', { name: 'Open a room' }).click();
+  await page.getByRole('button', { name: 'Create room' }).click();
   await page.getByText('Settings', { exact: true }).click();
   await page.getByRole('group', { name: 'Messenger travel time' }).getByText('Instant', { exact: true }).click();
   await page.getByRole('button', { name: 'Sit here: officer 1' }).click();
-  await page.getByRole('button', { name: /Put bots on 5/ }).click();
+  await page.getByRole('button', { name: 'Put bots in the 5 empty seats' }).click();
   await expect(page.getByText('All seats are taken.')).toBeVisible();
   await page.getByRole('button', { name: 'Start game' }).click();
   await send(new Person(page, 'Li'), 'prepare', { n: 1, to: ['A1', 'A2', 'A3'] });

@@ -34,25 +34,27 @@ test('bots go on from the moment, and both verdicts stand side by side', async (
   await page.getByRole('button', { name: 'Replay the whole game' }).click();
   const beside = page.getByRole('region', { name: 'Compared with the original' });
   await expect(beside.getByRole('region', { name: 'Original', exact: true })).toContainText('broken');
-  await expect(beside.getByRole('region', { name: 'This game', exact: true })).toContainText('saved');
+  await expect(beside.getByRole('region', { name: 'This game', exact: true })).toContainText('Held: ');
 });
 
-test('O4: the wrong act is refused with the reason, the right one solves it, and it stays solved', async ({ page }) => {
+test('O4: the wrong act is refused with the reason, the right one solves it, and it stays solved @long', async ({
+  page,
+}) => {
   await open(page, '?at=48&as=P1');
   await page.getByRole('button', { name: 'Try again' }).click();
-  await page.getByRole('link', { name: /^Only the .* wrong$/ }).click();
+  await page.getByRole('link', { name: /^Retry just the .*wrong moves?$/ }).click();
   await page.waitForURL(/\/retry\?as=P1$/);
   const officer = new Person(page, 'Player');
-  await expect(page.getByRole('heading', { name: /, 0 solved/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '(0 solved)' })).toBeVisible();
   await officer.button('What went wrong?').click();
-  await expect(page.getByRole('note')).toContainText('Use the reported time with the highest number.');
+  await expect(page.getByRole('note')).toContainText('Do this instead: use the reported time with the highest number.');
   await writeLetter(officer, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] });
-  const said = page.getByRole('status').filter({ hasText: 'right' });
+  const said = page.getByRole('status').filter({ hasText: /Not quite\.|Correct\./ });
   await expect(said).toContainText('Not quite.');
   await expect(said).toContainText('O4');
   await writeLetter(officer, 'accept', { n: 3, time: '07:00', to: ['A1', 'A2'] });
   await expect(said).toContainText('Correct.');
-  await expect(page.getByRole('heading', { name: /, 1 solved/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '(1 solved)' })).toBeVisible();
   await page.reload();
-  await expect(page.getByRole('heading', { name: /, 1 solved/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '(1 solved)' })).toBeVisible();
 });

@@ -32,7 +32,7 @@ export class Instructor extends Person {
 
   /** That button, once it says so. */
   next(does: string): Locator {
-    return this.rail.getByRole('button', { name: new RegExp(`^next ${does}`) });
+    return this.rail.getByRole('button', { name: new RegExp(`^Next ${does}`) });
   }
 
   /** All of them by hand, where the plan is not followed. */
@@ -43,7 +43,7 @@ export class Instructor extends Person {
 
   /** It opens a room, whatever that has come to: a minute without an act makes it stuck. */
   opener(number: number): Locator {
-    return this.button(new RegExp(`^Room ${number}, .*: open$`));
+    return this.button(new RegExp(`^Open room ${number}, `));
   }
 
   /** A room's card on the board. */
@@ -113,8 +113,8 @@ export async function endBeforeAnswers(desk: Page): Promise<void> {
   const button = (name: RegExp): Locator => desk.getByRole('button', { name }).first();
   const sure = button(/Yes, end 1 game|确定，结束/);
   await retry(async (within) => {
-    if (await button(/Close the answers|关闭答案/).isVisible()) return;
-    if (!(await sure.isVisible())) await button(/^(End|结束)$/).click(within);
+    if (await button(/Close answers|关闭答案/).isVisible()) return;
+    if (!(await sure.isVisible())) await button(/^(End now|立即结束)$/).click(within);
     await sure.click(within);
   });
 }
@@ -139,7 +139,7 @@ export async function attend(
   const { page } = person;
   await page.goto('/');
   await page.getByRole('textbox', { name: /code/ }).fill(`${code.slice(0, 3).toLowerCase()} ${code.slice(3)}`);
-  await page.getByRole('textbox', { name: /your name/ }).fill(name);
+  await page.getByRole('textbox', { name: /Your name/ }).fill(name);
   await page.getByRole('button', { name: /^Join/ }).click();
   await page.waitForURL(`/class/${code}`);
   await expect(page.getByRole('heading', { name: 'You’re in' })).toBeVisible();

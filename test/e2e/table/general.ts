@@ -33,12 +33,11 @@ export async function writeAnswer({ page }: Person, { promised, accepted }: Entr
     await page.getByLabel('New promised number').fill(String(promised));
   }
   if (accepted !== undefined) {
-    await page.getByLabel('Accepted number').fill(String(accepted[0]));
-    await page.getByLabel('Accepted attack time').fill(accepted[1]);
+    await page.getByLabel('Accepted number', { exact: true }).fill(String(accepted[0]));
+    await page.getByLabel('Accepted attack time', { exact: true }).fill(accepted[1]);
   }
   if ('ok' in reply) {
-    const had =
-      reply.ok === 'nothing' ? /^ok \d+ (I promise|had accepted nothing)/ : `had accepted ${reply.ok.join(', ')}`;
+    const had = reply.ok === 'nothing' ? /^ok \d+ (I promise|nothing accepted)/ : `had accepted ${reply.ok.join(', ')}`;
     await page.getByRole('radio', { name: had }).check();
   } else if ('accepted' in reply) {
     await page.getByRole('radio', { name: /^accepted/ }).check();

@@ -7,6 +7,7 @@ import type { Page } from '@playwright/test';
 import { expect } from '../fixtures.ts';
 import { violations } from './axe.ts';
 import { overflowing } from './overflow.ts';
+import { variantsFor } from './sample.ts';
 
 const SCREENS = path.join(import.meta.dirname, '../../../test-results/screens');
 const KEEP = process.env['SCREENS'] === '1';
@@ -36,12 +37,15 @@ export const LOOKS: readonly Looks[] = [
   { name: 'phone-dark-zh', ...NARROW },
 ];
 
-/** One state in all these looks. The page keeps the last one. */
+/** Checks a state in one of these looks, or in all of them in the long run. Either way, the page ends up in the last. */
 export async function lookAround(page: Page, state: string, all: readonly Looks[] = LOOKS): Promise<void> {
-  for (const looks of all) {
+  const checked = variantsFor(state, all);
+  for (const looks of checked) {
     await change(page, looks);
     await look(page, state, looks.name);
   }
+  const last = all.at(-1);
+  if (last !== undefined && last !== checked.at(-1)) await change(page, last);
 }
 
 /** The page as it is. */

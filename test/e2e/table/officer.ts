@@ -18,7 +18,7 @@ export async function readLetter({ page }: Person, from: Acceptor, words: string
 async function sheetFor(page: Page, kind: 'prepare' | 'accept' | 'claim', n: number, within: Within) {
   const sheet = page.getByRole('form', { name: 'Write a letter' });
   await choosePaper(page, kind, within);
-  const number = sheet.getByLabel('number', { exact: true });
+  const number = sheet.getByLabel('Number', { exact: true });
   if ((await number.inputValue(within)) !== String(n)) await number.fill(String(n), within);
   return sheet;
 }
@@ -43,7 +43,7 @@ export async function writeLetter(
   // Where the lesson has written the sheet, nothing is typed, and a letter may still take its place.
   await retry(async (within) => {
     const sheet = await sheetFor(page, kind, n, within);
-    if (time !== undefined) await sheet.getByLabel('attack time', { exact: true }).fill(time, within);
+    if (time !== undefined) await sheet.getByLabel('Attack time', { exact: true }).fill(time, within);
     for (const general of acceptorsOf(3)) {
       await sheet.getByRole('checkbox', { name: nameOf(general) }).setChecked(to.includes(general), within);
     }
@@ -61,7 +61,7 @@ export async function send(
 
 /** In the log: the sheet has left. */
 export async function expectSent({ page }: Person): Promise<void> {
-  await expect(page.getByText(/^Sealed\. Sent out/)).toBeAttached();
+  await expect(page.getByText(/^Sealed and sent with/)).toBeAttached();
   await expect(page.getByRole('form', { name: 'Write a letter' })).toBeHidden();
 }
 
@@ -69,7 +69,7 @@ export async function expectSent({ page }: Person): Promise<void> {
 export async function claim({ page }: Person, n: number, time: string, letters: string | RegExp): Promise<void> {
   await retry(async (within) => {
     const sheet = await sheetFor(page, 'claim', n, within);
-    await sheet.getByLabel('attack time', { exact: true }).fill(time, within);
+    await sheet.getByLabel('Attack time', { exact: true }).fill(time, within);
     for (const letter of await sheet.getByRole('checkbox', { name: letters }).all()) await letter.check(within);
   });
   await page.getByRole('button', { name: 'Submit claim' }).click();
@@ -78,7 +78,8 @@ export async function claim({ page }: Person, n: number, time: string, letters: 
 
 /** Out of the drawer that both players of an army have, unless its sheet lies on the table. */
 export async function order({ page }: Person, time: string): Promise<void> {
-  const sheet = page.getByRole('textbox', { name: 'Attack time', exact: true });
+  const form = page.getByRole('form', { name: /^(Your army’s order|Dawn is near)/ });
+  const sheet = form.getByRole('textbox', { name: 'Attack time', exact: true });
   if (!(await sheet.isVisible())) await page.getByRole('button', { name: 'Attack', exact: true }).click();
   await sheet.fill(time);
   await page.getByRole('button', { name: 'Give the order' }).click();

@@ -29,7 +29,7 @@ export class Person {
   async open(): Promise<string> {
     await this.page.goto('/');
     await this.page.getByLabel('Your name').fill(this.name);
-    await this.button('Open a room').click();
+    await this.button('Create room').click();
     await this.page.waitForURL(/\/room\/[A-Z0-9]+$/);
     return new URL(this.page.url()).pathname.slice('/room/'.length);
   }

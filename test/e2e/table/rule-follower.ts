@@ -38,7 +38,7 @@ export class RuleFollower {
   async play(): Promise<void> {
     const { page } = this.#person;
     const verdict = page.getByRole('heading', { name: 'Verdict', level: 1 });
-    const [honest, goOn] = [/^(no|I cannot tell)$/i, 'Go on'].map((name) =>
+    const [honest, goOn] = [/^(no|I can’t tell)$/i, 'Continue'].map((name) =>
       page.getByRole('dialog').getByRole('button', { name }).last(),
     ) as [Locator, Locator];
     const letter = page.getByRole('button', { name: /^Open the letter/ }).last();
@@ -57,12 +57,12 @@ export class RuleFollower {
     if (isAcceptor(this.#seat)) {
       if (await page.getByRole('button', { name: 'Seal and reply' }).isVisible()) return this.#answer();
       // Put aside, and not answered yet.
-      const waiting = page.getByRole('button', { name: /^Answer officer/ }).last();
+      const waiting = page.getByRole('button', { name: /^Reply to officer/ }).last();
       if (await waiting.isVisible()) return pressIfThere(waiting);
     } else if (await this.#propose(this.#seat)) return true;
-    const read = page.getByRole('button', { name: 'Go on', exact: true }).last();
+    const read = page.getByRole('button', { name: 'Continue', exact: true }).last();
     if (await read.isVisible()) return pressIfThere(read);
-    return pressIfThere(page.getByRole('button', { name: 'Let dawn come' }));
+    return pressIfThere(page.getByRole('button', { name: 'Finish and wait for dawn' }));
   }
 
   async #answer(): Promise<boolean> {
@@ -91,8 +91,8 @@ export class RuleFollower {
   /** Among announcements alone: the time that was heard, or the own one. */
   async #announce(): Promise<boolean> {
     const { page } = this.#person;
-    const sheet = page.getByRole('form', { name: /^(Announce a time|Order for your army)$/ });
-    const time = page.getByRole('group', { name: 'Times' }).getByRole('button').first();
+    const sheet = page.getByRole('form', { name: /^(Announce a time|Your army’s order)$/ });
+    const time = page.getByRole('group', { name: 'Suggested times' }).getByRole('button').first();
     if (!(await sheet.isVisible()) || !(await time.isVisible())) return false;
     return (await pressIfThere(time)) && pressIfThere(sheet.getByRole('button', { name: /^Seal/ }));
   }

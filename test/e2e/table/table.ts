@@ -17,7 +17,7 @@ export interface Table {
 }
 
 export interface TableSettings {
-  readonly level: 'guided' | 'coached' | 'exam';
+  readonly level: 'Guided' | 'Coached' | 'Exam';
   readonly walk?: 'Instant' | '1–2 s';
   readonly script?: readonly ScriptLine[];
 }
@@ -70,7 +70,7 @@ async function settle(host: Person, level: string, walk: string, script: readonl
 export async function useScript(host: Person, script: readonly ScriptLine[]): Promise<void> {
   const { page } = host;
   await page.getByText('Advanced', { exact: true }).click();
-  await page.getByLabel(/valley's script/).fill(JSON.stringify(script));
+  await page.getByLabel('Valley script (JSON)').fill(JSON.stringify(script));
   await host.button('Apply script').click();
   await expect(page.getByText(`Script applied (${script.length} entries)`)).toBeVisible();
 }
@@ -94,10 +94,10 @@ export interface Twice {
 export async function judgedTwice(host: Person): Promise<Twice> {
   const text = await saved(host, 'Download record');
   await host.page.getByRole('heading', { name: 'Everyone' }).click();
-  return { text, record: judge(readRecord(text)), page: JSON.parse(await saved(host, /Save the verdict/)) };
+  return { text, record: judge(readRecord(text)), page: JSON.parse(await saved(host, 'Download verdict')) };
 }
 
-async function saved(person: Person, button: string | RegExp): Promise<string> {
+async function saved(person: Person, button: string): Promise<string> {
   const [download] = await Promise.all([person.page.waitForEvent('download'), person.button(button).click()]);
   return readFile(await download.path(), 'utf8');
 }
