@@ -25,7 +25,7 @@
             {m.library_replay()}
           </a>
         {:else if finding.state === 'flawed'}
-          <span><Icon name="warn" />{m.library_flawed({ line: m.flaw_line({ line: finding.flaw.line }) })}</span>
+          <span><Icon name="warn" />{m.library_flawed({ line: finding.flaw.line })}</span>
           <span>{recordErrorWords(finding.flaw)}</span>
         {:else}
           <span><Icon name="warn" />{m.library_failed()}</span>

@@ -45,7 +45,7 @@ describe('the sheet becomes one act', () => {
     sit(seat);
     await open();
     await press(radio('ok 2 nothing accepted'));
-    await press(radio('ok 2 had accepted 1, 06:00'));
+    await press(radio('ok 2 previously accepted 1, 06:00'));
     await seal();
     const reply = { kind: 'promise', accepted: { n: 1, value: '06:00' } };
     expect(seat.commands.at(-1)).toEqual({ type: 'answer', re, entry: {}, reply });

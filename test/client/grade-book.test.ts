@@ -48,7 +48,7 @@ test('each student has a row that says how the grade came about; assignments hav
 
 test('what does not count is said: games that cannot be read or are deleted, and whoever has left', async () => {
   await open();
-  expect(screen.getByText(/^These games couldn’t be read/)).toBeTruthy();
+  expect(screen.getByText(/^The grades leave out what couldn’t be read/)).toBeTruthy();
   expect(screen.getByText('1 old game has been deleted and isn’t counted.')).toBeTruthy();
   expect(screen.getByText(/^1 student has left the class, .* removed\.$/)).toBeTruthy();
 });

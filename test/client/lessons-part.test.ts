@@ -90,7 +90,7 @@ describe('directionFor', () => {
     const due = () => part([PREPARE, COMMIT], { done: 1 });
     const decisions: readonly Decision[] = [{ by: 'P1', act: 'accept' }];
     const step = nextStepFor(new LessonContext(due, () => decisions), seat.play.view);
-    expect(step).toMatchObject({ words: 'Which time will you send under number 1?', button: null, free: false });
+    expect(step).toMatchObject({ words: 'Which time will you propose under number 1?', button: null, free: false });
     expect(step.words + step.help?.steps.join(' ')).not.toContain('06:00');
     expect(step.help).toMatchObject({ act: COMMIT.do, steps: [expect.any(String), expect.any(String)] });
     const other = nextStepFor(new LessonContext(due, () => [{ by: 'P1', act: 'accept', n: 2 }]), seat.play.view);

@@ -90,7 +90,7 @@ test('a bot takes the seat of whoever is away', async () => {
   answer({ ok: true });
   await one.line.flush();
   await settled();
-  expect(screen.getByText('general 2: a bot is playing for Ada')).toBeTruthy();
+  expect(screen.getByText('General 2: a bot is playing for Ada')).toBeTruthy();
 });
 
 test('five are named, and the rest are where everybody is', async () => {

@@ -126,7 +126,7 @@ describe('the list of games', () => {
     });
     expect(screen.getByText('in progress')).toBeTruthy();
     expect(screen.queryByRole('button', { name: /round 2/ })).toBeNull();
-    expect(button('Delete: round 1, room K7Q 4MX')).toBeTruthy();
+    expect(button('Delete: round 1 in room K7Q 4MX')).toBeTruthy();
   });
 
   test('the verdict opens in its place, and closes', async () => {
@@ -200,7 +200,7 @@ describe('saving', () => {
     );
     expect(statuses()).toContain('Downloaded 13 games.');
     expect(screen.getByRole('alert').textContent).toBe(
-      'These games couldn’t be loaded and were left out: round 1, room K7Q 4MX.',
+      'The download leaves out what couldn’t be loaded: round 1 in room K7Q 4MX.',
     );
     const files = unzipSync(new Uint8Array((await saved[0]?.blob.arrayBuffer()) ?? new ArrayBuffer()));
     expect(Object.keys(files)).toHaveLength(2 * 13 + 1);

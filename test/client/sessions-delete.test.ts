@@ -73,15 +73,15 @@ describe('deleting', () => {
   test('a game goes only when the button is pressed a second time, and not by a double click or after it was left', async () => {
     open(desk({ played: played(2) }));
     await answerAll();
-    await press('Delete: round 2, room K7Q 4MX');
+    await press('Delete: round 2 in room K7Q 4MX');
     await fireEvent.click(button('Yes, delete permanently'), { detail: 2 });
     await fireEvent.blur(button('Yes, delete permanently'));
     expect(asked).toEqual([]);
-    await press('Delete: round 2, room K7Q 4MX');
+    await press('Delete: round 2 in room K7Q 4MX');
     await press('Yes, delete permanently');
     expect(asked.map(({ name, request }) => [name, request])).toEqual([['deleteSession', { session: 'g2' }]]);
     await answerAll(() => ({ ok: true }));
-    expect(statuses()).toContain('Game deleted (round 2, room K7Q 4MX).');
+    expect(statuses()).toContain('Game deleted (round 2 in room K7Q 4MX).');
     expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'Games played' }));
   });
 
@@ -96,7 +96,7 @@ describe('deleting', () => {
       return sessionIn(request) === 'g2' ? refused('unknown-session') : { ok: true };
     });
     expect(order).toEqual(['deleteSession g3', 'deleteSession g2', 'deleteSession g1']);
-    expect(screen.getByRole('alert').textContent).toBe('These games couldn’t be deleted: round 2, room K7Q 4MX.');
+    expect(screen.getByRole('alert').textContent).toBe('Couldn’t delete round 2 in room K7Q 4MX.');
     await rerender({ view: desk() });
     expect(statuses()).toContain('Deleted 2 games.');
   });

@@ -4,6 +4,7 @@
   import Icon from '../../parts/Icon.svelte';
   import { seatLabel } from '../../words/judge.ts';
   import { refusalWords } from '../../words/refusals.ts';
+  import { capitalised } from '../../words/text.ts';
   import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
   import type { Said, Stuck } from './people.ts';
 
@@ -45,7 +46,9 @@
     const [who, called] = [seat, name];
     const refusal = await card.model.arrange({ type: 'bot', seat: who, on: true });
     const words = () =>
-      refusal === null ? m.board_seat_bot_for({ who: seatLabel(who), name: called }) : refusalWords(refusal);
+      refusal === null
+        ? m.board_seat_bot_for({ who: capitalised(seatLabel(who)), name: called })
+        : refusalWords(refusal);
     onsaid({ words, shown: false, gone: refusal === null });
   }
 </script>
