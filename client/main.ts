@@ -30,9 +30,10 @@ async function firstPaint(): Promise<void> {
 
 async function begin(): Promise<void> {
   await firstPaint();
-  fetchFiles();
   document.body.insertAdjacentHTML('beforeend', SYMBOLS);
   await loadCatalogue(language.locale);
+  // Only now, so that the prefetch doesn't take bandwidth from the catalogue.
+  fetchFiles();
   const target = document.getElementById('app');
   if (target) mount(App, { target });
   document.getElementById('not-started')?.remove();

@@ -24,7 +24,8 @@
   const address = location.pathname.slice((page.dataset.base ?? '').length);
   for (const { lang, dataset, content } of document.querySelectorAll("meta[name='needed']")) {
     if (!['', page.lang].includes(lang) || !new RegExp(dataset.at).test(address)) continue;
-    const how = lang === '' ? { rel: 'modulepreload' } : { rel: 'preload', as: 'fetch' };
+    // The first paint needs the stylesheet, but not the catalogue.
+    const how = lang === '' ? { rel: 'modulepreload' } : { rel: 'preload', as: 'fetch', fetchPriority: 'low' };
     document.head.append(Object.assign(document.createElement('link'), how, { crossOrigin: '', href: content }));
   }
 }
