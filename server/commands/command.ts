@@ -41,7 +41,7 @@ function parse<O extends Options>(options: O, args: readonly string[]): { values
     const hasValue = token.value !== undefined && (token.inlineValue || !token.value.startsWith('--'));
     if (takesValue !== hasValue) throw new UsageError(`${token.rawName} ${takesValue ? 'needs a' : 'takes no'} value.`);
   }
-  return { values: values as Values<O>, operands: positionals };
+  return { values, operands: positionals };
 }
 
 export async function runCommand(command: Command, invocation: Invocation): Promise<void> {

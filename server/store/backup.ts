@@ -14,7 +14,8 @@ const ALL_PAGES = 0x7fffffff;
 export async function backUp(folder: string, file: string): Promise<string | null> {
   const source = fileIn(folder);
   if (existsSync(file)) return `${file} already exists. Choose another name, or delete it first.`;
-  if (!existsSync(source)) return `There are no games in ${folder}. If they are stored elsewhere, name the folder with --data.`;
+  if (!existsSync(source))
+    return `There are no games in ${folder}. If they are stored elsewhere, name the folder with --data.`;
   const part = `${file}.part`;
   try {
     const db = new Database(source, { readonly: true });

@@ -141,7 +141,7 @@ function commandIn(cwd: string, executable = fromTarball()) {
   const options = { cwd, env: { ...process.env, ...PATIENT_SERVER, HOME: cwd }, encoding: 'utf8' } as const;
   return {
     run: (...args: string[]) => spawnSync(process.execPath, [executable, ...args], options),
-    async serve(...args: string[]) {
+    serve: async (...args: string[]) => {
       const server = spawn(process.execPath, [executable, '--host', '127.0.0.1', '--port', '0', ...args], options);
       onTestFinished(() => void server.kill('SIGKILL'));
       return readyAt(server);

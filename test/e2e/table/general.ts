@@ -37,7 +37,8 @@ export async function writeAnswer({ page }: Person, { promised, accepted }: Entr
     await page.getByLabel('Accepted attack time', { exact: true }).fill(accepted[1]);
   }
   if ('ok' in reply) {
-    const had = reply.ok === 'nothing' ? /^ok \d+ (I promise|nothing accepted)/ : `previously accepted ${reply.ok.join(', ')}`;
+    const had =
+      reply.ok === 'nothing' ? /^ok \d+ (I promise|nothing accepted)/ : `previously accepted ${reply.ok.join(', ')}`;
     await page.getByRole('radio', { name: had }).check();
   } else if ('accepted' in reply) {
     await page.getByRole('radio', { name: /^accepted/ }).check();
