@@ -29,3 +29,9 @@
     <a href="/licenses.txt" target="_blank">{m.footer_licenses()}</a>
   </footer>
 {/if}
+
+<style>
+  footer a {
+    color: inherit;
+  }
+</style>
