@@ -13,7 +13,7 @@ const ALL_PAGES = 0x7fffffff;
 /** Returns null on success. A server may keep running in the folder. */
 export async function backUp(folder: string, file: string): Promise<string | null> {
   const source = fileIn(folder);
-  if (existsSync(file)) return `${file} already exists. Choose another name, or delete it first.`;
+  if (existsSync(file)) return `${file} already exists. Choose another name for the backup file.`;
   if (!existsSync(source))
     return `There are no games in ${folder}. If they are stored elsewhere, name the folder with --data.`;
   const part = `${file}.part`;
@@ -61,8 +61,7 @@ export function restore(folder: string, file: string): Restored | string {
 function replace(target: string, file: string): string | null {
   const copy = `${target}.part`;
   copyFileSync(file, copy);
-  const { dir, name, ext } = path.parse(target);
-  const before = path.join(dir, `${name}-before-${wallDate().replaceAll(/[ :]/g, '-')}${ext}`);
+  const before = unusedNameBeside(target);
   const had = existsSync(target);
   if (had) renameSync(target, before);
   // The write-ahead log may hold data that a killed server had not yet moved into the main file.
@@ -70,6 +69,15 @@ function replace(target: string, file: string): string | null {
   rmSync(`${target}-shm`, { force: true });
   renameSync(copy, target);
   return had ? before : null;
+}
+
+/** The time has a resolution of one second, so a counter tells apart restores that follow each other closely. */
+function unusedNameBeside(target: string): string {
+  const { dir, name, ext } = path.parse(target);
+  const stem = path.join(dir, `${name}-before-${wallDate().replaceAll(/[ :]/g, '-')}`);
+  let file = stem + ext;
+  for (let count = 2; existsSync(file); count += 1) file = `${stem}-${count}${ext}`;
+  return file;
 }
 
 function faultIn(file: string): string | null {

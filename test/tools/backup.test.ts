@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { restore } from '../../server/store/backup.ts';
 import { secondTab } from '../support/live-return.ts';
 import { seatTable } from '../support/live-table.ts';
 import { startProcess } from '../support/server-process.ts';
@@ -61,4 +62,11 @@ test('what cannot be is said in a sentence, and changes nothing', async () => {
   expect(await command('restore', data)).toMatch(/^2 .*\nusage: npm run restore -- FILE/);
   expect(await command('backup', data, 'a.backup', '--data', 'other')).toContain(path.join(folder, 'other'));
   expect(readdirSync(folder)).toEqual(['letter.txt']);
+});
+
+test('restores in quick succession each keep the database that they replace', () => {
+  const data = temporaryFolder();
+  const backup = path.join(ROOT, 'test/compat/releases/50e81d61/backup.db');
+  for (let i = 0; i < 5; i += 1) restore(data, backup);
+  expect(readdirSync(data).filter((name) => name.includes('-before-'))).toHaveLength(4);
 });
