@@ -13,18 +13,21 @@ if (trouble !== null) {
 
 const serve = async (): Promise<Command> => (await import('./serve.ts')).serve;
 const COMMANDS = new Map<string, () => Promise<Command>>([
+  ['serve', serve],
   ['judge', async () => (await import('./judge.ts')).judge],
   ['backup', async () => (await import('./backup.ts')).backup],
   ['restore', async () => (await import('./backup.ts')).restore],
   ['site', async () => (await import('./site.ts')).site],
 ]);
 
-const [first = '', ...rest] = process.argv.slice(2);
+const typed = process.argv.slice(2);
+const args = typed[0] === 'help' ? [...typed.slice(1), '--help'] : typed;
+const [first = '', ...rest] = args;
 const named = COMMANDS.get(first);
 const { runCommand } = await import('./command.ts');
 await runCommand(await (named ?? serve)(), {
   name: named ? `three-armies ${first}` : 'three-armies',
-  args: named ? rest : process.argv.slice(2),
+  args: named ? rest : args,
   cwd: process.cwd(),
   // Outside the package, because npm deletes the package's folder on an upgrade.
   defaultData: path.join(homedir(), 'three-armies'),

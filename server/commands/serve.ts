@@ -13,7 +13,7 @@ const options = {
 
 export const serve: Command<typeof options> = {
   usage: '[--port NUMBER] [--host ADDRESS] [--data FOLDER]',
-  help: ({ name, defaultData }) => `Serves the game to this machine and its network.
+  help: ({ defaultData }) => `Serves the game to this machine and its network.
 
 Options:
   --port NUMBER     Port to listen on (default: 3000)
@@ -23,16 +23,18 @@ Options:
   -h, --help        Show this help
 
 Other commands, each with its own --help:
-  ${name} judge FILE...    Judge game records
-  ${name} backup FILE      Back up all games and classes
-  ${name} restore FILE     Restore a backup
-  ${name} site [FOLDER]    Write the static site, which needs no server
+  three-armies judge FILE...    Judge game records
+  three-armies backup FILE      Back up all games and classes
+  three-armies restore FILE     Restore a backup
+  three-armies site [FOLDER]    Write the static site, which needs no server
 
 Other settings are environment variables. See ${path.join(packageRoot(), 'docs', 'configuration.md')}`,
   options,
   async run({ version, ...settings }, [operand], { defaultData }) {
     if (operand !== undefined) {
-      throw new UsageError(`Unknown command "${operand}". The commands are judge, backup, restore and site.`);
+      throw new UsageError(
+        `Unexpected argument "${operand}". The command comes first: serve, judge, backup, restore or site.`,
+      );
     }
     if (version) {
       const manifest = readFileSync(path.join(packageRoot(), 'package.json'), 'utf8');
