@@ -132,7 +132,7 @@ describe('what a lesson says', () => {
     duty: /^## Duty$/m,
     battle: /^## The battle$/m,
     blame: /^## Blame$/m,
-    choosable: /^\*\*choosable\*\* at a moment/m,
+    choosable: /\*\*choosable\*\* is the set of values/,
   };
   test.each(sorted(LESSONS.flatMap(({ cards }) => cards.map(({ cites }) => cites))) as readonly Citation[])(
     'cites %s, which SPEC.md has',
