@@ -177,7 +177,6 @@ test.each([['a tarball', fromTarball] as const, ...(isLong ? [['a git URL', inst
     expect(readFileSync(path.join(cwd, 'site/lessons/one-officer/index.html'), 'utf8')).toContain('../../no-server.js');
     const notices = await (await fetch(`${origin}/licenses.txt`)).text();
     expect(readFileSync(path.join(cwd, 'site/licenses.txt'), 'utf8')).toBe(notices);
-    // Only a worker imports @noble/hashes.
     for (const name of ['three-armies', 'svelte', 'socket.io-client', '@noble/hashes']) {
       expect(notices).toMatch(new RegExp(`^${name} [\\d.]+ \\(MIT\\)\\n[^]{0,200}Copyright`, 'm'));
     }
