@@ -98,6 +98,7 @@ const SHARED_LAYERS = {
   diagram: ['paxos', 'game'],
   questions: ['paxos', 'game'],
   puzzles: ['paxos', 'game'],
+  programs: ['paxos', 'game', 'questions'],
   room: ['paxos', 'game'],
   replay: ['paxos', 'game', 'judge', 'diagram'],
   course: ['puzzles'],

@@ -1,5 +1,6 @@
 /** What all commands share: argument parsing, --help, and how an error is reported. */
 import { parseArgs, type ParseArgsConfig } from 'node:util';
+import { ProgramError } from '../programs/program.ts';
 
 /** How a command was started: as the installed `three-armies`, or by an npm script in a clone. */
 export interface Invocation {
@@ -47,14 +48,16 @@ function parse<O extends Options>(options: O, args: readonly string[]): { values
 export async function runCommand(command: Command, invocation: Invocation): Promise<void> {
   const { name, args } = invocation;
   const usage = `usage: ${name} ${command.usage}`;
-  if (args.includes('--help') || args.includes('-h')) return console.log(`${usage}\n\n${command.help(invocation)}`);
+  // Whatever follows `--` belongs to another program.
+  const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+  if (own.includes('--help') || own.includes('-h')) return console.log(`${usage}\n\n${command.help(invocation)}`);
   try {
     const { values, operands } = parse(command.options, args);
     await command.run(values, operands, invocation);
   } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
+    if (!(error instanceof CommandError || error instanceof ProgramError)) throw error;
     const isUsage = error instanceof UsageError;
     console.error(isUsage ? `${error.message}\n${usage}\nRun "${name} --help" for details.` : error.message);
-    process.exitCode = isUsage ? 2 : 1;
+    process.exitCode = isUsage || error instanceof ProgramError ? 2 : 1;
   }
 }
