@@ -1,0 +1,35 @@
+/** The lab's pages: the replay that `check --open` serves, and the handout. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import { expect, test } from '@playwright/test';
+
+test.use({ locale: 'en-US' });
+
+test('a record opens straight in the replay, with no game server, until Ctrl+C', async ({ page }, info) => {
+  const script = info.outputPath('show.mjs');
+  writeFileSync(
+    script,
+    `import { readFileSync } from 'node:fs';
+    import { showReplay } from '${pathToFileURL('server/programs/show-replay.ts').href}';
+    await showReplay(readFileSync('examples/lost-notebook.jsonl', 'utf8'));`,
+  );
+  const child = spawn(process.execPath, ['--import', 'tsx', script], { env: { ...process.env, BROWSER: 'missing' } });
+  const closed = once(child, 'close');
+  let printed = '';
+  child.stderr.on('data', (chunk) => (printed += String(chunk)));
+  try {
+    await expect.poll(() => printed).toContain('Open the address yourself');
+    const errors: string[] = [];
+    page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+    await page.goto(/http:\/\/127\.0\.0\.1:\S+/.exec(printed)?.[0] ?? '');
+    await expect(page.getByRole('heading', { name: 'Your program’s game' })).toBeVisible();
+    await expect(page.locator('.space-time svg').first()).toBeVisible();
+    expect(errors).toEqual([]);
+  } finally {
+    child.kill('SIGINT');
+  }
+  expect(await closed).toEqual([0, null]);
+  expect(printed).toContain('Stopped serving the replay on Ctrl+C.');
+});
