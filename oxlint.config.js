@@ -28,9 +28,9 @@ export default defineConfig({
   plugins: ['eslint', 'typescript'],
   categories: { correctness: 'off' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
-  // What is in public/ and site/ goes to the browser as it is: plain scripts that no build and no type check sees.
+  // What is in public/ and site/ goes to the browser as it is, and the starters to students: plain scripts that no build and no type check sees.
   ignorePatterns: [
-    ...['client/public/', 'client/site/', 'client/i18n/generated/', 'dist/', 'test/tooling/bad/'],
+    ...['client/public/', 'client/site/', 'examples/starters/', 'client/i18n/generated/', 'dist/', 'test/tooling/bad/'],
     ...['test-results/', 'playwright-report/', 'coverage/', '**/*.svelte', '**/*.svelte.ts'],
   ],
   rules: named(RULES),

@@ -14,6 +14,8 @@ const SOURCES = [
   'shared',
   'messages',
   'examples',
+  'docs/lab.md',
+  'docs/lab.zh.md',
   'LICENSE',
   'vite.config.ts',
   'tools/build.ts',

@@ -65,6 +65,7 @@
         <ol>
           {#each chapter.items as item (item.id)}<CourseItem {item} isNext={item === next} />{/each}
         </ol>
+        {#if chapter === CHAPTERS.at(-1)}<p><a class="button" href="/lab">{m.lab_title()}</a></p>{/if}
       </section>
     {/each}
     {#if !complete}{@render finish()}{/if}

@@ -19,6 +19,7 @@ export const PAGES: Pages = {
   '/sandbox': () => comes(() => import('./SandboxPage.svelte')),
   '/glossary': () => comes(() => import('./GlossaryPage.svelte')),
   '/practice': () => comes(() => import('./PracticePage.svelte')),
+  '/lab': () => comes(() => import('./LabPage.svelte')),
   '/lab/replay': () => comes(() => import('./LabReplayPage.svelte')),
   '/replay': () => comes(() => import('./LibraryPage.svelte')),
   '/replay/shared': () => comes(() => import('./SharedReplayPage.svelte')),

@@ -18,6 +18,7 @@ const COMMANDS = new Map<string, () => Promise<Command>>([
   ['backup', async () => (await import('./backup.ts')).backup],
   ['restore', async () => (await import('./backup.ts')).restore],
   ['site', async () => (await import('./site.ts')).site],
+  ['starter', async () => (await import('./starter.ts')).starter],
 ]);
 
 const typed = process.argv.slice(2);

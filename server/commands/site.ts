@@ -1,28 +1,17 @@
 /** The `site` command, which turns the built page into a static site that works on any host and under any path. */
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { addressOf, ITEMS } from '../../shared/course/course.ts';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
 import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
-import { packageRoot } from '../system/package-root.ts';
+import { built } from '../system/package-root.ts';
 import { CommandError, UsageError, type Command } from './command.ts';
 
 /** Marks a folder as one that this command may overwrite. */
 const MARK = '.three-armies-site';
 
 type Files = Map<string, Buffer | string>;
-
-/** The files in a folder of the build, by relative path. */
-export function built(name: string): Files {
-  const folder = path.join(packageRoot(), 'dist', name);
-  return new Map(
-    readdirSync(folder, { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map((entry) => path.join(entry.parentPath, entry.name))
-      .map((file) => [path.relative(folder, file).replaceAll(path.sep, '/'), readFileSync(file)]),
-  );
-}
 
 /** Rewrites relative URLs with one `../` for each path segment of the address. */
 const pageAt = (html: string, address: string): string =>

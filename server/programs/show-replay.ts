@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import express from 'express';
 import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
-import { built } from '../commands/site.ts';
+import { built } from '../system/package-root.ts';
 
 /** The page loads its parts on demand, so it needs the server while it is open. A script must not wait that long. */
 const IDLE_LIMITS = {

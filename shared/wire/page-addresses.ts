@@ -11,6 +11,7 @@ export const PAGE_ADDRESSES = [
   '/sandbox',
   '/glossary',
   '/practice',
+  '/lab',
   '/lab/replay',
   '/replay',
   '/replay/shared',

@@ -1,4 +1,4 @@
-/** The lab's pages: the replay that `check --open` serves, and the handout. */
+/** The replay that `check --open` serves. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';

@@ -41,6 +41,7 @@ test('lessons, each of them, and the glossary @long', async ({ page }) => {
     '/course/replicas',
     '/lessons',
     '/glossary',
+    '/lab',
     ...sampleOf(LESSONS).map(({ id }) => `/lessons/${id}`),
   ]) {
     await page.goto(path);

@@ -60,6 +60,15 @@ for (const locale of variantsFor('print', ['en-US', 'zh-CN'] as const)) {
       expect(await pagesOf(page)).toBe(1);
     });
 
+    test('the course links to the lab handout, which fits one sheet', async ({ page }) => {
+      await page.goto('/lessons');
+      await page.getByRole('link', { name: /^(Lab:|实验：)/ }).click();
+      await expect(page.getByRole('table')).toHaveCount(3);
+      await expect(page.getByRole('article')).not.toContainText(/[`|#]|\*\*|\]\(/);
+      await onPaper(page);
+      expect(await pagesOf(page)).toBe(1);
+    });
+
     test('a lesson: story, goals, a notebook, the cards, and letters to be cut out', async ({ page }) => {
       await page.goto('/lessons/crossing');
       const letters = page.locator('.letter');

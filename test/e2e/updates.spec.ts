@@ -4,7 +4,8 @@ import path from 'node:path';
 import { expect, test as base, type Page } from '@playwright/test';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { startServer } from '../support/live-server.ts';
-import { built, writeSite } from '../../server/commands/site.ts';
+import { writeSite } from '../../server/commands/site.ts';
+import { built } from '../../server/system/package-root.ts';
 import { goOffline, serveFolder, untilCached, type StaticHost } from './table/site.ts';
 
 const test = base.extend<{ host: StaticHost & { readonly folder: string } }>({

@@ -104,6 +104,7 @@
         {m.exam_paper()}
       </a>
       <a class="tap-line" href="/sandbox">{m.exam_sandbox()}</a>
+      <a class="tap-line" href="/lab">{m.lab_title()}</a>
     </p>
     <button class="button" onclick={onagain}>{m.exam_again()}</button>
     <NextInCourse after="exam" />

@@ -1,0 +1,4 @@
+import { starter } from '../server/commands/starter.ts';
+import { runAsScript } from './npm-script.ts';
+
+await runAsScript('starter', starter);
