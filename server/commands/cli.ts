@@ -15,6 +15,7 @@ const serve = async (): Promise<Command> => (await import('./serve.ts')).serve;
 const COMMANDS = new Map<string, () => Promise<Command>>([
   ['serve', serve],
   ['judge', async () => (await import('./judge.ts')).judge],
+  ['check', async () => (await import('./check.ts')).check],
   ['backup', async () => (await import('./backup.ts')).backup],
   ['restore', async () => (await import('./backup.ts')).restore],
   ['site', async () => (await import('./site.ts')).site],

@@ -24,6 +24,9 @@ Options:
 
 Other commands, each with its own --help:
   three-armies judge FILE...    Judge game records
+  three-armies starter python   Write starter files for your own acceptor and proposer
+  three-armies check ROLE ...   Test your own acceptor or proposer
+  three-armies play ADDRESS ... Seat your own program in a live room
   three-armies backup FILE      Back up all games and classes
   three-armies restore FILE     Restore a backup
   three-armies site [FOLDER]    Write the static site, which needs no server
@@ -33,7 +36,7 @@ Other settings are environment variables. See ${path.join(packageRoot(), 'docs',
   async run({ version, ...settings }, [operand], { defaultData }) {
     if (operand !== undefined) {
       throw new UsageError(
-        `Unexpected argument "${operand}". The command comes first: serve, judge, backup, restore or site.`,
+        `Unexpected argument "${operand}". The command comes first: serve, judge, backup, restore or site, or starter, check or play.`,
       );
     }
     if (version) {

@@ -1,0 +1,161 @@
+/** The `check` command. docs/programs.md describes what it plays and what it prints. */
+import { createHash } from 'node:crypto';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { writeRecord } from '../../shared/game/record.ts';
+import { brokenRules, check as checkProgram, type Checked } from '../../shared/programs/check.ts';
+import { explainFailure, explainRemark } from '../../shared/programs/explain.ts';
+import { ROLES, type Role } from '../../shared/programs/games.ts';
+import { cut } from '../../shared/programs/lines.ts';
+import { ForeignValue, Trial, type Ask } from '../../shared/programs/trial.ts';
+import { Program, ProgramError } from '../programs/program.ts';
+import { UsageError, type Command } from './command.ts';
+
+const RANDOM_GAMES = 1000;
+const DEFAULT_SEED = '1';
+/** How much of the program's stderr is shown with a failure. */
+const LOG_LINES = 20;
+
+const options = {
+  seed: { type: 'string' },
+  json: { type: 'boolean' },
+  open: { type: 'boolean' },
+  verbose: { type: 'boolean' },
+} as const;
+
+/** The line that --json prints. */
+interface Summary {
+  passed: boolean;
+  games: number;
+  rules: readonly string[];
+  record: string | null;
+  error?: string;
+}
+
+export const check: Command<typeof options> = {
+  usage: 'acceptor|proposer [--seed SEED] [--open] [--json] [--verbose] -- COMMAND',
+  help: ({ name }) => `Tests your own Paxos acceptor or proposer against the game's referee. It needs no server.
+The program reads one JSON object per line on stdin, and answers each with one line on stdout.
+
+  ${name} acceptor -- python3 acceptor.py
+
+Options:
+  --seed SEED    Play other random games. The same seed repeats a run (default: ${DEFAULT_SEED})
+  --open         Show the replay of a failed game in the browser
+  --json         End with one line of JSON, for autograders
+  --verbose      Show every line that the program reads and writes, and all of its stderr
+  -h, --help     Show this help
+
+Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it crashed or gave an invalid answer.`,
+  options,
+  async run({ seed = DEFAULT_SEED, json, open, verbose }, [named, ...command], { cwd }) {
+    const role = ROLES.find((one) => one === named);
+    if (role === undefined) throw new UsageError('Name the role first: acceptor or proposer.');
+    if (!command[0]) throw new UsageError('Give the command that runs your program after --.');
+
+    const summary: Summary = { passed: false, games: 0, rules: [], record: null };
+    const run = new Run(command, cwd, verbose === true);
+    try {
+      const { games, failed, remarks } = await run.check(role, seed);
+      summary.passed = failed === null;
+      if (failed === null) {
+        console.log([`Passed ${games} games with seed ${seed}.`, ...[...remarks].map(explainRemark)].join('\n'));
+        if (run.log !== '') console.log('The program wrote to stderr. Add --verbose to see it.');
+        return;
+      }
+      process.exitCode = 1;
+      summary.rules = brokenRules(failed);
+      const name = `${role}-${summary.rules.join('-') || 'stalled'}`;
+      const record = writeRecord(failed.record(name));
+      summary.record = save(record, name, cwd);
+      console.log(`Failed with seed ${seed}.\n\n${explainFailure(failed)}\n${run.log}`);
+      console.log(`The game is saved in ${summary.record}`);
+      if (open) await (await import('../programs/show-replay.ts')).showReplay(record);
+      else console.log('Add --open to watch its replay in the browser.');
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      summary.error = error.message;
+      throw new ProgramError(`${error.message}\n${run.log}`.trimEnd());
+    } finally {
+      if (json) console.log(JSON.stringify({ ...summary, games: run.games }));
+    }
+  },
+};
+
+/** The name depends on the content, so parallel runs in one folder don't overwrite each other's records. */
+function save(record: string, name: string, cwd: string): string {
+  const file = `${name}-${createHash('sha256').update(record).digest('hex').slice(0, 6)}.jsonl`;
+  const writeIn = (folder: string): string => {
+    writeFileSync(path.join(folder, file), record);
+    return path.join(folder, file);
+  };
+  try {
+    return writeIn(cwd);
+  } catch {
+    // Autograders often mount a submission read-only.
+    return writeIn(mkdtempSync(path.join(tmpdir(), 'three-armies-')));
+  }
+}
+
+/** One run of the program, with its progress and its log. */
+class Run {
+  games = 0;
+  readonly #program: Program;
+  readonly #isVerbose: boolean;
+  #stderr = '';
+
+  constructor(command: readonly string[], cwd: string, isVerbose: boolean) {
+    this.#isVerbose = isVerbose;
+    const keep = (text: string): void => void (this.#stderr = (this.#stderr + text).slice(-LOG_LINES * 200));
+    const show = (text: string): void => void process.stderr.write(text);
+    this.#program = new Program(
+      command,
+      isVerbose ? { cwd, log: show, trace: (line) => show(`${line}\n`) } : { cwd, log: keep },
+    );
+  }
+
+  /** The end of the program's stderr under a heading, or nothing. After a failure, it is that of the shrunk game. */
+  get log(): string {
+    if (this.#stderr === '') return '';
+    const lines = this.#stderr.trimEnd().split('\n').slice(-LOG_LINES);
+    return `\nThe program's stderr ends with:\n${lines.map((line) => `  ${line}\n`).join('')}`;
+  }
+
+  async check(role: Role, seed: string): Promise<Checked> {
+    const program = this.#program;
+    const ask: Ask = (input) => program.ask(input);
+    try {
+      const onGame = (played: number, total: number): void => this.#showProgress(played, total);
+      const checked = await checkProgram({ role, seed, randomGames: RANDOM_GAMES, ask, onGame });
+      await program.confirmLockstep();
+      const { failed } = checked;
+      if (failed !== null && this.#stderr !== '') {
+        this.#stderr = '';
+        await Trial.play(failed.setup, ask, () => failed.steps);
+        await program.confirmLockstep();
+      }
+      return checked;
+    } catch (error) {
+      if (!(error instanceof ForeignValue)) throw error;
+      await program.confirmLockstep();
+      throw program.error(
+        `Expected the value from init, or one that a promise reported, but it sent ${cut(JSON.stringify(error.message), 60)}. Remember that init clears everything except "stored".`,
+      );
+    } finally {
+      program.stop();
+      if (this.#isLive) process.stderr.write('\r\x1b[K');
+    }
+  }
+
+  get #isLive(): boolean {
+    return process.stderr.isTTY && !this.#isVerbose;
+  }
+
+  #showProgress(played: number, total: number): void {
+    this.games = played;
+    const text = `Played ${played} of ${total} games`;
+    if (this.#isLive && played % 10 === 0) process.stderr.write(`\r${text}`);
+    if (!this.#isLive && played % 250 === 0) console.error(text);
+  }
+}

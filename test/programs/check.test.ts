@@ -1,0 +1,165 @@
+import { describe, expect, test } from 'vitest';
+import { readRecord, writeRecord } from '../../shared/game/record.ts';
+import { judgeRecord } from '../../shared/judge/judge.ts';
+import { brokenRules, check } from '../../shared/programs/check.ts';
+import { explainFailure, explainRemark } from '../../shared/programs/explain.ts';
+import { initFor, readOutput } from '../../shared/programs/lines.ts';
+import { ForeignValue, Trial } from '../../shared/programs/trial.ts';
+import { paxos } from '../support/programs/paxos.mjs';
+import { shareOf } from '../support/seeds.ts';
+
+/** Runs the sample program in this process, through the same text as over a pipe. */
+function askOf(traits) {
+  const answer = paxos(...traits.split(' '));
+  let init;
+  return (input) => {
+    if (input.type === 'init') init = input;
+    const output = readOutput(JSON.stringify(answer(JSON.parse(JSON.stringify(input)))), init, input);
+    return typeof output === 'string' ? Promise.reject(new Error(output)) : Promise.resolve(output);
+  };
+}
+
+const run = (role, traits, randomGames = 1000, seed = '1') => check({ role, seed, randomGames, ask: askOf(traits) });
+
+describe('a correct program passes', () => {
+  test.each([
+    ['acceptor', '', []],
+    ['acceptor', 'silent', []],
+    ['acceptor', 'silent strict exact stores-at-init', []],
+    ['acceptor', 'strict exact', ['L1']],
+    ['acceptor', 'promises-lower-harmlessly', ['G1']],
+    ['proposer', '', []],
+    ['proposer', 'ignores-rejects', []],
+    ['proposer', 'eager ignores-rejects restless resends', []],
+    ['proposer', 'resumes leaps thrifty', []],
+  ])('%s: %s', async (role, traits, remarks) => {
+    const checked = await run(role, traits, shareOf(1500), traits);
+    expect(checked.failed && explainFailure(checked.failed)).toBeNull();
+    expect([...checked.remarks]).toEqual(remarks);
+    for (const rule of remarks) expect(explainRemark(rule)).toMatch(/^Harmless \(\w+\): \w/);
+  });
+});
+
+/** The bug, its rules, and the steps of its shrunk game. docs/programs.md lists the shortest for each rule. */
+const BUGS = [
+  ['acceptor', 'promises-lower', 'G1', 4],
+  ['acceptor', 'forgets-promise', 'G1', 5],
+  ['acceptor', 'promise-unstored', 'G2', 2],
+  ['acceptor', 'accepts-lower', 'G3', 8],
+  ['acceptor', 'hides-vote', 'G4', 8],
+  ['acceptor', 'amnesia', 'G4 G10', 9],
+  ['acceptor', 'reports-promised-number', 'G5', 10],
+  ['acceptor', 'reports-first-vote', 'G5', 14],
+  ['acceptor', 'invents-vote', 'G6', 2],
+  ['acceptor', 'renumbers-vote', 'G7', 8],
+  ['acceptor', 'vote-unstored', 'G8', 6],
+  ['acceptor', 'keeps-first-vote', 'G8', 12],
+  ['acceptor', 'promise-not-raised', 'G9', 6],
+  ['acceptor', 'erases-vote', 'G10', 8],
+  ['proposer', 'promises-one', 'O1', 3],
+  ['proposer', 'promises-two', 'O1', 5],
+  ['proposer', 'counts-promise-copies', 'O1', 4],
+  ['proposer', 'keeps-promises', 'O2', 6],
+  ['proposer', 'any-promise', 'O2', 6],
+  ['proposer', 'own-value', 'O3', 11],
+  ['proposer', 'first-report', 'O4', 17],
+  ['proposer', 'last-report', 'O4', 17],
+  ['proposer', 'highest-value', 'O4', 17],
+  ['proposer', 'commonest-report', 'O4', 24],
+  ['proposer', 'numbers-as-text', 'O4', 15],
+  ['proposer', 'proposes-again', 'O5', 13],
+  ['proposer', 'forgets-number', 'O5', 16],
+  ['proposer', 'resumes-blindly', 'O5', 15],
+  ['proposer', 'counts-by-one', 'O6', 2],
+  ['proposer', 'outbids-by-one', 'O6', 6],
+  ['proposer', 'votes-one', 'O7', 7],
+  ['proposer', 'votes-two', 'O7', 11],
+  ['proposer', 'counts-vote-copies', 'O7', 8],
+  ['proposer', 'any-vote', 'O7', 14],
+  ['proposer', 'keeps-votes', 'O7', 14],
+  ['proposer', 'decides-own', 'O7', 15],
+];
+
+describe.each(BUGS)('the %s bug "%s" breaks %s', (role, bug, rules, length) => {
+  test('in a game from which no step can be dropped, and whose record any judge reads alike', async () => {
+    const { failed } = await run(role, bug);
+    expect(brokenRules(failed).join(' ')).toBe(rules);
+    expect(failed.steps).toHaveLength(length);
+    expect(explainFailure(failed)).toMatch(/^Rule \w+ is broken\. \w.*\n\S/);
+    for (const dropped of failed.steps.keys()) {
+      const shorter = await Trial.play(failed.setup, askOf(bug), () => failed.steps.filter((_, i) => i !== dropped));
+      expect(brokenRules(shorter).join(' ')).not.toBe(rules);
+    }
+    const { violations } = judgeRecord(readRecord(writeRecord(failed.record('test'))).record);
+    const serious = violations.filter(({ severity }) => severity !== 'odd');
+    expect(serious.map(({ by, rule }) => `${by} ${rule}`)).toEqual(
+      rules.split(' ').map((rule) => `${failed.setup.seat} ${rule}`),
+    );
+  });
+
+  test('also if it shows only after a crash, and only with five acceptors', async () => {
+    const { failed } = await run(role, `${bug} five crashed`);
+    expect([brokenRules(failed).join(' '), failed.setup.armies]).toEqual([rules, 5]);
+    expect(explainFailure(failed)).toContain('crashes and restarts');
+  });
+});
+
+test.each([
+  ['acceptor', 'never-accepts'],
+  ['proposer', 'never-decides'],
+  ['proposer', 'tries-once'],
+])('the %s that %s makes no progress', async (role, bug) => {
+  const { failed } = await run(role, bug, 20);
+  expect(brokenRules(failed)).toEqual([]);
+  expect(explainFailure(failed)).toMatch(/^No progress/);
+});
+
+test('a value that the proposer has made up is not a valid answer', async () => {
+  await expect(run('proposer', 'made-up-value')).rejects.toThrow(ForeignValue);
+});
+
+test('a seed repeats its games, and another seed plays others', async () => {
+  const inputsWith = async (seed) => {
+    const [inputs, ask] = [[], askOf('')];
+    await check({ role: 'acceptor', seed, randomGames: 5, ask: (input) => (inputs.push(input), ask(input)) });
+    return inputs;
+  };
+  expect(await inputsWith('a')).toEqual(await inputsWith('a'));
+  expect(await inputsWith('a')).not.toEqual(await inputsWith('b'));
+});
+
+describe('an answer', () => {
+  const acceptor = initFor('A1', 3, null);
+  const proposer = initFor('P1', 3, null, { value: 'x', first: 1, step: 3 });
+  const prepare = { type: 'prepare', from: 'P2', n: 2 };
+  const accept = { ...prepare, type: 'accept', value: 'x' };
+  const send = (fields) => JSON.stringify({ send: [{ to: 'P2', type: 'promise', n: 2, accepted: null, ...fields }] });
+
+  test.each([
+    [acceptor, prepare, 'got prepare', 'stderr'],
+    [acceptor, prepare, "{'send': []}", 'json.dumps'],
+    [acceptor, prepare, '{', 'indent'],
+    [acceptor, prepare, '', 'Write {}'],
+    [acceptor, prepare, '{"send":{}}', 'send to be a list'],
+    [acceptor, prepare, '{"send":[{},{}]}', 'at most one'],
+    [acceptor, prepare, '{"store":{"promised":-1,"accepted":null}}', 'store.promised to be an integer, 0 or more'],
+    [acceptor, prepare, '{"store":{"promised":1,"accepted":[1,"x"]}}', 'store.accepted to be null or'],
+    [acceptor, prepare, send({ to: 'P1' }), 'send[0].to to be "P2" (the sender), but it is "P1"'],
+    [acceptor, prepare, send({ n: '2' }), 'send[0].n to be 2'],
+    [acceptor, prepare, send({ accepted: undefined }), 'but it is missing'],
+    [acceptor, prepare, send({ type: 'accepted' }), '"promise" or "reject"'],
+    [acceptor, accept, send({ type: 'accepted', value: 'y' }), 'send[0].value to be "x"'],
+    [acceptor, acceptor, send({}), 'only replies to prepare and accept'],
+    [proposer, proposer, send({ type: 'prepare', to: 'A4' }), '"A1" or "A2" or "A3"'],
+    [proposer, proposer, send({ type: 'prepare', to: 'A1', n: 0 }), 'a positive integer'],
+    [proposer, proposer, '{"decide":"x"}', 'decide to be null or'],
+  ])('%#: is refused with what was expected', (init, input, line, expected) => {
+    expect(readOutput(line, init, input)).toContain(expected);
+  });
+
+  test('may have unknown fields, null lists, a byte order mark and a carriage return', () => {
+    const store = { promised: 2, accepted: null, note: 'mine' };
+    const line = `\uFEFF${JSON.stringify({ store, send: null, decide: null, why: 1 })}\r`;
+    expect(readOutput(line, acceptor, prepare)).toMatchObject({ store, notebook: { promised: 2 }, reply: null });
+  });
+});

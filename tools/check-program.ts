@@ -1,0 +1,4 @@
+import { check } from '../server/commands/check.ts';
+import { runAsScript } from './npm-script.ts';
+
+await runAsScript('check-program', check);
