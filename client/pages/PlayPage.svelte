@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { keepAwake } from '../browser/wake-lock.ts';
+  import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { isAlone, lessonAt } from '../lessons/lesson-at.ts';
   import { makeReadOnly } from '../letters/read-only.ts';
@@ -22,7 +23,9 @@
   );
   const names = $derived(
     new Map(
-      view.seats.flatMap(({ seat, name }) => (name === null || seat === view.you.seat ? [] : [[seat, name] as const])),
+      view.seats.flatMap(({ seat, name, program }) =>
+        name === null || seat === view.you.seat ? [] : [[seat, program ? m.lobby_program() : name] as const],
+      ),
     ),
   );
 

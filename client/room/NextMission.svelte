@@ -15,6 +15,7 @@
   const startsAt = $derived(mission.nextIn === null ? null : performance.now() + mission.nextIn);
   const seconds = $derived(startsAt === null ? null : Math.max(0, Math.round((startsAt - clock.now) / 1000)));
   const own = $derived(view.you.role === 'player' ? view.seats.find(({ seat }) => seat === view.you.seat) : undefined);
+  const programs = $derived(view.seats.flatMap(({ seat, program }) => (program ? [seat] : [])));
   const leads = $derived(view.you.host && view.class === null);
 </script>
 
@@ -24,7 +25,7 @@
   <p>
     {missionBriefing(mission.number + 1)}
     {#if own?.partners.length === 0}
-      <b>{m.mission_next_seat({ who: seatLabel(rotatedSeat(own.seat, view.armies)) })}</b>
+      <b>{m.mission_next_seat({ who: seatLabel(rotatedSeat(own.seat, view.armies, programs)) })}</b>
     {/if}
   </p>
   {#if leads}

@@ -28,7 +28,10 @@
     </p>
     <p class="sitter line-1-2">
       {#if one.member !== null}
-        <span class="name"><Icon name={one.here ? 'person' : 'away'} /><PersonName name={one.name} /></span>
+        <span class="name">
+          <Icon name={one.here ? (one.program ? 'program' : 'person') : 'away'} /><PersonName name={one.name} />
+        </span>
+        {#if one.program}<span class="chip">{m.lobby_program()}</span>{/if}
         {#if yours}<b class="chip">{m.lobby_you()}</b>{/if}
         {#if one.member === view.host}<span class="chip"><Icon name="host" />{m.lobby_is_host()}</span>{/if}
         {#if !one.here}<span class="chip soft-away">{m.lobby_away()}</span>{/if}

@@ -12,12 +12,13 @@
 
 <Board heading={m.watch_who()}>
   <ul>
-    {#each view.seats as { seat, member, name, bot, here } (seat)}
+    {#each view.seats as { seat, member, name, bot, program, here } (seat)}
       <li class="spread">
         <SeatName who={seat} />
         <span class="sitter">
           {#if member !== null}
             <PersonName {name} />
+            {#if program}<span class="chip"><Icon name="program" />{m.lobby_program()}</span>{/if}
             {#if bot}<span class="chip"><Icon name="bot" />{m.lobby_bot_keeps()}</span>
             {:else if !here}<span class="chip soft-away"><Icon name="away" />{m.lobby_away()}</span>{/if}
           {:else}<Icon name="bot" />{m.lobby_bot()}{/if}

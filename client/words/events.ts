@@ -48,6 +48,7 @@ export function eventWords(event: GameEvent, find: Find, seating = 0): string | 
       return event.value === null ? m.watch_ordered_hold({ who }) : m.watch_ordered({ who, value: event.value });
     }
     case 'seated':
+      if (event.program === true && !event.bot) return m.watch_program({ who: seatLabel(event.seat) });
       // The initial players are already shown beside the list.
       return event.bot && event.at > seating ? m.watch_bot({ who: seatLabel(event.seat) }) : null;
     case 'crashed':

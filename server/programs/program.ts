@@ -92,6 +92,15 @@ export class Program {
     if (await this.#hasSurplus()) throw this.#surplus();
   }
 
+  /** Throws if the program couldn't start or has exited. Use it while there is nothing to ask. */
+  confirmRunning(): void {
+    if (this.#end === null) return;
+    if (this.#child.pid === undefined) throw new ProgramError(this.#end);
+    const expected = 'Expected it to keep reading until stdin closes.';
+    const after = this.#lines === 0 ? '' : `\n  Last input line (${this.#lines}): ${this.#input}`;
+    throw new ProgramError(`${this.#end}${after}\n${expected}`);
+  }
+
   /** An error about the last input line. */
   error(problem: string, heading = "The program's answer is not valid."): ProgramError {
     const answer = this.#answer === null ? [] : [`  Its answer: ${printable(this.#answer)}`];

@@ -20,7 +20,7 @@ export interface ActRow {
   readonly seat: Seat;
   /** The room pseudonym of the seat's player. Null if the seat has no player. */
   readonly player: string | null;
-  /** A bot acted. */
+  /** A bot or a student's program acted. */
   readonly bot: boolean;
   readonly act: 'sent' | 'answered' | 'wrote' | 'claimed' | 'ordered';
   /** The letter sent with this act, or null. A general may answer without a letter. */
@@ -52,7 +52,7 @@ export function actRows({ header, events }: SessionRecord, violations: readonly 
   const unseated = { player: null, bot: header['scene'] !== undefined };
   const rows: ActRow[] = [];
   for (const event of events) {
-    if (isSeating(event)) seated.set(event.seat, { player: event.player, bot: event.bot });
+    if (isSeating(event)) seated.set(event.seat, { player: event.player, bot: event.bot || event.program === true });
     if (!isProtocolEvent(event)) continue;
     const act = actOf(event);
     if (act === null) continue;
@@ -96,6 +96,7 @@ interface Seating extends RecordEvent {
   readonly seat: Seat;
   readonly player: string | null;
   readonly bot: boolean;
+  readonly program?: unknown;
 }
 
 /** The record reader validates only protocol events, so other events may have any shape. */

@@ -1,6 +1,6 @@
 /** Finds each person's first attempts in a finished game, from its record and the aid that their pages reported. */
 import type { PlayerCommand } from '../game/commands.ts';
-import type { GameEvent } from '../game/events.ts';
+import { personSeated, type GameEvent } from '../game/events.ts';
 import { playerHeader, type GameHeader } from '../game/header.ts';
 import { hintsOn } from '../game/help.ts';
 import { isProtocolType } from '../game/record-validation.ts';
@@ -104,7 +104,7 @@ class SeatAttempts {
   readonly #helped = new Set<string>();
   /** Each person's routine moves count once for each concept. */
   readonly #routine = new Set<string>();
-  /** Null while a bot plays. */
+  /** Null while a bot or a program plays. */
   #player: Member | null = null;
   /** The scene's open question. It is generated when it is asked, because its key may depend on the letters so far. */
   #question: Question | null = null;
@@ -118,7 +118,7 @@ class SeatAttempts {
   before(event: GameEvent): void {
     const { seat } = this.view;
     if (event.type === 'seated' && event.seat === seat) {
-      this.#player = event.bot ? null : event.player;
+      this.#player = personSeated(event);
       this.#add();
     }
     if (event.type === 'chose' && event.seat === seat) this.#answer(event.option);

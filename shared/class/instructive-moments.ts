@@ -1,5 +1,5 @@
 /** Finds the moment of a class's games that is most worth discussing, and turns it into a question. */
-import type { GameEvent } from '../game/events.ts';
+import { personSeated, type GameEvent } from '../game/events.ts';
 import type { GameHeader } from '../game/header.ts';
 import { evolve, newGame } from '../game/state.ts';
 import { isProtocolEvent } from '../game/record.ts';
@@ -45,8 +45,7 @@ export function candidatesIn(game: FinishedGame): readonly Candidate[] {
   const bySeq = new Map<number, Candidate>();
   const broadcasts = new Set<string>();
   for (const event of game.events) {
-    if (event.type === 'seated')
-      players.set(event.seat, event.bot ? null : (game.students.get(event.player ?? '') ?? null));
+    if (event.type === 'seated') players.set(event.seat, game.students.get(personSeated(event) ?? '') ?? null);
     const turn = turnOf(state.referee, event);
     // A letter to several seats is one decision.
     const broadcast = event.type === 'sent' ? JSON.stringify([turn?.seat, turn?.move]) : String(event.seq);

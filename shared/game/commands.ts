@@ -44,6 +44,7 @@ export interface SeatingCommand {
   readonly seat: Seat;
   readonly player: string | null;
   readonly bot: boolean;
+  readonly program?: true;
 }
 
 /** The clock's command. It makes due messengers arrive, and ends the game at dawn. */

@@ -51,7 +51,7 @@ function eventsFor(state: GameState, command: Command, actor: Actor, at: number)
     case 'dawn':
       return decideForHost(state, command, at);
     case 'seat':
-      return [{ type: 'seated', seat: command.seat, player: command.player, bot: command.bot }];
+      return [{ ...command, type: 'seated' }];
     case 'step':
       return beginStep(state, command.step, at);
     case 'cue':

@@ -39,6 +39,13 @@ export interface Seated extends Stamp {
   readonly seat: Seat;
   readonly player: string | null;
   readonly bot: boolean;
+  /** The player is a student's program. */
+  readonly program?: true;
+}
+
+/** The person who plays the seat by hand from now on. Null if a bot or a program makes its moves. */
+export function personSeated({ player, bot, program }: Seated): string | null {
+  return bot || program === true ? null : player;
 }
 
 /**

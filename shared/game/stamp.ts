@@ -30,8 +30,10 @@ export function stamp(event: UnstampedEvent, seq: number, at: number): GameEvent
     }
     case 'ordered':
       return { seq, at, type: 'ordered', army: event.army, by: event.by, value: event.value };
-    case 'seated':
-      return { seq, at, type: 'seated', seat: event.seat, player: event.player, bot: event.bot };
+    case 'seated': {
+      const { seat, player, bot, program } = event;
+      return { seq, at, type: 'seated', seat, player, bot, ...(program && { program }) };
+    }
     case 'crashed':
     case 'recovered':
       return { seq, at, type: event.type, seat: event.seat };

@@ -4,7 +4,8 @@ import type { Aid, Member, Reply } from './events.ts';
 import type { RoomSettings } from './settings.ts';
 
 export type RoomCommand =
-  | { readonly type: 'sit'; readonly seat: Seat | 'any' }
+  /** `program`: the member's moves in this seat come from a program. */
+  | { readonly type: 'sit'; readonly seat: Seat | 'any'; readonly program?: true }
   /** Takes command of the red army. It sees all messengers, but not the content of their letters. */
   | { readonly type: 'command' }
   | { readonly type: 'stand' }

@@ -18,7 +18,7 @@ export function decideRoom(room: RoomState, command: RoomCommand, by: Member, se
   if (room.class !== null && isSeating(room, command)) return refuse('class-seats');
   switch (command.type) {
     case 'sit':
-      return sit(room, by, command.seat);
+      return sit(room, by, command);
     case 'command':
       return takeRed(room, by);
     case 'stand':
@@ -109,15 +109,21 @@ function reply(
   return done({ type: 'replied', question, answer, seq });
 }
 
-function sit(room: RoomState, by: Member, wanted: Seat | 'any'): RoomDecision {
+function sit(
+  room: RoomState,
+  by: Member,
+  { seat: wanted, program }: Extract<RoomCommand, { type: 'sit' }>,
+): RoomDecision {
   const seat = wanted === 'any' ? freeSeat(room, by) : wanted;
   if (seat === null) return refuse('no-free-seat');
   const chair = room.chairs.get(seat);
   if (!chair) return refuse('unknown-seat');
+  const sat: RoomEvent = { type: 'sat', member: by, seat, ...(program && { program }) };
+  if (chair.member === by && chair.program !== program) return done(sat);
   if (chair.member === by) return done(...(chair.bot ? [{ type: 'manned', seat, bot: false } as const] : []));
   if (chair.member !== null) return refuse('seat-taken');
   if (!mayTake(room, by, seat)) return refuse('seen-too-much');
-  return done({ type: 'sat', member: by, seat });
+  return done(sat);
 }
 
 /** Refused during a game, because every member has already seen part of it. */

@@ -45,7 +45,7 @@ export type RoomEvent =
   | { readonly type: 'rekeyed'; readonly member: Member; readonly token: string }
   /** `removed`: the host removed the member. From then on, new members need the host's approval. */
   | { readonly type: 'left'; readonly member: Member; readonly removed?: true }
-  | { readonly type: 'sat'; readonly member: Member; readonly seat: Seat }
+  | { readonly type: 'sat'; readonly member: Member; readonly seat: Seat; readonly program?: true }
   /** The member becomes a partner of this seat's player. A partner sees the seat's log but cannot act. */
   | { readonly type: 'paired'; readonly member: Member; readonly seat: Seat }
   /** Commands the red army from now on. */

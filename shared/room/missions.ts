@@ -66,17 +66,26 @@ export function missionSettings(number: number, armies = ROOM_DEFAULTS.armies): 
   };
 }
 
-/** An officer becomes the general of the same army, and a general becomes the officer of the next. */
-export function rotatedSeat(seat: Seat, armies: number): Seat {
-  const army = armyOf(seat);
-  return isProposer(seat) ? acceptorOf(army) : proposerOf((army % armies) + 1);
+/**
+ * An officer becomes the general of the same army, and a general becomes the officer of the next. A program is written
+ * for one role, so it keeps its seat and the others skip it.
+ */
+export function rotatedSeat(seat: Seat, armies: number, programs: readonly Seat[] = []): Seat {
+  if (programs.includes(seat)) return seat;
+  let next = seat;
+  do next = isProposer(next) ? acceptorOf(armyOf(next)) : proposerOf((armyOf(next) % armies) + 1);
+  while (programs.includes(next));
+  return next;
 }
 
 /** Prepares the next mission in a room without a class: harder settings, rotated seats, and bots on the empty ones. */
 export function nextMission({ settings: { mission = 0, armies }, chairs }: RoomState): readonly RoomEvent[] {
-  const moves = [...chairs].map(([from, { member }]): RoomEvent => {
-    const seat = rotatedSeat(from, armies);
-    return member === null ? { type: 'manned', seat, bot: true } : { type: 'sat', member, seat };
+  const programs = [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
+  const moves = [...chairs].map(([from, { member, program }]): RoomEvent => {
+    const seat = rotatedSeat(from, armies, programs);
+    return member === null
+      ? { type: 'manned', seat, bot: true }
+      : { type: 'sat', member, seat, ...(program && { program }) };
   });
   // The players move first, because a seat that one of them leaves loses its bot.
   return [

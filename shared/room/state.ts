@@ -8,6 +8,8 @@ export type Phase = 'lobby' | 'playing' | 'over';
 export interface Chair {
   readonly member: Member | null;
   readonly bot: boolean;
+  /** The member is a student's program. */
+  readonly program?: true;
 }
 
 /** The part of a game that a member may see, and so has seen: a seat's log, or the red army's. */
@@ -145,7 +147,8 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
     }
     case 'sat': {
       const stood = withoutSeat(room, event.member);
-      const chairs = new Map(stood.chairs).set(event.seat, { member: event.member, bot: false });
+      const { member, program } = event;
+      const chairs = new Map(stood.chairs).set(event.seat, { member, bot: false, ...(program && { program }) });
       return { ...stood, chairs, held: heldNow(room, event.member, event.seat) };
     }
     case 'paired': {
@@ -158,8 +161,8 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
     case 'stood':
       return { ...withoutSeat(room, event.member), held: heldAfter(room, event.member) };
     case 'manned': {
-      const { member } = room.chairs.get(event.seat) ?? FREE;
-      return { ...room, chairs: new Map(room.chairs).set(event.seat, { member, bot: event.bot }) };
+      const chair = room.chairs.get(event.seat) ?? FREE;
+      return { ...room, chairs: new Map(room.chairs).set(event.seat, { ...chair, bot: event.bot }) };
     }
     case 'settled':
       return {

@@ -15,6 +15,8 @@ export interface SeatView {
   readonly name: string | null;
   /** A bot acts for this seat. */
   readonly bot: boolean;
+  /** Present if the seat's player is a student's program. */
+  readonly program?: true;
   /** The seat's player has this room open. */
   readonly here: boolean;
   /** The members who share this seat and see its log. */

@@ -121,7 +121,11 @@ const settingsShape: v.GenericSchema<unknown, RoomSettings> = v.strictObject(SET
 const settings = v.pipe(settingsShape, v.check(isSoundInRoom));
 
 const roomCommand: v.GenericSchema<unknown, RoomCommand> = v.variant('type', [
-  v.strictObject({ type: v.literal('sit'), seat: v.union([v.literal('any'), seat]) }),
+  v.strictObject({
+    type: v.literal('sit'),
+    seat: v.union([v.literal('any'), seat]),
+    program: v.exactOptional(v.literal(true)),
+  }),
   v.strictObject({ type: v.picklist(['command', 'stand', 'leave', 'fill', 'start', 'release', 'linger']) }),
   v.strictObject({ type: v.literal('bot'), seat, on: v.boolean() }),
   v.strictObject({ type: v.literal('remove'), member }),

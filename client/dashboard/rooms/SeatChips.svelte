@@ -12,12 +12,13 @@
     armiesOf(view.armies).flatMap((army) => view.seats.filter(({ seat }) => armyOf(seat) === army)),
   );
 
-  function words({ seat, member, name: known, bot, here }: SeatView): string {
+  function words({ seat, member, name: known, bot, program, here }: SeatView): string {
     const who = seatLabel(seat);
     const name = known ?? m.room_nameless();
     if (member === null)
       return bot || view.phase !== 'playing' ? m.board_seat_bot({ who }) : m.board_seat_empty({ who });
     if (bot) return m.board_seat_bot_for({ who, name });
+    if (program && here) return m.board_seat_program({ who, name });
     return here ? m.board_seat_person({ who, name }) : m.board_seat_away({ who, name });
   }
 </script>
@@ -34,7 +35,9 @@
     >
       <b class="a{armyOf(one.seat)}" aria-hidden="true">{armyOf(one.seat)}</b>
       <span class="name" aria-hidden="true">
-        {#if one.bot}<Icon name="bot" />{:else if one.member !== null && !one.here}<Icon name="away" />{/if}
+        {#if one.bot}<Icon name="bot" />{:else if one.member !== null && !one.here}<Icon
+            name="away"
+          />{:else if one.program}<Icon name="program" />{/if}
         {#if one.member !== null}<bdi>{one.name ?? m.room_nameless()}</bdi>{/if}
       </span>
       <span class="hidden">{words(one)}</span>

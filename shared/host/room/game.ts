@@ -98,8 +98,8 @@ export class Game {
     game.#stream.begin(options.header);
     playPrologue(game.#state, game.#add);
     game.#setTime(game.#state.at);
-    for (const [seat, { member, bot }] of chairs) {
-      game.#decide({ type: 'seat', seat, player: member, bot }, { role: 'room' }, game.now());
+    for (const [seat, { member, ...playedBy }] of chairs) {
+      game.#decide({ type: 'seat', seat, player: member, ...playedBy }, { role: 'room' }, game.now());
     }
     direct(game.#state, game.now(), game.#add);
     return game;

@@ -23,7 +23,7 @@ export function viewFor(room: Room, { member, atServer }: RoomViewer): RoomView 
     name: names.get(other) ?? null,
     here: presence.tabsOf(other) > 0,
   });
-  const seats = [...chairs].map(([seat, { member: sitter, bot }]): SeatView => {
+  const seats = [...chairs].map(([seat, { member: sitter, bot, program }]): SeatView => {
     if (sitter !== null) seated.add(sitter);
     const name = sitter === null ? null : (names.get(sitter) ?? null);
     return {
@@ -31,6 +31,7 @@ export function viewFor(room: Room, { member, atServer }: RoomViewer): RoomView 
       member: sitter,
       name,
       bot,
+      ...(program && { program }),
       here: sitter !== null && presence.tabsOf(sitter) > 0,
       partners: [...partners].filter(([, beside]) => beside === seat).map(([partner]) => watcher(partner)),
     };

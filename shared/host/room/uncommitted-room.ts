@@ -113,10 +113,10 @@ export class UncommittedRoom {
     const game = this.#game;
     if (game === null || !this.playing) return;
     this.arrive();
-    for (const [seat, { member, bot }] of this.state.chairs) {
+    for (const [seat, { member, ...playedBy }] of this.state.chairs) {
       const was = before.chairs.get(seat);
-      if (was?.member === member && was.bot === bot) continue;
-      game.act({ type: 'seat', seat, player: member, bot }, { role: 'room' }, null);
+      if (was?.member === member && was.bot === playedBy.bot && was.program === playedBy.program) continue;
+      game.act({ type: 'seat', seat, player: member, ...playedBy }, { role: 'room' }, null);
     }
     this.fillBots();
   }

@@ -1,0 +1,99 @@
+/** What `play` prints while a program sits in a live room. */
+import compile from 'icu-minify/compile';
+import messages from '../../messages/en.json' with { type: 'json' };
+import { formatMessage, type Params } from '../../messages/format.ts';
+import { inTextbookWords } from '../../messages/textbook/rewrite.ts';
+import type { PlayerEvent } from '../../shared/game/redact.ts';
+import type { Verdict } from '../../shared/judge/verdict.ts';
+import type { Letter, Pair } from '../../shared/paxos/letters.ts';
+import { RULES } from '../../shared/paxos/rules.ts';
+import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Input } from '../../shared/programs/lines.ts';
+import type { Move } from '../../shared/programs/seat.ts';
+import type { Refused } from '../../shared/wire/refusal.ts';
+
+export function inputWords(input: Input): string {
+  if (input.type === 'init') return input.stored === null ? '← init' : '← init, with what the program stored';
+  if (input.type === 'timeout') return '← timeout';
+  return `← ${messageWords(input.type, input)} from ${input.from}`;
+}
+
+/** Null for an event that needs no comment. */
+export function eventWords(event: PlayerEvent): string | null {
+  switch (event.type) {
+    case 'sent':
+      return event.letter.kind === 'announce' ? null : sentWords(event.letter);
+    case 'answered':
+      return event.reply === null ? '→ no reply' : sentWords(event.reply);
+    case 'delivered':
+      return event.letter.kind === 'announce' ? `${event.letter.from} announces ${event.letter.value}.` : null;
+    case 'claimed':
+      return `Claimed that ${pairWords(event)} is chosen.`;
+    case 'ordered':
+      return `${event.by} orders ${event.value === null ? 'the army to hold' : `the attack at ${event.value}`}.`;
+    case 'wrote':
+      return event.world === true ? 'The lesson has erased the stable storage.' : null;
+    case 'crashed':
+      return 'The seat has been raided. The program restarts when it recovers.';
+    case 'paused':
+      return 'The game is paused.';
+    case 'resumed':
+      return 'The game continues.';
+    default:
+      return null;
+  }
+}
+
+export function refusedMoveWords(move: Move, refusal: Refused): string {
+  const what = move.type === 'answer' ? 'answer was neither stored nor sent' : `${move.type} was refused`;
+  return `The program's ${what}. ${refusalWords(refusal)}`;
+}
+
+export function refusalWords({ code, params }: Refused): string {
+  if (code === 'blocked') return `The guided level blocks ${ruleWords(String(params['rule']))}`;
+  if (code === 'bad-request' && String(params['at']).endsWith('value')) {
+    return 'A value must be the one from init, or one that the program has received.';
+  }
+  return say(`refusal_${code.replaceAll('-', '_')}`, params) ?? `The server refused it (${code}).`;
+}
+
+export function verdictWords({ outcome, chosen, violations, battle }: Verdict, seat: Seat): string {
+  const values = [...new Set(chosen.map(({ value }) => value))].join(' and ');
+  const result = {
+    consensus: `consensus on ${values}`,
+    undecided: 'no value was chosen',
+    broken: `agreement was broken, because ${values} were chosen`,
+  }[outcome];
+  const own = violations.filter(({ by, root, world }) => by === seat && root && world !== true);
+  const broken = [...new Set(own.map(({ rule }) => rule))].map((rule) => `${seat} broke ${ruleWords(rule)}`);
+  const conduct = broken.length === 0 ? [`${seat} broke no rule.`] : broken;
+  return [`Verdict: ${result}. The battle was a ${battle.outcome}.`, ...conduct].join('\n');
+}
+
+function ruleWords(id: string): string {
+  const severity = RULES.find((rule) => rule.id === id)?.severity;
+  const [done, right] = ['done', 'right'].map((part) => inTextbookWords(say(`rule_${id}_${part}`) ?? '', 'en'));
+  return `${id} (${severity}): ${done}\n  Do this instead: ${right}`;
+}
+
+const pairWords = ({ n, value }: Pair): string => `(${n}, ${value})`;
+const sentWords = (letter: Exclude<Letter, { kind: 'announce' }>): string =>
+  `→ ${messageWords(letter.kind, letter)} to ${letter.to}`;
+
+interface Content {
+  readonly n: number;
+  readonly value?: string;
+  readonly accepted?: Pair | null;
+  readonly promised?: number;
+}
+
+function messageWords(kind: string, { n, value, accepted, promised }: Content): string {
+  const detail =
+    value ?? (accepted ? `accepted ${pairWords(accepted)}` : promised === undefined ? null : `promised ${promised}`);
+  return `${kind}(${detail === null ? n : `${n}, ${detail}`})`;
+}
+
+function say(id: string, params?: Params): string | null {
+  const message = (messages as Readonly<Record<string, string>>)[id];
+  return message === undefined ? null : formatMessage(compile(message), 'en', params);
+}

@@ -1,0 +1,4 @@
+import { play } from '../server/commands/play.ts';
+import { runAsScript } from './npm-script.ts';
+
+await runAsScript('play', play);
