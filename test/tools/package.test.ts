@@ -183,6 +183,25 @@ test.each([['a tarball', fromTarball] as const, ...(isLong ? [['a git URL', inst
   },
 );
 
+test('it writes the starters, which fail only for making no progress, and passes a correct program', () => {
+  const cwd = temporaryFolder();
+  const { run } = commandIn(cwd);
+  const next = 'three-armies check acceptor -- node acceptor.mjs';
+  expect(run('starter', 'javascript')).toMatchObject({ status: 0, stdout: expect.stringContaining(next) });
+  expect(run('starter', 'python').status).toBe(0);
+  expect(readFileSync(path.join(cwd, 'LAB.md'), 'utf8')).toBe(read('docs/lab.md'));
+
+  const check = (role: string, file: string) => {
+    const { status, stdout } = run('check', role, '--json', '--', process.execPath, file);
+    return { status, ...JSON.parse(stdout.trimEnd().split('\n').at(-1) ?? '') };
+  };
+  for (const role of ['acceptor', 'proposer']) {
+    expect(check(role, `${role}.mjs`)).toMatchObject({ status: 1, passed: false, rules: [] });
+  }
+  cpSync(path.join(ROOT, 'test/support/programs/paxos.mjs'), path.join(cwd, 'paxos.mjs'));
+  expect(check('acceptor', 'paxos.mjs')).toMatchObject({ status: 0, passed: true });
+});
+
 test('site refuses a folder with other files, and updates its own without deleting what was added', () => {
   const cwd = temporaryFolder();
   const { run } = commandIn(cwd);
@@ -204,6 +223,7 @@ test.each([
   [['backup', '--help'], 0, /^usage: three-armies backup FILE [^]*--data FOLDER/],
   [['restore', '-h'], 0, /^usage: three-armies restore FILE [^]*--data FOLDER/],
   [['site', '--help'], 0, /^usage: three-armies site \[FOLDER\]/],
+  [['starter'], 2, /^Name a language\. Use python or javascript\.\nusage: /],
   [['--port', 'nowhere'], 1, /0 to 65535.*"nowhere"/],
   [['--data='], 1, /^DATA is empty\. /],
   [['--data'], 2, /^--data needs a value\.\n/],
