@@ -103,9 +103,9 @@
       gap: 1mm;
       max-width: none;
       padding: 0;
-      font-size: 8.5pt;
+      font-size: 8pt;
     }
-    .lab > * {
+    .lab * {
       line-height: 1.25;
     }
     h1 {

@@ -1,21 +1,17 @@
 /** The replay that `check --open` serves. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
 import { expect, test } from '@playwright/test';
 
 test.use({ locale: 'en-US' });
 
-test('a record opens straight in the replay, with no game server, until Ctrl+C', async ({ page }, info) => {
-  const script = info.outputPath('show.mjs');
-  writeFileSync(
-    script,
-    `import { readFileSync } from 'node:fs';
-    import { showReplay } from '${pathToFileURL('server/programs/show-replay.ts').href}';
-    await showReplay(readFileSync('examples/lost-notebook.jsonl', 'utf8'));`,
-  );
-  const child = spawn(process.execPath, ['--import', 'tsx', script], { env: { ...process.env, BROWSER: 'missing' } });
+test('a failed game opens straight in the replay, with no game server, until Ctrl+C', async ({ page }, info) => {
+  const program = [process.execPath, path.resolve('examples/starters/javascript/acceptor.mjs')];
+  const args = [path.resolve('dist/server/three-armies.js'), 'check', 'acceptor', '--open', '--', ...program];
+  mkdirSync(info.outputDir, { recursive: true });
+  const child = spawn(process.execPath, args, { cwd: info.outputDir, env: { ...process.env, BROWSER: 'missing' } });
   const closed = once(child, 'close');
   let printed = '';
   child.stderr.on('data', (chunk) => (printed += String(chunk)));
@@ -30,6 +26,6 @@ test('a record opens straight in the replay, with no game server, until Ctrl+C',
   } finally {
     child.kill('SIGINT');
   }
-  expect(await closed).toEqual([0, null]);
+  expect(await closed).toEqual([1, null]);
   expect(printed).toContain('Stopped serving the replay on Ctrl+C.');
 });

@@ -15,7 +15,6 @@ const log = (...things) => console.error(...things);
 class Acceptor {
   constructor(init) {
     this.id = init.id;
-    log(this.id, 'starts with', init.stored);
     // TODO: Set up your state from init.stored, which is your last "store", or null.
   }
 

@@ -20,7 +20,6 @@ class Proposer {
     this.value = init.value;
     this.first = init.first;
     this.step = init.step;
-    log(this.id, 'starts with', init.stored);
     // TODO: Set up your state from init.stored, which is your last "store", or null.
   }
 

@@ -21,7 +21,6 @@ class Acceptor:
 
     def __init__(self, init):
         self.id = init["id"]
-        log(self.id, "starts with", init["stored"])
         # TODO: Set up your state from init["stored"], which is your last "store", or None.
 
     def on_prepare(self, message):

@@ -26,7 +26,6 @@ class Proposer:
         self.value = init["value"]
         self.first = init["first"]
         self.step = init["step"]
-        log(self.id, "starts with", init["stored"])
         # TODO: Set up your state from init["stored"], which is your last "store", or None.
 
     def on_timeout(self, message):
