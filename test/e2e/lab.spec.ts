@@ -8,7 +8,7 @@ import { expect, test } from '@playwright/test';
 test.use({ locale: 'en-US' });
 
 test('a failed game opens straight in the replay, with no game server, until Ctrl+C', async ({ page }, info) => {
-  const program = [process.execPath, path.resolve('examples/starters/javascript/acceptor.mjs')];
+  const program = [process.execPath, path.resolve('test/support/programs/paxos.mjs'), 'promise-not-raised'];
   const args = [path.resolve('dist/server/three-armies.js'), 'check', 'acceptor', '--open', '--', ...program];
   mkdirSync(info.outputDir, { recursive: true });
   const child = spawn(process.execPath, args, { cwd: info.outputDir, env: { ...process.env, BROWSER: 'missing' } });
