@@ -81,7 +81,7 @@ export class Program {
     this.#trace?.(`→ ${this.#answer}`);
     const output = readOutput(this.#answer, init, input);
     if (typeof output !== 'string') return output;
-    throw this.error(`${output}${this.#lines > 1 && (await this.#hasSurplus()) ? ` ${ONE_LINE}` : ''}`);
+    throw this.error(`${output}${this.#lines > 1 && (await this.#hasSurplus()) ? `\n${LATE}` : ''}`);
   }
 
   /**
@@ -165,6 +165,7 @@ export class Program {
 }
 
 const ONE_LINE = 'Expected exactly one line on stdout for every input line. Write debug output to stderr.';
+const LATE = 'It wrote more lines after this one. Every input line gets exactly one.';
 const FLUSH =
   'It wrote only when its input was closed. Flush stdout after every line (in Python, print(…, flush=True)), and read one line at a time.';
 const HANG = 'Look for an endless loop, a case that prints nothing, or a missing flush of stdout.';

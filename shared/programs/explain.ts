@@ -101,7 +101,8 @@ export function explainFailure(trial: Trial): string {
     stalledAt === null
       ? brokenRules(trial).map((rule) => `Rule ${rule} is broken. ${RULES[rule]?.join('\n') ?? ''}`)
       : [noProgress(trial)];
-  const shown = exchanges.slice(0, stalledAt === null ? undefined : stalledAt + STALLED_LINES);
+  const isMute = exchanges.every(({ output }) => output.reply === null && output.send.length === 0);
+  const shown = exchanges.slice(0, stalledAt === null ? undefined : stalledAt + (isMute ? 2 : STALLED_LINES));
   const lines = shown.flatMap((exchange, i) => [
     ...(i === stalledAt && i > 1 ? ['  From here on, rivals are silent and nothing is lost.'] : []),
     ...describe(exchange, i),
@@ -111,7 +112,7 @@ export function explainFailure(trial: Trial): string {
     '',
     `The shortest game found, with the program as ${setup.seat} and ${setup.armies} acceptors (← in, → out):`,
     ...lines,
-    ...(stalledAt === null ? factsOf(trial) : ['  … and so on']),
+    ...(stalledAt === null ? factsOf(trial) : [isMute ? 'The program never sent a message.' : '  … and so on']),
   ].join('\n');
 }
 
@@ -132,7 +133,7 @@ function factsOf(trial: Trial): readonly string[] {
   const majority = `A majority is ${referee.quorum}.`;
   if (rules.includes('O7') && output.decide !== null) {
     const votes = countIn(knowledge.evidence, output.decide);
-    return [`Acceptors known to have accepted ${pair(output.decide)}: ${votes}. ${majority}`];
+    return [`Acceptors known to have accepted exactly ${pair(output.decide)}, with that number: ${votes}. ${majority}`];
   }
   const n = output.send.find(({ type }) => type === 'accept')?.n;
   if (n === undefined || !(rules.includes('O1') || rules.includes('O2'))) return [];
