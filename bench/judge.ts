@@ -9,9 +9,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { readRecord, writeRecord } from '../shared/game/record.ts';
-import { judge, judgeRecord } from '../shared/judge/judge.ts';
-import { timeline } from '../shared/judge/timeline.ts';
+import { readRecord, writeRecord } from '../shared/paxos/play/record.ts';
+import { judge, judgeRecord } from '../shared/paxos/judge/judge.ts';
+import { timeline } from '../shared/paxos/judge/timeline.ts';
 import { longRecord } from './support/long-record.ts';
 
 const ROUNDS = 5;

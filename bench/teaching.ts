@@ -4,7 +4,7 @@
  * Takes simulated classes of 30 through the 50-minute plan and one generated homework, on the real server in simulated
  * time. Prints a table, then one line of JSON. docs/benchmarks.md explains the figures.
  */
-import { CONCEPTS } from '../shared/questions/concepts.ts';
+import { CONCEPTS } from '../shared/paxos/questions/concepts.ts';
 import type { Habit } from '../shared/simulation/habits.ts';
 import { teachClass, type StudentResult } from './support/simulated-class.ts';
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ALLOWED } from '../shared/judge/repair.ts';
+import { ALLOWED } from '../shared/paxos/judge/repair.ts';
 import { RULES } from '../shared/paxos/rules.ts';
 
 const root = path.join(import.meta.dirname, '..');

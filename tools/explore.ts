@@ -4,12 +4,12 @@
  * Checks every reachable state of a small Paxos. Exit code 1: an invariant failed. Exit code 2: invalid arguments.
  */
 import { parseArgs } from 'node:util';
-import { explore, type Exploration } from '../shared/explore/explore.ts';
-import { MOST_NUMBERS, SETTINGS } from '../shared/explore/setting.ts';
-import { isSlipId, SLIPS, type SlipId } from '../shared/explore/slips/id.ts';
-import { shortestBreak } from '../shared/explore/slips/shortest-break.ts';
-import { RECORD_FORMAT, type Header } from '../shared/game/header.ts';
-import { writeRecord } from '../shared/game/record.ts';
+import { explore, type Exploration } from '../shared/paxos/explore/explore.ts';
+import { MOST_NUMBERS, SETTINGS } from '../shared/paxos/explore/setting.ts';
+import { isSlipId, SLIPS, type SlipId } from '../shared/paxos/explore/slips/id.ts';
+import { shortestBreak } from '../shared/paxos/explore/slips/shortest-break.ts';
+import { RECORD_FORMAT, type Header } from '../shared/paxos/play/header.ts';
+import { writeRecord } from '../shared/paxos/play/record.ts';
 
 const USAGE = `usage: npm run explore -- [--numbers N]
        npm run --silent explore -- [--numbers N] --slip ID[,ID…] > FILE.jsonl

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import path from 'node:path';
 import type { Component } from 'svelte';
 import type { render } from 'svelte/server';
-import { readRecord } from '../shared/game/record.ts';
-import { judgeRecord } from '../shared/judge/judge.ts';
-import type { Battle } from '../shared/judge/verdict.ts';
+import { readRecord } from '../shared/paxos/play/record.ts';
+import { judgeRecord } from '../shared/paxos/judge/judge.ts';
+import type { Battle } from '../shared/paxos/judge/verdict.ts';
 import { filmOf, type Scene } from '../shared/replay/film.ts';
 import { sessionIndexOf } from '../shared/replay/session-index.ts';
 import { ROOT } from './command.ts';

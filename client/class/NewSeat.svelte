@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armyOf, isProposer, type Seat } from '../../shared/paxos/seats.ts';
+  import { armyOf, isProposer, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import Icon from '../parts/Icon.svelte';

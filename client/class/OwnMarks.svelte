@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CONCEPTS } from '../../shared/questions/concepts.ts';
+  import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
   import type { WorkView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Fold from '../parts/Fold.svelte';

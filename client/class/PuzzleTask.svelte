@@ -1,9 +1,9 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { Solve } from '../../shared/class/warm-up.ts';
-  import { startOf } from '../../shared/puzzles/challenge.ts';
-  import { moveId, movesNamed } from '../../shared/puzzles/position.ts';
-  import { PUZZLES, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
+  import { startOf } from '../../shared/paxos/puzzles/challenge.ts';
+  import { moveId, movesNamed } from '../../shared/paxos/puzzles/position.ts';
+  import { PUZZLES, type PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
   import { tabMemory } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Refusal } from '../net/retry-when-busy.ts';

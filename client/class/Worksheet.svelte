@@ -2,7 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import type { Task } from '../../shared/class/assignments.ts';
   import type { WorksheetCommand, WorksheetView } from '../../shared/class/worksheets.ts';
-  import type { PuzzleId } from '../../shared/puzzles/puzzles.ts';
+  import type { PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
   import { Connection } from '../net/connection.svelte.ts';
   import { openSocket } from '../net/open-socket.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { EVERYTHING, type Filter } from '../../shared/diagram/filter.ts';
-  import { seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+  import { seatsOf, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { seatLabel } from '../words/judge.ts';
 

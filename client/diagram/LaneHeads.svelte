@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Picture } from '../../shared/diagram/picture.ts';
-  import { armyOf, isAcceptor } from '../../shared/paxos/seats.ts';
+  import { armyOf, isAcceptor } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { seatLabel, seatSign } from '../words/judge.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Picture } from '../../shared/diagram/picture.ts';
-  import { armyOf, type Seat } from '../../shared/paxos/seats.ts';
+  import { armyOf, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
 
   interface Props {

@@ -4,7 +4,7 @@
  */
 import { flushSync, mount, unmount } from 'svelte';
 import type { Picture } from '../../shared/diagram/picture.ts';
-import { armiesOf, MAX_ARMIES } from '../../shared/paxos/seats.ts';
+import { armiesOf, MAX_ARMIES } from '../../shared/game/seats.ts';
 import tokens from '../styles/tokens.css?raw';
 import rules from './diagram.css?raw';
 import PictureShapes from './PictureShapes.svelte';

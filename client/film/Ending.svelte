@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Verdict } from '../../shared/judge/verdict.ts';
-  import type { Seat } from '../../shared/paxos/seats.ts';
+  import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import { filmOf } from '../../shared/replay/film.ts';
   import { endsOnChoice, insightOf, reasonOf } from '../../shared/replay/reasons.ts';
   import type { SessionIndex } from '../../shared/replay/session-index.ts';

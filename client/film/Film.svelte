@@ -1,8 +1,8 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
-  import type { Battle } from '../../shared/judge/verdict.ts';
-  import type { Seat } from '../../shared/paxos/seats.ts';
+  import type { Battle } from '../../shared/paxos/judge/verdict.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import type { Film } from '../../shared/replay/film.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';

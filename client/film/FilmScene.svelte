@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Battle } from '../../shared/judge/verdict.ts';
-  import { armyOf, type Seat } from '../../shared/paxos/seats.ts';
+  import type { Battle } from '../../shared/paxos/judge/verdict.ts';
+  import { armyOf, type Seat } from '../../shared/game/seats.ts';
   import type { Acceptance, FilmLetter, Scene } from '../../shared/replay/film.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Point } from '../map/hill.ts';

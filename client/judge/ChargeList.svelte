@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Violation } from '../../shared/paxos/finding.ts';
-  import { armyOf, type Seat } from '../../shared/paxos/seats.ts';
+  import { armyOf, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import SeatName from '../parts/SeatName.svelte';
   import ChargeNote from './ChargeNote.svelte';

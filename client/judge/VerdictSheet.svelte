@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Verdict } from '../../shared/judge/verdict.ts';
-  import type { Seat } from '../../shared/paxos/seats.ts';
+  import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import BlameNote from './BlameNote.svelte';

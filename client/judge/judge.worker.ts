@@ -2,7 +2,7 @@
 import '../browser/older-browsers.ts';
 import { createBirpc } from 'birpc';
 import { readRecordFile } from '../../shared/game/record-file.ts';
-import { judge, type Judged } from '../../shared/judge/judge.ts';
+import { judge, type Judged } from '../../shared/paxos/judge/judge.ts';
 import { readText } from '../browser/read-file.ts';
 import { channelTo } from '../browser/worker-channel.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Ask } from '../../shared/lessons/lesson.ts';
   import type { Answer } from '../../shared/lessons/questions.ts';
-  import { seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+  import { seatsOf, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import SeatName from '../parts/SeatName.svelte';
   import { askWords } from '../words/lessons.ts';

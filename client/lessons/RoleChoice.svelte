@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Role } from '../../shared/lessons/goals.ts';
-  import { isAcceptor } from '../../shared/paxos/seats.ts';
+  import { isAcceptor } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Term from '../parts/Term.svelte';
   import { roleWords } from '../words/lessons.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { questionAt } from '../../shared/lessons/scene-questions.ts';
-  import { isAboutOwnGame } from '../../shared/questions/generate.ts';
-  import type { Question } from '../../shared/questions/question.ts';
+  import { isAboutOwnGame } from '../../shared/paxos/questions/generate.ts';
+  import type { Question } from '../../shared/paxos/questions/question.ts';
   import type { Refused } from '../../shared/wire/refusal.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { PlayerGame } from '../play/player-game.svelte.ts';

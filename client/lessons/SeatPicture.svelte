@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Role } from '../../shared/lessons/goals.ts';
-  import { armyOf } from '../../shared/paxos/seats.ts';
+  import { armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import RedCamp from '../map/RedCamp.svelte';
   import Ground from '../map/Ground.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PlayerView } from '../../shared/game/view.ts';
+  import type { PlayerView } from '../../shared/paxos/play/view.ts';
   import type { RuleId } from '../../shared/paxos/rules.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { PlayerView } from '../../shared/game/view.ts';
-  import { isAcceptor } from '../../shared/paxos/seats.ts';
+  import type { PlayerView } from '../../shared/paxos/play/view.ts';
+  import { isAcceptor } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { seatLabel } from '../words/judge.ts';
   import { ballotLabel, letterWords, pairLabel } from '../words/letters.ts';

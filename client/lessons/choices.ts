@@ -1,10 +1,10 @@
 /** Stores whether the player's decisions in a lesson were right at the first attempt. */
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import { hintsOn } from '../../shared/game/help.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { hintsOn } from '../../shared/paxos/play/help.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { actIn, decisionAt, isSound } from '../../shared/lessons/decisions.ts';
 import type { Decision, DecisionAct } from '../../shared/lessons/lesson.ts';
-import type { Concept } from '../../shared/questions/concepts.ts';
+import type { Concept } from '../../shared/paxos/questions/concepts.ts';
 import { sceneAnswers } from './answers.ts';
 import { GameNotes } from './game-notes.ts';
 

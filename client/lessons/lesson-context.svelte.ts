@@ -3,10 +3,10 @@
  * the bar above.
  */
 import { getContext, setContext } from 'svelte';
-import { hasClaimed, paperwork } from '../../shared/game/bots/officer-bot.ts';
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import { moveAsked } from '../../shared/game/scene/moves.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import { hasClaimed, paperwork } from '../../shared/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { actIn, decisionAt } from '../../shared/lessons/decisions.ts';
 import type { Decision } from '../../shared/lessons/lesson.ts';
 import type { PartView } from '../../shared/wire/room-view.ts';

@@ -1,15 +1,15 @@
 /** Describes a player's next step in a lesson. Each call reads the current language, so the calling page updates. */
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import { adviceForOfficer, adviceOn } from '../../shared/game/help.ts';
-import { isRefused } from '../../shared/game/patience.ts';
-import { roundInHand } from '../../shared/game/bots/officer-bot.ts';
-import { moveAsked } from '../../shared/game/scene/moves.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { adviceForOfficer, adviceOn } from '../../shared/paxos/play/help.ts';
+import { isRefused } from '../../shared/paxos/play/patience.ts';
+import { roundInHand } from '../../shared/paxos/play/bots/officer-bot.ts';
+import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { actIn } from '../../shared/lessons/decisions.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
 import { firstKnownAt } from '../../shared/paxos/knowledge.ts';
 import { firstOwnNumbers } from '../../shared/paxos/own-numbers.ts';
-import { isAcceptor } from '../../shared/paxos/seats.ts';
+import { isAcceptor } from '../../shared/game/seats.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from '../words/judge.ts';
 import { adviceWords } from '../words/advice.ts';

@@ -1,8 +1,8 @@
 /** Converts a seat's scripted part in a lesson to player commands. */
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import type { Cue } from '../../shared/game/script.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { Cue } from '../../shared/paxos/play/script.ts';
 import { matches } from '../../shared/game/network.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { samePair, type Letter, type Pair } from '../../shared/paxos/letters.ts';
 import type { PartView } from '../../shared/wire/room-view.ts';
 

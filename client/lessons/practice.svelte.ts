@@ -2,8 +2,8 @@
  * Decides how much the guided level fills in for a player. At first it fills in the whole command. After two correct
  * first attempts in a row, it fills in that kind of command only on request. A wrong attempt turns the help on again.
  */
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { actIn } from '../../shared/lessons/decisions.ts';
 import { lessonContext } from './lesson-context.svelte.ts';
 import type { Practised } from './stored-progress.ts';

@@ -5,7 +5,7 @@
 import { untrack } from 'svelte';
 import { itemWith } from '../../shared/course/course.ts';
 import { RULES, type RuleId } from '../../shared/paxos/rules.ts';
-import type { Concept } from '../../shared/questions/concepts.ts';
+import type { Concept } from '../../shared/paxos/questions/concepts.ts';
 import { saveText } from '../browser/save-file.ts';
 import { askToPersist, forget, onStored, recall, remember } from '../browser/storage.ts';
 import { unsaved } from '../browser/unsaved.svelte.ts';

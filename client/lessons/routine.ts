@@ -1,8 +1,8 @@
 /** Routine presses fade once the player has shown them, or when the lesson says that it isn't about them. */
-import { paperwork } from '../../shared/game/bots/officer-bot.ts';
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import { moveFor, paperworkFor } from '../../shared/game/scene/moves.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import { paperwork } from '../../shared/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { moveFor, paperworkFor } from '../../shared/paxos/play/scene/moves.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import type { LessonContext } from './lesson-context.svelte.ts';
 import { progress } from './progress.svelte.ts';
 

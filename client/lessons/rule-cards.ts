@@ -2,10 +2,10 @@
  * The rules on a player's rule card. Each one covers several of the referee's rules, and appears when its situation
  * first occurs. Its text states its own conditions, so it stays true for the rest of the game.
  */
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { isRequest, type LetterKind, type Request } from '../../shared/paxos/letters.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
-import { isAcceptor, quorumOf } from '../../shared/paxos/seats.ts';
+import { isAcceptor, quorumOf } from '../../shared/game/seats.ts';
 import { m } from '../i18n/generated/messages.js';
 import { ownNumbersWords } from '../words/own-numbers.ts';
 

@@ -5,7 +5,7 @@
 import { ITEMS } from '../../shared/course/course.ts';
 import { DECISION_ACTS } from '../../shared/lessons/lesson.ts';
 import { RULES, type RuleId } from '../../shared/paxos/rules.ts';
-import { CONCEPTS, type Concept } from '../../shared/questions/concepts.ts';
+import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
 
 export const PROGRESS_FORMAT = 'three-armies.progress/1';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onDestroy, tick } from 'svelte';
-  import type { PlayerCommand } from '../../shared/game/commands.ts';
+  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
   import { m } from '../i18n/generated/messages.js';
   import { refusalWords } from '../words/refusals.ts';
   import Hint from './Hint.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armyOf } from '../../shared/paxos/seats.ts';
+  import { armyOf } from '../../shared/game/seats.ts';
   import type { Letter } from '../../shared/paxos/letters.ts';
   import { m } from '../i18n/generated/messages.js';
   import Term from '../parts/Term.svelte';

@@ -2,7 +2,7 @@
  * Stores a player's unsent drafts and opened letters in this browser, by game and seat. They survive a lost connection
  * and a reload.
  */
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import { browserMemory, type Memory } from '../browser/storage.ts';
 
 /** Fields by name, as they were typed. */

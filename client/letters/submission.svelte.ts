@@ -2,9 +2,9 @@
  * Submits one command. The level of help decides how the command is checked first. Guided blocks a command that is
  * certainly wrong. Coached warns and lets the player continue. Exam gives no hints.
  */
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import { hintsOn } from '../../shared/game/help.ts';
-import type { Hint } from '../../shared/game/hint.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { hintsOn } from '../../shared/paxos/play/help.ts';
+import type { Hint } from '../../shared/paxos/play/hint.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { SendCommand, PlayerGame } from '../play/player-game.svelte.ts';
 

@@ -1,6 +1,6 @@
 /** Builds library entries: the summary that is listed for each session, and the id under which it is stored. */
-import type { Extent } from '../../shared/judge/judge.ts';
-import type { Verdict } from '../../shared/judge/verdict.ts';
+import type { Extent } from '../../shared/paxos/judge/judge.ts';
+import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import { ownViolations } from '../../shared/lessons/goals.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';

@@ -1,8 +1,8 @@
 /** A session as this browser keeps it: a whole record, or what one player saw of a game. */
-import type { Outcome, Quadrant } from '../../shared/judge/verdict.ts';
+import type { Outcome, Quadrant } from '../../shared/paxos/judge/verdict.ts';
 import type { Text } from '../../shared/lessons/lesson.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armyOf, isAcceptor, type Seat } from '../../shared/paxos/seats.ts';
+  import { armyOf, isAcceptor, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Camp } from './outlook.ts';
 

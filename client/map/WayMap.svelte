@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armyOf, type Seat } from '../../shared/paxos/seats.ts';
+  import { armyOf, type Seat } from '../../shared/game/seats.ts';
   import Camp from './Camp.svelte';
   import { alongTheWay, campsAround } from './camps.ts';
   import Hill from './Hill.svelte';

@@ -1,5 +1,5 @@
 /** Positions the camps: army 1 at the top left, the others clockwise around the valley. */
-import { armiesOf } from '../../shared/paxos/seats.ts';
+import { armiesOf } from '../../shared/game/seats.ts';
 import type { Point } from './hill.ts';
 
 export interface Frame {

@@ -1,6 +1,6 @@
 /** The progress of each messenger on the map of the valley. */
 import { progressOf, type MessengerProgress } from '../../shared/diagram/messenger-progress.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 
 export interface Way {
   readonly key: string;

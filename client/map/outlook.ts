@@ -2,7 +2,7 @@
  * Lays out the valley as one army sees it. Its own hill is at the bottom, or on the left on a wide screen. The other
  * armies stand opposite, clockwise. Hills keep their size, and only the gap between them grows.
  */
-import { armiesOf } from '../../shared/paxos/seats.ts';
+import { armiesOf } from '../../shared/game/seats.ts';
 import type { Frame } from './camps.ts';
 import type { Point } from './hill.ts';
 

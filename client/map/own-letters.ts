@@ -1,7 +1,7 @@
 /** The letters that one player knows about in the valley: those it sent and those it received. */
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
-import { armyOf, type Seat } from '../../shared/paxos/seats.ts';
+import { armyOf, type Seat } from '../../shared/game/seats.ts';
 
 /** Ids of the sent letters that got a reply. A reply is all that a player ever learns about a sent letter. */
 export function answeredIds({ received }: Pick<PlayerView, 'received'>): ReadonlySet<string> {

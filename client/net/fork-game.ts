@@ -2,7 +2,7 @@
  * Opens a room that continues a game from a chosen moment: in this browser with bots, or on the server with others. The
  * server request uses HTTP, because a record is large.
  */
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import { forkAlone } from './alone-worker-socket.ts';
 import { newToken } from './new-token.ts';

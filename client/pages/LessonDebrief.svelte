@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
-  import type { Verdict } from '../../shared/judge/verdict.ts';
+  import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
   import { hasPlayed } from '../../shared/lessons/decisions.ts';
   import { isAsExpected } from '../../shared/lessons/expectation.ts';
   import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';

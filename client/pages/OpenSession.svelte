@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import { addressOf, after } from '../../shared/course/course.ts';
-  import { PUZZLE_IDS } from '../../shared/puzzles/puzzles.ts';
+  import { PUZZLE_IDS } from '../../shared/paxos/puzzles/puzzles.ts';
   import { goBack } from '../browser/navigation.ts';
   import Icon from '../parts/Icon.svelte';
   import { inOwnFrame } from '../browser/frame-queue.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { CONCEPTS, type Concept } from '../../shared/questions/concepts.ts';
-  import { generateQuestion } from '../../shared/questions/generate.ts';
-  import type { Question } from '../../shared/questions/question.ts';
+  import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
+  import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
+  import type { Question } from '../../shared/paxos/questions/question.ts';
   import { searchOf } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { isPuzzleId } from '../../shared/puzzles/puzzles.ts';
+  import { isPuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
   import { route } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import { PuzzleRun } from '../puzzles/puzzle-run.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { timesChosen } from '../../shared/puzzles/position.ts';
-  import { challengeOf, queryOf, readQuery, underPaxos, type Sandbox } from '../../shared/puzzles/sandbox.ts';
+  import { timesChosen } from '../../shared/paxos/puzzles/position.ts';
+  import { challengeOf, queryOf, readQuery, underPaxos, type Sandbox } from '../../shared/paxos/puzzles/sandbox.ts';
   import { BASE } from '../browser/base.ts';
   import { Copying } from '../browser/clipboard.svelte.ts';
   import { searchOf, showInSandbox } from '../browser/navigation.ts';

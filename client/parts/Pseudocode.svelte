@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { LineId, Plan } from '../../shared/puzzles/plan.ts';
+  import type { LineId, Plan } from '../../shared/paxos/puzzles/plan.ts';
   import { m } from '../i18n/generated/messages.js';
   import { terms } from '../i18n/terms.svelte.ts';
   import { planLines, roleWords, type PlanLine } from '../words/plan.ts';

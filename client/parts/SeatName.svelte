@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armyOf, type Seat } from '../../shared/paxos/seats.ts';
+  import { armyOf, type Seat } from '../../shared/game/seats.ts';
   import { seatLabel } from '../words/judge.ts';
   import Emblem from './Emblem.svelte';
 

@@ -2,7 +2,7 @@
  * SVG symbols, defined once and used by <use href="#…">. They are one string, which takes a browser a tenth of the
  * time.
  */
-import { armiesOf, MAX_ARMIES } from '../../shared/paxos/seats.ts';
+import { armiesOf, MAX_ARMIES } from '../../shared/game/seats.ts';
 import { EMBLEMS, ICONS, SHIELD, type Drawing } from './drawings.ts';
 
 const SEAL =

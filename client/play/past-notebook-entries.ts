@@ -1,5 +1,5 @@
 /** A notebook's current and earlier entries. A changed entry is struck out, never replaced. */
-import type { PlayerEvent } from '../../shared/game/redact.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
 import { ballotLabel, pairLabel } from '../words/letters.ts';
 

@@ -1,11 +1,11 @@
 /** The game as one player's browser holds it: the fold of that player's own log, and nothing else. */
-import type { PlayerHeader } from '../../shared/game/header.ts';
-import type { PlayerEvent } from '../../shared/game/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/game/view.ts';
-import type { PlayerCommand } from '../../shared/game/commands.ts';
+import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { Aid } from '../../shared/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import { turnPage } from './past-notebook-entries.ts';

@@ -1,6 +1,6 @@
 /** How well a learner knows each concept, and which concepts to practise next. */
 import { RULES } from '../../shared/paxos/rules.ts';
-import { conceptOfRule, CONCEPTS, type Concept } from '../../shared/questions/concepts.ts';
+import { conceptOfRule, CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
 import type { Progress } from '../lessons/stored-progress.ts';
 
 export const SET_SIZE = 5;

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { hintsFor, obstaclesIn, unmatchedVotes, type Obstacle } from '../../shared/puzzles/advice.ts';
-  import { hasPromises, type LineId } from '../../shared/puzzles/plan.ts';
-  import type { Move } from '../../shared/puzzles/position.ts';
+  import { hintsFor, obstaclesIn, unmatchedVotes, type Obstacle } from '../../shared/paxos/puzzles/advice.ts';
+  import { hasPromises, type LineId } from '../../shared/paxos/puzzles/plan.ts';
+  import type { Move } from '../../shared/paxos/puzzles/position.ts';
   import { m } from '../i18n/generated/messages.js';
   import { goalWords, hintWords, linesRun, lossWords, obstacleWords, turnWords } from '../words/puzzle-play.ts';
   import type { Attempt } from './attempt.svelte.ts';

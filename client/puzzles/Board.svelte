@@ -1,7 +1,14 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { armiesOf } from '../../shared/paxos/seats.ts';
-  import { legalMoves, moveId, opening, type Move, type Position, type Setup } from '../../shared/puzzles/position.ts';
+  import { armiesOf } from '../../shared/game/seats.ts';
+  import {
+    legalMoves,
+    moveId,
+    opening,
+    type Move,
+    type Position,
+    type Setup,
+  } from '../../shared/paxos/puzzles/position.ts';
   import GeneralCamp from './GeneralCamp.svelte';
   import type { Offer } from './MoveButton.svelte';
   import OfficerCamp from './OfficerCamp.svelte';

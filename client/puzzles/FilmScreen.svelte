@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
-  import type { LineId } from '../../shared/puzzles/plan.ts';
-  import { opening, type Position, type Setup } from '../../shared/puzzles/position.ts';
+  import type { LineId } from '../../shared/paxos/puzzles/plan.ts';
+  import { opening, type Position, type Setup } from '../../shared/paxos/puzzles/position.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import { linesRun, turnWords } from '../words/puzzle-play.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { samePair, type Pair } from '../../shared/paxos/letters.ts';
-  import { acceptorOf } from '../../shared/paxos/seats.ts';
-  import { hasPromises } from '../../shared/puzzles/plan.ts';
-  import { generalIn, opening, type Position, type Setup } from '../../shared/puzzles/position.ts';
+  import { acceptorOf } from '../../shared/game/seats.ts';
+  import { hasPromises } from '../../shared/paxos/puzzles/plan.ts';
+  import { generalIn, opening, type Position, type Setup } from '../../shared/paxos/puzzles/position.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import Term from '../parts/Term.svelte';

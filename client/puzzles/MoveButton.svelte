@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import { moveId, type Move } from '../../shared/puzzles/position.ts';
+  import { moveId, type Move } from '../../shared/paxos/puzzles/position.ts';
 
   export interface Offered {
     readonly move: Move;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorOf, proposerOf } from '../../shared/paxos/seats.ts';
+  import { acceptorOf, proposerOf } from '../../shared/game/seats.ts';
   import {
     nextNumber,
     officerIn,
@@ -7,7 +7,7 @@
     wishOf,
     type Position,
     type Setup,
-  } from '../../shared/puzzles/position.ts';
+  } from '../../shared/paxos/puzzles/position.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import Term from '../parts/Term.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorOf, armiesOf, quorumOf } from '../../shared/paxos/seats.ts';
+  import { acceptorOf, armiesOf, quorumOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import { seatLabel } from '../words/judge.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { hasPromises } from '../../shared/puzzles/plan.ts';
-  import { repaired, SAME_TIME } from '../../shared/puzzles/puzzles.ts';
+  import { hasPromises } from '../../shared/paxos/puzzles/plan.ts';
+  import { repaired, SAME_TIME } from '../../shared/paxos/puzzles/puzzles.ts';
   import NextInCourse from '../course/NextInCourse.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PUZZLE_IDS } from '../../shared/puzzles/puzzles.ts';
+  import { PUZZLE_IDS } from '../../shared/paxos/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
   import { puzzleWords } from '../words/puzzles.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { positionsOf, type Move } from '../../shared/puzzles/position.ts';
-  import { repaired, type Puzzle, type RepairId } from '../../shared/puzzles/puzzles.ts';
-  import { rematch } from '../../shared/puzzles/rematch.ts';
+  import { positionsOf, type Move } from '../../shared/paxos/puzzles/position.ts';
+  import { repaired, type Puzzle, type RepairId } from '../../shared/paxos/puzzles/puzzles.ts';
+  import { rematch } from '../../shared/paxos/puzzles/rematch.ts';
   import { m } from '../i18n/generated/messages.js';
   import { changedLines } from '../words/plan.ts';
   import { powerWords } from '../words/puzzle-play.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { recordOf } from '../../shared/puzzles/record.ts';
+  import { recordOf } from '../../shared/paxos/puzzles/record.ts';
   import { goToReplay } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Attempt } from './attempt.svelte.ts';
@@ -12,8 +12,8 @@
   async function open(): Promise<void> {
     const record = recordOf(attempt.challenge, attempt.allMoves, id);
     const [{ writeRecord }, { judge }, { keepRecord }, { library }] = await Promise.all([
-      import('../../shared/game/record.ts'),
-      import('../../shared/judge/judge.ts'),
+      import('../../shared/paxos/play/record.ts'),
+      import('../../shared/paxos/judge/judge.ts'),
       import('../library/store-session.ts'),
       import('../library/library.ts'),
     ]);

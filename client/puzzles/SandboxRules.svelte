@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { GENERALS, OFFICERS, type Rule, type Sandbox } from '../../shared/puzzles/sandbox.ts';
+  import { GENERALS, OFFICERS, type Rule, type Sandbox } from '../../shared/paxos/puzzles/sandbox.ts';
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { MOST_POSITIONS } from '../../shared/puzzles/search.ts';
+  import { MOST_POSITIONS } from '../../shared/paxos/puzzles/search.ts';
   import { m } from '../i18n/generated/messages.js';
   import Note from './Note.svelte';
   import type { Search } from './search.svelte.ts';

@@ -1,6 +1,13 @@
 /** A student's attack on a plan: the moves so far, and the positions that they lead through. */
-import { isWon, type Challenge } from '../../shared/puzzles/challenge.ts';
-import { legalMove, moveId, opening, positionsOf, type Move, type Position } from '../../shared/puzzles/position.ts';
+import { isWon, type Challenge } from '../../shared/paxos/puzzles/challenge.ts';
+import {
+  legalMove,
+  moveId,
+  opening,
+  positionsOf,
+  type Move,
+  type Position,
+} from '../../shared/paxos/puzzles/position.ts';
 
 export class Attempt {
   readonly challenge: Challenge;

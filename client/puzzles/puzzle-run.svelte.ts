@@ -2,9 +2,9 @@
  * A student's way through one puzzle: the attack, the repairs that they have tried, and the stage that they are at. The
  * browser remembers it, so a reload or a visit to the replay loses nothing.
  */
-import { startOf } from '../../shared/puzzles/challenge.ts';
-import { moveId, movesNamed } from '../../shared/puzzles/position.ts';
-import { PUZZLES, type Puzzle, type PuzzleId, type RepairId } from '../../shared/puzzles/puzzles.ts';
+import { startOf } from '../../shared/paxos/puzzles/challenge.ts';
+import { moveId, movesNamed } from '../../shared/paxos/puzzles/position.ts';
+import { PUZZLES, type Puzzle, type PuzzleId, type RepairId } from '../../shared/paxos/puzzles/puzzles.ts';
 import { recall, remember } from '../browser/storage.ts';
 import { Attempt } from './attempt.svelte.ts';
 

@@ -1,8 +1,8 @@
 /** A search that runs in the worker, as the page sees it. */
 import { createBirpc, type BirpcReturn } from 'birpc';
-import type { Challenge } from '../../shared/puzzles/challenge.ts';
-import type { Move } from '../../shared/puzzles/position.ts';
-import type { Analysis, Progress } from '../../shared/puzzles/search.ts';
+import type { Challenge } from '../../shared/paxos/puzzles/challenge.ts';
+import type { Move } from '../../shared/paxos/puzzles/position.ts';
+import type { Analysis, Progress } from '../../shared/paxos/puzzles/search.ts';
 import { channelTo } from '../browser/worker-channel.ts';
 import type { SearchListener, SearchWorker } from './search.worker.ts';
 

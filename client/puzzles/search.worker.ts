@@ -1,9 +1,9 @@
 /** Runs the puzzles' search in a worker, so that the page stays usable. */
 import '../browser/older-browsers.ts';
 import { createBirpc } from 'birpc';
-import { startOf, type Challenge } from '../../shared/puzzles/challenge.ts';
-import { positionsOf, type Move } from '../../shared/puzzles/position.ts';
-import { analyse, type Analysis, type Progress } from '../../shared/puzzles/search.ts';
+import { startOf, type Challenge } from '../../shared/paxos/puzzles/challenge.ts';
+import { positionsOf, type Move } from '../../shared/paxos/puzzles/position.ts';
+import { analyse, type Analysis, type Progress } from '../../shared/paxos/puzzles/search.ts';
 import { channelTo } from '../browser/worker-channel.ts';
 
 export interface SearchListener {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Letter } from '../../shared/paxos/letters.ts';
-  import { armyOf, isAcceptor, isProposer, type Seat } from '../../shared/paxos/seats.ts';
-  import type { PosedQuestion } from '../../shared/questions/question.ts';
+  import { armyOf, isAcceptor, isProposer, type Seat } from '../../shared/game/seats.ts';
+  import type { PosedQuestion } from '../../shared/paxos/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
   import { terms } from '../i18n/terms.svelte.ts';
   import SeatName from '../parts/SeatName.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
+  import type { PosedQuestion, Question } from '../../shared/paxos/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import { explanationWords, misconceptionWords, optionWords, resultWords } from '../words/questions.ts';

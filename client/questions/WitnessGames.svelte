@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { acceptorOf, armiesOf, quorumOf } from '../../shared/paxos/seats.ts';
-  import { votesSeen } from '../../shared/questions/knowledge.ts';
-  import type { Ballot, Position, Witnesses } from '../../shared/questions/question.ts';
+  import { acceptorOf, armiesOf, quorumOf } from '../../shared/game/seats.ts';
+  import { votesSeen } from '../../shared/paxos/questions/knowledge.ts';
+  import type { Ballot, Position, Witnesses } from '../../shared/paxos/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import { seatLabel } from '../words/judge.ts';

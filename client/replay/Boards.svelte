@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { proposersOf, quorumOf, seatsOf } from '../../shared/paxos/seats.ts';
+  import { proposersOf, quorumOf, seatsOf } from '../../shared/game/seats.ts';
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import { valueAt } from '../../shared/replay/value-timeline.ts';
   import { BLANK_MIND, BLANK_OFFICER } from '../../shared/replay/seat-at.ts';

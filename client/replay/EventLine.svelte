@@ -1,6 +1,6 @@
 <script lang="ts">
   import { linesAt } from '../words/plan-steps.ts';
-  import { PAXOS } from '../../shared/puzzles/plan.ts';
+  import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import Pseudocode from '../parts/Pseudocode.svelte';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Seat } from '../../shared/paxos/seats.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import type { Mind } from '../../shared/replay/seat-at.ts';
   import { m } from '../i18n/generated/messages.js';
   import Board from '../parts/Board.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorOf, type Proposer } from '../../shared/paxos/seats.ts';
+  import { acceptorOf, type Proposer } from '../../shared/game/seats.ts';
   import type { OfficerStanding } from '../../shared/replay/seat-at.ts';
   import { m } from '../i18n/generated/messages.js';
   import Board from '../parts/Board.svelte';

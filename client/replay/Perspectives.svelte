@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armyOf, seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+  import { armyOf, seatsOf, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { seatLabel } from '../words/judge.ts';
   import Emblem from '../parts/Emblem.svelte';

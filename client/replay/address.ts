@@ -1,5 +1,5 @@
 /** Stores a replay's position in the URL, so that a link returns to it: `?at=46&as=P1`. */
-import { seatsOf } from '../../shared/paxos/seats.ts';
+import { seatsOf } from '../../shared/game/seats.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
 import type { Session } from './open-session.ts';
 import type { Viewpoint } from './track.ts';

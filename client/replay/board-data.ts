@@ -1,5 +1,5 @@
 /** Data for the boards beside the diagram. It is computed once for a session, so moving the cursor only looks it up. */
-import { acceptorsOf, seatsOf, type Acceptor, type Seat } from '../../shared/paxos/seats.ts';
+import { acceptorsOf, seatsOf, type Acceptor, type Seat } from '../../shared/game/seats.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import { valueAt, newTimeline, note, type ValueTimeline } from '../../shared/replay/value-timeline.ts';
 import { BLANK_NOTEBOOK_HISTORY, withPage } from '../play/past-notebook-entries.ts';

@@ -1,8 +1,8 @@
 /** Describes each event of a session, from the full record or from one player's perspective. */
-import type { GameEvent } from '../../shared/game/events.ts';
-import type { PlayerEvent } from '../../shared/game/redact.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from '../words/judge.ts';
 import { letterLabel } from '../words/letters.ts';

@@ -1,7 +1,7 @@
 /** The input of a replay: a whole session, or one player's view of it. */
-import { readRecord, type SessionRecord } from '../../shared/game/record.ts';
+import { readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
 import type { RecordError } from '../../shared/game/record-error.ts';
-import type { Verdict } from '../../shared/judge/verdict.ts';
+import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import { sessionIndexOf, type SessionIndex } from '../../shared/replay/session-index.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { StoredBody } from '../library/stored-session.ts';

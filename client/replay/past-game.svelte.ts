@@ -1,11 +1,11 @@
 /**
  * A player's game as the player's browser held it at any moment. Folds the player's log up to the replay's position.
  */
-import type { PlayerHeader } from '../../shared/game/header.ts';
-import type { PlayerEvent } from '../../shared/game/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/game/view.ts';
+import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import { CheckpointedFold } from '../../shared/replay/checkpointed-fold.ts';
 import { turnPage } from '../play/past-notebook-entries.ts';

@@ -4,11 +4,11 @@
  */
 import { newTimeScale, passTime, type TimeScale } from '../../shared/diagram/time-scale.ts';
 import { binarySearch } from '../../shared/diagram/binary-search.ts';
-import { newView, viewEvent } from '../../shared/game/view.ts';
+import { newView, viewEvent } from '../../shared/paxos/play/view.ts';
 import { isRain } from '../../shared/paxos/events.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import { countUpTo } from '../../shared/replay/value-timeline.ts';
 import type { Perspective } from '../../shared/replay/perspective.ts';

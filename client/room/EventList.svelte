@@ -1,6 +1,6 @@
 <script lang="ts">
   import { severityOf } from '../../shared/paxos/rules.ts';
-  import { letterOf } from '../../shared/paxos/message-log.ts';
+  import { letterOf } from '../../shared/game/message-log.ts';
   import { m } from '../i18n/generated/messages.js';
   import RuleMark from '../parts/RuleMark.svelte';
   import { formatGameTime, eventWords, seatingTime } from '../words/events.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Verdict } from '../../shared/judge/verdict.ts';
+  import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { goToReplay } from '../browser/navigation.ts';
   import { offerGoTo } from '../parts/event-target.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { quorumOf } from '../../shared/paxos/seats.ts';
+  import { quorumOf } from '../../shared/game/seats.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import { missionBriefing, missionTitle } from '../words/missions.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armyOf } from '../../shared/paxos/seats.ts';
+  import { armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { letterLabel, wayWords } from '../words/letters.ts';
   import Board from '../parts/Board.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Verdict } from '../../shared/judge/verdict.ts';
+  import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
   import { ownViolations } from '../../shared/lessons/goals.ts';
-  import type { Seat } from '../../shared/paxos/seats.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import ChargeNote from '../judge/ChargeNote.svelte';
   import { violationsByPlayer } from '../judge/violations-by-player.ts';

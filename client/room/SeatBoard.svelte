@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../shared/paxos/seats.ts';
+  import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../shared/game/seats.ts';
   import type { RoomView, SeatView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';

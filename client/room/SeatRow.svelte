@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { isAcceptor } from '../../shared/paxos/seats.ts';
+  import { isAcceptor } from '../../shared/game/seats.ts';
   import type { RoomView, SeatView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Term from '../parts/Term.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { stoppedBefore } from '../../shared/lessons/score.ts';
-  import { seatsOf } from '../../shared/paxos/seats.ts';
+  import { seatsOf } from '../../shared/game/seats.ts';
   import { firstKnownAt } from '../../shared/paxos/knowledge.ts';
   import { knowledgeOf } from '../../shared/paxos/referee.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';

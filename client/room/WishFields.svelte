@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armyOf, proposersOf } from '../../shared/paxos/seats.ts';
+  import { armyOf, proposersOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { timeIn } from '../letters/field-text.ts';
   import Emblem from '../parts/Emblem.svelte';

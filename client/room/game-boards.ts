@@ -3,7 +3,7 @@ import { choosable } from '../../shared/paxos/choosable.ts';
 import { samePair } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
 import { roundsIn, type Referee } from '../../shared/paxos/referee.ts';
-import { acceptorOf, type Acceptor } from '../../shared/paxos/seats.ts';
+import { acceptorOf, type Acceptor } from '../../shared/game/seats.ts';
 import { notebookHistory, type NotebookHistory } from '../play/past-notebook-entries.ts';
 
 /** A general's notebook, compared with the state that its sent letters and votes require. */

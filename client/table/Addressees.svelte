@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorsOf, armyOf } from '../../shared/paxos/seats.ts';
+  import { acceptorsOf, armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import { seatLabel } from '../words/judge.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armyOf, isProposer, seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+  import { armyOf, isProposer, seatsOf, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { timeIn } from '../letters/field-text.ts';
   import type { FormDrafts } from '../letters/form-drafts.svelte.ts';
@@ -8,7 +8,7 @@
   import Emblem from '../parts/Emblem.svelte';
   import type { PlayerGame } from '../play/player-game.svelte.ts';
   import { seatLabel } from '../words/judge.ts';
-  import type { PlayerCommand } from '../../shared/game/commands.ts';
+  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
   import type { Meant } from './answer-sheet.ts';
   import SheetForm from './SheetForm.svelte';
   import TimeChips from './TimeChips.svelte';

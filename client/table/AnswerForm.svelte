@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { PlayerCommand } from '../../shared/game/commands.ts';
+  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
   import type { Request } from '../../shared/paxos/letters.ts';
-  import { armyOf } from '../../shared/paxos/seats.ts';
+  import { armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Practice } from '../lessons/practice.svelte.ts';
   import type { FormDrafts } from '../letters/form-drafts.svelte.ts';

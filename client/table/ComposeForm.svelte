@@ -1,12 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { claimOf } from '../../shared/game/bots/officer-bot.ts';
+  import { claimOf } from '../../shared/paxos/play/bots/officer-bot.ts';
   import { canProve } from '../../shared/paxos/knowledge.ts';
-  import type { PlayerCommand } from '../../shared/game/commands.ts';
-  import { highestIn } from '../../shared/game/known-numbers.ts';
+  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+  import { highestIn } from '../../shared/paxos/play/known-numbers.ts';
   import type { Pair } from '../../shared/paxos/letters.ts';
   import { isOwnNumber, ownNumbers } from '../../shared/paxos/own-numbers.ts';
-  import { armyOf, quorumOf } from '../../shared/paxos/seats.ts';
+  import { armyOf, quorumOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Practice } from '../lessons/practice.svelte.ts';
   import { isBlank, numberIn } from '../letters/field-text.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { armyOf } from '../../shared/paxos/seats.ts';
-  import type { PlayerView } from '../../shared/game/view.ts';
+  import { armyOf } from '../../shared/game/seats.ts';
+  import type { PlayerView } from '../../shared/paxos/play/view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import { seatLabel } from '../words/judge.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armiesOf, armyOf } from '../../shared/paxos/seats.ts';
+  import { armiesOf, armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import { seatLabel } from '../words/judge.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { PlayerCommand } from '../../shared/game/commands.ts';
-  import { adviceOn } from '../../shared/game/help.ts';
+  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+  import { adviceOn } from '../../shared/paxos/play/help.ts';
   import { isRequest } from '../../shared/paxos/letters.ts';
   import { m } from '../i18n/generated/messages.js';
   import { lessonContext } from '../lessons/lesson-context.svelte.ts';

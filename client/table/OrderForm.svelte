@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { PlayerCommand } from '../../shared/game/commands.ts';
-  import { armyOf } from '../../shared/paxos/seats.ts';
+  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+  import { armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { timeIn } from '../letters/field-text.ts';
   import type { FormDrafts } from '../letters/form-drafts.svelte.ts';

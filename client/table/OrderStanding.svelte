@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PlayerView } from '../../shared/game/view.ts';
+  import type { PlayerView } from '../../shared/paxos/play/view.ts';
   import { m } from '../i18n/generated/messages.js';
 
   /** Shows the army's latest order. `past`: the view shows an earlier moment. */

@@ -1,9 +1,9 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { PlayerCommand } from '../../shared/game/commands.ts';
+  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
   import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
   import { isRequest } from '../../shared/paxos/letters.ts';
-  import { armyOf, type Seat } from '../../shared/paxos/seats.ts';
+  import { armyOf, type Seat } from '../../shared/game/seats.ts';
   import type { Refused } from '../../shared/wire/refusal.ts';
   import { pseudocode } from '../browser/pseudocode.svelte.ts';
   import { m } from '../i18n/generated/messages.js';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
-  import type { PlayerCommand } from '../../shared/game/commands.ts';
+  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
   import { m } from '../i18n/generated/messages.js';
   import RefereeSays from '../letters/RefereeSays.svelte';
   import SealButton from '../letters/SealButton.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Letter } from '../../shared/paxos/letters.ts';
-  import { armyOf } from '../../shared/paxos/seats.ts';
+  import { armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Point } from '../map/hill.ts';
   import Seal from '../parts/Seal.svelte';

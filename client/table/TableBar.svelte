@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armyOf, isAcceptor } from '../../shared/paxos/seats.ts';
+  import { armyOf, isAcceptor } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Seal from '../parts/Seal.svelte';
   import Term from '../parts/Term.svelte';

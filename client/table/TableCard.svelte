@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { PlayerCommand } from '../../shared/game/commands.ts';
+  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
   import { isRequest } from '../../shared/paxos/letters.ts';
-  import { isAcceptor } from '../../shared/paxos/seats.ts';
+  import { isAcceptor } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Practice } from '../lessons/practice.svelte.ts';
   import type { Submission } from '../letters/submission.svelte.ts';

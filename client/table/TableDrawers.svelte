@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { PlayerCommand } from '../../shared/game/commands.ts';
+  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
   import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
-  import { isAcceptor } from '../../shared/paxos/seats.ts';
+  import { isAcceptor } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import RuleCard from '../lessons/RuleCard.svelte';
   import type { FormDrafts } from '../letters/form-drafts.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { PlayerView } from '../../shared/game/view.ts';
+  import type { PlayerView } from '../../shared/paxos/play/view.ts';
   import type { Letter } from '../../shared/paxos/letters.ts';
-  import { armyOf, type Seat } from '../../shared/paxos/seats.ts';
+  import { armyOf, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { wayIntoTheDark } from '../map/camps.ts';
   import { lastArrival, lettersOut } from '../map/own-letters.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { PlayerView } from '../../shared/game/view.ts';
+  import type { PlayerView } from '../../shared/paxos/play/view.ts';
   import { firstKnownAt } from '../../shared/paxos/knowledge.ts';
-  import { isAcceptor, type Seat } from '../../shared/paxos/seats.ts';
+  import { isAcceptor, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import { seatLabel } from '../words/judge.ts';

@@ -1,6 +1,6 @@
 /** Converts between the text fields of a general's form and the command that they describe. */
-import type { NotebookChange, PlayerCommand } from '../../shared/game/commands.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { NotebookChange, PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import type { ReplyDraft } from '../../shared/paxos/answer.ts';
 import { samePair, type Pair } from '../../shared/paxos/letters.ts';
 import { isBlank, numberIn, timeIn } from '../letters/field-text.ts';

@@ -1,8 +1,8 @@
 /** Decides which card a player's table shows. It shows one card at a time. */
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
-import { isAcceptor, quorumOf } from '../../shared/paxos/seats.ts';
+import { isAcceptor, quorumOf } from '../../shared/game/seats.ts';
 import { isConfirmed } from '../lessons/next-step.ts';
 import type { InLetter } from './inbox.ts';
 import { hasReply, isReply, type Round } from './rounds.ts';

@@ -1,6 +1,6 @@
 /** Converts between the text fields of an officer's form and the command that they describe. */
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import { acceptorsOf, type Acceptor } from '../../shared/paxos/seats.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { acceptorsOf, type Acceptor } from '../../shared/game/seats.ts';
 import { numberIn, timeIn } from '../letters/field-text.ts';
 import { hasFailed, type Round } from './rounds.ts';
 

@@ -3,7 +3,7 @@
  * component that creates this object keeps it up to date.
  */
 import { untrack } from 'svelte';
-import { unanswered } from '../../shared/game/bots/general-bot.ts';
+import { unanswered } from '../../shared/paxos/play/bots/general-bot.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
 import { browserMemory, newMemory } from '../browser/storage.ts';
 import { FormDrafts } from '../letters/form-drafts.svelte.ts';

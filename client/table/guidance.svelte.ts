@@ -1,7 +1,7 @@
 /** Provides an officer's next correct command at the guided level and in missions. */
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import { adviceForOfficer } from '../../shared/game/help.ts';
-import { isProposer } from '../../shared/paxos/seats.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { adviceForOfficer } from '../../shared/paxos/play/help.ts';
+import { isProposer } from '../../shared/game/seats.ts';
 import type { TableActions } from '../lessons/lesson-context.svelte.ts';
 import { Ticking } from '../parts/ticking.svelte.ts';
 import type { PlayerGame } from '../play/player-game.svelte.ts';

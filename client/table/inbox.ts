@@ -1,5 +1,5 @@
 /** A general's received letters, newest first, with the state of each. */
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
 import { m } from '../i18n/generated/messages.js';
 import { kindWords } from '../words/letters.ts';

@@ -1,7 +1,7 @@
 /** Groups an officer's requests and their replies into rounds. A round is one request to any number of generals. */
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { isRequest, type Letter, type Reply, type Request } from '../../shared/paxos/letters.ts';
-import { acceptorsOf, quorumOf, type Acceptor } from '../../shared/paxos/seats.ts';
+import { acceptorsOf, quorumOf, type Acceptor } from '../../shared/game/seats.ts';
 
 /** One general's state in a round. */
 export interface Place {

@@ -1,7 +1,7 @@
 /** What a player's table asks of them now: the card, the prompt above it, and the help on offer. */
 import { untrack } from 'svelte';
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import { isAcceptor } from '../../shared/paxos/seats.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { isAcceptor } from '../../shared/game/seats.ts';
 import { m } from '../i18n/generated/messages.js';
 import type { LessonContext } from '../lessons/lesson-context.svelte.ts';
 import { nextStepFor } from '../lessons/next-step.ts';

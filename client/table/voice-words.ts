@@ -1,9 +1,9 @@
 /** The table's texts for the next step and for sent commands. Each call reads the current language. */
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { firstKnownAt } from '../../shared/paxos/knowledge.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
-import { isAcceptor } from '../../shared/paxos/seats.ts';
+import { isAcceptor } from '../../shared/game/seats.ts';
 import { m } from '../i18n/generated/messages.js';
 import type { NextStep } from '../lessons/next-step.ts';
 import { seatLabel } from '../words/judge.ts';

@@ -1,6 +1,6 @@
 /** Fills a form's draft with a command, replacing the previous content. */
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import type { FormDrafts } from '../letters/form-drafts.svelte.ts';
 import { entryTexts, sheetOf } from './answer-sheet.ts';
 import { sheetFor } from './compose-sheet.ts';

@@ -1,6 +1,6 @@
 /** Event texts for a host who watches the whole game. Null for an event that needs no line of its own. */
 import type { Mishap } from '../../shared/diagram/space-time.ts';
-import type { GameEvent } from '../../shared/game/events.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
 import { m } from '../i18n/generated/messages.js';

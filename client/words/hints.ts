@@ -1,5 +1,5 @@
 /** A hint's text, in the reader's language. Each call reads the current language, so callers redraw. */
-import type { Hint, Sentence } from '../../shared/game/hint.ts';
+import type { Hint, Sentence } from '../../shared/paxos/play/hint.ts';
 import { m } from '../i18n/generated/messages.js';
 
 type Saying = (facts: Hint['facts']) => string;

@@ -1,5 +1,5 @@
 /** A player's result in a lesson: the ending's headline, and a sentence for each goal. */
-import type { Verdict } from '../../shared/judge/verdict.ts';
+import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import type { Reached, Role } from '../../shared/lessons/goals.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';

@@ -1,10 +1,10 @@
 /** A lesson's questions and goals, in the reader's language. */
-import type { Answered, CueAction } from '../../shared/game/script.ts';
-import type { NotebookChange } from '../../shared/game/commands.ts';
+import type { Answered, CueAction } from '../../shared/paxos/play/script.ts';
+import type { NotebookChange } from '../../shared/paxos/play/commands.ts';
 import type { Ask, Goal } from '../../shared/lessons/lesson.ts';
 import type { Role } from '../../shared/lessons/goals.ts';
 import type { LetterMatch } from '../../shared/game/network.ts';
-import { armyOf, isAcceptor, type Seat } from '../../shared/paxos/seats.ts';
+import { armyOf, isAcceptor, type Seat } from '../../shared/game/seats.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
 import { kindWords } from './letters.ts';

@@ -1,7 +1,7 @@
 /** Words for the attempts behind a mark. */
 import type { MoveSource } from '../../shared/class/evidence.ts';
 import type { AttemptOutcome, MarkKind } from '../../shared/class/marks.ts';
-import type { NotebookChange } from '../../shared/game/commands.ts';
+import type { NotebookChange } from '../../shared/paxos/play/commands.ts';
 import { fits, toReply } from '../../shared/paxos/answer.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';

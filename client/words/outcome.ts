@@ -1,7 +1,7 @@
 /** Texts for a game's outcome and its reasons. Each call reads the current language, so callers redraw. */
-import type { Battle, Verdict } from '../../shared/judge/verdict.ts';
+import type { Battle, Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
-import { armyOf, quorumOf, seatsOf, type Acceptor, type Seat } from '../../shared/paxos/seats.ts';
+import { armyOf, quorumOf, seatsOf, type Acceptor, type Seat } from '../../shared/game/seats.ts';
 import type { Scene } from '../../shared/replay/film.ts';
 import type { Insight, Reason } from '../../shared/replay/reasons.ts';
 import { m } from '../i18n/generated/messages.js';

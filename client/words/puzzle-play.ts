@@ -1,10 +1,10 @@
 /** What happens in a puzzle's game, in the reader's language: moves, goals, hints and the reasons for a loss. */
 import type { ReplyDraft } from '../../shared/paxos/answer.ts';
 import type { Pair } from '../../shared/paxos/letters.ts';
-import { acceptorOf, proposerOf } from '../../shared/paxos/seats.ts';
-import { obstaclesIn, type Hint, type Obstacle } from '../../shared/puzzles/advice.ts';
-import type { Challenge, Goal } from '../../shared/puzzles/challenge.ts';
-import { hasNumbers, hasPhaseOne, hasPromises, type LineId, type Plan } from '../../shared/puzzles/plan.ts';
+import { acceptorOf, proposerOf } from '../../shared/game/seats.ts';
+import { obstaclesIn, type Hint, type Obstacle } from '../../shared/paxos/puzzles/advice.ts';
+import type { Challenge, Goal } from '../../shared/paxos/puzzles/challenge.ts';
+import { hasNumbers, hasPhaseOne, hasPromises, type LineId, type Plan } from '../../shared/paxos/puzzles/plan.ts';
 import {
   generalIn,
   officerIn,
@@ -15,7 +15,7 @@ import {
   type Position,
   type Setup,
   type Turn,
-} from '../../shared/puzzles/position.ts';
+} from '../../shared/paxos/puzzles/position.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
 import { ballotLabel, kindWords } from './letters.ts';

@@ -1,5 +1,5 @@
 /** The texts of puzzles and their repairs, in the reader's language. */
-import type { PuzzleId, RepairId } from '../../shared/puzzles/puzzles.ts';
+import type { PuzzleId, RepairId } from '../../shared/paxos/puzzles/puzzles.ts';
 import { m } from '../i18n/generated/messages.js';
 
 type Message = () => string;

@@ -1,9 +1,9 @@
 /** The text of generated questions, in the reader's language. */
 import type { Letter } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
-import { acceptorOf, quorumOf } from '../../shared/paxos/seats.ts';
-import type { Concept, Misconception } from '../../shared/questions/concepts.ts';
-import type { Option, PosedQuestion, Prompt, Question, Reason } from '../../shared/questions/question.ts';
+import { acceptorOf, quorumOf } from '../../shared/game/seats.ts';
+import type { Concept, Misconception } from '../../shared/paxos/questions/concepts.ts';
+import type { Option, PosedQuestion, Prompt, Question, Reason } from '../../shared/paxos/questions/question.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
 import { letterWords } from './letters.ts';

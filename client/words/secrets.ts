@@ -1,7 +1,7 @@
 /**
  * The text of a saboteur's secret task. It names the exact action, as far as the player can see what it contradicts.
  */
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';

@@ -3,12 +3,12 @@ import { createHash } from 'node:crypto';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { writeRecord } from '../../shared/game/record.ts';
-import { brokenRules, check as checkProgram, type Checked } from '../../shared/programs/check.ts';
-import { explainFailure, explainRemark } from '../../shared/programs/explain.ts';
-import { ROLES, type Role } from '../../shared/programs/games.ts';
-import { cut } from '../../shared/programs/lines.ts';
-import { ForeignValue, Trial, type Ask } from '../../shared/programs/trial.ts';
+import { writeRecord } from '../../shared/paxos/play/record.ts';
+import { brokenRules, check as checkProgram, type Checked } from '../../shared/paxos/programs/check.ts';
+import { explainFailure, explainRemark } from '../../shared/paxos/programs/explain.ts';
+import { ROLES, type Role } from '../../shared/paxos/programs/games.ts';
+import { cut } from '../../shared/paxos/programs/lines.ts';
+import { ForeignValue, Trial, type Ask } from '../../shared/paxos/programs/trial.ts';
 import { Program, ProgramError } from '../programs/program.ts';
 import { UsageError, type Command } from './command.ts';
 

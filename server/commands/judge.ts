@@ -7,11 +7,11 @@ import compile from 'icu-minify/compile';
 import messages from '../../messages/en.json' with { type: 'json' };
 import { formatMessage, type Params } from '../../messages/format.ts';
 import { decodeFile, FILE_LIMITS, sizeFault, type FileText } from '../../shared/files/text-file.ts';
-import type { SessionRecord } from '../../shared/game/record.ts';
+import type { SessionRecord } from '../../shared/paxos/play/record.ts';
 import type { RecordError } from '../../shared/game/record-error.ts';
 import { readRecordFile } from '../../shared/game/record-file.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
-import { timeline } from '../../shared/judge/timeline.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import { timeline } from '../../shared/paxos/judge/timeline.ts';
 import { packageRoot } from '../system/package-root.ts';
 import { UsageError, type Command } from './command.ts';
 

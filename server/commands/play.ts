@@ -1,5 +1,5 @@
 /** The `play` command: seats a student's program in a live room. */
-import { MAX_ARMIES, seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+import { MAX_ARMIES, seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { LONGEST_NAME, tidyName } from '../../shared/room/names.ts';
 import { CODE, plainCode } from '../../shared/room/typed-text.ts';
 import { LivePlay } from '../programs/live-play.ts';

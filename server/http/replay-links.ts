@@ -1,8 +1,8 @@
 /** Replay links: checks share rights, creates links and opens them. */
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
-import type { GameEvent } from '../../shared/game/events.ts';
-import { playerHeader, type GameHeader } from '../../shared/game/header.ts';
-import type { PlayerEvent } from '../../shared/game/redact.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { playerHeader, type GameHeader } from '../../shared/paxos/play/header.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { findGame } from '../../shared/class/state.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { SHARE_DAYS, type Link, type Offer, type Shared, type ShareRequests } from '../../shared/wire/shares.ts';

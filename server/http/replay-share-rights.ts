@@ -1,6 +1,6 @@
 /** Decides which views of a finished game a person may share. People may share only the views that they may see. */
 import { memberWith, type RoomState } from '../../shared/room/state.ts';
-import { seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import type { Offer } from '../../shared/wire/shares.ts';
 
 export interface Asker {

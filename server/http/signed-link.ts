@@ -1,6 +1,6 @@
 /** A replay link holds a grant and its signature. It names no person. Verifying it needs no lookup. */
 import { createHmac, timingSafeEqual } from 'node:crypto';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { LinkKey } from './link-signing-key.ts';
 
 export interface Grant {

@@ -3,13 +3,13 @@ import compile from 'icu-minify/compile';
 import messages from '../../messages/en.json' with { type: 'json' };
 import { formatMessage, type Params } from '../../messages/format.ts';
 import { inTextbookWords } from '../../messages/textbook/rewrite.ts';
-import type { PlayerEvent } from '../../shared/game/redact.ts';
-import type { Verdict } from '../../shared/judge/verdict.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
+import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { Letter, Pair } from '../../shared/paxos/letters.ts';
 import { RULES } from '../../shared/paxos/rules.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
-import type { Input } from '../../shared/programs/lines.ts';
-import type { Move } from '../../shared/programs/seat.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import type { Input } from '../../shared/paxos/programs/lines.ts';
+import type { Move } from '../../shared/paxos/programs/seat.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 
 export function inputWords(input: Input): string {

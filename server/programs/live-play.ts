@@ -1,7 +1,7 @@
 /** Plays a student's program in a live room, game after game, until it is stopped or loses its seat. */
-import type { PlayerEvent } from '../../shared/game/redact.ts';
-import { isAcceptor } from '../../shared/paxos/seats.ts';
-import { ProgramSeat, type Move, type Turn } from '../../shared/programs/seat.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
+import { isAcceptor } from '../../shared/game/seats.ts';
+import { ProgramSeat, type Move, type Turn } from '../../shared/paxos/programs/seat.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
 import { eventWords, inputWords, refusedMoveWords, verdictWords } from './commentary.ts';

@@ -1,7 +1,7 @@
 /** A student's program as a child process. It is asked one line at a time, and never outlives this process. */
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { cut, readOutput, type Init, type Input, type Output } from '../../shared/programs/lines.ts';
+import { cut, readOutput, type Init, type Input, type Output } from '../../shared/paxos/programs/lines.ts';
 
 export interface Patience {
   /** Milliseconds for the first answer, which includes starting the program. */

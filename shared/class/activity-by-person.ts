@@ -1,12 +1,12 @@
 /** Summarizes each person's activity in a game. The summary has all that grading needs and is small enough to keep. */
-import type { GameEvent } from '../game/events.ts';
-import type { Stage } from '../game/script.ts';
-import type { SessionRecord } from '../game/record.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import type { Stage } from '../paxos/play/script.ts';
+import type { SessionRecord } from '../paxos/play/record.ts';
 import { hasActed, startOfPlay } from '../lessons/decisions.ts';
 import type { Violation } from '../paxos/finding.ts';
 import { causeOf, type RuleId } from '../paxos/rules.ts';
 import { isRequest } from '../paxos/letters.ts';
-import { isProposer, type Seat } from '../paxos/seats.ts';
+import { isProposer, type Seat } from '../game/seats.ts';
 import type { Member } from '../room/events.ts';
 import type { Sight } from '../room/state.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';

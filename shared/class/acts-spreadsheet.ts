@@ -1,11 +1,11 @@
 /** The acts of a game as rows for a spreadsheet, one for each act of each player. Players are named by pseudonym. */
-import { isProtocolEvent, type RecordEvent, type SessionRecord } from '../game/record.ts';
+import { isProtocolEvent, type RecordEvent, type SessionRecord } from '../paxos/play/record.ts';
 import type { ProtocolEvent } from '../paxos/events.ts';
 import type { Violation } from '../paxos/finding.ts';
 import type { Letter } from '../paxos/letters.ts';
 import type { Notebook } from '../paxos/notebook.ts';
 import type { RuleId } from '../paxos/rules.ts';
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 
 export interface Broken {
   readonly rule: RuleId;

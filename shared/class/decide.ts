@@ -1,6 +1,6 @@
 /** decideClass: a command becomes events of the class's log, or a refusal code. Pure. */
 import { lessonWith } from '../lessons/ladder.ts';
-import { seatsOf } from '../paxos/seats.ts';
+import { seatsOf } from '../game/seats.ts';
 import type { ClassCommand, InternalClassCommand, ClassRefusal, StudentCommand } from './commands.ts';
 import type { ClassEvent, Moment, SeatPlace, Student, GroundTruth } from './events.ts';
 import { againstAttempt, assignmentIn, attemptWith, MOST_ASSIGNMENTS, type Homework } from './assignments.ts';

@@ -1,7 +1,7 @@
 /** The log of a class: students, rooms, seats and questions. Names are stored elsewhere. */
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import type { Deduction } from '../questions/deductions.ts';
+import type { Deduction } from '../paxos/questions/deductions.ts';
 import type { Member } from '../room/events.ts';
 import type { RoomSettings } from '../room/settings.ts';
 import type { Role } from '../lessons/goals.ts';

@@ -2,12 +2,12 @@
  * The evidence behind the marks: each student's first attempts, and the activities that they were offered. It is stored in
  * the class's log, so it outlives the games.
  */
-import type { PlayerCommand } from '../game/commands.ts';
+import type { PlayerCommand } from '../paxos/play/commands.ts';
 import type { Letter } from '../paxos/letters.ts';
 import type { RuleId } from '../paxos/rules.ts';
-import type { Seat } from '../paxos/seats.ts';
-import type { Concept, Misconception, Topic } from '../questions/concepts.ts';
-import type { Question } from '../questions/question.ts';
+import type { Seat } from '../game/seats.ts';
+import type { Concept, Misconception, Topic } from '../paxos/questions/concepts.ts';
+import type { Question } from '../paxos/questions/question.ts';
 
 /** A decision in a game. It holds enough to describe the move after the game has been deleted. */
 export interface MoveSource {

@@ -1,12 +1,12 @@
 /** Finds each person's first attempts in a finished game, from its record and the aid that their pages reported. */
-import type { PlayerCommand } from '../game/commands.ts';
-import { personSeated, type GameEvent } from '../game/events.ts';
-import { playerHeader, type GameHeader } from '../game/header.ts';
-import { hintsOn } from '../game/help.ts';
-import { isProtocolType } from '../game/record-validation.ts';
-import type { SessionRecord } from '../game/record.ts';
-import { redactForPlayer, redactionContext } from '../game/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../game/view.ts';
+import type { PlayerCommand } from '../paxos/play/commands.ts';
+import { personSeated, type GameEvent } from '../paxos/play/events.ts';
+import { playerHeader, type GameHeader } from '../paxos/play/header.ts';
+import { hintsOn } from '../paxos/play/help.ts';
+import { isProtocolType } from '../paxos/play/record-validation.ts';
+import type { SessionRecord } from '../paxos/play/record.ts';
+import { redactForPlayer, redactionContext } from '../paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../paxos/play/view.ts';
 import { actIn, decisionAt, isSound } from '../lessons/decisions.ts';
 import type { Decision } from '../lessons/lesson.ts';
 import { questionAt, seedAt } from '../lessons/scene-questions.ts';
@@ -16,9 +16,9 @@ import { isRequest, type Request } from '../paxos/letters.ts';
 import { advance, newReferee } from '../paxos/referee.ts';
 import type { RuleId } from '../paxos/rules.ts';
 import { highestReported } from '../paxos/safe-values.ts';
-import { seatsOf, type Seat } from '../paxos/seats.ts';
-import { conceptOfRule, TOPICS, type Concept } from '../questions/concepts.ts';
-import type { Question } from '../questions/question.ts';
+import { seatsOf, type Seat } from '../game/seats.ts';
+import { conceptOfRule, TOPICS, type Concept } from '../paxos/questions/concepts.ts';
+import type { Question } from '../paxos/questions/question.ts';
 import type { Aided, Member } from '../room/events.ts';
 import { answerEvidence, type Evidence } from './evidence.ts';
 

@@ -1,10 +1,10 @@
 /** Grades the answers to a lesson's in-game questions. Each grade depends on what the player had read by then. */
-import { isProtocolType } from '../game/record-validation.ts';
-import type { GameEvent } from '../game/events.ts';
-import { playerHeader, type GameHeader } from '../game/header.ts';
-import type { SessionRecord } from '../game/record.ts';
-import { redactForPlayer, redactionContext } from '../game/redact.ts';
-import { newView, viewEvent } from '../game/view.ts';
+import { isProtocolType } from '../paxos/play/record-validation.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import { playerHeader, type GameHeader } from '../paxos/play/header.ts';
+import type { SessionRecord } from '../paxos/play/record.ts';
+import { redactForPlayer, redactionContext } from '../paxos/play/redact.ts';
+import { newView, viewEvent } from '../paxos/play/view.ts';
 import type { Role } from '../lessons/goals.ts';
 import type { Question } from '../lessons/lesson.ts';
 import { hasCome } from '../lessons/moments.ts';

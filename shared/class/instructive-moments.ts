@@ -1,17 +1,17 @@
 /** Finds the moment of a class's games that is most worth discussing, and turns it into a question. */
-import { personSeated, type GameEvent } from '../game/events.ts';
-import type { GameHeader } from '../game/header.ts';
-import { evolve, newGame } from '../game/state.ts';
-import { isProtocolEvent } from '../game/record.ts';
-import { battleOf } from '../judge/battle.ts';
+import { personSeated, type GameEvent } from '../paxos/play/events.ts';
+import type { GameHeader } from '../paxos/play/header.ts';
+import { evolve, newGame } from '../paxos/play/state.ts';
+import { isProtocolEvent } from '../paxos/play/record.ts';
+import { battleOf } from '../paxos/judge/battle.ts';
 import { isRain } from '../paxos/events.ts';
 import { findings, generalIn, officerIn, type Referee } from '../paxos/referee.ts';
 import { causeOf, severityOf, type RuleId } from '../paxos/rules.ts';
-import type { Seat } from '../paxos/seats.ts';
-import { conceptOfRule, type Concept } from '../questions/concepts.ts';
-import { questionBefore, type Move, type Turn } from '../questions/from-game.ts';
-import { generateQuestion } from '../questions/generate.ts';
-import type { Question } from '../questions/question.ts';
+import type { Seat } from '../game/seats.ts';
+import { conceptOfRule, type Concept } from '../paxos/questions/concepts.ts';
+import { questionBefore, type Move, type Turn } from '../paxos/questions/from-game.ts';
+import { generateQuestion } from '../paxos/questions/generate.ts';
+import type { Question } from '../paxos/questions/question.ts';
 import type { Member } from '../room/events.ts';
 import type { Origin, Subject } from './discussion.ts';
 import type { Student } from './events.ts';

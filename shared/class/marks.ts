@@ -1,5 +1,5 @@
 /** A student's two marks, computed from their stored work. docs/grades.md explains the rule to instructors. */
-import { CONCEPTS, type Concept } from '../questions/concepts.ts';
+import { CONCEPTS, type Concept } from '../paxos/questions/concepts.ts';
 import { isUnanswered, NO_WORK, type Evidence, type Work } from './evidence.ts';
 
 /** The mark that the `grade` column of an export carries. */

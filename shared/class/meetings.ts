@@ -2,7 +2,7 @@
  * The meetings of a class. `ClassState.students` holds only those who have come to the current meeting, so nothing
  * seats, asks or marks the others. They wait in `absent` with their identities until they open the class again.
  */
-import { CONCEPTS, type Concept } from '../questions/concepts.ts';
+import { CONCEPTS, type Concept } from '../paxos/questions/concepts.ts';
 import type { Student } from './events.ts';
 import { workIn } from './evidence.ts';
 import type { Grade } from './grade.ts';

@@ -1,5 +1,5 @@
 /** A class's missions: which one each room is seated for, and how seats change from one to the next. */
-import { seatsOf } from '../paxos/seats.ts';
+import { seatsOf } from '../game/seats.ts';
 import { rotatedSeat } from '../room/missions.ts';
 import type { ClassEvent, SeatPlace, Student } from './events.ts';
 import type { ClassState } from './state.ts';

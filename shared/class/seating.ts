@@ -8,7 +8,7 @@ import {
   seatsOf,
   type Proposer,
   type Seat,
-} from '../paxos/seats.ts';
+} from '../game/seats.ts';
 import type { SeatPlace, Student } from './events.ts';
 
 export interface SeatingRules {

@@ -1,5 +1,5 @@
 /** The state of a class, computed by folding its event log. */
-import { seatsOf } from '../paxos/seats.ts';
+import { seatsOf } from '../game/seats.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Member } from '../room/events.ts';
 import { ROOM_DEFAULTS } from '../room/settings.ts';

@@ -1,5 +1,5 @@
 /** Lists the players who broke each rule in a game, for a class's counts per round. Bots are left out. */
-import type { SessionRecord } from '../game/record.ts';
+import type { SessionRecord } from '../paxos/play/record.ts';
 import type { Violation } from '../paxos/finding.ts';
 import { RULES, type RuleId } from '../paxos/rules.ts';
 import { actRows } from './acts-spreadsheet.ts';

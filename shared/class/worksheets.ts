@@ -2,8 +2,8 @@
  * Worksheets: a person's work on an assignment of generated questions or puzzles. Unlike a lesson, it needs no room, and
  * each person has only one, which they can continue until the assignment closes.
  */
-import { isSolution } from '../puzzles/challenge.ts';
-import { PUZZLES, type PuzzleId } from '../puzzles/puzzles.ts';
+import { isSolution } from '../paxos/puzzles/challenge.ts';
+import { PUZZLES, type PuzzleId } from '../paxos/puzzles/puzzles.ts';
 import { assignmentIn, isTaking, MOST_ATTEMPTS, type Person, type Task } from './assignments.ts';
 import type { ClassDecision } from './decide.ts';
 import type { ClassEvent, Student } from './events.ts';

@@ -2,7 +2,7 @@
  * The course: chapters of lessons, puzzles and pages, in teaching order. A puzzle motivates a rule, and a lesson then
  * has the student carry it out. The core path is complete in itself, and every other item is optional.
  */
-import type { PuzzleId } from '../puzzles/puzzles.ts';
+import type { PuzzleId } from '../paxos/puzzles/puzzles.ts';
 import { outlineOf, type LessonId } from './lesson-outlines.ts';
 
 export type PageId = 'replicas' | 'assemble' | 'why-highest' | 'replicated-log' | 'exam';

@@ -2,7 +2,7 @@
  * Letters and marks drawn small, without words: one path for each army and kind of line. The thumbnail uses it, and so
  * does a picture with too many letters.
  */
-import { armiesOf, armyOf } from '../paxos/seats.ts';
+import { armiesOf, armyOf } from '../game/seats.ts';
 import {
   arrowOf,
   box,

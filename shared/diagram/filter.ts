@@ -1,6 +1,6 @@
 /** The diagram's filter: one ballot number, one seat, or one ballot number at one seat. */
 import type { Letter } from '../paxos/letters.ts';
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import type { Mark, SpaceTime } from './space-time.ts';
 
 export interface Filter {

@@ -1,7 +1,7 @@
 /**
  * The order and position of the lanes. The first officer to write is on top, then the generals, then other officers.
  */
-import { acceptorsOf, proposersOf, type Seat } from '../paxos/seats.ts';
+import { acceptorsOf, proposersOf, type Seat } from '../game/seats.ts';
 import type { SpaceTime } from './space-time.ts';
 
 export interface Lane {

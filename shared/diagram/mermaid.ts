@@ -3,7 +3,7 @@
  * it arrived or was captured; letters under way come last.
  */
 import type { Letter } from '../paxos/letters.ts';
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import { lanesOf } from './lanes.ts';
 import type { Flight, Mark, SpaceTime } from './space-time.ts';
 

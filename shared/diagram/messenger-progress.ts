@@ -1,6 +1,6 @@
 /** A messenger's progress. It moves at constant speed until it is due, unless it is held. */
 import type { Messenger } from '../game/network.ts';
-import type { Scene } from '../game/scene/scene.ts';
+import type { Scene } from '../paxos/play/scene/scene.ts';
 import type { Letter } from '../paxos/letters.ts';
 
 export interface MessengerProgress {

@@ -1,6 +1,6 @@
 /** Lists the labels of a picture, and the candidate positions of each. */
 import type { Letter, Pair } from '../paxos/letters.ts';
-import { armyOf, isProposer, type Seat } from '../paxos/seats.ts';
+import { armyOf, isProposer, type Seat } from '../game/seats.ts';
 import { AFAR_WORDS } from './afar.ts';
 import type { Line, Point } from './geometry.ts';
 import { placeLabels, widthOf, type Box, type Label, type Place, type Wanted } from './labels.ts';

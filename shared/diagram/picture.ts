@@ -1,6 +1,6 @@
 /** The space-time diagram as shapes: the place of every lane, letter, mark and label in view. */
 import type { Letter } from '../paxos/letters.ts';
-import { armyOf, type Seat } from '../paxos/seats.ts';
+import { armyOf, type Seat } from '../game/seats.ts';
 import { AFAR, AFAR_EDGE, lanesAfar } from './afar.ts';
 import { timeOf } from './time-scale.ts';
 import { wantsLetter, wantsMark, EVERYTHING, type Filter } from './filter.ts';

@@ -2,12 +2,12 @@
  * The space-time diagram as a fold of judged events: letters, their fates, and the meaning of each act. It has no sizes
  * or colours. Each event costs the same, however long the game is.
  */
-import type { GameEvent } from '../game/events.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
 import type { Messenger } from '../game/network.ts';
 import { isRain } from '../paxos/events.ts';
 import { isRequest, type Letter, type Pair } from '../paxos/letters.ts';
 import type { RuleId } from '../paxos/rules.ts';
-import { armyOf, isProposer, type Acceptor, type Proposer, type Seat } from '../paxos/seats.ts';
+import { armyOf, isProposer, type Acceptor, type Proposer, type Seat } from '../game/seats.ts';
 import { LONGEST_WAIT, newTimeScale, passTime, type TimeScale } from './time-scale.ts';
 import { binarySearch } from './binary-search.ts';
 import { walkOn, type MessengerProgress } from './messenger-progress.ts';

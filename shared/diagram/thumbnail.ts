@@ -1,7 +1,7 @@
 /**
  * The space-time diagram as a thumbnail without words: one path for each army and kind of line. The right edge is now.
  */
-import { armyOf, type Seat } from '../paxos/seats.ts';
+import { armyOf, type Seat } from '../game/seats.ts';
 import { timeOf } from './time-scale.ts';
 import { near, pointAt, type Frame } from './geometry.ts';
 import { fewLanesOf, type Lane } from './lanes.ts';

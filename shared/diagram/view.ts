@@ -1,5 +1,5 @@
 /** A view of a game: the visible part, the scale, and the position of a moment on a lane. */
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import { arrowOf, pointAt, reachOf, type Frame, type HeadSize, type Line, type Point } from './geometry.ts';
 import type { Box } from './labels.ts';
 import type { Lane } from './lanes.ts';

@@ -1,12 +1,12 @@
 /** The fold of a game's whole log for a watching host: events, violations and messengers. */
 import { walkOn, type MessengerProgress } from './messenger-progress.ts';
 import { judgeEvent, type JudgedEvent } from './judged-event.ts';
-import type { GameEvent } from '../game/events.ts';
-import { messengerKey } from '../game/state.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import { messengerKey } from '../paxos/play/state.ts';
 import { newReferee, type Referee } from '../paxos/referee.ts';
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import type { RuleSettings } from '../paxos/settings.ts';
-import { letterOf } from '../paxos/message-log.ts';
+import { letterOf } from '../game/message-log.ts';
 
 /** Mutated in place by its single owner. */
 export interface WatchedGame {

@@ -1,8 +1,8 @@
 /** Deliveries: messengers leave, are diverted or released, and arrive or are captured. */
 import type { Letter } from '../paxos/letters.ts';
-import { letterOf } from '../paxos/message-log.ts';
-import type { RedCommand } from './commands.ts';
-import type { UnstampedEvent } from './events.ts';
+import { letterOf } from './message-log.ts';
+import type { RedCommand } from '../paxos/play/commands.ts';
+import type { UnstampedEvent } from '../paxos/play/events.ts';
 import type { Refusal } from './refusal.ts';
 import {
   chanceOfNext,
@@ -13,10 +13,10 @@ import {
   messengerKey,
   type GameState,
   type LetterMoved,
-} from './state.ts';
+} from '../paxos/play/state.ts';
 import { matches, messengersFor, staysInCamp, type Messenger, type ScriptProgress } from './network.ts';
-import { fateOf, inScene } from './scene/post.ts';
-import type { Step } from './scene/scene.ts';
+import { fateOf, inScene } from '../paxos/play/scene/post.ts';
+import type { Step } from '../paxos/play/scene/scene.ts';
 
 /** The letters of one decision leave together. Letters within a camp arrive at once. */
 export function departures(state: GameState, acts: readonly UnstampedEvent[], at: number): readonly UnstampedEvent[] {

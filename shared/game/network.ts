@@ -4,7 +4,7 @@
  * letters.
  */
 import type { Letter, LetterKind } from '../paxos/letters.ts';
-import { armyOf, type Seat } from '../paxos/seats.ts';
+import { armyOf, type Seat } from './seats.ts';
 import type { Chance } from './chance.ts';
 
 /** Times in milliseconds of game time, chances from 0 to 1. */

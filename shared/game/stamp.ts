@@ -1,4 +1,4 @@
-import type { GameEvent, UnstampedEvent } from './events.ts';
+import type { GameEvent, UnstampedEvent } from '../paxos/play/events.ts';
 
 /**
  * Adds the sequence number and time to an event. Each field is copied by name, so nothing else gets into the log.

@@ -2,14 +2,14 @@
  * Decisions are the acts that test a lesson's idea. The player makes them without help, and the first choice counts. A
  * choice is right if the referee finds no fault with it.
  */
-import type { PlayerCommand } from '../game/commands.ts';
-import type { Hint } from '../game/hint.ts';
-import type { RecordEvent, SessionRecord } from '../game/record.ts';
-import type { PlayerView } from '../game/view.ts';
-import type { Verdict } from '../judge/verdict.ts';
+import type { PlayerCommand } from '../paxos/play/commands.ts';
+import type { Hint } from '../paxos/play/hint.ts';
+import type { RecordEvent, SessionRecord } from '../paxos/play/record.ts';
+import type { PlayerView } from '../paxos/play/view.ts';
+import type { Verdict } from '../paxos/judge/verdict.ts';
 import type { ProtocolEvent } from '../paxos/events.ts';
 import type { LetterKind } from '../paxos/letters.ts';
-import { acceptorOf, armiesOf, proposerOf, type Seat } from '../paxos/seats.ts';
+import { acceptorOf, armiesOf, proposerOf, type Seat } from '../game/seats.ts';
 import { ownMistakes, type Role } from './goals.ts';
 import type { Decision, DecisionAct } from './lesson.ts';
 

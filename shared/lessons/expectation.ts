@@ -1,5 +1,5 @@
 /** Checks whether a game went as its lesson expects. The lesson's closing story is only true of such a game. */
-import type { Verdict } from '../judge/verdict.ts';
+import type { Verdict } from '../paxos/judge/verdict.ts';
 import type { Expectation } from './lesson.ts';
 
 export function isAsExpected({ outcome, chosen, breaks = [] }: Expectation, verdict: Verdict): boolean {

@@ -1,8 +1,8 @@
 /** Computes which goals of a lesson a game has reached. Goals are checked by the judge's verdict, never by hand. */
-import type { GameEvent } from '../game/events.ts';
-import type { Verdict } from '../judge/verdict.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import type { Verdict } from '../paxos/judge/verdict.ts';
 import { causeOf } from '../paxos/rules.ts';
-import { armyOf } from '../paxos/seats.ts';
+import { armyOf } from '../game/seats.ts';
 import type { Violation } from '../paxos/finding.ts';
 import type { Goal, Lesson } from './lesson.ts';
 import { stoppedBefore } from './score.ts';

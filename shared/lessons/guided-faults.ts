@@ -1,5 +1,5 @@
 /** Finds mistakes that a guided lesson asks for. The guided level blocks wrong acts on every seat. */
-import type { SeatScript } from '../game/script.ts';
+import type { SeatScript } from '../paxos/play/script.ts';
 import { causeOf, type RuleId } from '../paxos/rules.ts';
 import type { LessonFault } from './fault.ts';
 import type { Lesson } from './lesson.ts';

@@ -2,8 +2,8 @@
  * Checks whether a room can play the lesson in its settings. The parts that rooms use must pass the same checks as a
  * lesson file.
  */
-import { NO_STAGE, type SeatScript } from '../game/script.ts';
-import type { Seat } from '../paxos/seats.ts';
+import { NO_STAGE, type SeatScript } from '../paxos/play/script.ts';
+import type { Seat } from '../game/seats.ts';
 import type { RoomSettings } from '../room/settings.ts';
 import { isTooBig } from './check.ts';
 import { sceneFaults } from './scene-faults.ts';

@@ -2,24 +2,24 @@
 import { ITEMS } from '../course/course.ts';
 import type { LessonId } from '../course/lesson-outlines.ts';
 import type { Lesson } from './lesson.ts';
-import { crossing } from './ladder/crossing.ts';
-import { duel } from './ladder/duel.ts';
-import { fiveArmies } from './ladder/five-armies.ts';
-import { ghostLetter } from './ladder/ghost-letter.ts';
-import { lostNotebook } from './ladder/lost-notebook.ts';
-import { noGeneralKnows } from './ladder/no-general-knows.ts';
-import { oneAfterAnother } from './ladder/one-after-another.ts';
-import { oneGeneral } from './ladder/one-general.ts';
-import { oneOfficer } from './ladder/one-officer.ts';
-import { overtaken } from './ladder/overtaken.ts';
-import { redArmy } from './ladder/red-army.ts';
-import { retry } from './ladder/retry.ts';
-import { sleepingOfficer } from './ladder/sleeping-officer.ts';
-import { stubbornOfficer } from './ladder/stubborn-officer.ts';
-import { twoArmies } from './ladder/two-armies.ts';
-import { vanished } from './ladder/vanished.ts';
-import { allAtOnce } from './rooms/all-at-once.ts';
-import { saboteur } from './rooms/saboteur.ts';
+import { crossing } from '../paxos/lessons/ladder/crossing.ts';
+import { duel } from '../paxos/lessons/ladder/duel.ts';
+import { fiveArmies } from '../paxos/lessons/ladder/five-armies.ts';
+import { ghostLetter } from '../paxos/lessons/ladder/ghost-letter.ts';
+import { lostNotebook } from '../paxos/lessons/ladder/lost-notebook.ts';
+import { noGeneralKnows } from '../paxos/lessons/ladder/no-general-knows.ts';
+import { oneAfterAnother } from '../paxos/lessons/ladder/one-after-another.ts';
+import { oneGeneral } from '../paxos/lessons/ladder/one-general.ts';
+import { oneOfficer } from '../paxos/lessons/ladder/one-officer.ts';
+import { overtaken } from '../paxos/lessons/ladder/overtaken.ts';
+import { redArmy } from '../paxos/lessons/ladder/red-army.ts';
+import { retry } from '../paxos/lessons/ladder/retry.ts';
+import { sleepingOfficer } from '../paxos/lessons/ladder/sleeping-officer.ts';
+import { stubbornOfficer } from '../paxos/lessons/ladder/stubborn-officer.ts';
+import { twoArmies } from '../paxos/lessons/ladder/two-armies.ts';
+import { vanished } from '../paxos/lessons/ladder/vanished.ts';
+import { allAtOnce } from '../paxos/lessons/rooms/all-at-once.ts';
+import { saboteur } from '../paxos/lessons/rooms/saboteur.ts';
 
 const BY_ID: Readonly<Record<LessonId, Lesson>> = {
   crossing,

@@ -1,7 +1,7 @@
 /** Finds seats that the lesson's armies do not have, impossible addressees, and moments that never come. */
-import type { LetterEvent } from '../game/script.ts';
+import type { LetterEvent } from '../paxos/play/script.ts';
 import type { LetterMatch } from '../game/network.ts';
-import { armyOf, isAcceptor, isProposer, type Seat } from '../paxos/seats.ts';
+import { armyOf, isAcceptor, isProposer, type Seat } from '../game/seats.ts';
 import type { LessonFault } from './fault.ts';
 
 /** `armies` is null where the lesson does not say how many. */

@@ -1,8 +1,8 @@
 /** Counts the matching letter events that a player has seen. Players see their own letters sent and others arrive. */
 import { matches } from '../game/network.ts';
-import type { LetterEvent } from '../game/script.ts';
-import type { PlayerView } from '../game/view.ts';
-import type { Seat } from '../paxos/seats.ts';
+import type { LetterEvent } from '../paxos/play/script.ts';
+import type { PlayerView } from '../paxos/play/view.ts';
+import type { Seat } from '../game/seats.ts';
 
 /** The seat that sees the event: the sender for `sent`, otherwise the recipient. */
 export function witnessOf({ type, from, to }: LetterEvent): Seat | undefined {

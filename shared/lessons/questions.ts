@@ -1,8 +1,8 @@
 /** Grades an answer to a lesson's fixed question by what the player can deduce (SPEC.md, "Answer keys"). */
-import type { PlayerView } from '../game/view.ts';
-import { deduce } from '../questions/deductions.ts';
-import { isChosen, isOpen, positionOf } from '../questions/knowledge.ts';
-import type { Reason } from '../questions/question.ts';
+import type { PlayerView } from '../paxos/play/view.ts';
+import { deduce } from '../paxos/questions/deductions.ts';
+import { isChosen, isOpen, positionOf } from '../paxos/questions/knowledge.ts';
+import type { Reason } from '../paxos/questions/question.ts';
 import type { Reply } from '../room/events.ts';
 import type { Ask } from './lesson.ts';
 

@@ -1,7 +1,7 @@
 /** The result of a lesson that was played, computed from its record by the judge. */
-import type { GameEvent } from '../game/events.ts';
-import type { SessionRecord } from '../game/record.ts';
-import type { Verdict } from '../judge/verdict.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import type { SessionRecord } from '../paxos/play/record.ts';
+import type { Verdict } from '../paxos/judge/verdict.ts';
 import type { RuleId } from '../paxos/rules.ts';
 import { hasActed, hasDecided, startOfPlay } from './decisions.ts';
 import { clockOf, goalsReached, ownViolations, type Role } from './goals.ts';

@@ -1,13 +1,13 @@
 /** The generated questions of a scene, and their marks. */
-import type { GameEvent } from '../game/events.ts';
-import type { GameHeader } from '../game/header.ts';
-import type { SessionRecord } from '../game/record.ts';
-import type { Scene } from '../game/scene/scene.ts';
-import { evolve, newGame } from '../game/state.ts';
-import type { PlayerView } from '../game/view.ts';
-import { TOPICS } from '../questions/concepts.ts';
-import { questionOn } from '../questions/generate.ts';
-import type { Question } from '../questions/question.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import type { GameHeader } from '../paxos/play/header.ts';
+import type { SessionRecord } from '../paxos/play/record.ts';
+import type { Scene } from '../paxos/play/scene/scene.ts';
+import { evolve, newGame } from '../paxos/play/state.ts';
+import type { PlayerView } from '../paxos/play/view.ts';
+import { TOPICS } from '../paxos/questions/concepts.ts';
+import { questionOn } from '../paxos/questions/generate.ts';
+import type { Question } from '../paxos/questions/question.ts';
 import type { Role } from './goals.ts';
 import type { Mark } from './result.ts';
 

@@ -14,9 +14,9 @@ import {
   span,
   time,
   valley,
-} from '../game/command-schemas.ts';
-import { HELP_LEVELS } from '../game/header.ts';
-import { TURNS, type Scene, type Step } from '../game/scene/scene.ts';
+} from '../paxos/play/command-schemas.ts';
+import { HELP_LEVELS } from '../paxos/play/header.ts';
+import { TURNS, type Scene, type Step } from '../paxos/play/scene/scene.ts';
 import {
   LEAST_PATIENCE,
   TEMPERS,
@@ -24,10 +24,10 @@ import {
   type LetterEvent,
   type SeatScript,
   type Stage,
-} from '../game/script.ts';
+} from '../paxos/play/script.ts';
 import { RULES, type RuleId } from '../paxos/rules.ts';
-import { MAX_ARMIES, type Proposer, type Seat } from '../paxos/seats.ts';
-import { TOPICS } from '../questions/concepts.ts';
+import { MAX_ARMIES, type Proposer, type Seat } from '../game/seats.ts';
+import { TOPICS } from '../paxos/questions/concepts.ts';
 import type { LessonForPlayers } from './for-players.ts';
 import {
   ASKS,

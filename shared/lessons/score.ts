@@ -2,9 +2,9 @@
  * What the red army spent to keep the blue armies undecided, and what they lacked at the end. It is computed from the
  * record.
  */
-import type { GameEvent } from '../game/events.ts';
-import { isProtocolType } from '../game/record-validation.ts';
-import { messengerKey } from '../game/state.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import { isProtocolType } from '../paxos/play/record-validation.ts';
+import { messengerKey } from '../paxos/play/state.ts';
 import type { ProtocolEvent } from '../paxos/events.ts';
 import { advance, newReferee, type Referee } from '../paxos/referee.ts';
 import type { RuleSettings } from '../paxos/settings.ts';

@@ -1,6 +1,6 @@
 /** Finds script lines that their seat cannot do, such as an answer by an officer. */
-import type { CueAction, SeatScript } from '../game/script.ts';
-import { isAcceptor, type Seat } from '../paxos/seats.ts';
+import type { CueAction, SeatScript } from '../paxos/play/script.ts';
+import { isAcceptor, type Seat } from '../game/seats.ts';
 import { RULES } from '../paxos/rules.ts';
 import type { LessonFault } from './fault.ts';
 import { momentFaults, seatFaults, wayFaults } from './letter-faults.ts';

@@ -1,6 +1,6 @@
 /** Semantic checks of a lesson. Each part is checked if its own shape is valid. */
-import type { SeatScript } from '../game/script.ts';
-import { armyOf, isAcceptor, type Seat } from '../paxos/seats.ts';
+import type { SeatScript } from '../paxos/play/script.ts';
+import { armyOf, isAcceptor, type Seat } from '../game/seats.ts';
 import { contradictions } from './contradictions.ts';
 import type { LessonFault } from './fault.ts';
 import { guidedFaults } from './guided-faults.ts';

@@ -4,7 +4,7 @@
  */
 import type { Pair } from './letters.ts';
 import type { Notebook } from './notebook.ts';
-import type { Proposer } from './seats.ts';
+import type { Proposer } from '../game/seats.ts';
 
 export interface AcceptorState {
   /** The highest n of any promise sent or vote cast; 0 if none (`maxBal` in Paxos.tla). */

@@ -4,7 +4,7 @@
  */
 import type { AcceptLetter, AnnounceLetter, PrepareLetter, Reply } from './letters.ts';
 import type { Notebook } from './notebook.ts';
-import type { Acceptor, Proposer, Seat } from './seats.ts';
+import type { Acceptor, Proposer, Seat } from '../game/seats.ts';
 
 interface Stamp {
   /** 1, 2, 3 … with no gap. */

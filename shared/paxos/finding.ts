@@ -1,6 +1,6 @@
 import { isRain, type ProtocolEvent } from './events.ts';
 import type { RuleId, Severity } from './rules.ts';
-import type { Seat } from './seats.ts';
+import type { Seat } from '../game/seats.ts';
 
 /** One broken rule, said of an act. */
 export interface Finding {

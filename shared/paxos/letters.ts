@@ -1,4 +1,4 @@
-import type { Acceptor, Proposer, Seat } from './seats.ts';
+import type { Acceptor, Proposer, Seat } from '../game/seats.ts';
 
 /** A number and a value that go together: a vote, a report, a proposal. `n` is a positive safe integer. */
 export interface Pair {

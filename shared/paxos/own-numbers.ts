@@ -1,5 +1,5 @@
 /** The officers share out the ballot numbers in turn, so no number has two owners (PMS §2.4). */
-import { armyOf, type Seat } from './seats.ts';
+import { armyOf, type Seat } from '../game/seats.ts';
 
 export interface Officers {
   readonly armies: number;

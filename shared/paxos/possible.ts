@@ -4,8 +4,8 @@
  */
 import type { Answered, Ordered, ProtocolAct, SentLetter, Unstamped } from './events.ts';
 import type { Letter, LetterKind, Reply } from './letters.ts';
-import { acceptorOf, armyOf, isAcceptor, isProposer, type Seat } from './seats.ts';
-import { isDelivered, letterOf, type MessageLog } from './message-log.ts';
+import { acceptorOf, armyOf, isAcceptor, isProposer, type Seat } from '../game/seats.ts';
+import { isDelivered, letterOf, type MessageLog } from '../game/message-log.ts';
 
 export type ImpossibleCode =
   /** Something after `ended`. */

@@ -1,6 +1,6 @@
 /** An officer's past, as its rules read it: what it sent, and which promises reached it. Owned by one fold. */
 import type { Pair, PromiseLetter } from './letters.ts';
-import { armyOf } from './seats.ts';
+import { armyOf } from '../game/seats.ts';
 
 export interface ProposerState {
   readonly prepared: Set<number>;

@@ -23,9 +23,9 @@ import {
   type Acceptor,
   type Proposer,
   type Seat,
-} from './seats.ts';
+} from '../game/seats.ts';
 import type { RuleSettings } from './settings.ts';
-import { addToLog, letterOf, newMessageLog, type MessageLog } from './message-log.ts';
+import { addToLog, letterOf, newMessageLog, type MessageLog } from '../game/message-log.ts';
 import { addTo, type Tally } from './tally.ts';
 
 export interface GeneralState {

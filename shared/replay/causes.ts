@@ -2,12 +2,12 @@
  * Why agreement broke: the chain of acts from a blamed act to a chosen pair. An act follows from the letters that
  * caused it. A general's act also follows from its own notebook.
  */
-import type { GameEvent } from '../game/events.ts';
-import type { ChosenPair, Verdict } from '../judge/verdict.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import type { ChosenPair, Verdict } from '../paxos/judge/verdict.ts';
 import type { Violation } from '../paxos/finding.ts';
 import type { SentLetter } from '../paxos/events.ts';
 import { causeOf } from '../paxos/rules.ts';
-import type { Acceptor } from '../paxos/seats.ts';
+import type { Acceptor } from '../game/seats.ts';
 import type { SessionIndex } from './session-index.ts';
 import { countUpTo } from './value-timeline.ts';
 

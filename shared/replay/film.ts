@@ -2,9 +2,9 @@
  * A film of ten seconds that tells one game: the letters that mattered, in the order in which they were written, then
  * dawn, if the game got that far. The page draws it.
  */
-import type { GameEvent } from '../game/events.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
 import { pairOf, samePair, type Letter, type Pair } from '../paxos/letters.ts';
-import { armyOf } from '../paxos/seats.ts';
+import { armyOf } from '../game/seats.ts';
 import { endsOnChoice } from './reasons.ts';
 import type { SessionIndex } from './session-index.ts';
 

@@ -2,9 +2,9 @@
  * Takes the events of a game up to a moment as the beginning of a new game. Pauses, dawn and seats are left out,
  * because they belong to the new room. So are raids, because no scene would be there to end them. Every letter under way gets a messenger.
  */
-import type { GameEvent, UnstampedEvent } from '../game/events.ts';
+import type { GameEvent, UnstampedEvent } from '../paxos/play/events.ts';
 import { stamp } from '../game/stamp.ts';
-import { letterSentBy, messengerKey } from '../game/state.ts';
+import { letterSentBy, messengerKey } from '../paxos/play/state.ts';
 import { staysInCamp, type Messenger, type NetworkSettings } from '../game/network.ts';
 import type { Letter } from '../paxos/letters.ts';
 

@@ -1,7 +1,7 @@
 /** The moments that people look for in a replay. They are marks on the slider and the targets of its jumps. */
 import type { JudgedEvent } from '../diagram/judged-event.ts';
 import type { RuleId } from '../paxos/rules.ts';
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 
 export type Moment = { readonly seq: number; readonly at: number } & (
   | { readonly type: 'chosen'; readonly seat: Seat; readonly value: string }

@@ -2,10 +2,10 @@
  * A session as one player saw it: the redacted log that its page received, and each event's place in the record. The
  * player's view is a fold of this log alone, live and in the replay.
  */
-import { playerHeader, type GameHeader, type PlayerHeader } from '../game/header.ts';
-import { redactForPlayer, type PlayerEvent, type RedactionContext } from '../game/redact.ts';
+import { playerHeader, type GameHeader, type PlayerHeader } from '../paxos/play/header.ts';
+import { redactForPlayer, type PlayerEvent, type RedactionContext } from '../paxos/play/redact.ts';
 import { EMPTY_NOTEBOOK } from '../paxos/notebook.ts';
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import type { SessionIndex } from './session-index.ts';
 import { valueAt } from './value-timeline.ts';
 

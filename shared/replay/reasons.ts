@@ -1,9 +1,9 @@
 /** Explains why a game ended as it did, and what one player could know. Returns facts; the page has the texts. */
-import type { Verdict } from '../judge/verdict.ts';
+import type { Verdict } from '../paxos/judge/verdict.ts';
 import type { Violation } from '../paxos/finding.ts';
 import type { Letter, Pair } from '../paxos/letters.ts';
 import type { RuleId } from '../paxos/rules.ts';
-import { acceptorOf, armyOf, isAcceptor, quorumOf, type Acceptor, type Proposer, type Seat } from '../paxos/seats.ts';
+import { acceptorOf, armyOf, isAcceptor, quorumOf, type Acceptor, type Proposer, type Seat } from '../game/seats.ts';
 import type { OfficerStanding } from './seat-at.ts';
 import type { SessionIndex } from './session-index.ts';
 

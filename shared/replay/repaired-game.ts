@@ -1,6 +1,6 @@
 /** The same game with some acts repaired, as blame replays it (SPEC.md, "Blame"). It is shown beside the real game. */
-import { isProtocolEvent, type SessionRecord } from '../game/record.ts';
-import { asPlayed, repair } from '../judge/repair.ts';
+import { isProtocolEvent, type SessionRecord } from '../paxos/play/record.ts';
+import { asPlayed, repair } from '../paxos/judge/repair.ts';
 import { isRain, type ProtocolEvent } from '../paxos/events.ts';
 import { sessionIndexOf, type SessionIndex } from './session-index.ts';
 

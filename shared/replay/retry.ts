@@ -2,16 +2,16 @@
  * Finds a player's mistakes and the state before each, so that the player can try again. Mistakes are judged by the
  * player's own log, that is, by what the player knew.
  */
-import type { PlayerCommand } from '../game/commands.ts';
-import { adviceForOfficer, adviceOn, hintsOn } from '../game/help.ts';
-import type { PlayerEvent } from '../game/redact.ts';
-import type { Hint } from '../game/hint.ts';
-import { newView, viewEvent, type PlayerView } from '../game/view.ts';
+import type { PlayerCommand } from '../paxos/play/commands.ts';
+import { adviceForOfficer, adviceOn, hintsOn } from '../paxos/play/help.ts';
+import type { PlayerEvent } from '../paxos/play/redact.ts';
+import type { Hint } from '../paxos/play/hint.ts';
+import { newView, viewEvent, type PlayerView } from '../paxos/play/view.ts';
 import { fits, type ReplyDraft } from '../paxos/answer.ts';
 import { isRain } from '../paxos/events.ts';
 import { firstKnownAt } from '../paxos/knowledge.ts';
 import type { Reply } from '../paxos/letters.ts';
-import { isProposer, type Seat } from '../paxos/seats.ts';
+import { isProposer, type Seat } from '../game/seats.ts';
 import type { PlayerLog } from './perspective.ts';
 
 export interface Mistake {

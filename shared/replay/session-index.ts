@@ -6,10 +6,10 @@ import { draw, newSpaceTime, type SpaceTime } from '../diagram/space-time.ts';
 import { newWatchedGame, watchEvent, type WatchedGame } from '../diagram/watched-game.ts';
 import type { MessengerProgress } from '../diagram/messenger-progress.ts';
 import type { JudgedEvent } from '../diagram/judged-event.ts';
-import type { GameEvent } from '../game/events.ts';
-import type { Header } from '../game/header.ts';
-import { isProtocolEvent, type SessionRecord } from '../game/record.ts';
-import { newGauge, turnGauge, type Gauge } from '../judge/gauge.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import type { Header } from '../paxos/play/header.ts';
+import { isProtocolEvent, type SessionRecord } from '../paxos/play/record.ts';
+import { newGauge, turnGauge, type Gauge } from '../paxos/judge/gauge.ts';
 import { generalIn, knowledgeOf, officerIn } from '../paxos/referee.ts';
 import {
   acceptorsOf,
@@ -22,8 +22,8 @@ import {
   type Acceptor,
   type Proposer,
   type Seat,
-} from '../paxos/seats.ts';
-import { letterOf } from '../paxos/message-log.ts';
+} from '../game/seats.ts';
+import { letterOf } from '../game/message-log.ts';
 import { valueAt, newTimeline, note, type ValueTimeline } from './value-timeline.ts';
 import { momentsOf, type Moment } from './moments.ts';
 import {

@@ -1,6 +1,6 @@
 /** Where a replay stops when it moves by a step: at each act of a player, or at each movement of a letter. */
-import type { GameEvent } from '../game/events.ts';
-import type { PlayerEvent } from '../game/redact.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import type { PlayerEvent } from '../paxos/play/redact.ts';
 import { countUpTo } from './value-timeline.ts';
 
 export interface Steps {

@@ -1,6 +1,6 @@
 /** Picks three takeaways that this session has shown, the most important first. */
-import type { Verdict } from '../judge/verdict.ts';
-import { isAcceptor, type Seat } from '../paxos/seats.ts';
+import type { Verdict } from '../paxos/judge/verdict.ts';
+import { isAcceptor, type Seat } from '../game/seats.ts';
 import type { SessionIndex } from './session-index.ts';
 import { valueAt } from './value-timeline.ts';
 import { tourOf } from './tour.ts';

@@ -2,10 +2,10 @@
  * Reads the events around the protocol, which may come from other programs. The judge ignores them. A replay skips
  * those with the wrong shape, and refuses nothing.
  */
-import type { GameEvent } from '../game/events.ts';
-import { isProtocolEvent, type RecordEvent } from '../game/record.ts';
-import { letterSentBy } from '../game/state.ts';
-import { seatsOf } from '../paxos/seats.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import { isProtocolEvent, type RecordEvent } from '../paxos/play/record.ts';
+import { letterSentBy } from '../paxos/play/state.ts';
+import { seatsOf } from '../game/seats.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

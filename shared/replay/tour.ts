@@ -3,13 +3,13 @@
  * be seen. The page has the words.
  */
 import { mishapOf, type Mishap } from '../diagram/space-time.ts';
-import type { GameEvent } from '../game/events.ts';
-import type { Verdict } from '../judge/verdict.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import type { Verdict } from '../paxos/judge/verdict.ts';
 import type { Violation } from '../paxos/finding.ts';
 import { isRequest } from '../paxos/letters.ts';
 import { isOwnNumber } from '../paxos/own-numbers.ts';
 import { allowedBy } from '../paxos/safe-values.ts';
-import { acceptorOf, armyOf, proposersOf, quorumOf, type Acceptor, type Proposer, type Seat } from '../paxos/seats.ts';
+import { acceptorOf, armyOf, proposersOf, quorumOf, type Acceptor, type Proposer, type Seat } from '../game/seats.ts';
 import { endsOnChoice } from './reasons.ts';
 import type { SessionIndex } from './session-index.ts';
 import { firstOfEachValue } from './causes.ts';

@@ -1,5 +1,5 @@
 /** The commands of a room. The sender is a separate argument, never part of the command. */
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import type { Aid, Member, Reply } from './events.ts';
 import type { RoomSettings } from './settings.ts';
 

@@ -1,5 +1,5 @@
 /** decideRoom: a command becomes events of the room's log, or a refusal code. Pure. */
-import { seatsOf, type Seat } from '../paxos/seats.ts';
+import { seatsOf, type Seat } from '../game/seats.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { Aid, Member, RoomEvent } from './events.ts';
 import { nextMission } from './missions.ts';

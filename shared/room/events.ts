@@ -1,6 +1,6 @@
 /** The log of a room: who is in it and who sits where, from its opening on. Its games have logs of their own. */
-import type { PlayerCommand } from '../game/commands.ts';
-import type { Seat } from '../paxos/seats.ts';
+import type { PlayerCommand } from '../paxos/play/commands.ts';
+import type { Seat } from '../game/seats.ts';
 import type { RoomSettings } from './settings.ts';
 
 /** A pseudonym, `m1`, `m2` … Names are stored separately, so they can be deleted without changing any log. */

@@ -1,5 +1,5 @@
 /** Changes a room's members and seats to match what its class wants. Pure and idempotent. */
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import { mayTake } from './decide.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { evolveRoom, sightOf, seatOf, type RoomState, type Sight } from './state.ts';

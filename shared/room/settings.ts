@@ -1,9 +1,9 @@
 /** What the host chooses for a room, and the header of the games that are played in it. */
-import { RECORD_FORMAT, type GameHeader, type HelpLevel } from '../game/header.ts';
-import type { Scene } from '../game/scene/scene.ts';
-import type { Stage } from '../game/script.ts';
+import { RECORD_FORMAT, type GameHeader, type HelpLevel } from '../paxos/play/header.ts';
+import type { Scene } from '../paxos/play/scene/scene.ts';
+import type { Stage } from '../paxos/play/script.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
-import { proposersOf } from '../paxos/seats.ts';
+import { proposersOf } from '../game/seats.ts';
 import type { RuleSettings } from '../paxos/settings.ts';
 
 /** The room's lesson: content for the players, which the room itself does not read. */

@@ -1,5 +1,5 @@
 /** The state of a room, computed by folding its event log. */
-import { seatsOf, type Seat } from '../paxos/seats.ts';
+import { seatsOf, type Seat } from '../game/seats.ts';
 import type { Aided, Member, Reply, RoomEvent } from './events.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
 

@@ -1,12 +1,12 @@
 /** How a simulated student decides: which option they pick, and which move they try first. */
 import { testOf } from '../class/game-evidence.ts';
-import type { PlayerCommand } from '../game/commands.ts';
-import { hintsOn } from '../game/help.ts';
-import type { PlayerView } from '../game/view.ts';
+import type { PlayerCommand } from '../paxos/play/commands.ts';
+import { hintsOn } from '../paxos/play/help.ts';
+import type { PlayerView } from '../paxos/play/view.ts';
 import { isRequest } from '../paxos/letters.ts';
-import { conceptOfRule, type Concept } from '../questions/concepts.ts';
-import { TIMES, type PosedQuestion } from '../questions/question.ts';
-import type { Dice } from '../questions/scene.ts';
+import { conceptOfRule, type Concept } from '../paxos/questions/concepts.ts';
+import { TIMES, type PosedQuestion } from '../paxos/questions/question.ts';
+import type { Dice } from '../paxos/questions/scene.ts';
 import { solve } from './solve.ts';
 
 /**

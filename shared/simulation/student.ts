@@ -4,17 +4,17 @@
  */
 import { roundOf } from '../class/discussion.ts';
 import { PREDICTION_DELAY_MS, type QuizCommand, type QuizView } from '../class/quiz.ts';
-import { generalBot } from '../game/bots/general-bot.ts';
-import type { PlayerCommand } from '../game/commands.ts';
-import { adviceForOfficer, hintsOn } from '../game/help.ts';
-import type { PlayerEvent } from '../game/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../game/view.ts';
-import { isAcceptor } from '../paxos/seats.ts';
-import { startOf } from '../puzzles/challenge.ts';
-import { moveId } from '../puzzles/position.ts';
-import { PUZZLES, type PuzzleId } from '../puzzles/puzzles.ts';
-import { search } from '../puzzles/search.ts';
-import { Dice } from '../questions/scene.ts';
+import { generalBot } from '../paxos/play/bots/general-bot.ts';
+import type { PlayerCommand } from '../paxos/play/commands.ts';
+import { adviceForOfficer, hintsOn } from '../paxos/play/help.ts';
+import type { PlayerEvent } from '../paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../paxos/play/view.ts';
+import { isAcceptor } from '../game/seats.ts';
+import { startOf } from '../paxos/puzzles/challenge.ts';
+import { moveId } from '../paxos/puzzles/position.ts';
+import { PUZZLES, type PuzzleId } from '../paxos/puzzles/puzzles.ts';
+import { search } from '../paxos/puzzles/search.ts';
+import { Dice } from '../paxos/questions/scene.ts';
 import type { StudentView } from '../wire/class-view.ts';
 import type { RoomView } from '../wire/room-view.ts';
 import type { RequestName, Requests } from '../wire/schemas.ts';

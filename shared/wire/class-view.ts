@@ -12,9 +12,9 @@ import type { Role } from '../lessons/goals.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Result } from '../lessons/result.ts';
 import type { PlanStep, StepKind, WallScene } from '../class/plan.ts';
-import type { Concept } from '../questions/concepts.ts';
+import type { Concept } from '../paxos/questions/concepts.ts';
 import type { RuleId } from '../paxos/rules.ts';
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import type { ClassSettings, Guess, GuessGrades, SeatPlace, Student, GroundTruth } from '../class/events.ts';
 
 /** The information available to anyone who has the class's code. */

@@ -3,10 +3,10 @@
  * Unknown fields are dropped, and missing header fields get defaults.
  */
 import * as v from 'valibot';
-import type { GameEvent } from '../game/events.ts';
-import { number, numberOrNone, seat, time, until } from '../game/command-schemas.ts';
-import type { Header } from '../game/header.ts';
-import { proposersOf } from '../paxos/seats.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
+import { number, numberOrNone, seat, time, until } from '../paxos/play/command-schemas.ts';
+import type { Header } from '../paxos/play/header.ts';
+import { proposersOf } from '../game/seats.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../room/settings.ts';
 import { letterId, rawName, SETTINGS, token } from './schemas.ts';
 

@@ -3,9 +3,9 @@ import { outcomeOf, marksOf, type AttemptOutcome, type Marks } from '../class/ma
 import { NO_WORK, type Evidence, type MoveSource, type Work } from '../class/evidence.ts';
 import type { Grade } from '../class/grade.ts';
 import type { Subject } from '../class/discussion.ts';
-import type { Concept, Misconception } from '../questions/concepts.ts';
-import { isAboutOwnGame, questionAbout } from '../questions/generate.ts';
-import type { Question } from '../questions/question.ts';
+import type { Concept, Misconception } from '../paxos/questions/concepts.ts';
+import { isAboutOwnGame, questionAbout } from '../paxos/questions/generate.ts';
+import type { Question } from '../paxos/questions/question.ts';
 
 /** Everyone's marks in a meeting or an assignment. */
 export interface MarksView {

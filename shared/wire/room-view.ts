@@ -1,9 +1,9 @@
 /** A room as one of its members sees it. Any field that is not listed here stays on the server. */
-import type { Parent, PlayerHeader } from '../game/header.ts';
-import type { Cue } from '../game/script.ts';
+import type { Parent, PlayerHeader } from '../paxos/play/header.ts';
+import type { Cue } from '../paxos/play/script.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
 import type { RuleId } from '../paxos/rules.ts';
-import type { Seat } from '../paxos/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import type { Member } from '../room/events.ts';
 import type { RoomSettings } from '../room/settings.ts';
 import type { Phase } from '../room/state.ts';

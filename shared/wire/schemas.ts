@@ -3,8 +3,8 @@
  * compiler checks that they match the types of the core.
  */
 import * as v from 'valibot';
-import { HELP_LEVELS } from '../game/header.ts';
-import type { Command, PlayerCommand } from '../game/commands.ts';
+import { HELP_LEVELS } from '../paxos/play/header.ts';
+import type { Command, PlayerCommand } from '../paxos/play/commands.ts';
 import {
   acceptor,
   armies,
@@ -18,18 +18,18 @@ import {
   span,
   time,
   valley,
-} from '../game/command-schemas.ts';
+} from '../paxos/play/command-schemas.ts';
 import { checkLesson } from '../lessons/check.ts';
 import { isSoundInRoom } from '../lessons/in-room.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { LESSON, LESSON_IN_ROOM, lessonId, LONGEST_TITLE, MOST_QUESTIONS, SCENE, STAGE } from '../lessons/schema.ts';
 import { RULES } from '../paxos/rules.ts';
-import { MAX_ARMIES } from '../paxos/seats.ts';
+import { MAX_ARMIES } from '../game/seats.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';
 import { CODE, plainCode } from '../room/typed-text.ts';
 import type { RoomCommand } from '../room/commands.ts';
 import { SPEEDS, type RoomSettings } from '../room/settings.ts';
-import { CONCEPTS } from '../questions/concepts.ts';
+import { CONCEPTS } from '../paxos/questions/concepts.ts';
 import { MOST_SET_QUESTIONS } from '../class/assignments.ts';
 import { MOST_MOVES, SOLVABLE } from '../class/warm-up.ts';
 import type { ClassCommand, StudentCommand } from '../class/commands.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { actRows } from '../../shared/class/acts-spreadsheet.ts';
-import { readRecord, type SessionRecord } from '../../shared/game/record.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import { readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 

@@ -11,7 +11,7 @@ import type { ClassCommand } from '../../shared/class/commands.ts';
 import { decideClass, decideClassInternal, type ClassDecision } from '../../shared/class/decide.ts';
 import type { ClassEvent } from '../../shared/class/events.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
-import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
+import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 
 const OPENED: ClassEvent = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };

@@ -11,8 +11,8 @@ import {
 } from '../../shared/class/decide.ts';
 import type { ClassEvent, Guess, SeatPlace, GroundTruth } from '../../shared/class/events.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
-import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 
 const OPENED: ClassEvent = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };
 const arrived = (...numbers: number[]): readonly ClassEvent[] =>

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { evolvePortfolio, workIn } from '../../shared/class/evidence.ts';
 import { evidenceIn } from '../../shared/class/game-evidence.ts';
 import { marksOf } from '../../shared/class/marks.ts';
-import { moveAsked } from '../../shared/game/scene/moves.ts';
+import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
-import { accept, prepare } from '../../shared/lessons/ladder/notation.ts';
+import { accept, prepare } from '../../shared/paxos/lessons/ladder/notation.ts';
 import type { Aid, Aided } from '../../shared/room/events.ts';
 import { lessonHeader, sceneHeader, SceneTable } from '../support/scene-table.ts';
 

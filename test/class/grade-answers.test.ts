@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { gradeAnswers } from '../../shared/class/grade-answers.ts';
 import type { Question } from '../../shared/lessons/lesson.ts';
-import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
+import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Reply } from '../../shared/room/events.ts';
 import { playLesson } from '../support/lesson-play.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Guess, GroundTruth } from '../../shared/class/events.ts';
 import { countGrades, gradeGuess as gradeAgainst, isAllRight, QUESTIONS } from '../../shared/class/grade-guess.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import { withDeductions } from '../support/guesses.ts';
 
 const OPEN: GroundTruth = { chosen: [], open: true, known: [], ruledOut: [] };

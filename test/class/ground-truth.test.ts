@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { groundTruthOf } from '../../shared/class/ground-truth.ts';
-import type { GameHeader } from '../../shared/game/header.ts';
-import { NO_STAGE, type Stage } from '../../shared/game/script.ts';
-import { isProtocolType } from '../../shared/game/record-validation.ts';
+import type { GameHeader } from '../../shared/paxos/play/header.ts';
+import { NO_STAGE, type Stage } from '../../shared/paxos/play/script.ts';
+import { isProtocolType } from '../../shared/paxos/play/record-validation.ts';
 import { lessonWith } from '../../shared/lessons/ladder.ts';
 import type { ProtocolEvent } from '../../shared/paxos/events.ts';
 import { advance, newReferee } from '../../shared/paxos/referee.ts';
-import type { Acceptor } from '../../shared/paxos/seats.ts';
+import type { Acceptor } from '../../shared/game/seats.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
 import { playLesson } from '../support/lesson-play.ts';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { GroundTruth, Guess } from '../../shared/class/events.ts';
 import { legacyGrades } from '../../shared/class/legacy-grades.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 
 const TRUTHS = {
   open: { chosen: [], open: true, known: [] },

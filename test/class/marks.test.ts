@@ -7,8 +7,8 @@ import {
   type EvidenceEvent,
 } from '../../shared/class/evidence.ts';
 import { marksOf } from '../../shared/class/marks.ts';
-import { CONCEPTS, type Concept } from '../../shared/questions/concepts.ts';
-import { generateQuestion } from '../../shared/questions/generate.ts';
+import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
+import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import { workView } from '../../shared/wire/marks-view.ts';
 
 const scope = { meeting: 1 };

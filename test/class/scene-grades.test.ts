@@ -4,18 +4,18 @@ import { activityIn } from '../../shared/class/activity-by-person.ts';
 import { actRows } from '../../shared/class/acts-spreadsheet.ts';
 import { assignmentGrade } from '../../shared/class/grade.ts';
 import { ruleBreaksOf } from '../../shared/class/violations-by-person.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { hasActed } from '../../shared/lessons/decisions.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
-import { lostNotebook } from '../../shared/lessons/ladder/lost-notebook.ts';
-import { accept, ask, prepare } from '../../shared/lessons/ladder/notation.ts';
-import { retry } from '../../shared/lessons/ladder/retry.ts';
+import { lostNotebook } from '../../shared/paxos/lessons/ladder/lost-notebook.ts';
+import { accept, ask, prepare } from '../../shared/paxos/lessons/ladder/notation.ts';
+import { retry } from '../../shared/paxos/lessons/ladder/retry.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { resultOf } from '../../shared/lessons/result.ts';
 import { markScene } from '../../shared/lessons/scene-questions.ts';
-import { unanswered } from '../../shared/game/bots/general-bot.ts';
+import { unanswered } from '../../shared/paxos/play/bots/general-bot.ts';
 import { lessonHeader, sceneHeader, SceneTable } from '../support/scene-table.ts';
 
 function marksOf(lesson: Pick<Lesson, 'goals' | 'decisions'>, { play, view }: SceneTable) {

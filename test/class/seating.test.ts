@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isProposer, seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+import { isProposer, seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { newRooms, nextSeats, spread, type Board, type Leftovers } from '../../shared/class/seating.ts';
 
 const students = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `s${i + 1}`);

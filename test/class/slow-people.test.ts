@@ -1,10 +1,10 @@
 /** Six people who read, think and write for long, and do what the page advises, in the games of a class. */
 import { describe, expect, test } from 'vitest';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { lessonWith } from '../../shared/lessons/ladder.ts';
-import { allAtOnce } from '../../shared/lessons/rooms/all-at-once.ts';
+import { allAtOnce } from '../../shared/paxos/lessons/rooms/all-at-once.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
-import { seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { gameHeader, ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
 import { act, newPlay, viewOf, type Play } from '../support/play.ts';
 import { prngOf } from '../support/prng.ts';

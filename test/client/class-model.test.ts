@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { ViewEvent } from '../../shared/game/redact.ts';
+import type { ViewEvent } from '../../shared/paxos/play/redact.ts';
 import type { ClassView } from '../../shared/wire/class-view.ts';
-import { generateQuestion } from '../../shared/questions/generate.ts';
+import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import { ClassModel } from '../../client/class/class-model.svelte.ts';

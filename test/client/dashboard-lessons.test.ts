@@ -1,8 +1,8 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
-import { crossing } from '../../shared/lessons/ladder/crossing.ts';
-import { fiveArmies } from '../../shared/lessons/ladder/five-armies.ts';
+import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
+import { fiveArmies } from '../../shared/paxos/lessons/ladder/five-armies.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';

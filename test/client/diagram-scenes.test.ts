@@ -5,7 +5,7 @@ import { language } from '../../client/i18n/language.svelte.ts';
 import { crosses, overlap, type Box } from '../../shared/diagram/labels.ts';
 import { pictureOf, type Picture, type PictureLetter } from '../../shared/diagram/picture.ts';
 import { wholeSoFar } from '../../shared/diagram/viewport.ts';
-import { armyOf } from '../../shared/paxos/seats.ts';
+import { armyOf } from '../../shared/game/seats.ts';
 import { drawn, exampleGame } from '../support/witnessed-game.ts';
 
 const STEPS = {

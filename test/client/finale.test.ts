@@ -37,8 +37,8 @@ import { planLines } from '../../client/words/plan.ts';
 import { itemWith } from '../../shared/course/course.ts';
 import { castVote, grant, newAcceptorState } from '../../shared/paxos/acceptor-state.ts';
 import { allowedBy, allows } from '../../shared/paxos/safe-values.ts';
-import { PAXOS } from '../../shared/puzzles/plan.ts';
-import { CONCEPTS } from '../../shared/questions/concepts.ts';
+import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
+import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
 
 beforeEach(() => {
   localStorage.clear();

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { notebookHistory } from '../../client/play/past-notebook-entries.ts';
 import { inboxOf, stateWords } from '../../client/table/inbox.ts';
-import { adviceOn } from '../../shared/game/help.ts';
+import { adviceOn } from '../../shared/paxos/play/help.ts';
 import { answerIn, BLANK_ANSWER, BLANK_ENTRY, sheetOf, writingIn } from '../../client/table/answer-sheet.ts';
 import { GeneralSeat } from './support/general-seat.ts';
 

@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { canvasCsv, gradesCsv, moodleBy, moodleCsv } from '../../client/dashboard/results/grade-files.ts';
 import { assignmentRows, classRows, withMarks, type GradeRow } from '../../client/dashboard/results/grade-rows.ts';
 import { marksOf } from '../../shared/class/marks.ts';
-import { CONCEPTS } from '../../shared/questions/concepts.ts';
+import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
 import type { RosterEntry } from '../../shared/class/roster.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 import type { LessonAssignmentView, AttemptView, StudentOfClass } from '../../shared/wire/class-view.ts';

@@ -3,9 +3,9 @@ import { beforeEach, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { lessonHeadline, type Played } from '../../client/words/lesson-result.ts';
 import { attackWords, redHeadline, unconfirmedWords } from '../../client/words/outcome.ts';
-import { readRecord } from '../../shared/game/record.ts';
-import { judge } from '../../shared/judge/judge.ts';
-import type { Battle, Verdict } from '../../shared/judge/verdict.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { judge } from '../../shared/paxos/judge/judge.ts';
+import type { Battle, Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
 import { exampleText } from '../support/example-text.ts';
 

@@ -7,7 +7,7 @@ import { answers } from '../../client/lessons/answers.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import LessonQuestion from '../../client/lessons/LessonQuestion.svelte';
 import RoomPages from '../../client/pages/RoomPages.svelte';
-import type { PlayerEvent } from '../../shared/game/redact.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { parseLesson } from '../../shared/lessons/check.ts';
 import { forPlayers } from '../../shared/lessons/for-players.ts';
 import { lessonWith } from '../../shared/lessons/ladder.ts';

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import NextButton from '../../client/dashboard/plan/NextButton.svelte';
 import type { DeskDiscussion, DiscussionStage } from '../../shared/class/discussion.ts';
-import { generateQuestion } from '../../shared/questions/generate.ts';
+import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import { deskView, fakeModel, ROOM } from './support/dashboard.ts';
 import { FIRST_STEP } from './support/plan.ts';

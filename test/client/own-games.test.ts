@@ -1,10 +1,10 @@
 /** What this browser played stays here when it is over, and nothing of what others did. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { PlayerEvent } from '../../shared/game/redact.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import type { You } from '../../shared/wire/room-view.ts';
 import type { LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
-import { readRecord } from '../../shared/game/record.ts';
-import { judge } from '../../shared/judge/judge.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { judge } from '../../shared/paxos/judge/judge.ts';
 import { library } from '../../client/library/library.ts';
 import { Connection } from '../../client/net/connection.svelte.ts';
 import { RoomModel } from '../../client/play/room-model.svelte.ts';

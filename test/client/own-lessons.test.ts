@@ -3,8 +3,8 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/sve
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { checkLesson, parseLesson } from '../../shared/lessons/check.ts';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
-import { crossing } from '../../shared/lessons/ladder/crossing.ts';
-import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
+import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
+import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { SceneLesson, ScriptLesson } from '../../shared/lessons/lesson.ts';
 import { EditedLesson } from '../../client/lessons/edit/edited-lesson.svelte.ts';
 import { writeJson } from '../../client/lessons/edit/json-text.ts';

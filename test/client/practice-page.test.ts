@@ -7,9 +7,9 @@ import { PAGES } from '../../client/pages/pages.ts';
 import PracticePage from '../../client/pages/PracticePage.svelte';
 import QuestionCard from '../../client/questions/QuestionCard.svelte';
 import { nextSet, standingsOf } from '../../client/practice/standing.ts';
-import type { Concept } from '../../shared/questions/concepts.ts';
-import { generateQuestion } from '../../shared/questions/generate.ts';
-import type { Question } from '../../shared/questions/question.ts';
+import type { Concept } from '../../shared/paxos/questions/concepts.ts';
+import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
+import type { Question } from '../../shared/paxos/questions/question.ts';
 
 beforeEach(() => {
   localStorage.clear();

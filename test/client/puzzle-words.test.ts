@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { planLines } from '../../client/words/plan.ts';
 import { hintWords, linesRun, lossWords, turnWords } from '../../client/words/puzzle-play.ts';
-import { hintsFor } from '../../shared/puzzles/advice.ts';
-import { startOf } from '../../shared/puzzles/challenge.ts';
-import { positionsOf } from '../../shared/puzzles/position.ts';
-import { PUZZLES, repaired } from '../../shared/puzzles/puzzles.ts';
-import { analyse } from '../../shared/puzzles/search.ts';
+import { hintsFor } from '../../shared/paxos/puzzles/advice.ts';
+import { startOf } from '../../shared/paxos/puzzles/challenge.ts';
+import { positionsOf } from '../../shared/paxos/puzzles/position.ts';
+import { PUZZLES, repaired } from '../../shared/paxos/puzzles/puzzles.ts';
+import { analyse } from '../../shared/paxos/puzzles/search.ts';
 import { finish, movesIn, randomMoves, shortestWin } from '../support/puzzles.ts';
 import { seedsFrom } from '../support/seeds.ts';
 

@@ -9,9 +9,9 @@ import {
   settingWords,
   shownLetterWords,
 } from '../../client/words/questions.ts';
-import { CONCEPTS } from '../../shared/questions/concepts.ts';
-import { generateQuestion } from '../../shared/questions/generate.ts';
-import type { Question } from '../../shared/questions/question.ts';
+import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
+import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
+import type { Question } from '../../shared/paxos/questions/question.ts';
 import { isLong } from '../support/seeds.ts';
 
 afterEach(() => {

@@ -8,9 +8,9 @@ import { RedGame } from '../../client/play/red-army-game.svelte.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import RedTable from '../../client/red/RedTable.svelte';
 import { RoomModel } from '../../client/play/room-model.svelte.ts';
-import type { RedEvent } from '../../shared/game/redact.ts';
-import type { RedCommand } from '../../shared/game/commands.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { RedEvent } from '../../shared/paxos/play/redact.ts';
+import type { RedCommand } from '../../shared/paxos/play/commands.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { roomView } from './support/rooms.ts';
 

@@ -6,7 +6,7 @@ import { Playhead } from '../../client/replay/playhead.svelte.ts';
 import ReplayDesk from '../../client/replay/ReplayDesk.svelte';
 import { stampsOf, type Session } from '../../client/replay/open-session.ts';
 import type { Viewpoint } from '../../client/replay/track.ts';
-import { seatsOf } from '../../shared/paxos/seats.ts';
+import { seatsOf } from '../../shared/game/seats.ts';
 import { exampleSession, ownSession } from './support/replays.ts';
 import { isLong } from '../support/seeds.ts';
 

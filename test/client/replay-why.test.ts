@@ -9,7 +9,7 @@ import Tour from '../../client/replay/tour/Tour.svelte';
 import TourStop from '../../client/replay/tour/TourStop.svelte';
 import { stopReason, stopWords, takeawayWords } from '../../client/replay/tour/stop-words.ts';
 import WhyPanel from '../../client/replay/why/WhyPanel.svelte';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { TAKEAWAYS } from '../../shared/replay/takeaways.ts';
 import { tourOf } from '../../shared/replay/tour.ts';
 import { exampleText } from '../support/example-text.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { ViewEvent } from '../../shared/game/redact.ts';
+import type { ViewEvent } from '../../shared/paxos/play/redact.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';

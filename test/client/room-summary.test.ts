@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../shared/game/events.ts';
-import { readRecord } from '../../shared/game/record.ts';
-import { seatsOf } from '../../shared/paxos/seats.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { seatsOf } from '../../shared/game/seats.ts';
 import {
   summaryOf,
   follow,

@@ -3,7 +3,7 @@ import { cleanup, fireEvent, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
-import { moveAsked } from '../../shared/game/scene/moves.ts';
+import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import { questionAt } from '../../shared/lessons/scene-questions.ts';
 import { button, compose, field, kind, openAll, press, seal, type, voice } from './support/player-table.ts';
 import { quiet, soloLesson, type SoloLesson } from './support/solo-lesson.ts';

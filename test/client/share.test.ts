@@ -6,7 +6,7 @@ import { language } from '../../client/i18n/language.svelte.ts';
 import { nameFor, sessionOf } from '../../client/library/session-summary.ts';
 import type { SessionSummary } from '../../client/library/stored-session.ts';
 import { forgetPlace, rememberPlace } from '../../client/net/credentials.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import { exampleText } from '../support/example-text.ts';
 import { ownSession } from './support/replays.ts';
 import ShareButton from '../../client/library/ShareButton.svelte';

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { stumbles } from '../../client/class/stumbles.ts';
 import { Submission } from '../../client/letters/submission.svelte.ts';
 import type { PlayerGame } from '../../client/play/player-game.svelte.ts';
-import type { PlayerHeader } from '../../shared/game/header.ts';
-import { newView } from '../../shared/game/view.ts';
+import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
+import { newView } from '../../shared/paxos/play/view.ts';
 import type { StuckOn } from '../../shared/wire/class-view.ts';
 
 const HEADER: PlayerHeader = {

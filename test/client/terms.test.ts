@@ -10,7 +10,7 @@ import { terms } from '../../client/i18n/terms.svelte.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import HeaderBar from '../../client/parts/HeaderBar.svelte';
 import { localized } from '../../client/words/lesson-texts.ts';
-import { moveAsked } from '../../shared/game/scene/moves.ts';
+import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import { linesAt } from '../../client/words/plan-steps.ts';
 import { builtIn } from './support/lessons.ts';
 import { button, openAll, press } from './support/player-table.ts';

@@ -1,7 +1,7 @@
 /** Input as people really type it: input methods, full-width characters, pasted links and other keyboard layouts. */
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
+import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import PlanEditor from '../../client/dashboard/plan/PlanEditor.svelte';
 import RecoverForm from '../../client/dashboard/RecoverForm.svelte';

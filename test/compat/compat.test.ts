@@ -17,7 +17,7 @@ import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
 import { openDatabase } from '../../server/store/open-postgres.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { actRows } from '../../shared/class/acts-spreadsheet.ts';
-import { readRecord } from '../../shared/game/record.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';

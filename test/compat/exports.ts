@@ -4,7 +4,7 @@ import type { canvasCsv, gradesCsv, moodleCsv } from '../../client/dashboard/res
 import type { assignmentRows, classRows } from '../../client/dashboard/results/grade-rows.ts';
 import type { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import type { actRows } from '../../shared/class/acts-spreadsheet.ts';
-import type { readRecord } from '../../shared/game/record.ts';
+import type { readRecord } from '../../shared/paxos/play/record.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { RequestName } from '../../shared/wire/schemas.ts';
 import type { Answer } from '../../shared/wire/wire.ts';

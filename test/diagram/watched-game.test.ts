@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../shared/game/events.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { newWatchedGame, watchEvent, type WatchedGame } from '../../shared/diagram/watched-game.ts';
 import { progressOf } from '../../shared/diagram/messenger-progress.ts';
 

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { unzipSync } from 'fflate';
-import { readRecord } from '../../shared/game/record.ts';
-import { judge } from '../../shared/judge/judge.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { judge } from '../../shared/paxos/judge/judge.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { send } from './table/officer.ts';

@@ -1,6 +1,6 @@
 /** The first screen of each lesson: its page, where the way in is in sight, and its table, with little on it. */
 import { LADDER } from '../../shared/lessons/ladder.ts';
-import { isAcceptor } from '../../shared/paxos/seats.ts';
+import { isAcceptor } from '../../shared/game/seats.ts';
 import { expect, test } from './fixtures.ts';
 import { inSight, isWhollyInSight } from './table/in-sight.ts';
 import { change, LAPTOP, NARROW } from './table/look.ts';

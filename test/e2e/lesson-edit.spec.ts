@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { parseLesson } from '../../shared/lessons/check.ts';
-import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
+import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';

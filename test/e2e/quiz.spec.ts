@@ -2,8 +2,8 @@
 import type { Page } from '@playwright/test';
 import { questionSet } from '../../shared/class/assignments.ts';
 import type { StepKind } from '../../shared/class/plan.ts';
-import { moveId } from '../../shared/puzzles/position.ts';
-import { PUZZLES } from '../../shared/puzzles/puzzles.ts';
+import { moveId } from '../../shared/paxos/puzzles/position.ts';
+import { PUZZLES } from '../../shared/paxos/puzzles/puzzles.ts';
 import { shortestWin } from '../support/puzzles.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, besideDesk, instructorAt } from './table/class.ts';

@@ -1,5 +1,5 @@
 /** The stubborn officer, played by a person in the saboteur's seat, with nothing but what the page offers. */
-import type { Acceptor } from '../../shared/paxos/seats.ts';
+import type { Acceptor } from '../../shared/game/seats.ts';
 import { expect, test } from './fixtures.ts';
 import { recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
 import { send } from './table/officer.ts';

@@ -1,6 +1,6 @@
 /** The story's scenes, played by six people at six browsers, with nothing but what the page offers. */
 import type { ScriptLine } from '../../shared/game/network.ts';
-import type { Acceptor, Proposer } from '../../shared/paxos/seats.ts';
+import type { Acceptor, Proposer } from '../../shared/game/seats.ts';
 import { expect, test } from './fixtures.ts';
 import { answer } from './table/general.ts';
 import { claim, expectSent, readLetter, send, writeLetter } from './table/officer.ts';

@@ -1,11 +1,11 @@
 /** The search behind `explore --slip`: each unsafe rule breaks agreement on its own, and the other rules never do. */
 import { describe, expect, test } from 'vitest';
-import { SETTINGS } from '../../shared/explore/setting.ts';
-import { shortestBreak, type ShortestBreak } from '../../shared/explore/slips/shortest-break.ts';
-import type { SlipId } from '../../shared/explore/slips/id.ts';
-import { RECORD_FORMAT } from '../../shared/game/header.ts';
-import { readRecord, writeRecord, type SessionRecord } from '../../shared/game/record.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import { SETTINGS } from '../../shared/paxos/explore/setting.ts';
+import { shortestBreak, type ShortestBreak } from '../../shared/paxos/explore/slips/shortest-break.ts';
+import type { SlipId } from '../../shared/paxos/explore/slips/id.ts';
+import { RECORD_FORMAT } from '../../shared/paxos/play/header.ts';
+import { readRecord, writeRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { isLong } from '../support/seeds.ts';
 
 function explorationRecord(result: ShortestBreak): SessionRecord {

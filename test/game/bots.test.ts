@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { judgeRecord } from '../../shared/judge/judge.ts';
-import { readRecord, writeRecord } from '../../shared/game/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import { readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 import { seedsFrom } from '../support/seeds.ts';
 

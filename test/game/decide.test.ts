@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { Actor, Command } from '../../shared/game/commands.ts';
-import { decide } from '../../shared/game/decide.ts';
-import type { GameEvent } from '../../shared/game/events.ts';
-import type { GameState } from '../../shared/game/state.ts';
+import type { Actor, Command } from '../../shared/paxos/play/commands.ts';
+import { decide } from '../../shared/paxos/play/decide.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import type { GameState } from '../../shared/paxos/play/state.ts';
 import type { NetworkSettings } from '../../shared/game/network.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import { act, headerFor, newPlay, viewOf, type Play } from '../support/play.ts';
 
 const player = (seat: Seat): Actor => ({ role: 'player', seat });

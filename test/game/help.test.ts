@@ -1,11 +1,11 @@
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import en from '../../messages/en.json' with { type: 'json' };
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import { hintsOn } from '../../shared/game/help.ts';
-import { SENTENCES, type Hint } from '../../shared/game/hint.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { hintsOn } from '../../shared/paxos/play/help.ts';
+import { SENTENCES, type Hint } from '../../shared/paxos/play/hint.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { armyKnowsOrWasTold, findings } from '../../shared/paxos/referee.ts';
-import { armyOf } from '../../shared/paxos/seats.ts';
+import { armyOf } from '../../shared/game/seats.ts';
 import { acts } from '../support/acts.ts';
 import { randomGame } from '../support/random-game.ts';
 import { act, headerFor, newPlay, viewOf } from '../support/play.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Actor, Command } from '../../shared/game/commands.ts';
+import type { Actor, Command } from '../../shared/paxos/play/commands.ts';
 import { nextRing } from '../../shared/game/delivery.ts';
 import type { NetworkSettings } from '../../shared/game/network.ts';
 import { act, headerFor, newPlay, viewOf, type Play } from '../support/play.ts';

@@ -2,9 +2,9 @@ import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { decodeFile } from '../../shared/files/text-file.ts';
 import type { RecordErrorCode } from '../../shared/game/record-error.ts';
-import { MAX_LINE, readRecord, writeRecord } from '../../shared/game/record.ts';
+import { MAX_LINE, readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
 import { readRecordFile } from '../../shared/game/record-file.ts';
-import { judge } from '../../shared/judge/judge.ts';
+import { judge } from '../../shared/paxos/judge/judge.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 import { isLong } from '../support/seeds.ts';
 

@@ -1,16 +1,16 @@
 /** What a scene does to a game: raids, rain, questions, changes of players and the fog over all of them. */
 import { describe, expect, test } from 'vitest';
-import { claimOf, roundInHand } from '../../shared/game/bots/officer-bot.ts';
-import type { Viewer } from '../../shared/game/redact.ts';
-import type { Scene, Step } from '../../shared/game/scene/scene.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import { claimOf, roundInHand } from '../../shared/paxos/play/bots/officer-bot.ts';
+import type { Viewer } from '../../shared/paxos/play/redact.ts';
+import type { Scene, Step } from '../../shared/paxos/play/scene/scene.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
-import { crossing } from '../../shared/lessons/ladder/crossing.ts';
-import { lostNotebook } from '../../shared/lessons/ladder/lost-notebook.ts';
-import { accept, announce, ask, claim, prepare } from '../../shared/lessons/ladder/notation.ts';
+import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
+import { lostNotebook } from '../../shared/paxos/lessons/ladder/lost-notebook.ts';
+import { accept, announce, ask, claim, prepare } from '../../shared/paxos/lessons/ladder/notation.ts';
 import { markScene, questionAt } from '../../shared/lessons/scene-questions.ts';
 import { EMPTY_NOTEBOOK } from '../../shared/paxos/notebook.ts';
-import { seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { playLesson } from '../support/lesson-play.ts';
 import { act, viewOf } from '../support/play.ts';
 import { prngOf } from '../support/prng.ts';

@@ -1,10 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { dueCue, followEvent, isOver, newParts, type Part, type Parts } from '../../shared/game/script-progress.ts';
-import type { Stage } from '../../shared/game/script.ts';
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
-import { letterOf } from '../../shared/paxos/message-log.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import {
+  dueCue,
+  followEvent,
+  isOver,
+  newParts,
+  type Part,
+  type Parts,
+} from '../../shared/paxos/play/script-progress.ts';
+import type { Stage } from '../../shared/paxos/play/script.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import { letterOf } from '../../shared/game/message-log.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { act, headerFor, newPlay, viewOf, type Play } from '../support/play.ts';
 import { playStage } from '../support/stage.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { UnstampedEvent } from '../../shared/game/events.ts';
+import type { UnstampedEvent } from '../../shared/paxos/play/events.ts';
 import { stamp } from '../../shared/game/stamp.ts';
 
 const messenger = { letter: 'L1', copy: 1, due: 5000, fate: 'arrive', until: null } as const;

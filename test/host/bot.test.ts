@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { Bot } from '../../shared/host/room/bot.ts';
-import { newParts } from '../../shared/game/script-progress.ts';
-import { playerHeader } from '../../shared/game/header.ts';
-import type { Stage } from '../../shared/game/script.ts';
+import { newParts } from '../../shared/paxos/play/script-progress.ts';
+import { playerHeader } from '../../shared/paxos/play/header.ts';
+import type { Stage } from '../../shared/paxos/play/script.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { settingsWith } from '../support/live-table.ts';

@@ -9,7 +9,7 @@ import type { Store } from '../../shared/host/base/store.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import { sha256 } from '../../shared/game/chance.ts';
-import type { GameEvent } from '../../shared/game/events.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { settingsWith } from '../support/live-table.ts';

@@ -4,10 +4,10 @@
  */
 import { isDeepStrictEqual as same } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { judgeRecord } from '../../shared/judge/judge.ts';
-import { timeline } from '../../shared/judge/timeline.ts';
-import { RECORD_FORMAT } from '../../shared/game/header.ts';
-import { readRecord, writeRecord, type SessionRecord } from '../../shared/game/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import { timeline } from '../../shared/paxos/judge/timeline.ts';
+import { RECORD_FORMAT } from '../../shared/paxos/play/header.ts';
+import { readRecord, writeRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
 import { naiveBlame } from '../naive/blame.ts';
 import { naiveTimeline, naiveVerdict } from '../naive/referee.ts';
 import { randomGame, type RandomGame, type RandomGameOptions } from '../support/random-game.ts';

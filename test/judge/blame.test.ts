@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { RECORD_FORMAT } from '../../shared/game/header.ts';
-import { asPlayed, repair } from '../../shared/judge/repair.ts';
-import { review } from '../../shared/judge/review.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import { RECORD_FORMAT } from '../../shared/paxos/play/header.ts';
+import { asPlayed, repair } from '../../shared/paxos/judge/repair.ts';
+import { review } from '../../shared/paxos/judge/review.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
 import { impossible } from '../../shared/paxos/possible.ts';
 import { agreementHolds } from '../../shared/paxos/referee.ts';
-import { addToLog, newMessageLog } from '../../shared/paxos/message-log.ts';
+import { addToLog, newMessageLog } from '../../shared/game/message-log.ts';
 import { randomGame, type RandomGame } from '../support/random-game.ts';
 
 /** Broken games, by seed. */

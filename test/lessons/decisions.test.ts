@@ -1,11 +1,11 @@
 /** Whether a player decided rightly, by the record: the first choice counts. */
 import { describe, expect, test } from 'vitest';
-import type { PlayerCommand } from '../../shared/game/commands.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import { actIn, decisionAt, hasActed, hasDecided, isSound } from '../../shared/lessons/decisions.ts';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
 import type { Decision } from '../../shared/lessons/lesson.ts';
-import { stubbornOfficer } from '../../shared/lessons/ladder/stubborn-officer.ts';
-import { crossing } from '../../shared/lessons/ladder/crossing.ts';
+import { stubbornOfficer } from '../../shared/paxos/lessons/ladder/stubborn-officer.ts';
+import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { playLesson } from '../support/lesson-play.ts';
 
 const THIRD: readonly Decision[] = [{ by: 'P1', act: 'accept', n: 3 }];

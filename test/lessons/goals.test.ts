@@ -1,7 +1,7 @@
 /** Goals of lessons, by the judge's own verdict on games that are told as scenes. */
 import { describe, expect, test } from 'vitest';
-import { readRecord } from '../../shared/game/record.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { clockOf, goalsReached, ownViolations, type OwnPart, type Role } from '../../shared/lessons/goals.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
 import { exampleText } from '../support/example-text.ts';

@@ -9,9 +9,9 @@ import { isAsExpected } from '../../shared/lessons/expectation.ts';
 import { rehearse } from '../../shared/lessons/rehearsal.ts';
 import { resultOf } from '../../shared/lessons/result.ts';
 import { markScene } from '../../shared/lessons/scene-questions.ts';
-import { TOPICS } from '../../shared/questions/concepts.ts';
-import { TURNS } from '../../shared/game/scene/scene.ts';
-import { TEMPERS } from '../../shared/game/script.ts';
+import { TOPICS } from '../../shared/paxos/questions/concepts.ts';
+import { TURNS } from '../../shared/paxos/play/scene/scene.ts';
+import { TEMPERS } from '../../shared/paxos/play/script.ts';
 import { playLesson } from '../support/lesson-play.ts';
 
 const root = path.join(import.meta.dirname, '../..');

@@ -1,11 +1,11 @@
 /** Answers to a lesson's questions, judged by what this player has read. */
 import { describe, expect, test } from 'vitest';
-import { newView, viewEvent, type PlayerView } from '../../shared/game/view.ts';
-import type { PlayerEvent } from '../../shared/game/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { ASKS } from '../../shared/lessons/lesson.ts';
 import { isRight, keyOf, type Answer } from '../../shared/lessons/questions.ts';
 import type { Pair, Reply } from '../../shared/paxos/letters.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 
 const HEADER: PlayerView['header'] = {
   ...{ format: 'three-armies.record/1', id: 'g', armies: 3, acceptRule: 'textbook', tent: 'separate' },

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { GameEvent } from '../../shared/game/events.ts';
-import { playPrologue } from '../../shared/game/scene/director.ts';
-import type { Step } from '../../shared/game/scene/scene.ts';
-import { evolve, newGame } from '../../shared/game/state.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { playPrologue } from '../../shared/paxos/play/scene/director.ts';
+import type { Step } from '../../shared/paxos/play/scene/scene.ts';
+import { evolve, newGame } from '../../shared/paxos/play/state.ts';
 import { checkLesson } from '../../shared/lessons/check.ts';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
-import { accept, announce, claim, prepare } from '../../shared/lessons/ladder/notation.ts';
-import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
+import { accept, announce, claim, prepare } from '../../shared/paxos/lessons/ladder/notation.ts';
+import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { SceneLesson } from '../../shared/lessons/lesson.ts';
 import { rehearse } from '../../shared/lessons/rehearsal.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';

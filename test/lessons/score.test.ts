@@ -1,7 +1,7 @@
 /** The red army's score, on games that are told as scenes and on the red-army lesson as bots play it. */
 import { describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../shared/game/events.ts';
-import { readRecord } from '../../shared/game/record.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
 import { lessonWith } from '../../shared/lessons/ladder.ts';
 import { scoreOf } from '../../shared/lessons/score.ts';
 import { sessionIndexOf } from '../../shared/replay/session-index.ts';

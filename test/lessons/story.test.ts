@@ -1,12 +1,12 @@
 /** The story's two scenes, step by step, by its own numbering. */
 import { describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../shared/game/events.ts';
-import { oneAfterAnother } from '../../shared/lessons/ladder/one-after-another.ts';
-import { crossing } from '../../shared/lessons/ladder/crossing.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { oneAfterAnother } from '../../shared/paxos/lessons/ladder/one-after-another.ts';
+import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import type { Letter, Pair } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
-import { isProposer } from '../../shared/paxos/seats.ts';
+import { isProposer } from '../../shared/game/seats.ts';
 import { playLesson } from '../support/lesson-play.ts';
 
 /** What is done in one step, in whatever order; `x` marks a messenger that is caught. */

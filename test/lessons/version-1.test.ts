@@ -1,15 +1,15 @@
 /** Lessons in the first format still play by their scripts, even if a person departs from them. */
 import { describe, expect, test } from 'vitest';
-import { newParts, followEvent } from '../../shared/game/script-progress.ts';
-import { officerBot } from '../../shared/game/bots/officer-bot.ts';
+import { newParts, followEvent } from '../../shared/paxos/play/script-progress.ts';
+import { officerBot } from '../../shared/paxos/play/bots/officer-bot.ts';
 import { checkLesson } from '../../shared/lessons/check.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
 import { hasCome, witnessOf } from '../../shared/lessons/moments.ts';
 import { resultOf } from '../../shared/lessons/result.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
-import { acceptorsOf, seatsOf, type Proposer } from '../../shared/paxos/seats.ts';
-import { letterOf } from '../../shared/paxos/message-log.ts';
+import { acceptorsOf, seatsOf, type Proposer } from '../../shared/game/seats.ts';
+import { letterOf } from '../../shared/game/message-log.ts';
 import { act, viewOf } from '../support/play.ts';
 import { playLesson, type PlayedLesson } from '../support/lesson-play.ts';
 import { scriptLesson } from '../support/script-lesson.ts';

@@ -1,7 +1,7 @@
 /** What a general owes, from what it sent and voted; never from what its notebook says. */
 import type { Pair } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
-import type { Acceptor, Proposer } from '../../shared/paxos/seats.ts';
+import type { Acceptor, Proposer } from '../../shared/game/seats.ts';
 import type { History } from './history.ts';
 import { lettersIn, votesIn } from './history.ts';
 

@@ -1,8 +1,8 @@
 /** What the armies' last orders come to, and which of these orders was given without knowing. */
 import type { Ordered } from '../../shared/paxos/events.ts';
-import { armiesOf, quorumOf } from '../../shared/paxos/seats.ts';
+import { armiesOf, quorumOf } from '../../shared/game/seats.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
-import type { ArmyBattle, Battle } from '../../shared/judge/verdict.ts';
+import type { ArmyBattle, Battle } from '../../shared/paxos/judge/verdict.ts';
 import type { History } from './history.ts';
 import { armyKnowsOrWasTold, chosenValues } from './knowledge.ts';
 import type { Violation } from './violation.ts';

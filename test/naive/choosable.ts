@@ -1,7 +1,7 @@
 /** What may still be chosen: a set of values, and perhaps any value, which comes last as "open". */
 import type { Pair } from '../../shared/paxos/letters.ts';
-import type { Acceptor } from '../../shared/paxos/seats.ts';
-import { acceptorsOf } from '../../shared/paxos/seats.ts';
+import type { Acceptor } from '../../shared/game/seats.ts';
+import { acceptorsOf } from '../../shared/game/seats.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
 import type { Duty } from './acceptor-state.ts';
 import { dutyOf } from './acceptor-state.ts';

@@ -7,7 +7,7 @@ import type { AcceptLetter, Letter, Pair, PrepareLetter } from '../../shared/pax
 import { samePair } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
 import { EMPTY_NOTEBOOK } from '../../shared/paxos/notebook.ts';
-import type { Acceptor, Proposer, Seat } from '../../shared/paxos/seats.ts';
+import type { Acceptor, Proposer, Seat } from '../../shared/game/seats.ts';
 
 export type History = readonly ProtocolEvent[];
 

@@ -1,9 +1,9 @@
 /** What is chosen, what a seat's letters prove, and what it was told. */
 import type { Pair } from '../../shared/paxos/letters.ts';
-import type { Acceptor, Seat } from '../../shared/paxos/seats.ts';
-import { acceptorOf, armyOf, isProposer, proposerOf, quorumOf } from '../../shared/paxos/seats.ts';
+import type { Acceptor, Seat } from '../../shared/game/seats.ts';
+import { acceptorOf, armyOf, isProposer, proposerOf, quorumOf } from '../../shared/game/seats.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
-import type { ChosenPair } from '../../shared/judge/verdict.ts';
+import type { ChosenPair } from '../../shared/paxos/judge/verdict.ts';
 import type { History } from './history.ts';
 import { arrivalsAt, votesIn } from './history.ts';
 

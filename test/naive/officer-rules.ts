@@ -2,8 +2,8 @@
 import type { Claimed, Sent } from '../../shared/paxos/events.ts';
 import type { AcceptLetter, AnnounceLetter, Pair, PrepareLetter } from '../../shared/paxos/letters.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
-import type { Acceptor, Proposer, Seat } from '../../shared/paxos/seats.ts';
-import { quorumOf } from '../../shared/paxos/seats.ts';
+import type { Acceptor, Proposer, Seat } from '../../shared/game/seats.ts';
+import { quorumOf } from '../../shared/game/seats.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
 import type { History } from './history.ts';
 import { arrivalsAt, lettersIn, ordersFrom, ownerOf } from './history.ts';

@@ -4,9 +4,9 @@
  */
 import type { ProtocolEvent } from '../../shared/paxos/events.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
-import { acceptorsOf, seatsOf } from '../../shared/paxos/seats.ts';
-import type { Moment, Outcome, Quadrant, Since, Verdict } from '../../shared/judge/verdict.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import { acceptorsOf, seatsOf } from '../../shared/game/seats.ts';
+import type { Moment, Outcome, Quadrant, Since, Verdict } from '../../shared/paxos/judge/verdict.ts';
 import { battleOf, orderViolations } from './battle.ts';
 import { choosableIn } from './choosable.ts';
 import { dutyOf } from './acceptor-state.ts';

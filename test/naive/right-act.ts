@@ -7,7 +7,7 @@ import type { Answered, Wrote } from '../../shared/paxos/events.ts';
 import type { AcceptLetter, PrepareLetter, Reply } from '../../shared/paxos/letters.ts';
 import { samePair } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
-import { quorumOf } from '../../shared/paxos/seats.ts';
+import { quorumOf } from '../../shared/game/seats.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
 import type { Duty } from './acceptor-state.ts';
 import { dutyOf } from './acceptor-state.ts';

@@ -3,7 +3,7 @@ import type { ProtocolEvent, SentLetter } from '../../shared/paxos/events.ts';
 import type { Letter, Pair, Reply } from '../../shared/paxos/letters.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
-import type { Acceptor, Proposer, Seat } from '../../shared/paxos/seats.ts';
+import type { Acceptor, Proposer, Seat } from '../../shared/game/seats.ts';
 import type { NaiveHeader } from './referee.ts';
 import { naiveTimeline, naiveVerdict } from './referee.ts';
 

@@ -1,5 +1,5 @@
 /** One line of a verdict's violations, and the table that gives their order and severity. */
-import type { Verdict } from '../../shared/judge/verdict.ts';
+import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { RuleId, Severity } from '../../shared/paxos/rules.ts';
 import { RULES } from '../../shared/paxos/rules.ts';
 

@@ -4,7 +4,7 @@ import { castVote, grant, newAcceptorState, type AcceptorState } from '../../sha
 import { judgeGeneral, type GeneralAct } from '../../shared/paxos/general-rules.ts';
 import type { AcceptLetter, AnnounceLetter, Pair, PrepareLetter, Reply, Request } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
-import type { Proposer } from '../../shared/paxos/seats.ts';
+import type { Proposer } from '../../shared/game/seats.ts';
 
 const X = '06:00';
 const Y = '07:00';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { readRecord, writeRecord } from '../../shared/game/record.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
-import { brokenRules, check } from '../../shared/programs/check.ts';
-import { explainFailure, explainRemark } from '../../shared/programs/explain.ts';
-import { initFor, readOutput } from '../../shared/programs/lines.ts';
-import { ForeignValue, Trial } from '../../shared/programs/trial.ts';
+import { readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import { brokenRules, check } from '../../shared/paxos/programs/check.ts';
+import { explainFailure, explainRemark } from '../../shared/paxos/programs/explain.ts';
+import { initFor, readOutput } from '../../shared/paxos/programs/lines.ts';
+import { ForeignValue, Trial } from '../../shared/paxos/programs/trial.ts';
 import { paxos } from '../support/programs/paxos.mjs';
 import { shareOf } from '../support/seeds.ts';
 

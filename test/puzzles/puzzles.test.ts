@@ -1,16 +1,16 @@
 /** `npm run scenes` rewrites the solutions in examples/puzzles/. */
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readRecord, writeRecord } from '../../shared/game/record.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
-import { hintsFor, obstaclesIn, unmatchedVotes } from '../../shared/puzzles/advice.ts';
-import { isWon, startOf, wayToAgree, type Challenge } from '../../shared/puzzles/challenge.ts';
-import { PAXOS } from '../../shared/puzzles/plan.ts';
-import { legalMoves, play, positionsOf, timesChosen } from '../../shared/puzzles/position.ts';
-import { PUZZLE_IDS, PUZZLES, repaired, SAME_TIME, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
-import { recordOf } from '../../shared/puzzles/record.ts';
-import { rematch } from '../../shared/puzzles/rematch.ts';
-import { analyse, search } from '../../shared/puzzles/search.ts';
+import { readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import { hintsFor, obstaclesIn, unmatchedVotes } from '../../shared/paxos/puzzles/advice.ts';
+import { isWon, startOf, wayToAgree, type Challenge } from '../../shared/paxos/puzzles/challenge.ts';
+import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
+import { legalMoves, play, positionsOf, timesChosen } from '../../shared/paxos/puzzles/position.ts';
+import { PUZZLE_IDS, PUZZLES, repaired, SAME_TIME, type PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
+import { recordOf } from '../../shared/paxos/puzzles/record.ts';
+import { rematch } from '../../shared/paxos/puzzles/rematch.ts';
+import { analyse, search } from '../../shared/paxos/puzzles/search.ts';
 import { endOf, finish, movesIn, randomMoves, randomWin, shortestWin, solve } from '../support/puzzles.ts';
 import { isLong, seedsFrom } from '../support/seeds.ts';
 

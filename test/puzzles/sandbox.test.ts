@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { readRecord, writeRecord } from '../../shared/game/record.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
-import { PAXOS } from '../../shared/puzzles/plan.ts';
-import { PUZZLES, repaired } from '../../shared/puzzles/puzzles.ts';
-import { recordOf } from '../../shared/puzzles/record.ts';
+import { readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
+import { PUZZLES, repaired } from '../../shared/paxos/puzzles/puzzles.ts';
+import { recordOf } from '../../shared/paxos/puzzles/record.ts';
 import {
   challengeOf,
   DEFAULT_SANDBOX,
@@ -11,7 +11,7 @@ import {
   readQuery,
   SANDBOX_RULES,
   underPaxos,
-} from '../../shared/puzzles/sandbox.ts';
+} from '../../shared/paxos/puzzles/sandbox.ts';
 import { endOf, randomMoves, shortestWin, solve } from '../support/puzzles.ts';
 import { seedsFrom } from '../support/seeds.ts';
 

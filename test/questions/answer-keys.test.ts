@@ -3,9 +3,9 @@
  * options' text, so test/client/question-words.test.ts checks them.
  */
 import { describe, expect, test } from 'vitest';
-import { RECORD_FORMAT } from '../../shared/game/header.ts';
-import { redactForPlayer, redactionContext } from '../../shared/game/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/game/view.ts';
+import { RECORD_FORMAT } from '../../shared/paxos/play/header.ts';
+import { redactForPlayer, redactionContext } from '../../shared/paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
 import { castVote, grant, newAcceptorState } from '../../shared/paxos/acceptor-state.ts';
 import { dutifulAnswer, mayReject, toReply, type ReplyDraft } from '../../shared/paxos/answer.ts';
 import { choosable, choosableLater } from '../../shared/paxos/choosable.ts';
@@ -16,11 +16,11 @@ import type { Notebook } from '../../shared/paxos/notebook.ts';
 import { judgeProposal } from '../../shared/paxos/officer-rules.ts';
 import { advance, findings, newReferee, roundsIn, type Referee } from '../../shared/paxos/referee.ts';
 import { allows } from '../../shared/paxos/safe-values.ts';
-import { acceptorsOf, armyOf, quorumOf, seatsOf, type Acceptor, type Seat } from '../../shared/paxos/seats.ts';
+import { acceptorsOf, armyOf, quorumOf, seatsOf, type Acceptor, type Seat } from '../../shared/game/seats.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
-import { CONCEPTS, MISCONCEPTIONS } from '../../shared/questions/concepts.ts';
-import { generateQuestion, questionOn } from '../../shared/questions/generate.ts';
-import { TIMES, type Option, type Position, type Question } from '../../shared/questions/question.ts';
+import { CONCEPTS, MISCONCEPTIONS } from '../../shared/paxos/questions/concepts.ts';
+import { generateQuestion, questionOn } from '../../shared/paxos/questions/generate.ts';
+import { TIMES, type Option, type Position, type Question } from '../../shared/paxos/questions/question.ts';
 import { randomGame, type RandomGameOptions } from '../support/random-game.ts';
 import { isLong, seedsFrom } from '../support/seeds.ts';
 import {

@@ -5,8 +5,8 @@
 import { castVote, grant, newAcceptorState } from '../../shared/paxos/acceptor-state.ts';
 import { choosable } from '../../shared/paxos/choosable.ts';
 import type { Pair } from '../../shared/paxos/letters.ts';
-import { armyOf, isAcceptor } from '../../shared/paxos/seats.ts';
-import type { Position, Verdict } from '../../shared/questions/question.ts';
+import { armyOf, isAcceptor } from '../../shared/game/seats.ts';
+import type { Position, Verdict } from '../../shared/paxos/questions/question.ts';
 
 const ARMIES = [1, 2, 3];
 const QUORUMS = [

@@ -4,8 +4,8 @@ import type { ProtocolAct } from '../../shared/paxos/events.ts';
 import type { Letter, Request } from '../../shared/paxos/letters.ts';
 import { impossible } from '../../shared/paxos/possible.ts';
 import { advance, findings, generalIn, newReferee, type Referee } from '../../shared/paxos/referee.ts';
-import { acceptorOf, armiesOf, armyOf, isProposer, type Proposer } from '../../shared/paxos/seats.ts';
-import type { Position, Witness } from '../../shared/questions/question.ts';
+import { acceptorOf, armiesOf, armyOf, isProposer, type Proposer } from '../../shared/game/seats.ts';
+import type { Position, Witness } from '../../shared/paxos/questions/question.ts';
 import { labelsIn } from './exhaustive-search.ts';
 
 /** A letter without its ids. */

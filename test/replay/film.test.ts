@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readRecord } from '../../shared/game/record.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
 import { filmOf, type Film } from '../../shared/replay/film.ts';
 import { sessionIndexOf, type SessionIndex } from '../../shared/replay/session-index.ts';
 import { exampleText } from '../support/example-text.ts';

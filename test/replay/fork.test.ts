@@ -1,11 +1,11 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../shared/game/events.ts';
-import type { GameHeader } from '../../shared/game/header.ts';
-import { readRecord, writeRecord, type SessionRecord } from '../../shared/game/record.ts';
-import { letterSentBy } from '../../shared/game/state.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import type { GameHeader } from '../../shared/paxos/play/header.ts';
+import { readRecord, writeRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
+import { letterSentBy } from '../../shared/paxos/play/state.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { beginningOf } from '../../shared/replay/fork.ts';
 import { replayable } from '../../shared/replay/tolerant-reader.ts';
 import { gameHeader } from '../../shared/room/settings.ts';

@@ -1,10 +1,10 @@
 /** Live = replay: what a player sees of a record at any place is what its own page held when the game stood there. */
 import { describe, expect, test } from 'vitest';
-import { readRecord, writeRecord } from '../../shared/game/record.ts';
-import type { PlayerHeader } from '../../shared/game/header.ts';
-import type { PlayerEvent } from '../../shared/game/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/game/view.ts';
-import { seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+import { readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
+import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
+import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { sessionIndexOf, type SessionIndex } from '../../shared/replay/session-index.ts';
 import { countUpTo } from '../../shared/replay/value-timeline.ts';
 import { perspectiveOf } from '../../shared/replay/perspective.ts';

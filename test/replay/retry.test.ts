@@ -1,9 +1,9 @@
 /** Games of clumsy players by seed: what each did wrong by its own knowledge can be tried again, and mended. */
 import { describe, expect, test } from 'vitest';
-import { RECORD_FORMAT } from '../../shared/game/header.ts';
-import type { SessionRecord } from '../../shared/game/record.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
-import { armyOf, seatsOf } from '../../shared/paxos/seats.ts';
+import { RECORD_FORMAT } from '../../shared/paxos/play/header.ts';
+import type { SessionRecord } from '../../shared/paxos/play/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import { armyOf, seatsOf } from '../../shared/game/seats.ts';
 import { sessionIndexOf } from '../../shared/replay/session-index.ts';
 import { perspectiveOf, type Perspective, type PlayerLog } from '../../shared/replay/perspective.ts';
 import { mistakesIn, solutionFor, tryAgain, viewBefore, type Mistake } from '../../shared/replay/retry.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { isProtocolEvent, readRecord, type SessionRecord } from '../../shared/game/record.ts';
-import { timeline } from '../../shared/judge/timeline.ts';
-import { acceptorsOf, proposersOf, seatsOf } from '../../shared/paxos/seats.ts';
+import { isProtocolEvent, readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
+import { timeline } from '../../shared/paxos/judge/timeline.ts';
+import { acceptorsOf, proposersOf, seatsOf } from '../../shared/game/seats.ts';
 import { sessionIndexOf, type SessionIndex } from '../../shared/replay/session-index.ts';
 import { valueAt } from '../../shared/replay/value-timeline.ts';
 import { stepFrom, stepsOf } from '../../shared/replay/steps.ts';

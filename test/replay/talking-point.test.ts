@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readRecord } from '../../shared/game/record.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { sessionIndexOf } from '../../shared/replay/session-index.ts';
 import { haltsOf, remarksAt } from '../../shared/replay/talking-point.ts';
 import { stopsOf, tourOf } from '../../shared/replay/tour.ts';

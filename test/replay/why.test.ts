@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { isProtocolEvent, readRecord, type SessionRecord } from '../../shared/game/record.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
+import { isProtocolEvent, readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { chainsOf } from '../../shared/replay/causes.ts';
 import { sessionIndexOf } from '../../shared/replay/session-index.ts';
 import { repairedGame } from '../../shared/replay/repaired-game.ts';

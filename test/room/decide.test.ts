@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seatsOf } from '../../shared/paxos/seats.ts';
+import { seatsOf } from '../../shared/game/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';

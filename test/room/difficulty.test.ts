@@ -1,11 +1,11 @@
 /** Plays the solo presets in a real room with its bots. The simulated player takes a fixed time for each move. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { generalBot } from '../../shared/game/bots/general-bot.ts';
-import { officerBot } from '../../shared/game/bots/officer-bot.ts';
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import { isRefused } from '../../shared/game/patience.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import { generalBot } from '../../shared/paxos/play/bots/general-bot.ts';
+import { officerBot } from '../../shared/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { isRefused } from '../../shared/paxos/play/patience.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
 import { DIFFICULTIES, soloSettings, type Difficulty, type SoloSeat } from '../../shared/room/difficulty.ts';
 import { REQUESTS } from '../../shared/wire/schemas.ts';

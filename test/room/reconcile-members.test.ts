@@ -1,6 +1,6 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { reconcileMembers, type DesiredMember } from '../../shared/room/reconcile-members.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import { evolveRoom, seatOf, sightOf, type RoomState } from '../../shared/room/state.ts';

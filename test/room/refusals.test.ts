@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { seatsOf } from '../../shared/paxos/seats.ts';
+import { seatsOf } from '../../shared/game/seats.ts';
 import type { RoomCommand, RoomRefusal } from '../../shared/room/commands.ts';
 import { decideRoomInternal, decideRoom } from '../../shared/room/decide.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';

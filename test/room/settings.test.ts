@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { playerHeader, type PlayerHeader } from '../../shared/game/header.ts';
-import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
+import { playerHeader, type PlayerHeader } from '../../shared/paxos/play/header.ts';
+import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { gameHeader, ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import { SETTINGS } from '../../shared/wire/schemas.ts';

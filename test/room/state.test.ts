@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seatsOf } from '../../shared/paxos/seats.ts';
+import { seatsOf } from '../../shared/game/seats.ts';
 import { gameHeader, ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import { NO_ROOM, seatOf } from '../../shared/room/state.ts';
 import { given, manned, OPEN, OVER, PLAYING, sat } from '../support/given-room.ts';

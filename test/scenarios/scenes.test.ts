@@ -3,9 +3,9 @@
  * examples/ from the scenes.
  */
 import { describe, expect, test } from 'vitest';
-import { readRecord, writeRecord } from '../../shared/game/record.ts';
-import { judgeRecord } from '../../shared/judge/judge.ts';
-import { timeline } from '../../shared/judge/timeline.ts';
+import { readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import { timeline } from '../../shared/paxos/judge/timeline.ts';
 import { RULES } from '../../shared/paxos/rules.ts';
 import { expectedVerdict } from '../support/scene/expected.ts';
 import { exampleFileOf, exampleNames, readScenes } from '../support/scene/files.ts';

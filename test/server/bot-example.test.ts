@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { oneGeneral } from '../../shared/lessons/ladder/one-general.ts';
-import { seatsOf } from '../../shared/paxos/seats.ts';
+import { oneGeneral } from '../../shared/paxos/lessons/ladder/one-general.ts';
+import { seatsOf } from '../../shared/game/seats.ts';
 import { startServer, type LiveServer } from '../support/live-server.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { settingsWith } from '../support/live-table.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Stage } from '../../shared/game/script.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Stage } from '../../shared/paxos/play/script.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import { fakeClock, type FakeClock } from '../../bench/support/fake-clock.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { allHeard } from '../support/live-return.ts';

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { GameHeader } from '../../shared/game/header.ts';
-import { readRecord } from '../../shared/game/record.ts';
-import { chanceOfNext, newGame } from '../../shared/game/state.ts';
-import { judge } from '../../shared/judge/judge.ts';
-import { acceptorsOf, seatsOf, type Acceptor, type Proposer } from '../../shared/paxos/seats.ts';
+import type { GameHeader } from '../../shared/paxos/play/header.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { chanceOfNext, newGame } from '../../shared/paxos/play/state.ts';
+import { judge } from '../../shared/paxos/judge/judge.ts';
+import { acceptorsOf, seatsOf, type Acceptor, type Proposer } from '../../shared/game/seats.ts';
 import { startServer, type LiveServer } from '../support/live-server.ts';
 import { seatTable, settingsWith, type LiveTable } from '../support/live-table.ts';
 

@@ -1,13 +1,13 @@
 /** A scene on a real server: it goes on through restarts, pauses and changes of players, and can be forked. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { moveAsked } from '../../shared/game/scene/moves.ts';
+import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import { lostNotebook } from '../../shared/lessons/ladder/lost-notebook.ts';
-import { accept, announce, ask, prepare } from '../../shared/lessons/ladder/notation.ts';
-import { retry } from '../../shared/lessons/ladder/retry.ts';
+import { lostNotebook } from '../../shared/paxos/lessons/ladder/lost-notebook.ts';
+import { accept, announce, ask, prepare } from '../../shared/paxos/lessons/ladder/notation.ts';
+import { retry } from '../../shared/paxos/lessons/ladder/retry.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
 import { fakeClock, type FakeClock } from '../../bench/support/fake-clock.ts';
 import { openFork } from '../support/forking.ts';

@@ -1,7 +1,7 @@
 /** A second, independent source of answers: it reads only what the student is shown. */
 import { expect, test } from 'vitest';
-import { CONCEPTS } from '../../shared/questions/concepts.ts';
-import { generateQuestion } from '../../shared/questions/generate.ts';
+import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
+import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import { solve } from '../../shared/simulation/solve.ts';
 import { seedsFrom } from '../support/seeds.ts';
 

@@ -1,15 +1,15 @@
 /** A seeded student who makes any rule-abiding move at any speed, and in the end does what the table asks. */
-import { dutifully, unanswered } from '../../shared/game/bots/general-bot.ts';
-import { claimOf, nextNumber } from '../../shared/game/bots/officer-bot.ts';
-import { commandFor } from '../../shared/game/bots/script-bot.ts';
-import type { PlayerCommand } from '../../shared/game/commands.ts';
-import { adviceForOfficer, hintsOn } from '../../shared/game/help.ts';
-import { moveAsked } from '../../shared/game/scene/moves.ts';
-import { answerCue, dueCue, isOver, type Part } from '../../shared/game/script-progress.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import { dutifully, unanswered } from '../../shared/paxos/play/bots/general-bot.ts';
+import { claimOf, nextNumber } from '../../shared/paxos/play/bots/officer-bot.ts';
+import { commandFor } from '../../shared/paxos/play/bots/script-bot.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { adviceForOfficer, hintsOn } from '../../shared/paxos/play/help.ts';
+import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
+import { answerCue, dueCue, isOver, type Part } from '../../shared/paxos/play/script-progress.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
 import { ownNumbers } from '../../shared/paxos/own-numbers.ts';
-import { acceptorsOf, isAcceptor, proposersOf, seatsOf } from '../../shared/paxos/seats.ts';
+import { acceptorsOf, isAcceptor, proposersOf, seatsOf } from '../../shared/game/seats.ts';
 import type { Prng } from './prng.ts';
 
 const TIMES = ['06:00', '07:00', '08:00', '23:15'] as const;

@@ -7,8 +7,8 @@ import type { Letter, Pair, Reply, Request } from '../../shared/paxos/letters.ts
 import { isRequest, samePair } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
 import { EMPTY_NOTEBOOK } from '../../shared/paxos/notebook.ts';
-import type { Acceptor, Proposer, Seat } from '../../shared/paxos/seats.ts';
-import { acceptorOf, acceptorsOf, armyOf, proposersOf, quorumOf } from '../../shared/paxos/seats.ts';
+import type { Acceptor, Proposer, Seat } from '../../shared/game/seats.ts';
+import { acceptorOf, acceptorsOf, armyOf, proposersOf, quorumOf } from '../../shared/game/seats.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
 import type { Prng } from './prng.ts';
 

@@ -1,5 +1,5 @@
 /** Rooms to begin a test with: what happened in them, folded. */
-import { seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import { evolveRoom, NO_ROOM, type RoomState } from '../../shared/room/state.ts';

@@ -1,6 +1,6 @@
 import type { GroundTruth, Guess, SeatDeduction } from '../../shared/class/events.ts';
 import { gradeGuess } from '../../shared/class/grade-guess.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { AskView } from '../../shared/wire/class-view.ts';
 
 /** Fills in what the seats in `known`, `told` and `ruledOut` can deduce. Announcements come from the first in `known`. */

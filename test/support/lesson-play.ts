@@ -1,9 +1,9 @@
 /** Plays lessons as the server does: bots in all seats, at the lesson's pace; the same seed gives the same game. */
-import { judgeRecord } from '../../shared/judge/judge.ts';
-import type { Verdict } from '../../shared/judge/verdict.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
-import { armyOf, type Seat } from '../../shared/paxos/seats.ts';
+import { armyOf, type Seat } from '../../shared/game/seats.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
 import { newPlay, type Play } from './play.ts';
 import { prngOf } from './prng.ts';

@@ -1,7 +1,7 @@
 /** The record of a live game, once it has ended. */
-import type { GameEvent } from '../../shared/game/events.ts';
-import { readRecord } from '../../shared/game/record.ts';
-import type { GameHeader } from '../../shared/game/header.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import type { LivePlayer } from './live-player.ts';
 
 export interface LiveRecord {

@@ -1,5 +1,5 @@
 /** A room with somebody on every seat, and a game that has begun. */
-import { seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
 import type { LiveServer } from './live-server.ts';
 import { LivePlayer } from './live-player.ts';

@@ -1,17 +1,17 @@
 /** Plays whole games through the one door: commands are decided, events evolved, views folded from redacted logs. */
-import type { Actor, Command, PlayerCommand } from '../../shared/game/commands.ts';
-import { honestBot } from '../../shared/game/bots/script-bot.ts';
+import type { Actor, Command, PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import { honestBot } from '../../shared/paxos/play/bots/script-bot.ts';
 import { nextRing } from '../../shared/game/delivery.ts';
-import { decide } from '../../shared/game/decide.ts';
-import type { GameEvent } from '../../shared/game/events.ts';
-import { RECORD_FORMAT, playerHeader, type GameHeader } from '../../shared/game/header.ts';
-import { redactForPlayer, type PlayerEvent, type RedactionContext } from '../../shared/game/redact.ts';
-import { evolve, hasEnded, newGame, type GameState } from '../../shared/game/state.ts';
+import { decide } from '../../shared/paxos/play/decide.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { RECORD_FORMAT, playerHeader, type GameHeader } from '../../shared/paxos/play/header.ts';
+import { redactForPlayer, type PlayerEvent, type RedactionContext } from '../../shared/paxos/play/redact.ts';
+import { evolve, hasEnded, newGame, type GameState } from '../../shared/paxos/play/state.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../../shared/game/network.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/game/view.ts';
-import { armyOf, seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
+import { armyOf, seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { generalIn } from '../../shared/paxos/referee.ts';
-import { letterOf } from '../../shared/paxos/message-log.ts';
+import { letterOf } from '../../shared/game/message-log.ts';
 
 export interface Play {
   readonly header: GameHeader;

@@ -1,7 +1,7 @@
 /** Ways to play puzzles in tests. */
-import { isWon, startOf, type Challenge } from '../../shared/puzzles/challenge.ts';
-import { legalMove, legalMoves, play, type Move, type Position } from '../../shared/puzzles/position.ts';
-import { search, type Found } from '../../shared/puzzles/search.ts';
+import { isWon, startOf, type Challenge } from '../../shared/paxos/puzzles/challenge.ts';
+import { legalMove, legalMoves, play, type Move, type Position } from '../../shared/paxos/puzzles/position.ts';
+import { search, type Found } from '../../shared/paxos/puzzles/search.ts';
 import { prngOf } from './prng.ts';
 
 export function finish<Result>(steps: Generator<unknown, Result>): Result {

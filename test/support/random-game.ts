@@ -4,8 +4,8 @@
  */
 import type { ProtocolEvent } from '../../shared/paxos/events.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
-import { armiesOf, acceptorOf, proposerOf } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import { armiesOf, acceptorOf, proposerOf } from '../../shared/game/seats.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
 import { GameTable } from './game-table.ts';
 import type { Prng } from './prng.ts';

@@ -1,6 +1,6 @@
 /** What viewers see of a record, by `redact` alone. */
-import { redact, redactionContext, type ViewEvent, type Viewer } from '../../shared/game/redact.ts';
-import { evolve, newGame } from '../../shared/game/state.ts';
+import { redact, redactionContext, type ViewEvent, type Viewer } from '../../shared/paxos/play/redact.ts';
+import { evolve, newGame } from '../../shared/paxos/play/state.ts';
 import type { LiveRecord } from './live-record.ts';
 
 export function redacted({ header, events }: Omit<LiveRecord, 'text'>, viewer: Viewer): readonly ViewEvent[] {

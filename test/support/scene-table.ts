@@ -1,18 +1,18 @@
 /** A scene that a test plays move by move. After each move, the game runs on until it needs a person. */
-import type { Actor, ChooseCommand, Command, PlayerCommand } from '../../shared/game/commands.ts';
+import type { Actor, ChooseCommand, Command, PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import { nextArrival } from '../../shared/game/delivery.ts';
-import type { GameEvent } from '../../shared/game/events.ts';
-import type { GameHeader } from '../../shared/game/header.ts';
-import { direct, playPrologue } from '../../shared/game/scene/director.ts';
-import { moveAsked } from '../../shared/game/scene/moves.ts';
-import type { Scene } from '../../shared/game/scene/scene.ts';
-import type { Stage } from '../../shared/game/script.ts';
-import { hasEnded } from '../../shared/game/state.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import type { GameHeader } from '../../shared/paxos/play/header.ts';
+import { direct, playPrologue } from '../../shared/paxos/play/scene/director.ts';
+import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
+import type { Scene } from '../../shared/paxos/play/scene/scene.ts';
+import type { Stage } from '../../shared/paxos/play/script.ts';
+import { hasEnded } from '../../shared/paxos/play/state.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { questionAt } from '../../shared/lessons/scene-questions.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
-import { seatsOf, type Seat } from '../../shared/paxos/seats.ts';
+import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
 import { act, headerFor, newPlay, take, viewOf, type Play } from './play.ts';
 

@@ -1,17 +1,17 @@
 /** Plays the games of lessons: like `playWithBots`, with a cue for whoever has a part. */
-import { honestBot, stageBot } from '../../shared/game/bots/script-bot.ts';
-import type { ChooseCommand, PlayerCommand } from '../../shared/game/commands.ts';
-import type { GameEvent } from '../../shared/game/events.ts';
-import { direct, playPrologue } from '../../shared/game/scene/director.ts';
-import { moveAsked } from '../../shared/game/scene/moves.ts';
+import { honestBot, stageBot } from '../../shared/paxos/play/bots/script-bot.ts';
+import type { ChooseCommand, PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { direct, playPrologue } from '../../shared/paxos/play/scene/director.ts';
+import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import { questionAt } from '../../shared/lessons/scene-questions.ts';
-import { adviceForOfficer } from '../../shared/game/help.ts';
+import { adviceForOfficer } from '../../shared/paxos/play/help.ts';
 import { nextRing } from '../../shared/game/delivery.ts';
-import { followEvent, isOver, newParts, type Parts } from '../../shared/game/script-progress.ts';
-import { NO_STAGE } from '../../shared/game/script.ts';
-import { hasEnded } from '../../shared/game/state.ts';
-import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '../../shared/paxos/seats.ts';
-import { letterOf } from '../../shared/paxos/message-log.ts';
+import { followEvent, isOver, newParts, type Parts } from '../../shared/paxos/play/script-progress.ts';
+import { NO_STAGE } from '../../shared/paxos/play/script.ts';
+import { hasEnded } from '../../shared/paxos/play/state.ts';
+import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '../../shared/game/seats.ts';
+import { letterOf } from '../../shared/game/message-log.ts';
 import { act, take, viewOf, type Play } from './play.ts';
 
 export interface StageTable {

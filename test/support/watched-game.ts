@@ -1,12 +1,12 @@
 /** A random game with every player watching: each one's view, folded from what is redacted for it. */
-import type { GameEvent } from '../../shared/game/events.ts';
-import { RECORD_FORMAT, type PlayerHeader } from '../../shared/game/header.ts';
-import { redactForPlayer, type RedactionContext } from '../../shared/game/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/game/view.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { RECORD_FORMAT, type PlayerHeader } from '../../shared/paxos/play/header.ts';
+import { redactForPlayer, type RedactionContext } from '../../shared/paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
 import type { ProtocolEvent } from '../../shared/paxos/events.ts';
 import { advance, generalIn, newReferee, type Referee } from '../../shared/paxos/referee.ts';
-import { isProposer, seatsOf, type Seat } from '../../shared/paxos/seats.ts';
-import { letterOf } from '../../shared/paxos/message-log.ts';
+import { isProposer, seatsOf, type Seat } from '../../shared/game/seats.ts';
+import { letterOf } from '../../shared/game/message-log.ts';
 import type { RandomGame } from './random-game.ts';
 
 export class WatchedGame {

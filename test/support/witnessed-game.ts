@@ -1,10 +1,10 @@
 /** What a watcher makes of a game: its events as the referee saw them, and the space-time diagram folded from them. */
 import { draw, newSpaceTime, type SpaceTime } from '../../shared/diagram/space-time.ts';
 import { judgeEvent, type JudgedEvent } from '../../shared/diagram/judged-event.ts';
-import type { GameEvent } from '../../shared/game/events.ts';
-import { readRecord } from '../../shared/game/record.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
 import { newReferee } from '../../shared/paxos/referee.ts';
-import type { Seat } from '../../shared/paxos/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
 import { exampleText } from './example-text.ts';
 

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { RecordErrorCode, Want } from '../../shared/game/record-error.ts';
-import { SENTENCES } from '../../shared/game/hint.ts';
+import { SENTENCES } from '../../shared/paxos/play/hint.ts';
 import type { LessonFaultCode, LessonWant } from '../../shared/lessons/fault.ts';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
 import { RULES } from '../../shared/paxos/rules.ts';

@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { Program } from '../../server/programs/program.ts';
-import { readRecord } from '../../shared/game/record.ts';
-import { initFor } from '../../shared/programs/lines.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { initFor } from '../../shared/paxos/programs/lines.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 
 const ROOT = path.join(import.meta.dirname, '..', '..');

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { oneOfficer } from '../../shared/lessons/ladder/one-officer.ts';
+import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { isBuilt } from '../../tools/build.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';

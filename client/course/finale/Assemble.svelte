@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { PAXOS, type LineId } from '../../../shared/puzzles/plan.ts';
+  import { PAXOS, type LineId } from '../../../shared/paxos/puzzles/plan.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { progress } from '../../lessons/progress.svelte.ts';
   import Pseudocode from '../../parts/Pseudocode.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorOf } from '../../../shared/paxos/seats.ts';
+  import { acceptorOf } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
   import Icon from '../../parts/Icon.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { CONCEPTS } from '../../../shared/questions/concepts.ts';
+  import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
   import { onStored, recall, remember } from '../../browser/storage.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { terms } from '../../i18n/terms.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { addressOf, ITEMS, itemWith } from '../../../shared/course/course.ts';
-  import type { Question } from '../../../shared/questions/question.ts';
+  import type { Question } from '../../../shared/paxos/questions/question.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { progress } from '../../lessons/progress.svelte.ts';
   import Icon from '../../parts/Icon.svelte';

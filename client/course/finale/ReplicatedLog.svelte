@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { quorumOf } from '../../../shared/paxos/seats.ts';
+  import { quorumOf } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { terms } from '../../i18n/terms.svelte.ts';
   import { progress } from '../../lessons/progress.svelte.ts';

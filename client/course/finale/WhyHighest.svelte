@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorOf } from '../../../shared/paxos/seats.ts';
+  import { acceptorOf } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { progress } from '../../lessons/progress.svelte.ts';
   import { seatLabel } from '../../words/judge.ts';

@@ -1,7 +1,7 @@
 /** An attempt at the closing exam: one generated question for each concept. The seed is enough to restore them. */
-import { CONCEPTS, type Concept } from '../../../shared/questions/concepts.ts';
-import { generateQuestion } from '../../../shared/questions/generate.ts';
-import type { Question } from '../../../shared/questions/question.ts';
+import { CONCEPTS, type Concept } from '../../../shared/paxos/questions/concepts.ts';
+import { generateQuestion } from '../../../shared/paxos/questions/generate.ts';
+import type { Question } from '../../../shared/paxos/questions/question.ts';
 
 export interface Attempt {
   readonly seed: string;

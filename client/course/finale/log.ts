@@ -2,7 +2,7 @@
 import { samePair, type Pair } from '../../../shared/paxos/letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../../../shared/paxos/notebook.ts';
 import { highestReported } from '../../../shared/paxos/safe-values.ts';
-import { armiesOf, quorumOf } from '../../../shared/paxos/seats.ts';
+import { armiesOf, quorumOf } from '../../../shared/game/seats.ts';
 
 export const REPLICAS = armiesOf(3);
 export const OPENING_FARE = 100;

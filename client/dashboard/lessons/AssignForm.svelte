@@ -1,7 +1,7 @@
 <script lang="ts">
   import { questionSet, type Task } from '../../../shared/class/assignments.ts';
   import { SOLVABLE } from '../../../shared/class/warm-up.ts';
-  import { CONCEPTS } from '../../../shared/questions/concepts.ts';
+  import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
   import { LONGEST_TITLE } from '../../../shared/lessons/schema.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

@@ -1,7 +1,7 @@
 /** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
 import { answersOf } from '../../../shared/class/grade.ts';
 import type { RuleId } from '../../../shared/paxos/rules.ts';
-import { armyOf, isAcceptor, type Seat } from '../../../shared/paxos/seats.ts';
+import { armyOf, isAcceptor, type Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { STILL_MS, type RoomSummary } from '../rooms/room-summary.ts';

@@ -3,7 +3,7 @@ import Papa from 'papaparse';
 import type { Part } from '../../../shared/class/grade.ts';
 import { identifierKey, identifiersOf } from '../../../shared/class/roster.ts';
 import type { Marks } from '../../../shared/class/marks.ts';
-import { CONCEPTS } from '../../../shared/questions/concepts.ts';
+import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
 import { nameKey } from '../../../shared/room/names.ts';
 import { csvText, FORMULA } from '../csv-text.ts';
 import type { GradeRow } from './grade-rows.ts';

@@ -4,7 +4,7 @@ import { indexRoster, matchRoster, whichStudent, type StudentKey } from '../../.
 import type { MarkKind, Marks } from '../../../shared/class/marks.ts';
 import type { Identifiers, RosterEntry } from '../../../shared/class/roster.ts';
 import type { LessonAssignmentView, AttemptView, DeskView, WorksheetResult } from '../../../shared/wire/class-view.ts';
-import { CONCEPTS, type Concept } from '../../../shared/questions/concepts.ts';
+import { CONCEPTS, type Concept } from '../../../shared/paxos/questions/concepts.ts';
 import type { MarksView } from '../../../shared/wire/marks-view.ts';
 import { bestAttempts } from './best-attempts.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { RuleBreak } from '../../../shared/class/violations-by-person.ts';
-  import type { Seat } from '../../../shared/paxos/seats.ts';
+  import type { Seat } from '../../../shared/game/seats.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import PictureKey from '../../diagram/PictureKey.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { armiesOf, armyOf } from '../../../shared/paxos/seats.ts';
+  import { armiesOf, armyOf } from '../../../shared/game/seats.ts';
   import type { RoomView, SeatView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { seatLabel } from '../../words/judge.ts';

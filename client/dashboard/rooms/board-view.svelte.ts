@@ -1,6 +1,6 @@
 /** The view state of the rooms board. It outlives the board, which is unmounted while another tab is shown. */
 import { untrack } from 'svelte';
-import type { Seat } from '../../../shared/paxos/seats.ts';
+import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { ClassModel } from '../../class/class-model.svelte.ts';
 import type { Filter, Sort } from './sort-rooms.ts';

@@ -1,5 +1,5 @@
 /** Texts for a room's card. */
-import { seatsOf, type Seat } from '../../../shared/paxos/seats.ts';
+import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { formatGameTime } from '../../words/events.ts';
 import { seatLabel } from '../../words/judge.ts';

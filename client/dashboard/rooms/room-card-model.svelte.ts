@@ -3,7 +3,7 @@
  * second, and updates only the values that changed.
  */
 import { SvelteMap } from 'svelte/reactivity';
-import type { Seat } from '../../../shared/paxos/seats.ts';
+import type { Seat } from '../../../shared/game/seats.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';

@@ -1,14 +1,14 @@
 /** Computes the summary on a room's card. The trace follows the game's log; the summary is computed from both. */
-import type { GameEvent } from '../../../shared/game/events.ts';
+import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import { samePair, type Letter } from '../../../shared/paxos/letters.ts';
 import { knowledgeOf, type Referee } from '../../../shared/paxos/referee.ts';
 import type { RuleId } from '../../../shared/paxos/rules.ts';
-import { seatsOf, type Seat } from '../../../shared/paxos/seats.ts';
-import { letterOf } from '../../../shared/paxos/message-log.ts';
+import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
+import { letterOf } from '../../../shared/game/message-log.ts';
 import { bitCount } from '../../../shared/paxos/tally.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { lessonAt, lessonPlayed } from '../../lessons/lesson-at.ts';
-import { battleOf } from '../../../shared/judge/battle.ts';
+import { battleOf } from '../../../shared/paxos/judge/battle.ts';
 import { goalIn, type GoalState } from './room-goal.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
 import { isWaitingItsTurn } from '../../../shared/diagram/messenger-progress.ts';

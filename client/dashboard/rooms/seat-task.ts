@@ -1,12 +1,12 @@
 /** Computes a seat's current task from what its own player can see. A seat that should wait has no task. */
-import { honestBot, stageBot } from '../../../shared/game/bots/script-bot.ts';
-import { unanswered } from '../../../shared/game/bots/general-bot.ts';
-import type { PlayerCommand } from '../../../shared/game/commands.ts';
-import { patienceOf } from '../../../shared/game/patience.ts';
-import { moveFor } from '../../../shared/game/scene/moves.ts';
-import { answerCue, dueCue, isOver, type Part } from '../../../shared/game/script-progress.ts';
-import type { PlayerView } from '../../../shared/game/view.ts';
-import { isAcceptor, quorumOf, type Seat } from '../../../shared/paxos/seats.ts';
+import { honestBot, stageBot } from '../../../shared/paxos/play/bots/script-bot.ts';
+import { unanswered } from '../../../shared/paxos/play/bots/general-bot.ts';
+import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+import { patienceOf } from '../../../shared/paxos/play/patience.ts';
+import { moveFor } from '../../../shared/paxos/play/scene/moves.ts';
+import { answerCue, dueCue, isOver, type Part } from '../../../shared/paxos/play/script-progress.ts';
+import type { PlayerView } from '../../../shared/paxos/play/view.ts';
+import { isAcceptor, quorumOf, type Seat } from '../../../shared/game/seats.ts';
 import type { SeatViews } from './seat-views.ts';
 
 /**

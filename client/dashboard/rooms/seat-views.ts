@@ -1,14 +1,14 @@
 /** Tracks each seat's view of a watched game, and the seat's progress in the lesson. */
-import type { GameEvent } from '../../../shared/game/events.ts';
-import { RECORD_FORMAT } from '../../../shared/game/header.ts';
-import { redactForPlayer, type RedactionContext } from '../../../shared/game/redact.ts';
-import { stepAt, type Scene } from '../../../shared/game/scene/scene.ts';
-import { NO_STAGE } from '../../../shared/game/script.ts';
-import { dueCue, followEvent, newParts, type Parts } from '../../../shared/game/script-progress.ts';
-import { newView, viewEvent, type PlayerView } from '../../../shared/game/view.ts';
+import type { GameEvent } from '../../../shared/paxos/play/events.ts';
+import { RECORD_FORMAT } from '../../../shared/paxos/play/header.ts';
+import { redactForPlayer, type RedactionContext } from '../../../shared/paxos/play/redact.ts';
+import { stepAt, type Scene } from '../../../shared/paxos/play/scene/scene.ts';
+import { NO_STAGE } from '../../../shared/paxos/play/script.ts';
+import { dueCue, followEvent, newParts, type Parts } from '../../../shared/paxos/play/script-progress.ts';
+import { newView, viewEvent, type PlayerView } from '../../../shared/paxos/play/view.ts';
 import type { Letter } from '../../../shared/paxos/letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../../../shared/paxos/notebook.ts';
-import { seatsOf, type Seat } from '../../../shared/paxos/seats.ts';
+import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
 import type { RuleSettings } from '../../../shared/paxos/settings.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
 

@@ -1,6 +1,6 @@
 /** Sorts, filters and counts rooms for the board. */
 import { severityOf } from '../../../shared/paxos/rules.ts';
-import type { Seat } from '../../../shared/paxos/seats.ts';
+import type { Seat } from '../../../shared/game/seats.ts';
 import type { RoomSummary } from './room-summary.ts';
 
 export interface Away {

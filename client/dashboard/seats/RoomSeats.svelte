@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../../shared/paxos/seats.ts';
+  import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../../shared/game/seats.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';

@@ -1,7 +1,7 @@
 /** The targets that a student can be moved to, and the command for each. The menu and dragging both use them. */
 import type { ClassCommand } from '../../../shared/class/commands.ts';
 import type { SeatPlace, Student } from '../../../shared/class/events.ts';
-import type { Seat } from '../../../shared/paxos/seats.ts';
+import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 
 export type Target =

@@ -1,6 +1,6 @@
 /** Labels for the seats and roles in a class, and the options for moving one student. */
 import type { SeatPlace } from '../../../shared/class/events.ts';
-import { seatsOf } from '../../../shared/paxos/seats.ts';
+import { seatsOf } from '../../../shared/game/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';

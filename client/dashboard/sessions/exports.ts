@@ -1,8 +1,8 @@
 /** File exports of played games: their records, their verdicts, and one table of all acts. */
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
-import { readRecord } from '../../../shared/game/record.ts';
-import type { Verdict } from '../../../shared/judge/verdict.ts';
+import { readRecord } from '../../../shared/paxos/play/record.ts';
+import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { safeName } from '../../browser/save-file.ts';

@@ -1,10 +1,10 @@
 /** Extracts the facts from a game's record that, with its verdict, make it worth discussing. */
 import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
-import type { RecordEvent, SessionRecord } from '../../../shared/game/record.ts';
-import type { Verdict } from '../../../shared/judge/verdict.ts';
+import type { RecordEvent, SessionRecord } from '../../../shared/paxos/play/record.ts';
+import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { Violation } from '../../../shared/paxos/finding.ts';
 import { causeOf } from '../../../shared/paxos/rules.ts';
-import { isProposer, type Seat } from '../../../shared/paxos/seats.ts';
+import { isProposer, type Seat } from '../../../shared/game/seats.ts';
 import { firstOfEachValue } from '../../../shared/replay/causes.ts';
 import { BEGINNING, type DebriefPlace } from '../../../shared/wire/debrief.ts';
 

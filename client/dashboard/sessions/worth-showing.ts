@@ -2,7 +2,7 @@
  * Ranks a round's games for showing to the class, with a reason for each. Broken agreement comes first, then surprises,
  * then harmless mistakes, then normal games.
  */
-import type { Verdict } from '../../../shared/judge/verdict.ts';
+import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { GoalState } from '../rooms/room-goal.ts';
 import { BEGINNING, type DebriefPlace } from '../../../shared/wire/debrief.ts';
 import type { GameFacts, Mistake, Turn } from './game-facts.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { prefersReducedMotion } from 'svelte/motion';
-  import { PAXOS } from '../../../shared/puzzles/plan.ts';
-  import { movesNamed, positionsOf, type Setup } from '../../../shared/puzzles/position.ts';
+  import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
+  import { movesNamed, positionsOf, type Setup } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Board from '../../puzzles/Board.svelte';
   import { turnWords } from '../../words/puzzle-play.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { quorumOf } from '../../../shared/paxos/seats.ts';
+  import { quorumOf } from '../../../shared/game/seats.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Hill from '../../map/Hill.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../../shared/paxos/seats.ts';
+  import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../../shared/game/seats.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import SeatName from '../../parts/SeatName.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { movesNamed, positionsOf } from '../../../shared/puzzles/position.ts';
-  import { PUZZLES } from '../../../shared/puzzles/puzzles.ts';
+  import { movesNamed, positionsOf } from '../../../shared/paxos/puzzles/position.ts';
+  import { PUZZLES } from '../../../shared/paxos/puzzles/puzzles.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import FilmScreen from '../../puzzles/FilmScreen.svelte';

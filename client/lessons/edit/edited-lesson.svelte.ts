@@ -1,12 +1,12 @@
 /** A lesson being edited. Its JSON text is the source of truth, and the form edits that text. */
 import * as v from 'valibot';
-import { armies, span, time, valley } from '../../../shared/game/command-schemas.ts';
+import { armies, span, time, valley } from '../../../shared/paxos/play/command-schemas.ts';
 import { CALM_VALLEY } from '../../../shared/game/network.ts';
 import { parseLesson } from '../../../shared/lessons/check.ts';
 import type { LessonFault } from '../../../shared/lessons/fault.ts';
 import { SCRIPT_FORMAT } from '../../../shared/lessons/lesson.ts';
 import { rehearse } from '../../../shared/lessons/rehearsal.ts';
-import { MAX_ARMIES, proposersOf } from '../../../shared/paxos/seats.ts';
+import { MAX_ARMIES, proposersOf } from '../../../shared/game/seats.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../../../shared/room/settings.ts';
 import type { EditableSettings } from '../../room/settings-editor.svelte.ts';
 import { faultWords } from './fault-words.ts';

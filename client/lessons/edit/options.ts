@@ -1,9 +1,9 @@
 /** The options of the editor's drop-down lists, in the reader's language. */
-import type { Step } from '../../../shared/game/scene/scene.ts';
+import type { Step } from '../../../shared/paxos/play/scene/scene.ts';
 import type { LetterKind } from '../../../shared/paxos/letters.ts';
 import type { RuleId } from '../../../shared/paxos/rules.ts';
-import { seatsOf, type Seat } from '../../../shared/paxos/seats.ts';
-import { CONCEPTS } from '../../../shared/questions/concepts.ts';
+import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
+import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import { kindWords } from '../../words/letters.ts';

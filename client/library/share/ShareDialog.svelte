@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Seat } from '../../../shared/paxos/seats.ts';
+  import type { Seat } from '../../../shared/game/seats.ts';
   import type { Link, Offer, ShareDays, ShareRequests } from '../../../shared/wire/shares.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { seatLabel } from '../../words/judge.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Verdict } from '../../../shared/judge/verdict.ts';
+  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import type { SessionIndex } from '../../../shared/replay/session-index.ts';
   import { haltsOf } from '../../../shared/replay/talking-point.ts';
   import { tourOf, type Stop } from '../../../shared/replay/tour.ts';

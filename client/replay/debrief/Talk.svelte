@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Verdict } from '../../../shared/judge/verdict.ts';
+  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import { remarksAt } from '../../../shared/replay/talking-point.ts';
   import { stopsOf } from '../../../shared/replay/tour.ts';
   import type { FullSession } from '../open-session.ts';

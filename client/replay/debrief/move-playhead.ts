@@ -1,5 +1,5 @@
 /** Moves a replay to a cursor, and returns the perspective that belongs to it. */
-import { seatsOf } from '../../../shared/paxos/seats.ts';
+import { seatsOf } from '../../../shared/game/seats.ts';
 import type { DebriefCursor } from '../../../shared/wire/debrief.ts';
 import type { Playhead } from '../playhead.svelte.ts';
 import type { FullSession } from '../open-session.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { toReply } from '../../../shared/paxos/answer.ts';
-  import { adviceOn } from '../../../shared/game/help.ts';
+  import { adviceOn } from '../../../shared/paxos/play/help.ts';
   import type { Request } from '../../../shared/paxos/letters.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { letterWords } from '../../words/letters.ts';

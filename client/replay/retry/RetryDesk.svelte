@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { PlayerCommand } from '../../../shared/game/commands.ts';
+  import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import { isRequest } from '../../../shared/paxos/letters.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import { m } from '../../i18n/generated/messages.js';

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { writeRecord } from '../../../shared/game/record.ts';
-  import { seatsOf, type Seat } from '../../../shared/paxos/seats.ts';
+  import { writeRecord } from '../../../shared/paxos/play/record.ts';
+  import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
   import { perspectiveOf, type PlayerLog } from '../../../shared/replay/perspective.ts';
   import { mistakesIn } from '../../../shared/replay/retry.ts';
   import { m } from '../../i18n/generated/messages.js';

@@ -1,6 +1,6 @@
 /** Finds the first protocol event in which two games with the same beginning differ. Ignores other events. */
-import type { GameEvent } from '../../../shared/game/events.ts';
-import { isProtocolEvent } from '../../../shared/game/record.ts';
+import type { GameEvent } from '../../../shared/paxos/play/events.ts';
+import { isProtocolEvent } from '../../../shared/paxos/play/record.ts';
 import type { Letter } from '../../../shared/paxos/letters.ts';
 import type { SessionIndex } from '../../../shared/replay/session-index.ts';
 

@@ -1,5 +1,5 @@
 /** Lets a player retry mistakes one at a time. This browser remembers the solved ones for each session. */
-import type { PlayerCommand } from '../../../shared/game/commands.ts';
+import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import type { PlayerLog } from '../../../shared/replay/perspective.ts';
 import { solutionFor, tryAgain, type Attempt, type Mistake, type Trial } from '../../../shared/replay/retry.ts';
 import { LivePlayerGame, type PlayerGame } from '../../play/player-game.svelte.ts';

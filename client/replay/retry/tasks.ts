@@ -1,7 +1,7 @@
 /** The mistakes in a stored session: those of the log's player, or of one seat of a whole record. */
 import { perspectiveOf, type PlayerLog } from '../../../shared/replay/perspective.ts';
 import { mistakesIn } from '../../../shared/replay/retry.ts';
-import { seatsOf } from '../../../shared/paxos/seats.ts';
+import { seatsOf } from '../../../shared/game/seats.ts';
 import type { StoredBody } from '../../library/stored-session.ts';
 import { openBody } from '../open-session.ts';
 import type { Task } from './retry-session.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Verdict } from '../../../shared/judge/verdict.ts';
+  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import type { SessionIndex } from '../../../shared/replay/session-index.ts';
   import { takeawaysOf } from '../../../shared/replay/takeaways.ts';
   import { tourOf } from '../../../shared/replay/tour.ts';

@@ -1,5 +1,5 @@
 /** A stop of the guided tour, in the reader's language. */
-import { armyOf, type Seat } from '../../../shared/paxos/seats.ts';
+import { armyOf, type Seat } from '../../../shared/game/seats.ts';
 import type { Takeaway } from '../../../shared/replay/takeaways.ts';
 import type { Stop } from '../../../shared/replay/tour.ts';
 import { m } from '../../i18n/generated/messages.js';

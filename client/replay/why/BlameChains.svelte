@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Verdict } from '../../../shared/judge/verdict.ts';
+  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import { chainsOf, firstOfEachValue } from '../../../shared/replay/causes.ts';
   import type { SessionIndex } from '../../../shared/replay/session-index.ts';
   import { m } from '../../i18n/generated/messages.js';

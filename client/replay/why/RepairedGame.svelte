@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Verdict } from '../../../shared/judge/verdict.ts';
+  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import { repairedGame } from '../../../shared/replay/repaired-game.ts';
   import Diagram from '../../diagram/Diagram.svelte';
   import { m } from '../../i18n/generated/messages.js';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Verdict } from '../../../shared/judge/verdict.ts';
+  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { offerGoTo } from '../../parts/event-target.ts';
   import VerdictSheet from '../../judge/VerdictSheet.svelte';

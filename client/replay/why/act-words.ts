@@ -1,5 +1,5 @@
 /** Describes an act of a session, given the seq of its event. */
-import type { GameEvent } from '../../../shared/game/events.ts';
+import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import type { SessionIndex } from '../../../shared/replay/session-index.ts';
 import { countUpTo } from '../../../shared/replay/value-timeline.ts';
 import { eventWords } from '../../words/events.ts';

@@ -1,8 +1,8 @@
 /** Judges the record of a game for a host. The host does not depend on where this runs. */
 import { ruleBreaksOf, type RuleBreak } from '../../class/violations-by-person.ts';
 import { activityIn, type GameActivity } from '../../class/activity-by-person.ts';
-import { readRecord } from '../../game/record.ts';
-import { judge, type Judged } from '../../judge/judge.ts';
+import { readRecord } from '../../paxos/play/record.ts';
+import { judge, type Judged } from '../../paxos/judge/judge.ts';
 
 /** The facts about a game that are requested for whole classes. */
 export interface GameSummary {

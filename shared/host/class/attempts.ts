@@ -15,7 +15,7 @@ import { gradeAnswers } from '../../class/grade-answers.ts';
 import { likeliest, UNLISTED, type Introduction, type StudentKey } from '../../class/identify.ts';
 import { findGame } from '../../class/state.ts';
 import { worksheetWith, type Worksheet } from '../../class/worksheets.ts';
-import { readRecord } from '../../game/record.ts';
+import { readRecord } from '../../paxos/play/record.ts';
 import { hasActed } from '../../lessons/decisions.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import type { Role } from '../../lessons/goals.ts';

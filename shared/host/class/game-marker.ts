@@ -4,7 +4,7 @@ import { workIn, type Evidence, type EvidenceEvent, type Scope } from '../../cla
 import { evidenceIn, type PersonInGame } from '../../class/game-evidence.ts';
 import { gradeAnswers } from '../../class/grade-answers.ts';
 import type { Played } from '../../class/state.ts';
-import { readRecord, type SessionRecord } from '../../game/record.ts';
+import { readRecord, type SessionRecord } from '../../paxos/play/record.ts';
 import { classDecisions, hasActed, missionDecisions } from '../../lessons/decisions.ts';
 import { lessonWith } from '../../lessons/ladder.ts';
 import type { Member, Reply } from '../../room/events.ts';

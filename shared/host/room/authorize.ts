@@ -1,5 +1,5 @@
 /** Derives a command's actor from the member's role in the room, never from the request. */
-import type { Actor } from '../../game/commands.ts';
+import type { Actor } from '../../paxos/play/commands.ts';
 import type { Refusal } from '../../game/refusal.ts';
 import type { Member } from '../../room/events.ts';
 import { seatOf, type RoomState } from '../../room/state.ts';

@@ -2,17 +2,17 @@
  * A bot in a seat. It sees only the seat's own log. It sends commands at a human pace, through the same checks as
  * people. All its times are game time.
  */
-import type { OfficerTemper } from '../../game/bots/officer-bot.ts';
-import { honestBot, stageBot } from '../../game/bots/script-bot.ts';
-import type { PlayerCommand } from '../../game/commands.ts';
-import type { Part } from '../../game/script-progress.ts';
-import { LEAST_PATIENCE } from '../../game/script.ts';
-import type { PlayerHeader } from '../../game/header.ts';
-import { patienceOf } from '../../game/patience.ts';
-import type { PlayerEvent } from '../../game/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../game/view.ts';
+import type { OfficerTemper } from '../../paxos/play/bots/officer-bot.ts';
+import { honestBot, stageBot } from '../../paxos/play/bots/script-bot.ts';
+import type { PlayerCommand } from '../../paxos/play/commands.ts';
+import type { Part } from '../../paxos/play/script-progress.ts';
+import { LEAST_PATIENCE } from '../../paxos/play/script.ts';
+import type { PlayerHeader } from '../../paxos/play/header.ts';
+import { patienceOf } from '../../paxos/play/patience.ts';
+import type { PlayerEvent } from '../../paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../../paxos/play/view.ts';
 import { isRequest } from '../../paxos/letters.ts';
-import { armyOf, isAcceptor, type Seat } from '../../paxos/seats.ts';
+import { armyOf, isAcceptor, type Seat } from '../../game/seats.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 
 export interface BotOptions {

@@ -2,10 +2,10 @@
  * The bots of a room, one for each bot seat. A bot acts once it has read the seat's log. It stops as soon as a person
  * takes the seat.
  */
-import type { PlayerCommand } from '../../game/commands.ts';
-import type { PlayerEvent } from '../../game/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../game/view.ts';
-import { isAcceptor, type Seat } from '../../paxos/seats.ts';
+import type { PlayerCommand } from '../../paxos/play/commands.ts';
+import type { PlayerEvent } from '../../paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../../paxos/play/view.ts';
+import { isAcceptor, type Seat } from '../../game/seats.ts';
 import type { RoomState } from '../../room/state.ts';
 import type { HostDeps } from '../base/deps.ts';
 import { Bot } from './bot.ts';

@@ -1,9 +1,9 @@
 /** Reads a viewer's log as JSON. The tail comes from memory, and the rest from the store. */
 import { sessionStream } from '../base/stream-names.ts';
-import type { GameEvent } from '../../game/events.ts';
-import type { GameHeader } from '../../game/header.ts';
-import { redact, redactionContext, type Viewer } from '../../game/redact.ts';
-import { evolve, newGame } from '../../game/state.ts';
+import type { GameEvent } from '../../paxos/play/events.ts';
+import type { GameHeader } from '../../paxos/play/header.ts';
+import { redact, redactionContext, type Viewer } from '../../paxos/play/redact.ts';
+import { evolve, newGame } from '../../paxos/play/state.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Stretch } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';

@@ -3,10 +3,10 @@
  * together. The room is loaded from the store on first entry, as after a restart.
  */
 import { roomStream, sessionStream } from '../base/stream-names.ts';
-import type { GameEvent, UnstampedEvent } from '../../game/events.ts';
-import type { GameHeader } from '../../game/header.ts';
-import { readRecord } from '../../game/record.ts';
-import { seatsOf, type Seat } from '../../paxos/seats.ts';
+import type { GameEvent, UnstampedEvent } from '../../paxos/play/events.ts';
+import type { GameHeader } from '../../paxos/play/header.ts';
+import { readRecord } from '../../paxos/play/record.ts';
+import { seatsOf, type Seat } from '../../game/seats.ts';
 import { beginningOf } from '../../replay/fork.ts';
 import { replayable } from '../../replay/tolerant-reader.ts';
 import type { RoomEvent } from '../../room/events.ts';

@@ -1,6 +1,6 @@
 /** The players' views of their lesson parts. A view shows durable state and is rebuilt only after a change. */
-import { dueCue, type Part, type Parts } from '../../game/script-progress.ts';
-import type { Seat } from '../../paxos/seats.ts';
+import { dueCue, type Part, type Parts } from '../../paxos/play/script-progress.ts';
+import type { Seat } from '../../game/seats.ts';
 import type { PartView } from '../../wire/room-view.ts';
 
 export type PartViews = ReadonlyMap<Seat, PartView>;

@@ -2,7 +2,7 @@
  * The timers of a room that plays missions: a bot covers for a player who holds up the game, and the next mission
  * follows the result. They keep nothing durable, so after a restart both waits begin again.
  */
-import type { Seat } from '../../paxos/seats.ts';
+import type { Seat } from '../../game/seats.ts';
 import type { Member } from '../../room/events.ts';
 import { RESULT_MS } from '../../room/missions.ts';
 import { seatOf } from '../../room/state.ts';

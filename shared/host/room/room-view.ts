@@ -1,7 +1,7 @@
 /** Builds one member's view of the room. It is an allowlist: a new room field stays hidden until listed here. */
-import { NO_STAGE } from '../../game/script.ts';
+import { NO_STAGE } from '../../paxos/play/script.ts';
 import type { LessonForPlayers } from '../../lessons/for-players.ts';
-import type { Seat } from '../../paxos/seats.ts';
+import type { Seat } from '../../game/seats.ts';
 import type { Member } from '../../room/events.ts';
 import type { LessonView, MissionView, PartView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
 import type { Room } from './room.ts';

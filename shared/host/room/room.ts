@@ -1,7 +1,7 @@
 /** A room. It decides each command, but answers and shows the result only once that is durable. */
 import { roomStream } from '../base/stream-names.ts';
-import type { PlayerCommand } from '../../game/commands.ts';
-import type { Seat } from '../../paxos/seats.ts';
+import type { PlayerCommand } from '../../paxos/play/commands.ts';
+import type { Seat } from '../../game/seats.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import { decideRoomInternal, decideRoom } from '../../room/decide.ts';
 import type { Member } from '../../room/events.ts';

@@ -2,7 +2,7 @@
 import { FIRST_STEP } from './plan.ts';
 import { vi } from 'vitest';
 import { CLASS_DEFAULTS } from '../../../shared/class/state.ts';
-import type { GameEvent } from '../../../shared/game/events.ts';
+import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import { ROOM_DEFAULTS } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { RoomView, SeatView } from '../../../shared/wire/room-view.ts';

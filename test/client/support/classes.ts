@@ -1,6 +1,6 @@
 /** Classes as the server shows them, as short as a test can say it. */
 import type { StudentDiscussion } from '../../../shared/class/discussion.ts';
-import type { Question } from '../../../shared/questions/question.ts';
+import type { Question } from '../../../shared/paxos/questions/question.ts';
 import { marksOf } from '../../../shared/class/marks.ts';
 import { FIRST_STEP } from './plan.ts';
 import { CLASS_DEFAULTS } from '../../../shared/class/state.ts';

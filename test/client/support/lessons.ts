@@ -1,7 +1,7 @@
 /** A room that plays a lesson, on a line that the test holds, as its learner's browser has it. */
 import { Connection } from '../../../client/net/connection.svelte.ts';
 import { RoomModel } from '../../../client/play/room-model.svelte.ts';
-import type { PlayerEvent } from '../../../shared/game/redact.ts';
+import type { PlayerEvent } from '../../../shared/paxos/play/redact.ts';
 import { lessonWith } from '../../../shared/lessons/ladder.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';

@@ -1,9 +1,9 @@
 /** An officer at its table in a game without a server: every act goes through the one door, and others act by request. */
 import { LivePlayerGame, type SendCommand } from '../../../client/play/player-game.svelte.ts';
-import type { Actor, Command, PlayerCommand } from '../../../shared/game/commands.ts';
-import { adviceOn } from '../../../shared/game/help.ts';
-import { playerHeader, type GameHeader } from '../../../shared/game/header.ts';
-import type { Acceptor, Proposer, Seat } from '../../../shared/paxos/seats.ts';
+import type { Actor, Command, PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+import { adviceOn } from '../../../shared/paxos/play/help.ts';
+import { playerHeader, type GameHeader } from '../../../shared/paxos/play/header.ts';
+import type { Acceptor, Proposer, Seat } from '../../../shared/game/seats.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { act, headerFor, newPlay, viewOf, type Play as Game } from '../../support/play.ts';
 

@@ -1,6 +1,6 @@
 /** Sessions as they are opened, for tests of the replay. */
 import { openBody, type OwnSession, type FullSession } from '../../../client/replay/open-session.ts';
-import type { Seat } from '../../../shared/paxos/seats.ts';
+import type { Seat } from '../../../shared/game/seats.ts';
 import { perspectiveOf } from '../../../shared/replay/perspective.ts';
 import { exampleText } from '../../support/example-text.ts';
 

@@ -1,5 +1,5 @@
 /** A general's hands on the page. */
-import type { Proposer } from '../../../shared/paxos/seats.ts';
+import type { Proposer } from '../../../shared/game/seats.ts';
 import { expect } from '../fixtures.ts';
 import { nameOf, type Person } from './person.ts';
 

@@ -1,7 +1,7 @@
 /** A lesson that is played alone: starting it, ending it early, and the key of its current question. */
 import type { Locator, Page } from '@playwright/test';
-import type { PlayerEvent } from '../../../shared/game/redact.ts';
-import { newView, viewEvent } from '../../../shared/game/view.ts';
+import type { PlayerEvent } from '../../../shared/paxos/play/redact.ts';
+import { newView, viewEvent } from '../../../shared/paxos/play/view.ts';
 import type { Role } from '../../../shared/lessons/goals.ts';
 import { questionAt } from '../../../shared/lessons/scene-questions.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';

@@ -1,6 +1,6 @@
 /** A staff officer's hands on the page. */
 import type { Page } from '@playwright/test';
-import { acceptorsOf, type Acceptor } from '../../../shared/paxos/seats.ts';
+import { acceptorsOf, type Acceptor } from '../../../shared/game/seats.ts';
 import { expect } from '../fixtures.ts';
 import { pressIfThere, retry, type Within } from './changing-page.ts';
 import { nameOf, type Person } from './person.ts';

@@ -1,6 +1,6 @@
 /** Somebody at a browser of their own, who does what people do: opens letters, writes fields, presses buttons. */
 import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
-import { armyOf, isAcceptor, type Seat } from '../../../shared/paxos/seats.ts';
+import { armyOf, isAcceptor, type Seat } from '../../../shared/game/seats.ts';
 import { expect } from '../fixtures.ts';
 
 export function nameOf(seat: Seat): string {

@@ -1,7 +1,7 @@
 /** A player who knows the rules of SPEC.md and the answers to the questions, and chooses every move from the page alone. */
 import type { Locator, Page } from '@playwright/test';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
-import { quorumOf, type Seat } from '../../../shared/paxos/seats.ts';
+import { quorumOf, type Seat } from '../../../shared/game/seats.ts';
 import { expect } from '../fixtures.ts';
 import { writeAnswer } from './general.ts';
 import { optionsOn, pressAway, rightOption, verdictOn } from './lesson.ts';

@@ -1,10 +1,10 @@
 /** Six people at six browsers, in one room, from the home page to a game that has begun. */
 import { readFile } from 'node:fs/promises';
 import type { Browser, BrowserContextOptions } from '@playwright/test';
-import { readRecord } from '../../../shared/game/record.ts';
+import { readRecord } from '../../../shared/paxos/play/record.ts';
 import type { ScriptLine } from '../../../shared/game/network.ts';
-import { judge, type Judged } from '../../../shared/judge/judge.ts';
-import { seatsOf, type Seat } from '../../../shared/paxos/seats.ts';
+import { judge, type Judged } from '../../../shared/paxos/judge/judge.ts';
+import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
 import { expect } from '../fixtures.ts';
 import { Person } from './person.ts';
 

@@ -4,7 +4,7 @@ import { MOST_ATTEMPTS } from '../../../shared/class/assignments.ts';
 import { classStream, roomStream } from '../../../shared/host/base/stream-names.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
-import { oneOfficer } from '../../../shared/lessons/ladder/one-officer.ts';
+import { oneOfficer } from '../../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
 import { questionAt } from '../../../shared/lessons/scene-questions.ts';
 import type { AttemptView } from '../../../shared/wire/class-view.ts';

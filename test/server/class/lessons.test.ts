@@ -1,8 +1,8 @@
 /** The lessons of a class: its own, and what its rooms play. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { MOST_LESSONS } from '../../../shared/class/decide.ts';
-import { crossing } from '../../../shared/lessons/ladder/crossing.ts';
-import { oneOfficer } from '../../../shared/lessons/ladder/one-officer.ts';
+import { crossing } from '../../../shared/paxos/lessons/ladder/crossing.ts';
+import { oneOfficer } from '../../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
 import { settingsOf } from '../../../shared/lessons/settings-of.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';

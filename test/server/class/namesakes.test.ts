@@ -5,7 +5,7 @@ import { indexRoster, whichStudent, type Introduction, type Participant } from '
 import type { RosterEntry } from '../../../shared/class/roster.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
-import { oneOfficer } from '../../../shared/lessons/ladder/one-officer.ts';
+import { oneOfficer } from '../../../shared/paxos/lessons/ladder/one-officer.ts';
 import { instructorAt, LiveStudent, type LiveInstructor } from '../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { questionResults } from '../../../shared/host/class/question-results.ts';
 import type { ClassEvent, Guess, GroundTruth } from '../../../shared/class/events.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS } from '../../../shared/class/state.ts';
-import type { Proposer } from '../../../shared/paxos/seats.ts';
+import type { Proposer } from '../../../shared/game/seats.ts';
 
 const OPEN: GroundTruth = { chosen: [], open: true, known: [], ruledOut: [] };
 const DECIDED: GroundTruth = { chosen: ['06:00'], open: false, known: ['P1'], ruledOut: [] };

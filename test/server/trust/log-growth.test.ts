@@ -6,7 +6,7 @@ import { newToken } from '../../../server/system/random-ids.ts';
 import { systemClock } from '../../../server/system/system-clock.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { sizeOf, type Store } from '../../../shared/host/base/store.ts';
-import { oneOfficer } from '../../../shared/lessons/ladder/one-officer.ts';
+import { oneOfficer } from '../../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { RoomCommand } from '../../../shared/room/commands.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
 import { GAME_COMMANDS, REQUESTS, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { seatsOf } from '../../../shared/paxos/seats.ts';
+import { seatsOf } from '../../../shared/game/seats.ts';
 import type { RoomCommand } from '../../../shared/room/commands.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import type { GameEvent } from '../../../shared/game/events.ts';
+import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
 import type { WireCommand } from '../../../shared/wire/schemas.ts';
 import { fakeClock, type FakeClock } from '../../../bench/support/fake-clock.ts';

@@ -1,9 +1,9 @@
 /** What the judge must say of a scene: the verdict that its marks add up to. */
 import type { Violation } from '../../../shared/paxos/finding.ts';
 import type { ProtocolEvent } from '../../../shared/paxos/events.ts';
-import { armiesOf, seatsOf, type Seat } from '../../../shared/paxos/seats.ts';
-import { isProtocolEvent } from '../../../shared/game/record.ts';
-import type { ArmyBattle, ChosenPair, Since, Verdict } from '../../../shared/judge/verdict.ts';
+import { armiesOf, seatsOf, type Seat } from '../../../shared/game/seats.ts';
+import { isProtocolEvent } from '../../../shared/paxos/play/record.ts';
+import type { ArmyBattle, ChosenPair, Since, Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import { SceneError, type Place } from './place.ts';
 import type { Played, PlayedLine } from './play.ts';
 import type { Blamed, Fact, Scene } from './scene.ts';

@@ -3,7 +3,7 @@
  * part may be left out, and then it is whatever fits.
  */
 import type { Letter, LetterKind } from '../../../shared/paxos/letters.ts';
-import type { Seat } from '../../../shared/paxos/seats.ts';
+import type { Seat } from '../../../shared/game/seats.ts';
 import { readNumber, readSeat, readTime, type Words } from './words.ts';
 
 export interface LetterName {

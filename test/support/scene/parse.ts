@@ -1,8 +1,8 @@
 /** Scene text to scene. Whatever it does not understand, it refuses with file, line and what it expected there. */
 import { RULES, type RuleId, type Severity } from '../../../shared/paxos/rules.ts';
-import { MAX_ARMIES, MIN_ARMIES } from '../../../shared/paxos/seats.ts';
+import { MAX_ARMIES, MIN_ARMIES } from '../../../shared/game/seats.ts';
 import type { RuleSettings } from '../../../shared/paxos/settings.ts';
-import type { Battle, Outcome, Quadrant } from '../../../shared/judge/verdict.ts';
+import type { Battle, Outcome, Quadrant } from '../../../shared/paxos/judge/verdict.ts';
 import { takeAct } from './parse-act.ts';
 import { takeNth } from './letter-name.ts';
 import { SceneError, type Place } from './place.ts';

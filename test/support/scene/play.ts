@@ -5,9 +5,9 @@ import { isRequest, samePair, type Letter, type Pair } from '../../../shared/pax
 import type { Notebook } from '../../../shared/paxos/notebook.ts';
 import { impossible } from '../../../shared/paxos/possible.ts';
 import { advance, generalIn, newReferee, type Referee } from '../../../shared/paxos/referee.ts';
-import { armyOf, type Acceptor } from '../../../shared/paxos/seats.ts';
-import { RECORD_FORMAT } from '../../../shared/game/header.ts';
-import type { SessionRecord } from '../../../shared/game/record.ts';
+import { armyOf, type Acceptor } from '../../../shared/game/seats.ts';
+import { RECORD_FORMAT } from '../../../shared/paxos/play/header.ts';
+import type { SessionRecord } from '../../../shared/paxos/play/record.ts';
 import { SceneError, type Place } from './place.ts';
 import { onTheRoad, toAnswer, type Post, type Posted } from './post.ts';
 import type { Act, Line, Scene } from './scene.ts';

@@ -2,9 +2,9 @@
 import type { ReplyDraft } from '../../../shared/paxos/answer.ts';
 import type { Notebook } from '../../../shared/paxos/notebook.ts';
 import type { RuleId, Severity } from '../../../shared/paxos/rules.ts';
-import type { Acceptor, Proposer, Seat } from '../../../shared/paxos/seats.ts';
+import type { Acceptor, Proposer, Seat } from '../../../shared/game/seats.ts';
 import type { RuleSettings } from '../../../shared/paxos/settings.ts';
-import type { Battle, Outcome, Quadrant } from '../../../shared/judge/verdict.ts';
+import type { Battle, Outcome, Quadrant } from '../../../shared/paxos/judge/verdict.ts';
 import type { LetterName } from './letter-name.ts';
 import type { Place } from './place.ts';
 

@@ -1,0 +1,12 @@
+import { choosable } from '../choosable.ts';
+import { judgeGeneral } from '../general-rules.ts';
+import { judgeProposal } from '../officer-rules.ts';
+
+/** The referee's functions under test. They are an argument, so that a test can pass a faulty one. */
+export interface RefereeRules {
+  readonly judgeGeneral: typeof judgeGeneral;
+  readonly judgeProposal: typeof judgeProposal;
+  readonly choosable: typeof choosable;
+}
+
+export const REFEREE_RULES: RefereeRules = { judgeGeneral, judgeProposal, choosable };

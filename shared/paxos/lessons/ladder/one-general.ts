@@ -1,0 +1,105 @@
+/** What a promise is: the story's second scene as general 2 lives it. */
+import { outlineOf } from '../../../course/lesson-outlines.ts';
+import type { SceneLesson } from '../../../lessons/lesson.ts';
+import { BOTH_PREPARE, BOTH_PROPOSE, LESSON_DEFAULTS, announce, ask, text } from './notation.ts';
+
+export const oneGeneral: SceneLesson = {
+  ...LESSON_DEFAULTS,
+  ...outlineOf('one-general'),
+  idea: text(
+    'A general’s “ok” is a promise to reject every lower number.',
+    '将军回了 ok，就是承诺：从此拒绝更小的编号。',
+  ),
+  before: [
+    text('Now play by the rules yourself. You are general 2.', '现在轮到你亲手执行规则。你是将军2。'),
+    text(
+      'You see only your own notebook and the letters that reach you.',
+      '你只看得到自己的记录本，和送到你手里的信。',
+    ),
+    text(
+      'A “prepare” letter brings a number. Answering “ok” is a promise to reject lower numbers.',
+      'prepare 信送来一个编号。你回 ok 就是承诺：从此拒绝更小的编号。',
+    ),
+  ],
+  after: [
+    text(
+      'You promised number 1 and then number 2, so the letter proposing 06:00 under number 1 came too late.',
+      '你承诺了编号 1，又承诺了编号 2。所以带着编号 1 和 06:00 的那封信来晚了。',
+    ),
+    text(
+      'Officer 2 asked for your promise before sending 07:00. That promise kept the older proposal out of the way.',
+      '参谋2先请你承诺，再送出 07:00。正是你的承诺，为它挡住了旧的提议。',
+    ),
+  ],
+  seats: ['A2'],
+  routine: 'by-hand',
+  scene: {
+    officers: ['P1', 'P2'],
+    steps: [
+      {
+        ...BOTH_PREPARE[0],
+        say: {
+          A2: text(
+            'An officer asks for your promise. Write the number in your notebook first, so that you can’t forget it. Then reply “ok”.',
+            '参谋请你承诺。先把编号记在记录本上，免得忘记，再回复 ok。',
+          ),
+        },
+      },
+      {
+        ...BOTH_PREPARE[1],
+        say: {
+          A2: text(
+            'Another officer is writing. You may always promise a higher number.',
+            '另一个参谋也来信了。更大的编号总是可以承诺的。',
+          ),
+        },
+      },
+      {
+        ...BOTH_PROPOSE[0],
+        say: {
+          A2: text(
+            'Next, the officers send their times. Check each against your promise, and write down only one that you accept.',
+            '接下来参谋会送来进攻时间。先对照你的承诺，确定接受的才记到记录本上。',
+          ),
+        },
+      },
+      BOTH_PROPOSE[1],
+      ask('promising'),
+      {
+        ...announce('P2'),
+        say: {
+          A2: text(
+            'Officer 2 has heard that two of the three generals accepted. That makes the time chosen, so officer 2 tells everyone.',
+            '参谋2得知三个将军里有两个接受了，这个时间就算选定了，于是向大家发出通告。',
+          ),
+        },
+      },
+    ],
+  },
+  decisions: [{ by: 'A2', act: 'answer-accept' }],
+  goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
+  cards: [
+    {
+      cites: 'duty',
+      text: text(
+        'An “ok” is a promise. It rules out lower numbers, but not higher ones.',
+        'ok 是承诺：它拒绝更小的编号，不拒绝更大的。',
+      ),
+    },
+    {
+      cites: 'G2',
+      text: text(
+        'Write the number down before you promise it. Anything you don’t write down, you forget.',
+        '先把编号记在记录本上，再承诺。没有记下来的，就会忘掉。',
+      ),
+    },
+    {
+      cites: 'G3',
+      text: text(
+        'A general who has promised number 2 accepts nothing new under number 1.',
+        '承诺了编号 2，就不再接受编号 1 的新提议。',
+      ),
+    },
+  ],
+  expect: { outcome: ['consensus'] },
+};

@@ -1,0 +1,97 @@
+import { outlineOf } from '../../../course/lesson-outlines.ts';
+import type { SceneLesson } from '../../../lessons/lesson.ts';
+import { LESSON_DEFAULTS, accept, announce, ask, claim, prepare, text } from './notation.ts';
+
+export const oneOfficer: SceneLesson = {
+  ...LESSON_DEFAULTS,
+  ...outlineOf('one-officer'),
+  idea: text(
+    'An officer proposes a time in two phases, and each phase needs only a majority of the generals.',
+    '提议进攻时间要分两个阶段，每个阶段只要多数将军答应就够了。',
+  ),
+  before: [
+    text('Officer 1 wants to attack at 06:00, but the generals decide.', '参谋1想在 06:00 进攻。要将军们批准才行。'),
+    text(
+      'First comes “prepare”: the officer sends a number and asks for promises.',
+      '参谋先送出编号，请将军们承诺。这叫 prepare。',
+    ),
+    text(
+      'Then comes “accept”: with two promises, the officer sends the time.',
+      '拿到两个承诺，参谋再送出时间。这叫 commit。',
+    ),
+  ],
+  after: [
+    text(
+      'The prepare letter did two jobs. It asked the generals what they had already accepted (nothing, this time), and it got them to promise to reject lower numbers. Only then did the accept letter ask them to accept a time.',
+      'prepare 做了两件事：问清将军以前接受过什么（这次什么也没有）；让将军从此拒绝更小的编号。commit 才让将军接受进攻时间。',
+    ),
+    text(
+      'In each phase, two of the three generals were enough. It doesn’t matter if the third is slow or their messenger is captured.',
+      '每个阶段，三个将军里有两个就够了。第三个慢一点，或者信被截获，都不要紧。',
+    ),
+  ],
+  seats: ['P1', 'A2'],
+  level: 'guided',
+  routine: 'by-hand',
+  scene: {
+    officers: ['P1'],
+    steps: [
+      {
+        ...prepare('P1', 'A1', 'A2'),
+        say: { P1: text('Phase 1: ask the generals to promise your number.', '第一阶段：请将军们承诺你的编号。') },
+      },
+      {
+        ...accept('P1', 'A2', 'A3'),
+        say: {
+          P1: text(
+            'Phase 2: the promises report no earlier time, so you may propose your own.',
+            '第二阶段：承诺里没有带回以前的时间，你可以提出自己的。',
+          ),
+        },
+      },
+      {
+        ...claim('P1'),
+        say: {
+          P1: text(
+            'A time is chosen once a majority accept it under one number. To claim that it is, show the letters that prove it.',
+            '多数将军在同一个编号下接受了某个时间，它就选定了。要声明这一点，就得拿出能作证的信。',
+          ),
+        },
+      },
+      ask('majorities'),
+      {
+        ...announce('P1'),
+        say: { P1: text('So far, only you know that the time is chosen.', '到现在为止，只有你知道这个时间已经选定。') },
+      },
+    ],
+  },
+  decisions: [
+    { by: 'P1', act: 'claim' },
+    { by: 'A2', act: 'answer-accept' },
+  ],
+  goals: [{ kind: 'consensus' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
+  cards: [
+    {
+      cites: 'O1',
+      text: text(
+        'Send accept letters only after a majority of the generals have promised that same number.',
+        '多数将军承诺了这个编号之后，才能 commit。',
+      ),
+    },
+    {
+      cites: 'G2',
+      text: text(
+        'A general writes the number down before promising it. Anything that isn’t written down is forgotten.',
+        '将军先把编号记在记录本上，再承诺。没有记下来的，就会忘掉。',
+      ),
+    },
+    {
+      cites: 'chosen',
+      text: text(
+        'Consensus is reached the moment a majority of the generals have accepted the same time under the same number, even if nobody knows it yet.',
+        '多数将军接受了同一个编号和进攻时间，那一刻就达成了共识，哪怕还没有人知道。',
+      ),
+    },
+  ],
+  expect: { outcome: ['consensus'] },
+};

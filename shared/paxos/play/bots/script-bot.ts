@@ -1,0 +1,99 @@
+/**
+ * A bot that follows a lesson's script. Between scripted acts it plays like any bot, or makes the mistakes of its
+ * temper. It sees only its seat's redacted log. The caller sees more and decides when a scripted act is due.
+ */
+import { dutifulAnswer } from '../../answer.ts';
+import { dutyByNotebook } from '../../acceptor-state.ts';
+import { firstKnownAt } from '../../knowledge.ts';
+import type { Request } from '../../letters.ts';
+import { isAcceptor, isProposer, seatsOf, type Seat } from '../../../game/seats.ts';
+import type { PlayerCommand } from '../commands.ts';
+import { answerCue, dueCue, isOver, type Part } from '../script-progress.ts';
+import type { CueAction } from '../script.ts';
+import type { PlayerView } from '../view.ts';
+import { hintsOn } from '../help.ts';
+import { dutifully, generalBot, orderAsTold, unanswered } from './general-bot.ts';
+import { claimOf, officerBot, type OfficerTemper } from './officer-bot.ts';
+
+/** The next act, or null while there is nothing to do. `now` is game time. */
+export function stageBot(view: PlayerView, part: Part, temper: OfficerTemper, now: number): PlayerCommand | null {
+  const cue = dueCue(part);
+  if (cue !== null && cue.do.type !== 'answer') {
+    const command = commandFor(view, cue.do);
+    if (isInTheStory(view, part, command)) return command;
+    // The game has diverged from the script, so the bot plays honestly instead.
+    return honestBot(view, temper, now);
+  }
+  if (isOver(part) && part.plan.then === 'rest') return null;
+  if (isAcceptor(view.seat)) return generalOnStage(view, part);
+  // The bot waits until its next scripted act is due.
+  if (!isOver(part) && !waitsInVain(part, temper, now)) return null;
+  const { temper: errs } = part.plan;
+  if (errs === 'echo') return echo(view, temper.wish);
+  return officerBot(view, { ...temper, stubborn: errs === 'stubborn', hasty: errs === 'hasty' }, now);
+}
+
+/** A bot without a part, or one that has left it. */
+export function honestBot(view: PlayerView, temper: OfficerTemper, now: number): PlayerCommand | null {
+  if (isAcceptor(view.seat)) return generalBot(view);
+  // A game with only announcements has no proposals.
+  return view.header.letters === 'announcements' ? echo(view, temper.wish) : officerBot(view, temper, now);
+}
+
+/**
+ * A player left the script, and this bot's next act has not become due for a while. Then the officer proposes by
+ * itself.
+ */
+function waitsInVain({ astray, cues, done }: Part, { patience }: OfficerTemper, now: number): boolean {
+  if (astray === null || now - astray < patience) return false;
+  return cues.slice(done).some(({ do: { type } }) => type === 'prepare' || type === 'accept');
+}
+
+/** Only a bot with a temper makes mistakes. Other bots skip a scripted act that is now wrong in their view. */
+function isInTheStory(view: PlayerView, { plan }: Part, command: PlayerCommand): boolean {
+  if (plan.temper !== undefined) return true;
+  const guided = view.header.level === 'guided';
+  return !hintsOn(view, command).some(({ certain, severity }) => guided || (certain && severity === 'unsafe'));
+}
+
+/** The command for a scripted act. A page may offer it to a person, too. */
+export function commandFor(view: PlayerView, action: Exclude<CueAction, { type: 'answer' }>): PlayerCommand {
+  return action.type === 'claim' ? claimOf(view, action.n, action.value) : action;
+}
+
+function generalOnStage(view: PlayerView, part: Part): PlayerCommand | null {
+  for (const letter of unanswered(view)) {
+    const cue = answerCue(part, letter);
+    if (cue !== null && !cue.due) continue;
+    if (cue !== null) {
+      const { entry, reply } = cue.action;
+      const wanted: PlayerCommand = { type: 'answer', re: letter.id, entry, reply };
+      if (isInTheStory(view, part, wanted)) return wanted;
+    }
+    return part.plan.temper === 'notebook' ? answerByNotebook(view, letter) : dutifully(view, letter);
+  }
+  return orderAsTold(view);
+}
+
+function answerByNotebook({ acceptor, notebook }: PlayerView, letter: Request): PlayerCommand {
+  const { notebook: entry, reply } = dutifulAnswer(dutyByNotebook(acceptor, notebook), letter);
+  return { type: 'answer', re: letter.id, entry, reply };
+}
+
+/** The limit on confirmations. More of them add no certainty. */
+const MOST_ECHOES = 50;
+
+/**
+ * Plays one of two armies that want to be sure of each other. It confirms every announcement with another one. It
+ * attacks once one of its own is confirmed, although its last one may not arrive.
+ */
+function echo(view: PlayerView, wish: string): PlayerCommand | null {
+  const { seat, header, received, sent, order } = view;
+  const others = seatsOf(header.armies).filter((other): other is Seat => isProposer(other) && other !== seat);
+  const heard = [...received.values()].filter(({ letter }) => letter.kind === 'announce');
+  const said = sent.filter(({ kind }) => kind === 'announce').length / others.length;
+  const value = firstKnownAt(view.knowledge.told)?.value ?? wish;
+  const begins = seat === 'P1';
+  if (order === undefined && heard.length > (begins ? 0 : 1)) return { type: 'order', value };
+  return said < Math.min(MOST_ECHOES, heard.length + (begins ? 1 : 0)) ? { type: 'announce', to: others, value } : null;
+}

@@ -1,0 +1,76 @@
+/**
+ * Help for one player: the referee's findings before an act is done, and the next right act. It only uses this player's
+ * view, so a hint reveals nothing (SPEC.md, "Fog of war").
+ */
+import { dutifulAnswer, type ReplyDraft } from '../answer.ts';
+import { hasVotedOther } from '../acceptor-state.ts';
+import { knowsOrWasTold, mayAnnounce } from '../knowledge.ts';
+import { isRequest } from '../letters.ts';
+import { severityOf } from '../rules.ts';
+import { officerBot } from './bots/officer-bot.ts';
+import type { NotebookChange, PlayerCommand } from './commands.ts';
+import type { Hint } from './hint.ts';
+import { hintsForGeneral } from './general-hints.ts';
+import { hintsOnClaim, hintsOnProposal } from './officer-hints.ts';
+import { isRefused, patienceOf } from './patience.ts';
+import type { PlayerView } from './view.ts';
+
+/** The hints on a command, in the referee's order. An impossible act gets none, because it will be refused. */
+export function hintsOn(view: PlayerView, command: PlayerCommand): readonly Hint[] {
+  switch (command.type) {
+    case 'answer':
+    case 'write':
+      return hintsForGeneral(view, command);
+    case 'prepare':
+    case 'accept':
+      return hintsOnProposal(view, command);
+    case 'claim':
+      return hintsOnClaim(view, command);
+    case 'announce':
+      return hintsOnAnnouncement(view, command.value);
+    case 'order':
+      return hintsOnOrder(view, command.value);
+  }
+}
+
+function hintsOnAnnouncement({ header, knowledge, sent }: PlayerView, value: string): readonly Hint[] {
+  // An announcement gets this hint only once, even if more letters go to other seats.
+  const said = sent.some((letter) => letter.kind === 'announce' && letter.value === value);
+  if (said || mayAnnounce(header, knowledge, value)) return [];
+  const facts = { time: value };
+  return [{ rule: 'O8', severity: severityOf('O8'), certain: true, sentence: 'O8', facts }];
+}
+
+/** The hint is uncertain: the army's other player may know more, and a later order may replace this one. */
+function hintsOnOrder({ knowledge }: PlayerView, value: string | null): readonly Hint[] {
+  if (value === null || knowsOrWasTold(knowledge, value)) return [];
+  const facts = { time: value };
+  return [{ rule: 'X1', severity: severityOf('X1'), certain: false, sentence: 'X1', facts }];
+}
+
+/** The answer of a correct, cooperative general. A letter that is not a request needs none. */
+export function adviceOn(view: PlayerView, letterId: string): { entry: NotebookChange; reply: ReplyDraft | null } {
+  const letter = view.received.get(letterId)?.letter;
+  if (letter === undefined || !isRequest(letter)) return { entry: {}, reply: null };
+  const { notebook, reply } = dutifulAnswer(view.acceptor, letter);
+  // A general who voted twice under one number must not correct the pair with this letter. That would be another vote.
+  const votes = letter.kind === 'accept' && hasVotedOther(view.acceptor, letter.n, letter.value);
+  return { entry: votes ? { promised: notebook.promised } : notebook, reply };
+}
+
+/** Milliseconds of game time after which an officer without answers may try again. */
+const PATIENCE = 20_000;
+/** The default if neither the officer's wish nor a promise names a time. */
+const ANY_TIME = '06:00';
+
+/**
+ * An officer's next right act. Null while it has to wait, or when everything is done. `now` is game time. `company`
+ * means that other people play too. A guided officer then waits longer for them.
+ */
+export function adviceForOfficer(view: PlayerView, now: number, company = false): PlayerCommand | null {
+  if (view.ended) return null;
+  const { level, mission } = view.header;
+  const isPatient = mission !== undefined || (company && level === 'guided');
+  const patience = isPatient ? patienceOf(view) : isRefused(view) ? 0 : PATIENCE;
+  return officerBot(view, { wish: view.header.wish ?? ANY_TIME, patience }, now);
+}

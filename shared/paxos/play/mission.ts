@@ -1,0 +1,37 @@
+/** What sets the game of a mission apart: it ends by itself, and it notices who is holding it up. */
+import { isRequest } from '../letters.ts';
+import { letterOf } from '../../game/message-log.ts';
+import { armiesOf, armyOf, isAcceptor, type Seat } from '../../game/seats.ts';
+import type { UnstampedEvent } from './events.ts';
+import type { GameState } from './state.ts';
+
+/** Whether these arrivals complete the announcement of a chosen time. Copies that are still under way don't count. */
+export function completesAnnouncement(state: GameState, arrivals: readonly UnstampedEvent[]): boolean {
+  const { header, referee, messengers } = state;
+  if (header.mission === undefined || referee.chosen.length === 0) return false;
+  const arrived = new Set(arrivals.flatMap((event) => (event.type === 'delivered' ? [event.letter] : [])));
+  const announcements = [...messengers.values()].filter(
+    ({ letter, copy }) => copy === 1 && letterOf(referee.messages, letter)?.kind === 'announce',
+  );
+  return announcements.length > 0 && announcements.every(({ letter }) => arrived.has(letter));
+}
+
+/** Whether these acts leave every army with the order to attack at the same time. */
+export function completesOrders({ header, referee }: GameState, [act]: readonly UnstampedEvent[]): boolean {
+  if (header.mission === undefined || act?.type !== 'ordered' || act.value === null) return false;
+  return armiesOf(header.armies).every((army) => army === act.army || referee.orders.get(army)?.value === act.value);
+}
+
+/** Whether the seat has a move to make. An officer who could retry may also wait, so a retry is never due. */
+export function isMoveDue({ referee, answered }: GameState, seat: Seat): boolean {
+  const { letters, undelivered } = referee.messages;
+  const all = [...letters.values()];
+  if (isAcceptor(seat)) {
+    return all.some((one) => one.to === seat && isRequest(one) && !undelivered.has(one.id) && !answered.has(one.id));
+  }
+  const officer = referee.officers[armyOf(seat) - 1];
+  if (officer === undefined || officer.knowledge.told.size > 0) return false;
+  if (officer.knowledge.known.size > 0) return !all.some(({ from, kind }) => from === seat && kind === 'announce');
+  const { highest, promises, accepts } = officer.proposer;
+  return highest === 0 || (!accepts.has(highest) && (promises.get(highest)?.size ?? 0) >= referee.quorum);
+}

@@ -1,0 +1,69 @@
+/**
+ * The script of a lesson: which seats act by it, and which bots err on purpose. Bots follow it, and people are shown
+ * it. Neither `decide` nor the referee reads it. Records call it `stage`, and its acts `cues`.
+ */
+import type { Acceptor, Seat } from '../../game/seats.ts';
+import type { RuleId } from '../rules.ts';
+import type { ReplyDraft } from '../answer.ts';
+import type { NotebookChange } from './commands.ts';
+import type { LetterMatch, Until } from '../../game/network.ts';
+
+/** This many events (by default 1) of this type with a matching letter, counted from the beginning of the game. */
+export interface LetterEvent extends Until {
+  readonly times?: number;
+}
+
+/** Selects the letter that a scripted answer responds to. */
+export type Answered = Omit<LetterMatch, 'nth'>;
+
+/** What a seat does when its scripted act is due. A claim brings all the evidence that the seat holds. */
+export type CueAction =
+  | { readonly type: 'prepare'; readonly to: readonly Acceptor[]; readonly n: number }
+  | { readonly type: 'accept'; readonly to: readonly Acceptor[]; readonly n: number; readonly value: string }
+  | { readonly type: 'announce'; readonly to: readonly Seat[]; readonly value: string }
+  | { readonly type: 'claim'; readonly n: number; readonly value: string }
+  | { readonly type: 'order'; readonly value: string | null }
+  | { readonly type: 'write'; readonly entry: NotebookChange }
+  | {
+      readonly type: 'answer';
+      readonly letter: Answered;
+      readonly entry: NotebookChange;
+      readonly reply: ReplyDraft | null;
+    };
+
+export interface Cue {
+  /** The event that the act waits for, anywhere in the game. Null: it waits for nothing. */
+  readonly when: LetterEvent | null;
+  readonly do: CueAction;
+}
+
+/**
+ * How a bot errs. stubborn: an officer who proposes its own wish, whatever the promises report. hasty: an officer who
+ * sends accept without waiting for a quorum. notebook: a general who answers by what its notebook says, not by what it
+ * has sent. echo: an officer of the two armies, who confirms each announcement by another one.
+ */
+export const TEMPERS = ['stubborn', 'hasty', 'notebook', 'echo'] as const;
+export type Temper = (typeof TEMPERS)[number];
+
+/** In milliseconds of game time: a bot that waits for less would never stop writing. */
+export const LEAST_PATIENCE = 1000;
+
+/** A lesson's script for one seat. An empty script means an honest player. */
+export interface SeatScript {
+  /** The scripted acts, in order. Between them a general answers correctly, and an officer does nothing. */
+  readonly cues?: readonly Cue[];
+  /** What a bot does after its last scripted act: play on honestly (the default), or do nothing more. */
+  readonly then?: 'play' | 'rest';
+  /** The kind of mistake that a bot in this seat makes. */
+  readonly temper?: Temper;
+  /** Milliseconds of game time that a bot waits for answers before it tries a higher number. */
+  readonly patience?: number;
+  /** The highest number that this officer used before the game. */
+  readonly used?: number;
+  /** The player in this seat is secretly told to break this rule. */
+  readonly breaks?: RuleId;
+}
+
+export type Stage = Readonly<Record<Seat, SeatScript>>;
+
+export const NO_STAGE: Stage = {};

@@ -1,0 +1,297 @@
+/**
+ * One game of `check`: the program in one seat, honest bots in the others, and the referee. As in Paxos.tla, a message
+ * stays in the network once it is sent. It is lost if no step delivers it, and duplicated if several do.
+ */
+import type { Crashed, Recovered } from '../play/events.ts';
+import { RECORD_FORMAT } from '../play/header.ts';
+import type { RecordEvent, SessionRecord } from '../play/record.ts';
+import { dutifulAnswer, toReply, type Answer } from '../answer.ts';
+import type { ProtocolAct, Unstamped } from '../events.ts';
+import type { Finding } from '../finding.ts';
+import { canProve } from '../knowledge.ts';
+import { isRequest, type Pair, type Reply, type Request } from '../letters.ts';
+import { valueSent } from '../proposer-state.ts';
+import { advance, findings, generalIn, newReferee, officerIn, type Referee } from '../referee.ts';
+import { highestReported } from '../safe-values.ts';
+import { acceptorsOf, armyOf, isAcceptor, isProposer, proposerOf, type Proposer, type Seat } from '../../game/seats.ts';
+import { initFor, inputFor, type Input, type Output, type Proposal } from './lines.ts';
+
+export type Ask = (input: Input) => Promise<Output>;
+
+export interface Setup {
+  /** The program's seat. */
+  readonly seat: Seat;
+  readonly armies: number;
+  /** How many proposers take part, from P1 on. They share out the numbers in that order. */
+  readonly proposers: number;
+  /** The first is the program's own value. Bots take the others, one after another. */
+  readonly values: readonly string[];
+}
+
+/** The messages of one phase from one seat to another. A rejection belongs to the phase of its request. */
+export interface Link {
+  readonly from: Seat;
+  readonly to: Seat;
+  readonly phase: 1 | 2;
+}
+
+/** Steps name no numbers, so they fit any program, and still make sense when earlier steps are dropped. */
+export type Step =
+  /** A bot takes its next number or, with `outbid`, its first one above all that are in use. */
+  | { readonly do: 'timeout'; readonly seat: Proposer; readonly outbid: boolean }
+  /** Delivers the link's latest message, or the one `back` places before it. Does nothing if there is none. */
+  | ({ readonly do: 'deliver'; readonly back: number } & Link)
+  | { readonly do: 'crash' }
+  /** The test of progress: rivals fall silent, and every new message is delivered. */
+  | { readonly do: 'settle' };
+
+export interface Message extends Link {
+  readonly letter: Request | Reply;
+  isDelivered: boolean;
+}
+
+export interface Exchange {
+  readonly input: Input;
+  readonly output: Output;
+}
+
+export const MOST_TIMEOUTS = 50;
+/** A program that keeps the network busy still gets its timeouts. */
+const DELIVERIES_PER_TIMEOUT = 200;
+const MS_PER_EVENT = 500;
+
+/** The program has sent a value that it can't have known. The referee has no rule for that. */
+export class ForeignValue extends Error {}
+
+export class Trial {
+  readonly setup: Setup;
+  readonly referee: Referee;
+  /** The steps that had an effect. */
+  readonly steps: Step[] = [];
+  readonly messages: Message[] = [];
+  readonly exchanges: Exchange[] = [];
+  /** All that the referee has found in the program's moves. */
+  readonly findings: Finding[] = [];
+  /** The index of the exchange at which a failed test of progress began. */
+  stalledAt: number | null = null;
+  readonly #ask: Ask;
+  readonly #events: RecordEvent[] = [];
+  readonly #knownValues = new Set<string>();
+  #stored: unknown = null;
+  #hasDecided = false;
+  #highest = 0;
+
+  private constructor(setup: Setup, ask: Ask) {
+    this.setup = setup;
+    this.#ask = ask;
+    this.referee = newReferee({ armies: setup.armies, acceptRule: 'textbook', tent: 'separate' });
+  }
+
+  /** Plays until the steps run out or the program fails. `steps` may read the game so far to choose the next one. */
+  static async play(setup: Setup, ask: Ask, steps: (trial: Trial) => Iterable<Step>): Promise<Trial> {
+    const trial = new Trial(setup, ask);
+    await trial.#init();
+    for (const step of steps(trial)) {
+      if (trial.hasFailed) break;
+      if (await trial.#take(step)) trial.steps.push(step);
+    }
+    return trial;
+  }
+
+  get violations(): readonly Finding[] {
+    return this.findings.filter(({ severity }) => severity === 'unsafe' || severity === 'belief');
+  }
+
+  get hasFailed(): boolean {
+    return this.stalledAt !== null || this.violations.length > 0;
+  }
+
+  messagesOn({ from, to, phase }: Link): readonly Message[] {
+    return this.messages.filter((one) => one.from === from && one.to === to && one.phase === phase);
+  }
+
+  record(id: string): SessionRecord {
+    const { armies, acceptRule, tent } = this.referee.settings;
+    return {
+      header: { format: RECORD_FORMAT, id, armies, acceptRule, tent },
+      events: [...this.#events, { ...this.#stamp(), type: 'ended' }],
+    };
+  }
+
+  async #take(step: Step): Promise<boolean> {
+    const { seat } = this.setup;
+    switch (step.do) {
+      case 'timeout':
+        await this.#timeout(step.seat, step.outbid);
+        return true;
+      case 'deliver': {
+        const message = this.messagesOn(step).at(-1 - step.back);
+        if (message !== undefined) await this.#deliver(message);
+        return message !== undefined;
+      }
+      case 'crash':
+        this.#note({ type: 'crashed', seat });
+        this.#note({ type: 'recovered', seat });
+        await this.#init();
+        return true;
+      case 'settle':
+        await this.#settle();
+        return true;
+    }
+  }
+
+  async #init(): Promise<void> {
+    const { seat, armies, proposers, values } = this.setup;
+    const [value = ''] = values;
+    const proposer = isProposer(seat) ? { value, first: armyOf(seat), step: proposers } : undefined;
+    this.#knownValues.add(value);
+    const { notebook } = await this.#tell(initFor(seat, armies, this.#stored, proposer));
+    if (isAcceptor(seat) && notebook !== null) this.#move(seat, { type: 'wrote', by: seat, notebook });
+  }
+
+  async #timeout(seat: Proposer, outbid: boolean): Promise<void> {
+    if (seat === this.setup.seat) return void (await this.#tell({ type: 'timeout' }));
+    const [first, step] = [armyOf(seat), this.setup.proposers];
+    const above = outbid ? this.#highest : officerIn(this.referee, seat).proposer.highest;
+    const n = first + (Math.floor((above - first) / step) + 1) * step;
+    if (!Number.isSafeInteger(n)) return;
+    for (const to of acceptorsOf(this.setup.armies)) this.#send(seat, { to, type: 'prepare', n });
+  }
+
+  async #deliver(message: Message): Promise<void> {
+    const { letter } = message;
+    message.isDelivered = true;
+    this.#apply({ type: 'delivered', letter: letter.id });
+    if (letter.to !== this.setup.seat) {
+      if (!isRequest(letter)) return this.#proposeIfReady(letter.to);
+      return this.#answer(letter, dutifulAnswer(generalIn(this.referee, letter.to).acceptor, letter));
+    }
+    if (letter.kind === 'promise' && letter.accepted !== null) this.#knownValues.add(letter.accepted.value);
+    const { notebook, reply } = await this.#tell(inputFor(letter));
+    if (!isRequest(letter)) return;
+    this.#answer(letter, { notebook: notebook ?? generalIn(this.referee, letter.to).notebook, reply });
+  }
+
+  /** A bot proposes once for each number, as soon as a majority has promised it. */
+  #proposeIfReady(seat: Proposer): void {
+    const { proposer } = officerIn(this.referee, seat);
+    const n = proposer.highest;
+    const reports = proposer.promises.get(n);
+    if (reports === undefined || reports.size < this.referee.quorum || proposer.accepts.has(n)) return;
+    const value = highestReported(reports)[0] ?? this.#freshValue();
+    for (const to of acceptorsOf(this.setup.armies)) this.#send(seat, { to, type: 'accept', n, value });
+  }
+
+  #freshValue(): string {
+    const others = this.setup.values.slice(1);
+    return others[this.referee.proposed.size % others.length] ?? '';
+  }
+
+  #answer(request: Request, { notebook, reply: draft }: Answer): void {
+    const { id: re, from, to: by, kind } = request;
+    const reply = draft && toReply(draft, request, this.#nextId());
+    this.#move(by, { type: 'answered', by, re, notebook, reply });
+    this.#highest = Math.max(this.#highest, notebook.promised);
+    if (reply === null) return;
+    this.messages.push({ from: by, to: from, phase: kind === 'prepare' ? 1 : 2, letter: reply, isDelivered: false });
+  }
+
+  /** Asks the program, and carries out a proposer's answer. An acceptor's is left to the caller. */
+  async #tell(input: Input): Promise<Output> {
+    const output = await this.#ask(input);
+    this.exchanges.push({ input, output });
+    if ('store' in output) this.#stored = output.store;
+    const { seat } = this.setup;
+    if (!isProposer(seat)) return output;
+    for (const proposal of output.send) {
+      this.#letOwnerUse(proposal);
+      this.#send(seat, proposal);
+    }
+    if (output.decide !== null) this.#claim(seat, output.decide);
+    for (const proposal of output.send) {
+      if (proposal.type === 'prepare' || this.#knownValues.has(proposal.value) || this.hasFailed) continue;
+      throw new ForeignValue(proposal.value);
+    }
+    return output;
+  }
+
+  /** If the number is a bot's, that bot uses it first. So the record itself shows O6 to any judge. */
+  #letOwnerUse({ to, n }: Proposal): void {
+    const owner = proposerOf(((n - 1) % this.setup.proposers) + 1);
+    if (owner !== this.setup.seat && !this.referee.owners.has(n)) this.#send(owner, { to, type: 'prepare', n });
+  }
+
+  #send(from: Proposer, proposal: Proposal): void {
+    const { to, n } = proposal;
+    const envelope = { id: this.#nextId(), from, to };
+    const letter: Request =
+      proposal.type === 'prepare'
+        ? { ...envelope, kind: 'prepare', n }
+        : { ...envelope, kind: 'accept', n, value: proposal.value };
+    this.#move(from, { type: 'sent', letter });
+    this.#highest = Math.max(this.#highest, n);
+    this.messages.push({ from, to, phase: letter.kind === 'prepare' ? 1 : 2, letter, isDelivered: false });
+  }
+
+  #claim(by: Proposer, { n, value }: Pair): void {
+    const evidence = this.messages.flatMap(({ letter, isDelivered }) => {
+      const vote = letter.kind === 'promise' ? letter.accepted : letter.kind === 'accepted' ? letter : null;
+      return isDelivered && letter.to === by && vote?.n === n && vote.value === value ? [letter.id] : [];
+    });
+    this.#move(by, { type: 'claimed', by, n, value, evidence });
+    this.#hasDecided = true;
+  }
+
+  /** An acceptor gets a bot as its proposer, and so few fellow acceptors that it is needed for a majority. */
+  async #settle(): Promise<void> {
+    const { seat, armies } = this.setup;
+    const leader = isProposer(seat) ? seat : 'P1';
+    const others = acceptorsOf(armies).filter((one) => one !== seat);
+    const cutOff: readonly Seat[] = isProposer(seat) ? [] : others.slice(this.referee.quorum - 1);
+    const start = this.exchanges.length;
+    let next = this.messages.length;
+    for (let timeouts = 0; timeouts < MOST_TIMEOUTS; timeouts += 1) {
+      if (this.#hasDecided || this.hasFailed) return;
+      await this.#timeout(leader, true);
+      for (const end = next + DELIVERIES_PER_TIMEOUT; next < end && !this.#isOver(leader); next += 1) {
+        const message = this.messages[next];
+        if (message === undefined) break;
+        if (!cutOff.includes(message.to)) await this.#deliver(message);
+      }
+      if (this.#isOver(leader)) return;
+    }
+    this.stalledAt = start;
+  }
+
+  #isOver(leader: Proposer): boolean {
+    if (this.#hasDecided || this.hasFailed) return true;
+    const { proposer, knowledge } = officerIn(this.referee, leader);
+    const n = proposer.highest;
+    const value = valueSent(proposer, n);
+    return leader !== this.setup.seat && value !== null && canProve(knowledge, { n, value }, this.referee.quorum);
+  }
+
+  #move(by: Seat, act: ProtocolAct): void {
+    if (by === this.setup.seat) this.findings.push(...findings(this.referee, act));
+    this.#apply(act);
+  }
+
+  #apply(act: ProtocolAct): void {
+    const event = { ...this.#stamp(), ...act };
+    this.#events.push(event);
+    advance(this.referee, event);
+  }
+
+  #note(raid: Unstamped<Crashed | Recovered>): void {
+    this.#events.push({ ...this.#stamp(), ...raid });
+  }
+
+  #stamp(): { seq: number; at: number } {
+    const seq = this.#events.length + 1;
+    return { seq, at: seq * MS_PER_EVENT };
+  }
+
+  #nextId(): string {
+    return `L${this.messages.length + 1}`;
+  }
+}

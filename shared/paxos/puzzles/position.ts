@@ -1,0 +1,370 @@
+/**
+ * The turn-based game behind puzzles. Bots follow a plan, and the red army decides which letter arrives next. A reply
+ * returns at once. Each road between an officer and a general holds at most one letter: when an officer sends new
+ * letters, its older ones are captured.
+ */
+import type { ReplyDraft } from '../answer.ts';
+import { samePair, type Pair } from '../letters.ts';
+import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
+import { armiesOf, quorumOf } from '../../game/seats.ts';
+import { hasPhaseOne, type Plan } from './plan.ts';
+
+/** Who takes part, and what the red army may do besides holding letters back. */
+export interface Cast {
+  readonly generals: number;
+  readonly officers: number;
+  /** All officers but the first arrive only once a time is chosen. */
+  readonly late?: boolean;
+  /** How often the red army may use each power. */
+  readonly powers?: Powers;
+}
+
+/** `raid` wipes a general's memory, `copy` delivers a reply again, and `cut` isolates a general or an officer for good. */
+export type Power = 'raid' | 'copy' | 'cut';
+type Powers = Readonly<Partial<Record<Power, number>>>;
+
+export interface Setup {
+  readonly plan: Plan;
+  readonly cast: Cast;
+}
+
+/** Officers and generals are named by their army's number, from 1. */
+export type Move =
+  | { readonly kind: 'start'; readonly officer: number; readonly general?: never }
+  | { readonly kind: 'deliver' | 'copy'; readonly officer: number; readonly general: number }
+  | { readonly kind: 'raid' | 'cut'; readonly officer?: never; readonly general: number }
+  | { readonly kind: 'cut'; readonly officer: number; readonly general?: never };
+
+/** What a general has in mind. `storedOf` gives the part that it has written down. */
+export interface General extends Notebook {
+  readonly hasSwitched: boolean;
+  readonly isCut: boolean;
+}
+
+export interface Report {
+  readonly general: number;
+  readonly accepted: Pair | null;
+}
+
+/** An officer in its current round. */
+export interface Officer {
+  /** 0 until it starts. */
+  readonly n: number;
+  /** The time that it proposes, or null while it is still asking. */
+  readonly value: string | null;
+  readonly heard: readonly Report[];
+  /** The generals whose letters are still held in the valley. */
+  readonly held: readonly number[];
+  readonly acceptedBy: readonly number[];
+  /** The letter that was refused in this round. An accept outweighs a prepare. */
+  readonly refused: 'prepare' | 'accept' | null;
+  readonly isCut: boolean;
+}
+
+/** A move and what came of it. */
+export interface Turn {
+  readonly move: Move;
+  /** The letter that arrived. A prepare has no value. */
+  readonly request?: { readonly n: number; readonly value: string | null };
+  readonly reply?: ReplyDraft;
+  /** The officer has heard enough and proposes. `from` is the general whose report it adopted. */
+  readonly proposed?: { readonly value: string; readonly from: number | null };
+  readonly chose?: Choice;
+}
+
+export interface Choice extends Pair {
+  readonly by: readonly number[];
+}
+
+export interface Position {
+  readonly generals: readonly General[];
+  readonly officers: readonly Officer[];
+  readonly chosen: readonly Choice[];
+  /** The rounds in which a proposal was refused. */
+  readonly spoiled: number;
+  /** The powers that are left. */
+  readonly powers: Powers;
+  readonly last: Turn | null;
+}
+
+const IDLE: Officer = {
+  n: 0,
+  value: null,
+  heard: [],
+  held: [],
+  acceptedBy: [],
+  refused: null,
+  isCut: false,
+};
+const FRESH: General = { ...EMPTY_NOTEBOOK, hasSwitched: false, isCut: false };
+const LEAP = 100;
+
+export function opening({ cast }: Setup): Position {
+  return {
+    generals: armiesOf(cast.generals).map(() => FRESH),
+    officers: armiesOf(cast.officers).map(() => IDLE),
+    chosen: [],
+    spoiled: 0,
+    powers: cast.powers ?? {},
+    last: null,
+  };
+}
+
+export function officerIn({ officers }: Position, officer: number): Officer {
+  return officers[officer - 1] ?? IDLE;
+}
+
+export function generalIn({ generals }: Position, general: number): General {
+  return generals[general - 1] ?? FRESH;
+}
+
+/** The time that an officer proposes if it adopts none: 06:00, 07:00 or 08:00. */
+export function wishOf(officer: number): string {
+  return `0${5 + officer}:00`;
+}
+
+/** The distinct times that are chosen, in order. */
+export function timesChosen({ chosen }: Position): readonly string[] {
+  return [...new Set(chosen.map(({ value }) => value))];
+}
+
+export function repliesNeeded({ plan, cast }: Setup): number {
+  const { generals } = cast;
+  return { nobody: 0, one: 1, 'first-general': 1, majority: quorumOf(generals), all: generals }[plan.wait];
+}
+
+export function votesNeeded({ plan, cast }: Setup): number {
+  return plan.chosen === 'all' ? cast.generals : quorumOf(cast.generals);
+}
+
+export function storedOf({ storage = 'both' }: Plan, { promised, accepted }: Notebook): Notebook {
+  return {
+    nothing: EMPTY_NOTEBOOK,
+    promise: { promised, accepted: null },
+    vote: { promised: accepted?.n ?? 0, accepted },
+    both: { promised, accepted },
+  }[storage];
+}
+
+const INITIALS = { start: 's', deliver: 'd', copy: 'c', raid: 'r', cut: 'x' } as const;
+
+/** A short name for a move, as links spell it: `d12` delivers the letter of officer 1 to general 2. */
+export function moveId({ kind, officer = 0, general = 0 }: Move): string {
+  return `${INITIALS[kind]}${officer}${general}`;
+}
+
+/** The moves are listed officer by officer, so the first of several shortest solutions is the easiest to follow. */
+export function legalMoves(setup: Setup, position: Position): readonly Move[] {
+  const { raid = 0, copy = 0, cut = 0 } = position.powers;
+  const isReachable = (general: number): boolean => !generalIn(position, general).isCut;
+  const moves: Move[] = [];
+  for (const officer of armiesOf(setup.cast.officers)) {
+    const { held, heard, value, isCut } = officerIn(position, officer);
+    if (isCut) continue;
+    if (mayStart(setup, position, officer)) moves.push({ kind: 'start', officer });
+    for (const general of held) if (isReachable(general)) moves.push({ kind: 'deliver', officer, general });
+    if (copy > 0 && value === null) {
+      for (const general of new Set(heard.map((one) => one.general))) moves.push({ kind: 'copy', officer, general });
+    }
+    if (cut > 0) moves.push({ kind: 'cut', officer });
+  }
+  for (const general of armiesOf(setup.cast.generals)) {
+    if (raid > 0) moves.push({ kind: 'raid', general });
+    if (cut > 0 && isReachable(general)) moves.push({ kind: 'cut', general });
+  }
+  return moves;
+}
+
+/** The legal move with this name, if there is one. */
+export function legalMove(setup: Setup, position: Position, id: string): Move | undefined {
+  return legalMoves(setup, position).find((move) => moveId(move) === id);
+}
+
+/** The moves with these names, up to the first that isn't legal. */
+export function movesNamed(setup: Setup, ids: readonly string[], from = opening(setup)): readonly Move[] {
+  const moves: Move[] = [];
+  let position = from;
+  for (const id of ids) {
+    const move = legalMove(setup, position, id);
+    if (move === undefined) break;
+    moves.push(move);
+    position = play(setup, position, move);
+  }
+  return moves;
+}
+
+function mayStart({ plan, cast }: Setup, position: Position, officer: number): boolean {
+  const { n, refused } = officerIn(position, officer);
+  if (n === 0) return cast.late !== true || officer === 1 || position.chosen.length > 0;
+  if (refused === null) return false;
+  return plan.refused === 'retry' || plan.refused === 'leap' || (plan.refused === 'leader-retries' && officer === 1);
+}
+
+/** The position after a legal move. */
+export function play(setup: Setup, before: Position, move: Move): Position {
+  const position: Position = { ...before, last: { move } };
+  switch (move.kind) {
+    case 'start':
+      return startRound(setup, position, move.officer);
+    case 'deliver':
+      return deliver(setup, position, move.officer, move.general);
+    case 'copy': {
+      const { accepted = null } =
+        officerIn(position, move.officer).heard.find((one) => one.general === move.general) ?? {};
+      const copied = noted(used(position, 'copy'), { reply: { kind: 'promise', accepted } });
+      return hear(setup, copied, move.officer, { general: move.general, accepted });
+    }
+    case 'raid':
+      return withGeneral(used(position, 'raid'), move.general, storedOf(setup.plan, generalIn(position, move.general)));
+    case 'cut':
+      return move.general === undefined
+        ? withOfficer(used(position, 'cut'), move.officer, { isCut: true })
+        : withGeneral(used(position, 'cut'), move.general, { isCut: true });
+  }
+}
+
+/** Every position of a game, from the first to the last. */
+export function positionsOf(setup: Setup, moves: readonly Move[], from = opening(setup)): readonly Position[] {
+  const positions = [from];
+  moves.reduce((before, move) => {
+    const after = play(setup, before, move);
+    positions.push(after);
+    return after;
+  }, from);
+  return positions;
+}
+
+/** An officer's first number is its army's. After that, it takes its next own number above all that are in use. */
+export function nextNumber({ plan, cast }: Setup, position: Position, officer: number): number {
+  if (officerIn(position, officer).n === 0) return plan.numbers === 'shared' ? 1 : officer;
+  const above = Math.max(cast.officers, ...position.officers.map(({ n }) => n)) + (plan.refused === 'leap' ? LEAP : 0);
+  return officer + Math.ceil((above + 1 - officer) / cast.officers) * cast.officers;
+}
+
+export function startRound(setup: Setup, position: Position, officer: number): Position {
+  const n = nextNumber(setup, position, officer);
+  const started = withOfficer(position, officer, { ...IDLE, n, held: armiesOf(setup.cast.generals) });
+  return hasPhaseOne(setup.plan) ? started : propose(setup, started, officer, undefined);
+}
+
+function propose({ cast }: Setup, position: Position, officer: number, adopted: Report | undefined): Position {
+  const value = adopted?.accepted?.value ?? wishOf(officer);
+  const proposing = withOfficer(position, officer, { value, held: armiesOf(cast.generals) });
+  return noted(proposing, { proposed: { value, from: adopted?.general ?? null } });
+}
+
+/** Whether a general refuses this letter. A prepare has no value. */
+export function refuses(plan: Plan, general: General, n: number, value: string | null): boolean {
+  const { promised, accepted } = general;
+  if (plan.promise === 'first' && promised > 0) return n !== promised;
+  if (value === null) return plan.promise !== 'none' && n < promised;
+  switch (plan.accept) {
+    case 'all':
+      return false;
+    case 'first':
+      return accepted !== null;
+    case 'later-time':
+      return accepted !== null && value < accepted.value;
+    case 'lower':
+      return accepted !== null && n > accepted.n;
+    case 'once':
+      return n < promised || general.hasSwitched;
+    case 'unraised':
+    case 'higher':
+      return n < promised;
+  }
+}
+
+function deliver(setup: Setup, before: Position, officer: number, general: number): Position {
+  const { plan } = setup;
+  const { n, value, held } = officerIn(before, officer);
+  const mind = generalIn(before, general);
+  const isRefused = refuses(plan, mind, n, value);
+  const arrived = noted(before, { request: { n, value } });
+  const position =
+    isRefused && plan.refused === 'resend'
+      ? arrived
+      : withOfficer(arrived, officer, { held: held.filter((one) => one !== general) });
+  if (isRefused) return refuse(position, officer, mind.promised);
+  if (value !== null) return accept(setup, position, officer, general, { n, value });
+  const promised = plan.promise === 'none' ? position : withGeneral(position, general, { promised: n });
+  const { accepted } = mind;
+  return hear(setup, noted(promised, { reply: { kind: 'promise', accepted } }), officer, { general, accepted });
+}
+
+function refuse(position: Position, officer: number, promised: number): Position {
+  const { value, refused } = officerIn(position, officer);
+  const spoiled = position.spoiled + (value !== null && refused !== 'accept' ? 1 : 0);
+  return withOfficer(noted({ ...position, spoiled }, { reply: { kind: 'reject', promised } }), officer, {
+    refused: value === null ? 'prepare' : 'accept',
+  });
+}
+
+function accept(setup: Setup, before: Position, officer: number, general: number, pair: Pair): Position {
+  const { plan } = setup;
+  const mind = generalIn(before, general);
+  const voted = withGeneral(noted(before, { reply: { kind: 'accepted' } }), general, {
+    promised: plan.accept === 'unraised' ? mind.promised : Math.max(mind.promised, pair.n),
+    accepted: pair,
+    hasSwitched: plan.accept === 'once' && mind.accepted !== null,
+  });
+  const position = withOfficer(voted, officer, { acceptedBy: [...officerIn(voted, officer).acceptedBy, general] });
+  // Officers who share a number may make the same proposal, and then their votes add up.
+  const backers = position.officers.filter(({ n, value }) => n === pair.n && value === pair.value);
+  const by = armiesOf(setup.cast.generals).filter((one) => backers.some(({ acceptedBy }) => acceptedBy.includes(one)));
+  if (by.length < votesNeeded(setup) || position.chosen.some((choice) => samePair(choice, pair))) return position;
+  const chose = { ...pair, by };
+  return noted({ ...position, chosen: [...position.chosen, chose] }, { chose });
+}
+
+function hear(setup: Setup, before: Position, officer: number, report: Report): Position {
+  const { plan } = setup;
+  const earlier = officerIn(before, officer).heard;
+  const isRepeat = plan.count === 'generals' && earlier.some(({ general }) => general === report.general);
+  if (isRepeat || (plan.wait === 'first-general' && report.general !== 1)) return before;
+  const heard = [...earlier, report];
+  const position = withOfficer(before, officer, { heard });
+  return heard.length < repliesNeeded(setup) ? position : propose(setup, position, officer, pick(plan, heard));
+}
+
+function pick(plan: Plan, heard: readonly Report[]): Report | undefined {
+  const reports = heard.filter(({ accepted }) => accepted !== null);
+  const backing = (report: Report): number =>
+    reports.filter(({ accepted }) => accepted?.value === report.accepted?.value).length;
+  switch (plan.pick) {
+    case 'own':
+      return undefined;
+    case 'first':
+      return reports[0];
+    case 'last':
+      return reports.at(-1);
+    case 'commonest':
+      return reports.find((one) =>
+        reports.every((other) => other.accepted?.value === one.accepted?.value || backing(other) < backing(one)),
+      );
+    case 'highest':
+      return reports.sort((a, b) => (b.accepted?.n ?? 0) - (a.accepted?.n ?? 0))[0];
+  }
+}
+
+function withOfficer(position: Position, officer: number, change: Partial<Officer>): Position {
+  return {
+    ...position,
+    officers: position.officers.map((one, i) => (i === officer - 1 ? { ...one, ...change } : one)),
+  };
+}
+
+function withGeneral(position: Position, general: number, change: Partial<General>): Position {
+  return {
+    ...position,
+    generals: position.generals.map((one, i) => (i === general - 1 ? { ...one, ...change } : one)),
+  };
+}
+
+function used(position: Position, power: Power): Position {
+  return { ...position, powers: { ...position.powers, [power]: (position.powers[power] ?? 0) - 1 } };
+}
+
+function noted(position: Position, outcome: Omit<Turn, 'move'>): Position {
+  return { ...position, last: position.last && { ...position.last, ...outcome } };
+}
