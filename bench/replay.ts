@@ -6,8 +6,8 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import { chromium } from '@playwright/test';
-import { RECORD_FORMAT } from '../shared/paxos/play/header.ts';
-import { writeRecord, type RecordEvent } from '../shared/paxos/play/record.ts';
+import { RECORD_FORMAT } from '../shared/game/header.ts';
+import { writeRecord, type RecordEvent } from '../shared/game/record.ts';
 import { acceptorsOf, proposerOf } from '../shared/game/seats.ts';
 import { buildIfStale } from '../tools/build.ts';
 import { chromiumPath } from '../tools/chromium.ts';

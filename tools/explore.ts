@@ -8,8 +8,9 @@ import { explore, type Exploration } from '../shared/paxos/explore/explore.ts';
 import { MOST_NUMBERS, SETTINGS } from '../shared/paxos/explore/setting.ts';
 import { isSlipId, SLIPS, type SlipId } from '../shared/paxos/explore/slips/id.ts';
 import { shortestBreak } from '../shared/paxos/explore/slips/shortest-break.ts';
-import { RECORD_FORMAT, type Header } from '../shared/paxos/play/header.ts';
-import { writeRecord } from '../shared/paxos/play/record.ts';
+import { RECORD_FORMAT } from '../shared/game/header.ts';
+import type { Header } from '../shared/paxos/play/header.ts';
+import { writeRecord } from '../shared/game/record.ts';
 
 const USAGE = `usage: npm run explore -- [--numbers N]
        npm run --silent explore -- [--numbers N] --slip ID[,ID…] > FILE.jsonl

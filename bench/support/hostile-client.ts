@@ -2,7 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { LIMITS } from '../../server/limits/limits.ts';
 import { newToken } from '../../server/system/random-ids.ts';
-import { RECORD_FORMAT } from '../../shared/paxos/play/header.ts';
+import { RECORD_FORMAT } from '../../shared/game/header.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import type { RequestName } from '../../shared/wire/schemas.ts';

@@ -1,6 +1,7 @@
 /** Lawful games of any length, made in linear time: officers take turns with ever higher numbers, generals oblige. */
-import { RECORD_FORMAT } from '../../shared/paxos/play/header.ts';
-import type { RecordEvent, SessionRecord } from '../../shared/paxos/play/record.ts';
+import { RECORD_FORMAT } from '../../shared/game/header.ts';
+import type { RecordEvent } from '../../shared/game/record.ts';
+import type { SessionRecord } from '../../shared/paxos/play/record.ts';
 import { dutifulAnswer, toReply } from '../../shared/paxos/answer.ts';
 import { castVote, grant, newAcceptorState } from '../../shared/paxos/acceptor-state.ts';
 import type { Pair, Reply, Request } from '../../shared/paxos/letters.ts';

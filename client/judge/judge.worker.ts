@@ -1,7 +1,7 @@
 /** Reads and judges a record in a worker, so that the page stays usable. */
 import '../browser/older-browsers.ts';
 import { createBirpc } from 'birpc';
-import { readRecordFile } from '../../shared/game/record-file.ts';
+import { readRecordFile } from '../../shared/paxos/play/record-file.ts';
 import { judge, type Judged } from '../../shared/paxos/judge/judge.ts';
 import { readText } from '../browser/read-file.ts';
 import { channelTo } from '../browser/worker-channel.ts';

@@ -1,5 +1,6 @@
 /** Groups a verdict's violations by player. Repeated violations of one rule become one charge. */
-import type { RuleId, Severity } from '../../shared/paxos/rules.ts';
+import type { RuleId } from '../../shared/paxos/rules.ts';
+import type { Severity } from '../../shared/game/verdict.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
 
 export interface RepeatedViolation {

@@ -1,5 +1,5 @@
 /** Filters and sorts the stored sessions. */
-import type { Quadrant } from '../../shared/paxos/judge/verdict.ts';
+import type { Quadrant } from '../../shared/game/verdict.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
 import { ORIGINS, type SessionSummary, type Origin } from './stored-session.ts';
 

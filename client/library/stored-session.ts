@@ -1,5 +1,6 @@
 /** A session as this browser keeps it: a whole record, or what one player saw of a game. */
-import type { Outcome, Quadrant } from '../../shared/paxos/judge/verdict.ts';
+import type { Outcome } from '../../shared/paxos/judge/verdict.ts';
+import type { Quadrant } from '../../shared/game/verdict.ts';
 import type { Text } from '../../shared/lessons/lesson.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
 import type { Seat } from '../../shared/game/seats.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { HelpLevel } from '../../shared/paxos/play/header.ts';
+  import type { HelpLevel } from '../../shared/game/header.ts';
   import { m } from '../i18n/generated/messages.js';
 
   let { level }: { level: HelpLevel } = $props();

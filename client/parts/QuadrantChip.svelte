@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Quadrant } from '../../shared/paxos/judge/verdict.ts';
+  import type { Quadrant } from '../../shared/game/verdict.ts';
   import Icon from './Icon.svelte';
   import { QUADRANTS } from '../words/quadrants.ts';
 

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import type { RuleId, Severity } from '../../shared/paxos/rules.ts';
+  import type { RuleId } from '../../shared/paxos/rules.ts';
+  import type { Severity } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
 
   /** Filled for a violation that can break agreement, outlined for the others. */

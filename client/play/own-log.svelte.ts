@@ -1,6 +1,7 @@
 /** This member's own log of one game, folded as far as received. Each seat, role and game has its own log. */
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import type { PlayerEvent, RedEvent } from '../../shared/paxos/play/redact.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
+import type { RedEvent } from '../../shared/game/redact.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { GameView, You } from '../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';

@@ -1,5 +1,5 @@
 /** What the commander of the red army sees of the game. */
-import type { RedEvent } from '../../shared/paxos/play/redact.ts';
+import type { RedEvent } from '../../shared/game/redact.ts';
 import { followRedView, newRedView, type RedView } from './red-army-view.ts';
 
 export class RedGame {

@@ -2,7 +2,7 @@
  * The red army's view of the valley, folded from its own log: walking and captured messengers. The red army never sees
  * the content of their letters.
  */
-import type { RedEvent } from '../../shared/paxos/play/redact.ts';
+import type { RedEvent } from '../../shared/game/redact.ts';
 import { CALM_VALLEY } from '../../shared/game/network.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import type { RedCommand } from '../../shared/paxos/play/commands.ts';
+  import type { RedCommand } from '../../shared/game/commands.ts';
   import { armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { wayWords } from '../words/letters.ts';

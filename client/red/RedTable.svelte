@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RedCommand } from '../../shared/paxos/play/commands.ts';
+  import type { RedCommand } from '../../shared/game/commands.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import { seatLabel } from '../words/judge.ts';

@@ -5,7 +5,7 @@
 import { newTimeScale, passTime, type TimeScale } from '../../shared/diagram/time-scale.ts';
 import { binarySearch } from '../../shared/diagram/binary-search.ts';
 import { newView, viewEvent } from '../../shared/paxos/play/view.ts';
-import { isRain } from '../../shared/paxos/events.ts';
+import { isRain } from '../../shared/game/events.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
 import type { Seat } from '../../shared/game/seats.ts';

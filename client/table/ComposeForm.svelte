@@ -3,8 +3,7 @@
   import { claimOf } from '../../shared/paxos/play/bots/officer-bot.ts';
   import { canProve } from '../../shared/paxos/knowledge.ts';
   import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-  import { highestIn } from '../../shared/paxos/play/known-numbers.ts';
-  import type { Pair } from '../../shared/paxos/letters.ts';
+  import { highestIn, type Pair } from '../../shared/paxos/letters.ts';
   import { isOwnNumber, ownNumbers } from '../../shared/paxos/own-numbers.ts';
   import { armyOf, quorumOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';

@@ -1,7 +1,7 @@
 /** Which lines of Paxos a move or an event carries out, and which of them it breaks. */
 import { binarySearch } from '../../shared/diagram/binary-search.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { isRain } from '../../shared/paxos/events.ts';
+import { isRain } from '../../shared/game/events.ts';
 import type { LetterKind } from '../../shared/paxos/letters.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';

@@ -1,5 +1,5 @@
-import type { Severity } from '../../shared/paxos/rules.ts';
-import type { Quadrant, Verdict } from '../../shared/paxos/judge/verdict.ts';
+import type { Severity, Quadrant } from '../../shared/game/verdict.ts';
+import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import { m } from '../i18n/generated/messages.js';
 
 type Word = () => string;

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { writeRecord } from '../../shared/paxos/play/record.ts';
+import { writeRecord } from '../../shared/game/record.ts';
 import { brokenRules, check as checkProgram, type Checked } from '../../shared/paxos/programs/check.ts';
 import { explainFailure, explainRemark } from '../../shared/paxos/programs/explain.ts';
 import { ROLES, type Role } from '../../shared/paxos/programs/games.ts';

@@ -7,11 +7,10 @@ import compile from 'icu-minify/compile';
 import messages from '../../messages/en.json' with { type: 'json' };
 import { formatMessage, type Params } from '../../messages/format.ts';
 import { decodeFile, FILE_LIMITS, sizeFault, type FileText } from '../../shared/files/text-file.ts';
-import type { SessionRecord } from '../../shared/paxos/play/record.ts';
+import type { SessionRecord } from '../../shared/game/record.ts';
 import type { RecordError } from '../../shared/game/record-error.ts';
-import { readRecordFile } from '../../shared/game/record-file.ts';
-import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
-import { timeline } from '../../shared/paxos/judge/timeline.ts';
+import { openRecordFile } from '../../shared/judge/judge.ts';
+import { protocolOf } from '../../shared/protocols.ts';
 import { packageRoot } from '../system/package-root.ts';
 import { UsageError, type Command } from './command.ts';
 
@@ -44,8 +43,8 @@ async function judgeFile(file: string, cwd: string, byEvent: boolean): Promise<v
     process.exitCode = 2;
     await print(read);
   } else if (byEvent) {
-    for (const line of timeline(read.record)) await print(line);
-  } else await print(judgeRecord(read.record));
+    for (const line of protocolOf(read.record.header).timeline(read.record)) await print(line);
+  } else await print(protocolOf(read.record.header).judge(read.record));
 }
 
 /** Waits for a slow reader. Otherwise a long timeline would pile up in memory. */
@@ -65,7 +64,7 @@ async function readFile(
   cwd: string,
 ): Promise<{ record: SessionRecord } | { error: { line: number; reason: string } }> {
   try {
-    const read = readRecordFile(
+    const read = await openRecordFile(
       await (file === '-' ? textOfStream(process.stdin) : textOfFile(path.resolve(cwd, file))),
     );
     return read.ok ? read : { error: { line: read.flaw.line, reason: reasonFor(read.flaw) } };

@@ -1,5 +1,6 @@
 /** The acts of a game as rows for a spreadsheet, one for each act of each player. Players are named by pseudonym. */
-import { isProtocolEvent, type RecordEvent, type SessionRecord } from '../paxos/play/record.ts';
+import { isProtocolEvent, type SessionRecord } from '../paxos/play/record.ts';
+import type { RecordEvent } from '../game/record.ts';
 import type { ProtocolEvent } from '../paxos/events.ts';
 import type { Violation } from '../paxos/finding.ts';
 import type { Letter } from '../paxos/letters.ts';

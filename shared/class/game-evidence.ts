@@ -1,6 +1,7 @@
 /** Finds each person's first attempts in a finished game, from its record and the aid that their pages reported. */
 import type { PlayerCommand } from '../paxos/play/commands.ts';
-import { personSeated, type GameEvent } from '../paxos/play/events.ts';
+import { personSeated } from '../game/events.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
 import { playerHeader, type GameHeader } from '../paxos/play/header.ts';
 import { hintsOn } from '../paxos/play/help.ts';
 import { isProtocolType } from '../paxos/play/record-validation.ts';

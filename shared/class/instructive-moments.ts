@@ -1,10 +1,10 @@
 /** Finds the moment of a class's games that is most worth discussing, and turns it into a question. */
-import { personSeated, type GameEvent } from '../paxos/play/events.ts';
+import { personSeated, isRain } from '../game/events.ts';
+import type { GameEvent } from '../paxos/play/events.ts';
 import type { GameHeader } from '../paxos/play/header.ts';
-import { evolve, newGame } from '../paxos/play/state.ts';
+import { evolve, newGame } from '../paxos/play/game.ts';
 import { isProtocolEvent } from '../paxos/play/record.ts';
 import { battleOf } from '../paxos/judge/battle.ts';
-import { isRain } from '../paxos/events.ts';
 import { findings, generalIn, officerIn, type Referee } from '../paxos/referee.ts';
 import { causeOf, severityOf, type RuleId } from '../paxos/rules.ts';
 import type { Seat } from '../game/seats.ts';

@@ -1,7 +1,8 @@
 /** An event together with the referee's findings. The diagram and the replay are folds of these. */
 import type { GameEvent } from '../paxos/play/events.ts';
 import { isProtocolType } from '../paxos/play/record-validation.ts';
-import { isRain, type ProtocolEvent } from '../paxos/events.ts';
+import { isRain } from '../game/events.ts';
+import type { ProtocolEvent } from '../paxos/events.ts';
 import { isExcused } from '../paxos/finding.ts';
 import { voteOf } from '../paxos/general-rules.ts';
 import type { Pair } from '../paxos/letters.ts';

@@ -4,7 +4,7 @@
  */
 import type { GameEvent } from '../paxos/play/events.ts';
 import type { Messenger } from '../game/network.ts';
-import { isRain } from '../paxos/events.ts';
+import { isRain } from '../game/events.ts';
 import { isRequest, type Letter, type Pair } from '../paxos/letters.ts';
 import type { RuleId } from '../paxos/rules.ts';
 import { armyOf, isProposer, type Acceptor, type Proposer, type Seat } from '../game/seats.ts';

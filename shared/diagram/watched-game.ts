@@ -2,7 +2,7 @@
 import { walkOn, type MessengerProgress } from './messenger-progress.ts';
 import { judgeEvent, type JudgedEvent } from './judged-event.ts';
 import type { GameEvent } from '../paxos/play/events.ts';
-import { messengerKey } from '../paxos/play/state.ts';
+import { messengerKey } from '../game/state.ts';
 import { newReferee, type Referee } from '../paxos/referee.ts';
 import type { Seat } from '../game/seats.ts';
 import type { RuleSettings } from '../paxos/settings.ts';

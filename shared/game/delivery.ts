@@ -1,30 +1,34 @@
 /** Deliveries: messengers leave, are diverted or released, and arrive or are captured. */
-import type { Letter } from '../paxos/letters.ts';
-import { letterOf } from './message-log.ts';
-import type { RedCommand } from '../paxos/play/commands.ts';
-import type { UnstampedEvent } from '../paxos/play/events.ts';
+import type { RedCommand } from './commands.ts';
+import { letterSentBy, type UnstampedEvent } from './events.ts';
+import { letterOf, type Letter } from './message-log.ts';
+import { matches, messengersFor, staysInCamp, type Messenger, type ScriptProgress } from './network.ts';
+import type { Fate, Protocol } from './protocol.ts';
 import type { Refusal } from './refusal.ts';
+import type { Step } from './scene/scene.ts';
 import {
   chanceOfNext,
   endsHold,
   fulfils,
-  letterSentBy,
   lettersMoved,
   messengerKey,
   type GameState,
   type LetterMoved,
-} from '../paxos/play/state.ts';
-import { matches, messengersFor, staysInCamp, type Messenger, type ScriptProgress } from './network.ts';
-import { fateOf, inScene } from '../paxos/play/scene/post.ts';
-import type { Step } from '../paxos/play/scene/scene.ts';
+  type SceneState,
+} from './state.ts';
 
 /** The letters of one decision leave together. Letters within a camp arrive at once. */
-export function departures(state: GameState, acts: readonly UnstampedEvent[], at: number): readonly UnstampedEvent[] {
+export function departures(
+  protocol: Protocol,
+  state: GameState,
+  acts: readonly UnstampedEvent[],
+  at: number,
+): readonly UnstampedEvent[] {
   const { valley } = state.header;
   const letters = lettersSealed(acts);
   const happened: UnstampedEvent[] = [];
   for (const letter of letters) {
-    const type = state.down.has(letter.to) ? 'captured' : 'delivered';
+    const type = state.referee.messages.down.has(letter.to) ? 'captured' : 'delivered';
     if (isAtOnce(state, letter)) happened.push({ type, letter: letter.id, copy: 0 });
   }
   const progress = scriptAfter(state, acts, happened);
@@ -35,7 +39,7 @@ export function departures(state: GameState, acts: readonly UnstampedEvent[], at
     });
     if (isAtOnce(state, letter)) continue;
     const messengers = messengersFor(valley, chanceOfNext(state, letter), letter, at, progress);
-    for (const { copy, due, fate, until } of directed(state, letter, messengers, at)) {
+    for (const { copy, due, fate, until } of directed(protocol, state, letter, messengers, at)) {
       happened.push({ type: 'departed', letter: letter.id, copy, due, fate, until });
     }
   }
@@ -49,6 +53,7 @@ function isAtOnce({ header, scene }: GameState, letter: Letter): boolean {
 
 /** The messengers of a new letter, as the current step of the scene changes them. */
 function directed(
+  protocol: Protocol,
   { scene, header }: GameState,
   letter: Letter,
   messengers: readonly Messenger[],
@@ -57,20 +62,44 @@ function directed(
   const step = scene?.step ?? null;
   const [first] = messengers;
   if (scene === null || step === null || first === undefined) return messengers;
-  const fate = fateOf(scene, step, letter, false);
+  const fate = fateOf(protocol, scene, step, letter, false);
   const copy = { ...first, copy: messengers.length + 1, due: (first.due ?? at) + header.valley.walk[0] };
   return (fate === 'copy' ? [...messengers, copy] : messengers).map((one) =>
     inScene(scene, step, letter, fate, one, at),
   );
 }
 
+/** `waiting`: the letter was held back in an earlier step. */
+function fateOf({ scenes }: Protocol, scene: SceneState, step: Step, letter: Letter, waiting: boolean): Fate {
+  const rule = step.letters?.find(({ match }) => matches(match, letter));
+  return rule?.do ?? (step.do === 'play' ? 'pass' : scenes.fateOf(scene, step, letter, waiting));
+}
+
+/** Letters between two bots travel this many times as fast, so that nobody sits waiting for what they can't see. */
+const OFFSTAGE_SPEED = 5;
+
+/** Gives an ordinary messenger the fate and the speed that it has in this step. */
+function inScene(
+  { people }: SceneState,
+  step: Step,
+  { from, to }: Letter,
+  fate: Fate,
+  messenger: Messenger,
+  at: number,
+): Messenger {
+  if (fate === 'hold' || messenger.due === null) return { ...messenger, due: null };
+  const offstage = step.do !== 'play' && people.size > 0 && !people.has(from) && !people.has(to);
+  const due = at + Math.ceil((messenger.due - at) / (offstage ? OFFSTAGE_SPEED : 1));
+  return { ...messenger, due, fate: fate === 'capture' ? 'capture' : messenger.fate };
+}
+
 /** Sends on the held messengers whose turn comes with this step of the scene. */
-export function sendOn(state: GameState, step: Step, at: number): readonly UnstampedEvent[] {
+export function sendOn(protocol: Protocol, state: GameState, step: Step, at: number): readonly UnstampedEvent[] {
   const { scene, referee, header } = state;
   return [...state.messengers.values()].flatMap((messenger): readonly UnstampedEvent[] => {
     const letter = letterOf(referee.messages, messenger.letter);
     if (scene === null || letter === null || messenger.due !== null) return [];
-    const fate = fateOf(scene, step, letter, true);
+    const fate = fateOf(protocol, scene, step, letter, true);
     const walking = { ...messenger, due: at + header.valley.walk[0], until: null };
     return fate === 'hold' ? [] : [{ type: 'diverted', ...inScene(scene, step, letter, fate, walking, at) }];
   });
@@ -97,7 +126,8 @@ function movedBy({ referee }: GameState, happened: readonly UnstampedEvent[]): r
 }
 
 /** The events for all messengers that are due by now, in order of due time. */
-export function arrivals({ messengers, down, referee }: GameState, at: number): readonly UnstampedEvent[] {
+export function arrivals({ messengers, referee }: GameState, at: number): readonly UnstampedEvent[] {
+  const { down } = referee.messages;
   const there: Messenger[] = [];
   for (const messenger of messengers.values()) if (messenger.due !== null && messenger.due <= at) there.push(messenger);
   there.sort((a, b) => (a.due ?? 0) - (b.due ?? 0) || (messengerKey(a) < messengerKey(b) ? -1 : 1));
@@ -115,11 +145,11 @@ export function nextArrival({ messengers }: GameState): number | null {
   return next;
 }
 
-/** The game time of the next arrival, dawn or end, for the clock's timer. Null if there is none. */
-export function nextRing(state: GameState): number | null {
-  const deadline = state.ends ?? state.header.night?.at ?? null;
-  const arrival = nextArrival(state);
-  return deadline === null || arrival === null ? (deadline ?? arrival) : Math.min(deadline, arrival);
+/** The game time of the next arrival, recovery, dawn or end, for the clock's timer. Null if there is none. */
+export function nextDeadline(state: GameState): number | null {
+  let next = Math.min(state.ends ?? state.header.night?.at ?? Infinity, nextArrival(state) ?? Infinity);
+  for (const due of state.recoveries.values()) next = Math.min(next, due);
+  return next === Infinity ? null : next;
 }
 
 /** Releases the held messengers whose awaited event has just happened. They arrive at once. */

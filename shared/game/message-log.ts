@@ -1,50 +1,79 @@
-/** What physically exists in a game: its letters, who holds them, and whether the game is over. Owned by one fold. */
-import type { ProtocolEvent } from '../paxos/events.ts';
-import type { Letter } from '../paxos/letters.ts';
+/** What physically exists in a game: its letters, who holds them, which seats are down, and whether the game is over. */
+import type { Seat } from './seats.ts';
 
-export interface MessageLog {
+/** What the engine reads of a letter. Its kinds and its other fields belong to the protocol. */
+export interface Letter {
+  readonly id: string;
+  readonly from: Seat;
+  readonly to: Seat;
+  readonly kind: string;
+}
+
+export interface Reply extends Letter {
+  readonly re: string;
+}
+
+/** Changed in place by the fold that owns it. */
+export interface MessageLog<L extends Letter = Letter> {
   readonly armies: number;
-  readonly letters: Map<string, Letter>;
+  readonly letters: Map<string, L>;
   /** Ids of those that never arrived. */
   readonly undelivered: Set<string>;
+  /** Ids of those that arrived, and were then lost in a raid on their recipient. */
+  readonly burnt: Set<string>;
+  /** The seats that have been raided and have not recovered. */
+  readonly down: Set<Seat>;
   ended: boolean;
 }
 
-export function newMessageLog(armies: number): MessageLog {
-  return { armies, letters: new Map(), undelivered: new Set(), ended: false };
+export function newMessageLog<L extends Letter>(armies: number): MessageLog<L> {
+  return { armies, letters: new Map(), undelivered: new Set(), burnt: new Set(), down: new Set(), ended: false };
 }
 
-export function letterOf(messages: MessageLog, id: string): Letter | null {
+export function letterOf<L extends Letter>(messages: MessageLog<L>, id: string): L | null {
   return messages.letters.get(id) ?? null;
 }
 
+/** A burnt letter still counts as delivered. */
 export function isDelivered({ letters, undelivered }: MessageLog, id: string): boolean {
   return letters.has(id) && !undelivered.has(id);
 }
 
-export function addLetter({ letters, undelivered }: MessageLog, letter: Letter): void {
+export function addLetter<L extends Letter>({ letters, undelivered }: MessageLog<L>, letter: L): void {
   letters.set(letter.id, letter);
   undelivered.add(letter.id);
 }
 
-/** Carries out an event that is possible (see possible.ts). */
-export function addToLog(messages: MessageLog, event: ProtocolEvent): void {
+type Change<L> =
+  | { readonly type: 'sent'; readonly letter: L }
+  | { readonly type: 'answered'; readonly reply: L | null }
+  | { readonly type: 'delivered'; readonly letter: string }
+  | { readonly type: 'crashed' | 'recovered'; readonly seat: Seat }
+  | { readonly type: 'ended' };
+
+/** Carries out an event that is possible (see possible.ts). Events of other types change nothing. */
+export function addToLog<L extends Letter>(messages: MessageLog<L>, any: { readonly type: string }): void {
+  const event = any as Change<L>;
   switch (event.type) {
     case 'sent':
-      addLetter(messages, event.letter);
-      return;
+      return addLetter(messages, event.letter);
     case 'answered':
-      if (event.reply !== null) addLetter(messages, event.reply);
-      return;
+      return event.reply === null ? undefined : addLetter(messages, event.reply);
     case 'delivered':
       messages.undelivered.delete(event.letter);
+      // A copy replaces a burnt letter.
+      messages.burnt.delete(event.letter);
+      return;
+    case 'crashed':
+      messages.down.add(event.seat);
+      for (const { id, to } of messages.letters.values()) {
+        if (to === event.seat && isDelivered(messages, id)) messages.burnt.add(id);
+      }
+      return;
+    case 'recovered':
+      messages.down.delete(event.seat);
       return;
     case 'ended':
       messages.ended = true;
-      return;
-    case 'captured':
-    case 'wrote':
-    case 'claimed':
-    case 'ordered':
   }
 }

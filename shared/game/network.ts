@@ -3,7 +3,7 @@
  * script, and recorded. The red army may capture, delay and copy messengers under way. It cannot change or forge
  * letters.
  */
-import type { Letter, LetterKind } from '../paxos/letters.ts';
+import type { Letter } from './message-log.ts';
 import { armyOf, type Seat } from './seats.ts';
 import type { Chance } from './chance.ts';
 
@@ -37,7 +37,7 @@ export const CALM_VALLEY: NetworkSettings = {
 export interface LetterMatch {
   readonly from?: Seat;
   readonly to?: Seat;
-  readonly kind?: LetterKind;
+  readonly kind?: string;
   readonly n?: number;
   readonly nth?: number;
 }

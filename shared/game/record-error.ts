@@ -1,4 +1,4 @@
-import type { ImpossibleCode } from '../paxos/possible.ts';
+import type { ImpossibleCode } from './possible.ts';
 
 /** Errors of the file come first, then errors in a line's shape. A well-formed event may still be impossible. */
 export type RecordErrorCode =

@@ -13,8 +13,6 @@ export type RefusalCode =
   | 'paused'
   /** The command resumes a game that is not paused. */
   | 'not-paused'
-  /** The seat has been raided, and has not recovered yet. */
-  | 'seat-down'
   /** Dawn can be called only once. */
   | 'dawn-called'
   /** At the guided level a wrong act is blocked; `rule` is the id that it would break. */

@@ -4,7 +4,8 @@
  */
 import type { PlayerCommand } from '../paxos/play/commands.ts';
 import type { Hint } from '../paxos/play/hint.ts';
-import type { RecordEvent, SessionRecord } from '../paxos/play/record.ts';
+import type { RecordEvent } from '../game/record.ts';
+import type { SessionRecord } from '../paxos/play/record.ts';
 import type { PlayerView } from '../paxos/play/view.ts';
 import type { Verdict } from '../paxos/judge/verdict.ts';
 import type { ProtocolEvent } from '../paxos/events.ts';

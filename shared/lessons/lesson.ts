@@ -1,5 +1,6 @@
 /** A lesson teaches one idea in 3 to 8 minutes. It is plain data, in a file format that instructors may write. */
-import type { Scene, Text } from '../paxos/play/scene/scene.ts';
+import type { Scene } from '../paxos/play/scene/scene.ts';
+import type { Text } from '../game/scene/scene.ts';
 import type { LetterEvent, Stage } from '../paxos/play/script.ts';
 import type { RuleId } from '../paxos/rules.ts';
 import type { Proposer, Seat } from '../game/seats.ts';

@@ -2,15 +2,16 @@
  * Plays a lesson with bots through the real director, and reports where the game differs from what the lesson says.
  * These are warnings for the author. They don't make a lesson invalid, so the server never has to play an upload.
  */
-import type { Actor, Command } from '../paxos/play/commands.ts';
-import { decide } from '../paxos/play/decide.ts';
+import type { Actor } from '../game/commands.ts';
+import type { Command } from '../paxos/play/commands.ts';
+import { decide, direct, playPrologue, evolve, newGame } from '../paxos/play/game.ts';
 import { nextArrival } from '../game/delivery.ts';
 import type { GameEvent } from '../paxos/play/events.ts';
 import type { SessionRecord } from '../paxos/play/record.ts';
 import { isAchieved } from '../paxos/play/scene/conditions.ts';
-import { direct, MOST_MESSENGERS, playPrologue } from '../paxos/play/scene/director.ts';
-import { isTurn } from '../paxos/play/scene/scene.ts';
-import { evolve, hasEnded, newGame } from '../paxos/play/state.ts';
+import { MOST_MESSENGERS } from '../paxos/play/scene/turns.ts';
+import { isTurn } from '../game/scene/scene.ts';
+import { hasEnded } from '../game/state.ts';
 import { judgeRecord } from '../paxos/judge/judge.ts';
 import type { Verdict } from '../paxos/judge/verdict.ts';
 import { seatsOf } from '../game/seats.ts';

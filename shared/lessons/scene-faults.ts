@@ -1,5 +1,6 @@
 /** Finds what can't be played in a version-2 lesson, without playing it. rehearsal.ts finds the rest by playing. */
-import { isTurn, type Scene, type Step, type Turn } from '../paxos/play/scene/scene.ts';
+import { isTurn } from '../game/scene/scene.ts';
+import type { Scene, Step, Turn } from '../paxos/play/scene/scene.ts';
 import { acceptorsOf, isAcceptor, quorumOf, type Seat } from '../game/seats.ts';
 import type { LessonFault, LessonFaultCode } from './fault.ts';
 import type { Goal, SceneLesson } from './lesson.ts';

@@ -3,7 +3,7 @@ import type { GameEvent } from '../paxos/play/events.ts';
 import type { GameHeader } from '../paxos/play/header.ts';
 import type { SessionRecord } from '../paxos/play/record.ts';
 import type { Scene } from '../paxos/play/scene/scene.ts';
-import { evolve, newGame } from '../paxos/play/state.ts';
+import { evolve, newGame } from '../paxos/play/game.ts';
 import type { PlayerView } from '../paxos/play/view.ts';
 import { TOPICS } from '../paxos/questions/concepts.ts';
 import { questionOn } from '../paxos/questions/generate.ts';

@@ -1,21 +1,8 @@
 /** The schema of a lesson file. The semantic checks are in sense.ts. */
 import * as v from 'valibot';
-import {
-  acceptor,
-  armies,
-  entry,
-  happening,
-  match,
-  milliseconds,
-  number,
-  reply,
-  seat,
-  some,
-  span,
-  time,
-  valley,
-} from '../paxos/play/command-schemas.ts';
-import { HELP_LEVELS } from '../paxos/play/header.ts';
+import { acceptor, armies, milliseconds, number, some, span, seat } from '../game/schemas.ts';
+import { entry, happening, match, reply, time, valley } from '../paxos/play/command-schemas.ts';
+import { HELP_LEVELS } from '../game/header.ts';
 import { TURNS, type Scene, type Step } from '../paxos/play/scene/scene.ts';
 import {
   LEAST_PATIENCE,

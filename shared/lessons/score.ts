@@ -4,7 +4,7 @@
  */
 import type { GameEvent } from '../paxos/play/events.ts';
 import { isProtocolType } from '../paxos/play/record-validation.ts';
-import { messengerKey } from '../paxos/play/state.ts';
+import { messengerKey } from '../game/state.ts';
 import type { ProtocolEvent } from '../paxos/events.ts';
 import { advance, newReferee, type Referee } from '../paxos/referee.ts';
 import type { RuleSettings } from '../paxos/settings.ts';

@@ -1,22 +1,11 @@
-import { isRain, type ProtocolEvent } from './events.ts';
-import type { RuleId, Severity } from './rules.ts';
+import { isRain } from '../game/events.ts';
+import type { ProtocolEvent } from './events.ts';
+import type * as Engine from '../game/verdict.ts';
+import type { RuleId } from './rules.ts';
 import type { Seat } from '../game/seats.ts';
 
-/** One broken rule, said of an act. */
-export interface Finding {
-  readonly rule: RuleId;
-  readonly severity: Severity;
-  /** False when an earlier act spoiled the notebook that led here: then that one is the root. */
-  readonly root: boolean;
-}
-
-/** A finding in its place. `by` is a seat, or "army i" for an order (X1). */
-export interface Violation extends Finding {
-  readonly seq: number;
-  readonly by: Seat | `army ${number}`;
-  /** The world erased a notebook, or this act follows from that. It is not held against the player. */
-  readonly world?: true;
-}
+export type Finding = Engine.Finding<RuleId>;
+export type Violation = Engine.Violation<RuleId>;
 
 /** Nobody is charged with the rain, or with what follows from it. `ruined`: the generals whose notebooks it erased. */
 export function isExcused({ root }: Finding, event: ProtocolEvent, ruined: ReadonlySet<Seat>): boolean {

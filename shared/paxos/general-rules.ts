@@ -7,7 +7,8 @@ import { dutyByNotebook, hasVoted, hasVotedOther, type AcceptorState } from './a
 import { isRequest, samePair, type Letter, type Pair, type Reply } from './letters.ts';
 import type { Notebook } from './notebook.ts';
 import type { Finding } from './finding.ts';
-import { severityOf, type RuleId, type Severity } from './rules.ts';
+import { severityOf, type RuleId } from './rules.ts';
+import type { Severity } from '../game/verdict.ts';
 import type { RuleSettings } from './settings.ts';
 
 /**

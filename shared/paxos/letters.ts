@@ -86,3 +86,19 @@ export function samePair(a: Pair | null, b: Pair | null): boolean {
 export function pairOf(pair: Pair | null): Pair | null {
   return pair && { n: pair.n, value: pair.value };
 }
+
+/** The highest number in a letter, or 0 if it has none. */
+export function highestIn(letter: Letter): number {
+  switch (letter.kind) {
+    case 'announce':
+      return 0;
+    case 'promise':
+      return Math.max(letter.n, letter.accepted?.n ?? 0);
+    case 'reject':
+      return Math.max(letter.n, letter.promised);
+    case 'prepare':
+    case 'accept':
+    case 'accepted':
+      return letter.n;
+  }
+}

@@ -4,7 +4,8 @@
  */
 import type { Round } from './choosable.ts';
 import { castVote, grant, newAcceptorState, type AcceptorState } from './acceptor-state.ts';
-import type { Answered, Claimed, Ordered, ProtocolAct, ProtocolEvent, SentLetter, Unstamped } from './events.ts';
+import type { Answered, Claimed, Ordered, ProtocolAct, ProtocolEvent, SentLetter } from './events.ts';
+import type { Unstamped } from '../game/events.ts';
 import type { Finding } from './finding.ts';
 import { judgeGeneral, voteOf, type GeneralAct } from './general-rules.ts';
 import { canProve, hearOf, knowsOrWasTold, learnVote, mayAnnounce, newKnowledge, type Knowledge } from './knowledge.ts';
@@ -51,7 +52,7 @@ export interface Order {
 export interface Referee {
   readonly settings: RuleSettings;
   readonly quorum: number;
-  readonly messages: MessageLog;
+  readonly messages: MessageLog<Letter>;
   /** By army, army 1 first. */
   readonly generals: readonly GeneralState[];
   readonly officers: readonly OfficerState[];

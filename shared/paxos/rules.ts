@@ -1,13 +1,8 @@
 /**
  * The table of violations (SPEC.md, "Violations"), in the order in which the referee lists them. The predicates are in
  * general-rules.ts and officer-rules.ts.
- *
- *  unsafe  can break agreement
- *  belief  agreement holds, but someone acts on what they cannot know
- *  slow    only progress suffers
- *  odd     harmless, but strange
  */
-export type Severity = 'unsafe' | 'belief' | 'slow' | 'odd';
+import type { Severity } from '../game/verdict.ts';
 
 /** Who can break a rule. */
 export type Breaker = 'general' | 'officer' | 'anyone';

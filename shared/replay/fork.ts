@@ -2,9 +2,9 @@
  * Takes the events of a game up to a moment as the beginning of a new game. Pauses, dawn and seats are left out,
  * because they belong to the new room. So are raids, because no scene would be there to end them. Every letter under way gets a messenger.
  */
+import { letterSentBy } from '../paxos/play/events.ts';
 import type { GameEvent, UnstampedEvent } from '../paxos/play/events.ts';
-import { stamp } from '../game/stamp.ts';
-import { letterSentBy, messengerKey } from '../paxos/play/state.ts';
+import { messengerKey } from '../game/state.ts';
 import { staysInCamp, type Messenger, type NetworkSettings } from '../game/network.ts';
 import type { Letter } from '../paxos/letters.ts';
 
@@ -49,7 +49,7 @@ export function beginningOf(
   }
   const at = kept.at(-1)?.at ?? 0;
   const added: readonly UnstampedEvent[] = [...underWay(letters, landed, walking, valley, at), ...seats];
-  return [...kept, ...added.map((event) => stamp(event, 0, at))].map((event, i) => ({
+  return [...kept, ...added.map((event) => ({ seq: 0, at, ...event }))].map((event, i) => ({
     ...event,
     seq: i + 1,
   }));

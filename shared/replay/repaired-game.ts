@@ -1,7 +1,8 @@
 /** The same game with some acts repaired, as blame replays it (SPEC.md, "Blame"). It is shown beside the real game. */
 import { isProtocolEvent, type SessionRecord } from '../paxos/play/record.ts';
 import { asPlayed, repair } from '../paxos/judge/repair.ts';
-import { isRain, type ProtocolEvent } from '../paxos/events.ts';
+import { isRain } from '../game/events.ts';
+import type { ProtocolEvent } from '../paxos/events.ts';
 import { sessionIndexOf, type SessionIndex } from './session-index.ts';
 
 export interface Change {

@@ -8,7 +8,7 @@ import type { PlayerEvent } from '../paxos/play/redact.ts';
 import type { Hint } from '../paxos/play/hint.ts';
 import { newView, viewEvent, type PlayerView } from '../paxos/play/view.ts';
 import { fits, type ReplyDraft } from '../paxos/answer.ts';
-import { isRain } from '../paxos/events.ts';
+import { isRain } from '../game/events.ts';
 import { firstKnownAt } from '../paxos/knowledge.ts';
 import type { Reply } from '../paxos/letters.ts';
 import { isProposer, type Seat } from '../game/seats.ts';

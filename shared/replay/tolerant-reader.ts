@@ -2,9 +2,9 @@
  * Reads the events around the protocol, which may come from other programs. The judge ignores them. A replay skips
  * those with the wrong shape, and refuses nothing.
  */
-import type { GameEvent } from '../paxos/play/events.ts';
-import { isProtocolEvent, type RecordEvent } from '../paxos/play/record.ts';
-import { letterSentBy } from '../paxos/play/state.ts';
+import { letterSentBy, type GameEvent } from '../paxos/play/events.ts';
+import { isProtocolEvent } from '../paxos/play/record.ts';
+import type { RecordEvent } from '../game/record.ts';
 import { seatsOf } from '../game/seats.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -2,7 +2,7 @@
  * The room settings for one person playing with bots. Bots could agree among themselves within seconds, so each preset
  * ties the rival officers to the player's progress. None uses the guided level, which names every move.
  */
-import type { HelpLevel } from '../paxos/play/header.ts';
+import type { HelpLevel } from '../game/header.ts';
 import { CALM_VALLEY, type LetterMatch, type ScriptLine } from '../game/network.ts';
 import type { Cue, Stage } from '../paxos/play/script.ts';
 import { acceptorsOf, type Acceptor, type Proposer } from '../game/seats.ts';

@@ -1,5 +1,5 @@
 /** Missions: a ladder of games in which all officers propose at once, and the change of seats between them. */
-import type { HelpLevel } from '../paxos/play/header.ts';
+import type { HelpLevel } from '../game/header.ts';
 import { CALM_VALLEY, type NetworkSettings, type ScriptAction, type ScriptLine } from '../game/network.ts';
 import { acceptorOf, acceptorsOf, armyOf, isProposer, proposerOf, quorumOf, type Seat } from '../game/seats.ts';
 import type { RoomEvent } from './events.ts';

@@ -1,5 +1,6 @@
 /** What the host chooses for a room, and the header of the games that are played in it. */
-import { RECORD_FORMAT, type GameHeader, type HelpLevel } from '../paxos/play/header.ts';
+import { RECORD_FORMAT, type HelpLevel } from '../game/header.ts';
+import type { GameHeader } from '../paxos/play/header.ts';
 import type { Scene } from '../paxos/play/scene/scene.ts';
 import type { Stage } from '../paxos/play/script.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';

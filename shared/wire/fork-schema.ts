@@ -4,11 +4,12 @@
  */
 import * as v from 'valibot';
 import type { GameEvent } from '../paxos/play/events.ts';
-import { number, numberOrNone, seat, time, until } from '../paxos/play/command-schemas.ts';
+import { number, numberOrNone, letterId, seat } from '../game/schemas.ts';
+import { time, until } from '../paxos/play/command-schemas.ts';
 import type { Header } from '../paxos/play/header.ts';
 import { proposersOf } from '../game/seats.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../room/settings.ts';
-import { letterId, rawName, SETTINGS, token } from './schemas.ts';
+import { rawName, SETTINGS, token } from './schemas.ts';
 
 /** The request to fork a game: its record up to the moment from which the new game continues. */
 export const FORK = v.strictObject({

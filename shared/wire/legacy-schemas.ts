@@ -1,6 +1,6 @@
 /** Schemas for the requests of wire version 1 that today's pages no longer send. */
 import * as v from 'valibot';
-import { numberOrNone } from '../paxos/play/command-schemas.ts';
+import { numberOrNone } from '../game/schemas.ts';
 import type { Sheet } from '../class/progress-sheets.ts';
 import { RULES } from '../paxos/rules.ts';
 

@@ -1,5 +1,6 @@
 /** A room as one of its members sees it. Any field that is not listed here stays on the server. */
-import type { Parent, PlayerHeader } from '../paxos/play/header.ts';
+import type { Parent } from '../game/header.ts';
+import type { PlayerHeader } from '../paxos/play/header.ts';
 import type { Cue } from '../paxos/play/script.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
 import type { RuleId } from '../paxos/rules.ts';

@@ -3,22 +3,10 @@
  * compiler checks that they match the types of the core.
  */
 import * as v from 'valibot';
-import { HELP_LEVELS } from '../paxos/play/header.ts';
+import { HELP_LEVELS } from '../game/header.ts';
 import type { Command, PlayerCommand } from '../paxos/play/commands.ts';
-import {
-  acceptor,
-  armies,
-  entry,
-  milliseconds,
-  number,
-  numberOrNone,
-  reply,
-  seat,
-  some,
-  span,
-  time,
-  valley,
-} from '../paxos/play/command-schemas.ts';
+import { acceptor, armies, letterId, milliseconds, number, numberOrNone, some, span, seat } from '../game/schemas.ts';
+import { entry, reply, time, valley } from '../paxos/play/command-schemas.ts';
 import { checkLesson } from '../lessons/check.ts';
 import { isSoundInRoom } from '../lessons/in-room.ts';
 import type { Lesson } from '../lessons/lesson.ts';
@@ -43,7 +31,6 @@ import { KEEP_DAYS } from '../class/retention-days.ts';
 import { STANCES, type DebriefCursor } from './debrief.ts';
 import { HAND_IN, SHEET_COMMANDS } from './legacy-schemas.ts';
 
-export const letterId = v.pipe(v.string(), v.minLength(1), v.maxLength(40));
 const member = v.pipe(v.string(), v.regex(/^m[1-9]\d{0,8}$/));
 
 /** The room's code as people type it: case, width, spaces and hyphens do not count. */
@@ -77,6 +64,7 @@ export const GAME_COMMANDS = v.variant('type', [
   v.strictObject({ type: v.literal('choose'), step: numberOrNone, option: v.pipe(v.string(), v.maxLength(40)) }),
   v.strictObject({ type: v.picklist(['capture', 'hold', 'release', 'copy']), ...messenger }),
   v.strictObject({ type: v.literal('delay'), ...messenger, by: milliseconds }),
+  v.strictObject({ type: v.picklist(['raid', 'recover']), seat }),
   v.strictObject({ type: v.picklist(['pause', 'resume', 'end']) }),
   v.strictObject({ type: v.literal('dawn'), within: milliseconds }),
 ]);

@@ -3,10 +3,10 @@
  * Opening it needs only the link.
  */
 import * as v from 'valibot';
+import { seat } from '../game/schemas.ts';
 import type { PlayerHeader } from '../paxos/play/header.ts';
 import type { PlayerEvent } from '../paxos/play/redact.ts';
 import type { Seat } from '../game/seats.ts';
-import { seat } from '../paxos/play/command-schemas.ts';
 import { code, session, token } from './schemas.ts';
 
 /** How many days a link may last. */

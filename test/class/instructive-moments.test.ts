@@ -3,7 +3,7 @@ import type { Subject } from '../../shared/class/discussion.ts';
 import { candidatesIn, mostInstructive, type FinishedGame } from '../../shared/class/instructive-moments.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { fold } from '../../shared/paxos/play/state.ts';
+import { fold } from '../../shared/paxos/play/game.ts';
 import { dutifulAnswer } from '../../shared/paxos/answer.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
 import { generalIn } from '../../shared/paxos/referee.ts';

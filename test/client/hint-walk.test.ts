@@ -8,7 +8,7 @@ import { language } from '../../client/i18n/language.svelte.ts';
 import RefereeSays from '../../client/letters/RefereeSays.svelte';
 import { Submission } from '../../client/letters/submission.svelte.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import type { HelpLevel } from '../../shared/paxos/play/header.ts';
+import type { HelpLevel } from '../../shared/game/header.ts';
 import { hintsOn } from '../../shared/paxos/play/help.ts';
 import { SENTENCES, type Hint, type Sentence } from '../../shared/paxos/play/hint.ts';
 import type { PlayerView } from '../../shared/paxos/play/view.ts';

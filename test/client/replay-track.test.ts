@@ -7,7 +7,7 @@ import { pictureOf, unitsFor } from '../../shared/diagram/picture.ts';
 import { timeAfter } from '../../shared/diagram/time-scale.ts';
 import { along } from '../../shared/diagram/geometry.ts';
 import { wholeOf } from '../../shared/diagram/viewport.ts';
-import { writeRecord } from '../../shared/paxos/play/record.ts';
+import { writeRecord } from '../../shared/game/record.ts';
 import { seatsOf } from '../../shared/game/seats.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 import { exampleSession, sessionOf } from './support/replays.ts';

@@ -5,9 +5,9 @@ import { newWatchedGame, watchEvent } from '../../shared/diagram/watched-game.ts
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import { nextArrival } from '../../shared/game/delivery.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { direct, playPrologue } from '../../shared/paxos/play/scene/director.ts';
+import { direct, playPrologue } from '../../shared/paxos/play/game.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
-import { hasEnded } from '../../shared/paxos/play/state.ts';
+import { hasEnded } from '../../shared/game/state.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { gameHeader } from '../../shared/room/settings.ts';

@@ -12,7 +12,7 @@ import { stopWords } from '../../client/replay/tour/stop-words.ts';
 import { trackOfAll, trackOfOne, type Track } from '../../client/replay/track.ts';
 import OwnVerdict from '../../client/room/OwnVerdict.svelte';
 import { insightWords, reasonWords } from '../../client/words/outcome.ts';
-import type { RecordEvent } from '../../shared/paxos/play/record.ts';
+import type { RecordEvent } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { filmOf } from '../../shared/replay/film.ts';
 import { beginningOf } from '../../shared/replay/fork.ts';

@@ -5,7 +5,7 @@ import { csvOf, type NameOf } from '../../client/dashboard/sessions/acts-csv.ts'
 import { actsCsv, nameFor, zipOf, type JudgedGame } from '../../client/dashboard/sessions/exports.ts';
 import { namesOf } from '../../client/dashboard/sessions/current-names.ts';
 import { actRows, type ActRow } from '../../shared/class/acts-spreadsheet.ts';
-import { writeRecord } from '../../shared/paxos/play/record.ts';
+import { writeRecord } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 

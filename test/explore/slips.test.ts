@@ -3,8 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { SETTINGS } from '../../shared/paxos/explore/setting.ts';
 import { shortestBreak, type ShortestBreak } from '../../shared/paxos/explore/slips/shortest-break.ts';
 import type { SlipId } from '../../shared/paxos/explore/slips/id.ts';
-import { RECORD_FORMAT } from '../../shared/paxos/play/header.ts';
-import { readRecord, writeRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
+import { RECORD_FORMAT } from '../../shared/game/header.ts';
+import { readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
+import { writeRecord } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { isLong } from '../support/seeds.ts';
 

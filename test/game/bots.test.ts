@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
-import { readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { writeRecord } from '../../shared/game/record.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 import { seedsFrom } from '../support/seeds.ts';
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Actor, Command } from '../../shared/paxos/play/commands.ts';
-import { decide } from '../../shared/paxos/play/decide.ts';
+import type { Actor } from '../../shared/game/commands.ts';
+import type { Command } from '../../shared/paxos/play/commands.ts';
+import { decide } from '../../shared/paxos/play/game.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import type { GameState } from '../../shared/paxos/play/state.ts';
 import type { NetworkSettings } from '../../shared/game/network.ts';

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Actor, Command } from '../../shared/paxos/play/commands.ts';
-import { redact, type Viewer } from '../../shared/paxos/play/redact.ts';
-import { fold } from '../../shared/paxos/play/state.ts';
+import type { Actor } from '../../shared/game/commands.ts';
+import type { Command } from '../../shared/paxos/play/commands.ts';
+import { redact } from '../../shared/paxos/play/redact.ts';
+import type { Viewer } from '../../shared/game/redact.ts';
+import { fold } from '../../shared/paxos/play/game.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { act, headerFor, newPlay, playWithBots, surroundingsOf, viewOf, type Play } from '../support/play.ts';
 import { prngOf } from '../support/prng.ts';

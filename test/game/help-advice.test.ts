@@ -1,8 +1,7 @@
 import { describe, expect, expectTypeOf, test } from 'vitest';
-import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import { enter } from '../../shared/paxos/play/apply-entry.ts';
+import { type PlayerCommand, enter } from '../../shared/paxos/play/commands.ts';
 import { adviceForOfficer, adviceOn, hintsOn } from '../../shared/paxos/play/help.ts';
-import type { HelpLevel } from '../../shared/paxos/play/header.ts';
+import type { HelpLevel } from '../../shared/game/header.ts';
 import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { toReply } from '../../shared/paxos/answer.ts';
 import type { ProtocolEvent, SentLetter } from '../../shared/paxos/events.ts';

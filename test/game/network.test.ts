@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Actor, Command } from '../../shared/paxos/play/commands.ts';
-import { nextRing } from '../../shared/game/delivery.ts';
+import type { Actor } from '../../shared/game/commands.ts';
+import type { Command } from '../../shared/paxos/play/commands.ts';
+import { nextDeadline } from '../../shared/game/delivery.ts';
 import type { NetworkSettings } from '../../shared/game/network.ts';
 import { act, headerFor, newPlay, viewOf, type Play } from '../support/play.ts';
 
@@ -145,7 +146,7 @@ describe('by hand', () => {
   test('held and released', () => {
     const play = walking();
     act(play, action('hold', play), red, 1000);
-    expect(nextRing(play.state)).toBeNull();
+    expect(nextDeadline(play.state)).toBeNull();
     at(play, 60_000);
     expect(arrivalsOf(play, 'A2')).toBe(0);
     act(play, action('release', play), red, 61_000);

@@ -1,7 +1,7 @@
 /** What a scene does to a game: raids, rain, questions, changes of players and the fog over all of them. */
 import { describe, expect, test } from 'vitest';
 import { claimOf, roundInHand } from '../../shared/paxos/play/bots/officer-bot.ts';
-import type { Viewer } from '../../shared/paxos/play/redact.ts';
+import type { Viewer } from '../../shared/game/redact.ts';
 import type { Scene, Step } from '../../shared/paxos/play/scene/scene.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { LESSONS } from '../../shared/lessons/ladder.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { UnstampedEvent } from '../../shared/paxos/play/events.ts';
-import { stamp } from '../../shared/game/stamp.ts';
+import { stamp } from '../../shared/game/decide.ts';
 
 const messenger = { letter: 'L1', copy: 1, due: 5000, fate: 'arrive', until: null } as const;
 const notebook = { promised: 4, accepted: { n: 1, value: '06:00' } };

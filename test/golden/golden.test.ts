@@ -11,7 +11,7 @@ import { evolveClass, NO_CLASS } from '../../shared/class/state.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { fold } from '../../shared/paxos/play/state.ts';
+import { fold } from '../../shared/paxos/play/game.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { parseLesson } from '../../shared/lessons/check.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';

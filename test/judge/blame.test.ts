@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { RECORD_FORMAT } from '../../shared/paxos/play/header.ts';
+import { RECORD_FORMAT } from '../../shared/game/header.ts';
 import { asPlayed, repair } from '../../shared/paxos/judge/repair.ts';
 import { review } from '../../shared/paxos/judge/review.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';

@@ -1,7 +1,7 @@
 /** What the lessons say of "never" and "always". */
 import { describe, expect, test } from 'vitest';
-import { messengerKey } from '../../shared/paxos/play/state.ts';
-import type { RedCommand } from '../../shared/paxos/play/commands.ts';
+import { messengerKey } from '../../shared/game/state.ts';
+import type { RedCommand } from '../../shared/game/commands.ts';
 import type { Step } from '../../shared/paxos/play/scene/scene.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { twoArmies } from '../../shared/paxos/lessons/ladder/two-armies.ts';

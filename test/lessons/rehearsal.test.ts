@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { playPrologue } from '../../shared/paxos/play/scene/director.ts';
+import { playPrologue, evolve, newGame } from '../../shared/paxos/play/game.ts';
 import type { Step } from '../../shared/paxos/play/scene/scene.ts';
-import { evolve, newGame } from '../../shared/paxos/play/state.ts';
 import { checkLesson } from '../../shared/lessons/check.ts';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
 import { accept, announce, claim, prepare } from '../../shared/paxos/lessons/ladder/notation.ts';

@@ -3,17 +3,14 @@
  * the list of exceptions leaves of them, then whether the notebook explains it.
  */
 import type { Answered, Wrote } from '../../shared/paxos/events.ts';
-import type { AcceptLetter, PrepareLetter, Reply } from '../../shared/paxos/letters.ts';
-import { samePair } from '../../shared/paxos/letters.ts';
+import { type AcceptLetter, type PrepareLetter, type Reply, samePair } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
-import type { RuleId, Severity } from '../../shared/paxos/rules.ts';
+import type { RuleId } from '../../shared/paxos/rules.ts';
+import type { Severity } from '../../shared/game/verdict.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
-import type { Duty } from './acceptor-state.ts';
-import { dutyByNotebook, dutyOf } from './acceptor-state.ts';
-import type { History } from './history.ts';
-import { letterIn, notebookOf, voteOf } from './history.ts';
-import type { Violation } from './violation.ts';
-import { inTableOrder, usualSeverity } from './violation.ts';
+import { type Duty, dutyByNotebook, dutyOf } from './acceptor-state.ts';
+import { type History, letterIn, notebookOf, voteOf } from './history.ts';
+import { type Violation, inTableOrder, usualSeverity } from './violation.ts';
 
 export interface GeneralAct {
   readonly letter: PrepareLetter | AcceptLetter | null;

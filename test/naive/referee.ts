@@ -4,9 +4,9 @@
  */
 import type { ProtocolEvent } from '../../shared/paxos/events.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
-import type { Seat } from '../../shared/game/seats.ts';
-import { acceptorsOf, seatsOf } from '../../shared/game/seats.ts';
-import type { Moment, Outcome, Quadrant, Since, Verdict } from '../../shared/paxos/judge/verdict.ts';
+import { type Seat, acceptorsOf, seatsOf } from '../../shared/game/seats.ts';
+import type { Moment, Outcome, Since, Verdict } from '../../shared/paxos/judge/verdict.ts';
+import type { Quadrant } from '../../shared/game/verdict.ts';
 import { battleOf, orderViolations } from './battle.ts';
 import { choosableIn } from './choosable.ts';
 import { dutyOf } from './acceptor-state.ts';

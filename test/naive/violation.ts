@@ -1,7 +1,7 @@
 /** One line of a verdict's violations, and the table that gives their order and severity. */
 import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
-import type { RuleId, Severity } from '../../shared/paxos/rules.ts';
-import { RULES } from '../../shared/paxos/rules.ts';
+import { type RuleId, RULES } from '../../shared/paxos/rules.ts';
+import type { Severity } from '../../shared/game/verdict.ts';
 
 export type Violation = Verdict['violations'][number];
 

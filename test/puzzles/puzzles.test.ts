@@ -1,7 +1,8 @@
 /** `npm run scenes` rewrites the solutions in examples/puzzles/. */
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { writeRecord } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { hintsFor, obstaclesIn, unmatchedVotes } from '../../shared/paxos/puzzles/advice.ts';
 import { isWon, startOf, wayToAgree, type Challenge } from '../../shared/paxos/puzzles/challenge.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { writeRecord } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
 import { PUZZLES, repaired } from '../../shared/paxos/puzzles/puzzles.ts';

@@ -3,7 +3,7 @@
  * options' text, so test/client/question-words.test.ts checks them.
  */
 import { describe, expect, test } from 'vitest';
-import { RECORD_FORMAT } from '../../shared/paxos/play/header.ts';
+import { RECORD_FORMAT } from '../../shared/game/header.ts';
 import { redactForPlayer, redactionContext } from '../../shared/paxos/play/redact.ts';
 import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
 import { castVote, grant, newAcceptorState } from '../../shared/paxos/acceptor-state.ts';

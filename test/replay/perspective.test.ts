@@ -1,6 +1,7 @@
 /** Live = replay: what a player sees of a record at any place is what its own page held when the game stood there. */
 import { describe, expect, test } from 'vitest';
-import { readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { writeRecord } from '../../shared/game/record.ts';
 import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';

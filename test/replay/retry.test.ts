@@ -1,6 +1,6 @@
 /** Games of clumsy players by seed: what each did wrong by its own knowledge can be tried again, and mended. */
 import { describe, expect, test } from 'vitest';
-import { RECORD_FORMAT } from '../../shared/paxos/play/header.ts';
+import { RECORD_FORMAT } from '../../shared/game/header.ts';
 import type { SessionRecord } from '../../shared/paxos/play/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { armyOf, seatsOf } from '../../shared/game/seats.ts';

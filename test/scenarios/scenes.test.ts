@@ -3,7 +3,8 @@
  * examples/ from the scenes.
  */
 import { describe, expect, test } from 'vitest';
-import { readRecord, writeRecord } from '../../shared/paxos/play/record.ts';
+import { readRecord } from '../../shared/paxos/play/record.ts';
+import { writeRecord } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { timeline } from '../../shared/paxos/judge/timeline.ts';
 import { RULES } from '../../shared/paxos/rules.ts';

@@ -1,7 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { generalBot } from '../../shared/paxos/play/bots/general-bot.ts';
 import { officerBot } from '../../shared/paxos/play/bots/officer-bot.ts';
-import type { Viewer, ViewEvent } from '../../shared/paxos/play/redact.ts';
+import type { Viewer } from '../../shared/game/redact.ts';
+import type { ViewEvent } from '../../shared/paxos/play/redact.ts';
 import { armyOf, isAcceptor, seatsOf, type Seat } from '../../shared/game/seats.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';

@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { chanceOfNext, newGame } from '../../shared/paxos/play/state.ts';
+import { chanceOfNext } from '../../shared/game/state.ts';
+import { newGame } from '../../shared/paxos/play/game.ts';
 import { judge } from '../../shared/paxos/judge/judge.ts';
 import { acceptorsOf, seatsOf, type Acceptor, type Proposer } from '../../shared/game/seats.ts';
 import { startServer, type LiveServer } from '../support/live-server.ts';

@@ -1,7 +1,8 @@
 /** A player at the other end of a real socket: what it sends, and everything that it receives. */
 import { io, type Socket } from 'socket.io-client';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import type { PlayerEvent, ViewEvent } from '../../shared/paxos/play/redact.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
+import type { ViewEvent } from '../../shared/paxos/play/redact.ts';
 import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';

@@ -1,12 +1,15 @@
 /** Plays whole games through the one door: commands are decided, events evolved, views folded from redacted logs. */
-import type { Actor, Command, PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { Actor } from '../../shared/game/commands.ts';
+import type { Command, PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import { honestBot } from '../../shared/paxos/play/bots/script-bot.ts';
-import { nextRing } from '../../shared/game/delivery.ts';
-import { decide } from '../../shared/paxos/play/decide.ts';
+import { nextDeadline } from '../../shared/game/delivery.ts';
+import { decide, evolve, newGame } from '../../shared/paxos/play/game.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { RECORD_FORMAT, playerHeader, type GameHeader } from '../../shared/paxos/play/header.ts';
+import { RECORD_FORMAT } from '../../shared/game/header.ts';
+import { playerHeader, type GameHeader } from '../../shared/paxos/play/header.ts';
 import { redactForPlayer, type PlayerEvent, type RedactionContext } from '../../shared/paxos/play/redact.ts';
-import { evolve, hasEnded, newGame, type GameState } from '../../shared/paxos/play/state.ts';
+import { hasEnded } from '../../shared/game/state.ts';
+import type { GameState } from '../../shared/paxos/play/state.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../../shared/game/network.ts';
 import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
 import { armyOf, seatsOf, type Seat } from '../../shared/game/seats.ts';
@@ -105,7 +108,7 @@ export function playWithBots(play: Play, { wishes = WISHES, seats, until = 600_0
   let now = play.state.at;
   while (now < until && !hasEnded(play.state)) {
     if (bots.some((seat) => botActs(play, seat, wishes, now))) continue;
-    const next = nextRing(play.state);
+    const next = nextDeadline(play.state);
     now = Math.max(now + 1, Math.min(next ?? Infinity, now + 1000));
     act(play, { type: 'arrive' }, { role: 'clock' }, now);
     if (next === null && bots.every((seat) => viewOf(play, seat).order !== undefined)) break;

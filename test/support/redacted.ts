@@ -1,6 +1,7 @@
 /** What viewers see of a record, by `redact` alone. */
-import { redact, redactionContext, type ViewEvent, type Viewer } from '../../shared/paxos/play/redact.ts';
-import { evolve, newGame } from '../../shared/paxos/play/state.ts';
+import { redact, type ViewEvent, redactionContext } from '../../shared/paxos/play/redact.ts';
+import type { Viewer } from '../../shared/game/redact.ts';
+import { evolve, newGame } from '../../shared/paxos/play/game.ts';
 import type { LiveRecord } from './live-record.ts';
 
 export function redacted({ header, events }: Omit<LiveRecord, 'text'>, viewer: Viewer): readonly ViewEvent[] {

@@ -1,13 +1,14 @@
 /** A scene that a test plays move by move. After each move, the game runs on until it needs a person. */
-import type { Actor, ChooseCommand, Command, PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { Actor, ChooseCommand } from '../../shared/game/commands.ts';
+import type { Command, PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import { nextArrival } from '../../shared/game/delivery.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
-import { direct, playPrologue } from '../../shared/paxos/play/scene/director.ts';
+import { direct, playPrologue } from '../../shared/paxos/play/game.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import type { Scene } from '../../shared/paxos/play/scene/scene.ts';
 import type { Stage } from '../../shared/paxos/play/script.ts';
-import { hasEnded } from '../../shared/paxos/play/state.ts';
+import { hasEnded } from '../../shared/game/state.ts';
 import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { questionAt } from '../../shared/lessons/scene-questions.ts';

@@ -1,15 +1,16 @@
 /** Plays the games of lessons: like `playWithBots`, with a cue for whoever has a part. */
 import { honestBot, stageBot } from '../../shared/paxos/play/bots/script-bot.ts';
-import type { ChooseCommand, PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { ChooseCommand } from '../../shared/game/commands.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { direct, playPrologue } from '../../shared/paxos/play/scene/director.ts';
+import { direct, playPrologue } from '../../shared/paxos/play/game.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import { questionAt } from '../../shared/lessons/scene-questions.ts';
 import { adviceForOfficer } from '../../shared/paxos/play/help.ts';
-import { nextRing } from '../../shared/game/delivery.ts';
+import { nextDeadline } from '../../shared/game/delivery.ts';
 import { followEvent, isOver, newParts, type Parts } from '../../shared/paxos/play/script-progress.ts';
 import { NO_STAGE } from '../../shared/paxos/play/script.ts';
-import { hasEnded } from '../../shared/paxos/play/state.ts';
+import { hasEnded } from '../../shared/game/state.ts';
 import { armyOf, isAcceptor, seatsOf, type Proposer, type Seat } from '../../shared/game/seats.ts';
 import { letterOf } from '../../shared/game/message-log.ts';
 import { act, take, viewOf, type Play } from './play.ts';
@@ -74,7 +75,7 @@ export function playStage(play: Play, table: StageTable = {}): Parts {
       return true;
     });
     if (acted) continue;
-    const next = nextRing(state);
+    const next = nextDeadline(state);
     const wakes = table.wakes?.().filter((at) => at > now) ?? [];
     const glance = scene !== null && wakes.length > 0 ? Infinity : now + 1000;
     now = Math.max(now + 1, Math.min(next ?? Infinity, glance, ...wakes, ...thinking.values()));

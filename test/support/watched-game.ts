@@ -1,6 +1,7 @@
 /** A random game with every player watching: each one's view, folded from what is redacted for it. */
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { RECORD_FORMAT, type PlayerHeader } from '../../shared/paxos/play/header.ts';
+import { RECORD_FORMAT } from '../../shared/game/header.ts';
+import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
 import { redactForPlayer, type RedactionContext } from '../../shared/paxos/play/redact.ts';
 import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
 import type { ProtocolEvent } from '../../shared/paxos/events.ts';

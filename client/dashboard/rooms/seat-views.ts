@@ -1,8 +1,9 @@
 /** Tracks each seat's view of a watched game, and the seat's progress in the lesson. */
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
-import { RECORD_FORMAT } from '../../../shared/paxos/play/header.ts';
+import { RECORD_FORMAT } from '../../../shared/game/header.ts';
 import { redactForPlayer, type RedactionContext } from '../../../shared/paxos/play/redact.ts';
-import { stepAt, type Scene } from '../../../shared/paxos/play/scene/scene.ts';
+import { stepAt } from '../../../shared/game/scene/scene.ts';
+import type { Scene } from '../../../shared/paxos/play/scene/scene.ts';
 import { NO_STAGE } from '../../../shared/paxos/play/script.ts';
 import { dueCue, followEvent, newParts, type Parts } from '../../../shared/paxos/play/script-progress.ts';
 import { newView, viewEvent, type PlayerView } from '../../../shared/paxos/play/view.ts';

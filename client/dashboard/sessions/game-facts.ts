@@ -1,6 +1,7 @@
 /** Extracts the facts from a game's record that, with its verdict, make it worth discussing. */
 import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
-import type { RecordEvent, SessionRecord } from '../../../shared/paxos/play/record.ts';
+import type { RecordEvent } from '../../../shared/game/record.ts';
+import type { SessionRecord } from '../../../shared/paxos/play/record.ts';
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { Violation } from '../../../shared/paxos/finding.ts';
 import { causeOf } from '../../../shared/paxos/rules.ts';

@@ -3,7 +3,7 @@
  * again, because only a judged game is final.
  */
 import { SvelteMap } from 'svelte/reactivity';
-import { HELP_LEVELS, type HelpLevel } from '../../../shared/paxos/play/header.ts';
+import { HELP_LEVELS, type HelpLevel } from '../../../shared/game/header.ts';
 import { readRecord } from '../../../shared/paxos/play/record.ts';
 import type { Players, VerdictFrame } from '../../../shared/wire/wire.ts';
 import { factsOf, type GameFacts } from './game-facts.ts';

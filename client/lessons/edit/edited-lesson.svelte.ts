@@ -1,6 +1,7 @@
 /** A lesson being edited. Its JSON text is the source of truth, and the form edits that text. */
 import * as v from 'valibot';
-import { armies, span, time, valley } from '../../../shared/paxos/play/command-schemas.ts';
+import { armies, span } from '../../../shared/game/schemas.ts';
+import { time, valley } from '../../../shared/paxos/play/command-schemas.ts';
 import { CALM_VALLEY } from '../../../shared/game/network.ts';
 import { parseLesson } from '../../../shared/lessons/check.ts';
 import type { LessonFault } from '../../../shared/lessons/fault.ts';

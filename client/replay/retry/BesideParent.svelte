@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Parent } from '../../../shared/paxos/play/header.ts';
+  import type { Parent } from '../../../shared/game/header.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { nameFor } from '../../library/session-summary.ts';
   import { library } from '../../library/library.ts';

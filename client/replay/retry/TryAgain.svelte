@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { writeRecord } from '../../../shared/paxos/play/record.ts';
+  import { writeRecord } from '../../../shared/game/record.ts';
   import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
   import { perspectiveOf, type PlayerLog } from '../../../shared/replay/perspective.ts';
   import { mistakesIn } from '../../../shared/replay/retry.ts';

@@ -1,5 +1,5 @@
 /** Derives a command's actor from the member's role in the room, never from the request. */
-import type { Actor } from '../../paxos/play/commands.ts';
+import type { Actor } from '../../game/commands.ts';
 import type { Refusal } from '../../game/refusal.ts';
 import type { Member } from '../../room/events.ts';
 import { seatOf, type RoomState } from '../../room/state.ts';
@@ -25,6 +25,8 @@ export function actorFor(room: RoomState, member: Member, command: WireCommand):
     case 'release':
     case 'delay':
     case 'copy':
+    case 'raid':
+    case 'recover':
       if (member === room.red) return { role: 'red' };
       // A host who plays must not see or touch the messengers in the valley.
       return member === room.host && seat === null ? { role: 'host' } : notYours(command);

@@ -2,8 +2,9 @@
 import { sessionStream } from '../base/stream-names.ts';
 import type { GameEvent } from '../../paxos/play/events.ts';
 import type { GameHeader } from '../../paxos/play/header.ts';
-import { redact, redactionContext, type Viewer } from '../../paxos/play/redact.ts';
-import { evolve, newGame } from '../../paxos/play/state.ts';
+import { redact, redactionContext } from '../../paxos/play/redact.ts';
+import type { Viewer } from '../../game/redact.ts';
+import { evolve, newGame } from '../../paxos/play/game.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Stretch } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';

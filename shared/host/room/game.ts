@@ -3,18 +3,21 @@ import { sessionStream } from '../base/stream-names.ts';
 import { groundTruthOf } from '../../class/ground-truth.ts';
 import type { GroundTruth } from '../../class/events.ts';
 import type { Sha256 } from '../../game/chance.ts';
-import type { Actor, Command } from '../../paxos/play/commands.ts';
-import { decide } from '../../paxos/play/decide.ts';
-import { nextRing } from '../../game/delivery.ts';
+import type { Actor } from '../../game/commands.ts';
+import type { Command } from '../../paxos/play/commands.ts';
+import { decide, direct, playPrologue, evolve, newGame } from '../../paxos/play/game.ts';
+import { nextDeadline } from '../../game/delivery.ts';
 import type { GameEvent } from '../../paxos/play/events.ts';
-import { playerHeader, RECORD_FORMAT, type GameHeader } from '../../paxos/play/header.ts';
+import { playerHeader, type GameHeader } from '../../paxos/play/header.ts';
+import { RECORD_FORMAT } from '../../game/header.ts';
 import { isMoveDue } from '../../paxos/play/mission.ts';
-import { redact, redactionContext, type RedactionContext, type Viewer } from '../../paxos/play/redact.ts';
+import { redact, redactionContext, type RedactionContext } from '../../paxos/play/redact.ts';
+import type { Viewer } from '../../game/redact.ts';
 import type { Refusal } from '../../game/refusal.ts';
-import { direct, playPrologue } from '../../paxos/play/scene/director.ts';
 import { followEvent, newParts, type Parts } from '../../paxos/play/script-progress.ts';
 import { NO_STAGE } from '../../paxos/play/script.ts';
-import { evolve, hasEnded, newGame, type GameState } from '../../paxos/play/state.ts';
+import { hasEnded } from '../../game/state.ts';
+import type { GameState } from '../../paxos/play/state.ts';
 import { seatsOf, type Seat } from '../../game/seats.ts';
 import type { Chair, Sight } from '../../room/state.ts';
 import type { GameView } from '../../wire/room-view.ts';
@@ -205,7 +208,7 @@ export class Game {
   /** How long until a messenger arrives, in milliseconds of game time; null while nobody is due. */
   untilArrival(): number | null {
     if (this.still) return null;
-    const next = nextRing(this.#state);
+    const next = nextDeadline(this.#state);
     return next === null ? null : next - this.now();
   }
 

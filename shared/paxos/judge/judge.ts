@@ -7,10 +7,11 @@ import { isProtocolEvent, type ReadResult, type SessionRecord } from '../play/re
 import { firstKnownAt, type Knowledge } from '../knowledge.ts';
 import { agreementHolds, knowledgeOf, type Referee } from '../referee.ts';
 import { seatsOf, type Seat } from '../../game/seats.ts';
+import { quadrantOf } from '../../game/verdict.ts';
 import { battleOf } from './battle.ts';
 import { blameFor } from './blame.ts';
 import { review } from './review.ts';
-import type { Outcome, Quadrant, Since, Verdict } from './verdict.ts';
+import type { Outcome, Since, Verdict } from './verdict.ts';
 
 /** What was judged: a record that has not ended is judged as far as it goes. */
 export interface Extent {
@@ -40,11 +41,10 @@ export function judgeRecord({ header, events }: SessionRecord): Verdict {
   const protocol = events.filter(isProtocolEvent);
   const { referee, violations } = review(header, protocol);
   const outcome = outcomeOf(referee);
-  const unsafe = violations.some(({ severity }) => severity === 'unsafe');
   return {
     record: header.id,
     outcome,
-    quadrant: quadrantOf(outcome, unsafe),
+    quadrant: quadrantOf(outcome === 'consensus' ? 'decided' : outcome, violations),
     chosen: referee.chosen,
     knows: bySeat(referee, ({ known }) => firstKnownAt(known)),
     told: bySeat(referee, ({ told }) => firstKnownAt(told)),
@@ -57,11 +57,6 @@ export function judgeRecord({ header, events }: SessionRecord): Verdict {
 function outcomeOf(referee: Referee): Outcome {
   if (!agreementHolds(referee)) return 'broken';
   return referee.chosen.length > 0 ? 'consensus' : 'undecided';
-}
-
-function quadrantOf(outcome: Outcome, unsafe: boolean): Quadrant {
-  if (unsafe) return outcome === 'broken' ? 'fatal' : 'lucky';
-  return outcome === 'undecided' ? 'stuck' : 'sound';
 }
 
 function bySeat(referee: Referee, of: (knowledge: Knowledge) => Since | null): Record<Seat, Since | null> {

@@ -1,4 +1,5 @@
-import { isRain, type ProtocolEvent } from '../events.ts';
+import { isRain } from '../../game/events.ts';
+import type { ProtocolEvent } from '../events.ts';
 import { isExcused, type Finding, type Violation } from '../finding.ts';
 import { advance, findings, newReferee, type Referee } from '../referee.ts';
 import type { Seat } from '../../game/seats.ts';

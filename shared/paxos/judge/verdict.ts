@@ -1,5 +1,6 @@
 /** What the judge says of a whole record (SPEC.md, "The judge"). A public format: one line of JSON for each record. */
 import type { Acceptor, Seat } from '../../game/seats.ts';
+import type { Quadrant } from '../../game/verdict.ts';
 import type { Pair } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
 import type { Violation } from '../finding.ts';
@@ -33,8 +34,6 @@ export interface Battle {
 }
 
 export type Outcome = 'consensus' | 'undecided' | 'broken';
-/** sound: consensus, no unsafe act. stuck: undecided, no unsafe act. lucky: unsafe, not broken. fatal: unsafe, broken. */
-export type Quadrant = 'sound' | 'stuck' | 'lucky' | 'fatal';
 
 export interface Verdict {
   readonly record: string;

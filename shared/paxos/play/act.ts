@@ -1,18 +1,52 @@
 /** Turns a player's command into acts. Letters get addresses and ids, and changes are merged into the notebook. */
-import { fits, toReply } from '../answer.ts';
-import type { Answered, Claimed, Ordered, Sent, SentLetter, Unstamped, Wrote } from '../events.ts';
-import { generalIn } from '../referee.ts';
-import { armyOf, type Acceptor, type Proposer, type Seat } from '../../game/seats.ts';
 import { isDelivered, letterOf } from '../../game/message-log.ts';
-import type { PlayerCommand } from './commands.ts';
-import { enter } from './apply-entry.ts';
 import type { Refusal } from '../../game/refusal.ts';
-import { chanceOfNext, type GameState } from './state.ts';
+import { armyOf, isAcceptor, isProposer, seatsOf, type Acceptor, type Proposer, type Seat } from '../../game/seats.ts';
+import { chanceOfNext } from '../../game/state.ts';
+import { fits, toReply } from '../answer.ts';
+import type { SentLetter } from '../events.ts';
+import { impossible } from '../possible.ts';
+import { findings, generalIn } from '../referee.ts';
+import { causeOf } from '../rules.ts';
+import { enter, type PlayerCommand } from './commands.ts';
+import type { Act } from './events.ts';
+import type { GameHeader } from './header.ts';
+import { tooHighFor } from './known-numbers.ts';
+import { faultInEvent } from './record-validation.ts';
+import type { GameState } from './state.ts';
 
-export type Act = Unstamped<Sent | Answered | Wrote | Claimed | Ordered>;
+export function mayMove({ letters }: GameHeader, seat: Seat, type: string): boolean {
+  // A game with only announcements allows no proposals or claims.
+  if (['prepare', 'accept', 'claim'].includes(type)) return isProposer(seat) && letters !== 'announcements';
+  return type === 'answer' || type === 'write' ? isAcceptor(seat) : type === 'announce' || type === 'order';
+}
+
+/** A move that only breaks the rules passes, except at the guided level. */
+export function decideMove(state: GameState, command: PlayerCommand, seat: Seat): readonly Act[] | Refusal {
+  const acts = actOf(state, command, seat);
+  if ('code' in acts) return acts;
+  for (const act of acts) {
+    const reason = reasonAgainst(state, act);
+    if (reason !== null) return reason;
+  }
+  return acts;
+}
+
+/** The same checks as for a record that comes from outside. */
+function reasonAgainst(state: GameState, act: Act): Refusal | null {
+  const { referee, header } = state;
+  const { armies } = header;
+  const most = tooHighFor(state, act);
+  const tooHigh: Refusal | null = most === null ? null : { code: 'number-too-high', params: { most } };
+  const reason = faultInEvent(act, { armies, seats: seatsOf(armies) }) ?? impossible(referee.messages, act) ?? tooHigh;
+  if (reason !== null || header.level !== 'guided') return reason;
+  // At this level, only a notebook that the world has erased can lead to a violation that is not a root.
+  const wrong = findings(referee, act).find(({ rule, root }) => root && causeOf(rule) !== 'hidden');
+  return wrong ? { code: 'blocked', params: { rule: wrong.rule } } : null;
+}
 
 /** The role and seat have been checked: an officer's commands come with an officer's seat. */
-export function actOf(state: GameState, command: PlayerCommand, seat: Seat): readonly Act[] | Refusal {
+function actOf(state: GameState, command: PlayerCommand, seat: Seat): readonly Act[] | Refusal {
   switch (command.type) {
     case 'prepare':
     case 'accept':
@@ -58,7 +92,7 @@ function answer(
   { re, entry, reply }: Extract<PlayerCommand, { type: 'answer' }>,
   by: Acceptor,
 ): readonly Act[] | Refusal {
-  if (state.burnt.has(re)) return { code: 'letter-unknown', params: { id: re } };
+  if (state.referee.messages.burnt.has(re)) return { code: 'letter-unknown', params: { id: re } };
   const letter = letterOf(state.referee.messages, re);
   const notebook = enter(generalIn(state.referee, by).notebook, entry);
   if (reply === null) return [{ type: 'answered', by, re, notebook, reply: null }];
@@ -82,12 +116,14 @@ function write(
 }
 
 function claim(
-  { referee, burnt }: GameState,
+  { referee }: GameState,
   { n, value, evidence }: Extract<PlayerCommand, { type: 'claim' }>,
   by: Proposer,
 ): readonly Act[] | Refusal {
   const missing = evidence.find((id) => {
-    return burnt.has(id) || !isDelivered(referee.messages, id) || letterOf(referee.messages, id)?.to !== by;
+    return (
+      referee.messages.burnt.has(id) || !isDelivered(referee.messages, id) || letterOf(referee.messages, id)?.to !== by
+    );
   });
   if (missing !== undefined) return { code: 'evidence-not-held', params: { id: missing } };
   return [{ type: 'claimed', by, n, value, evidence: [...evidence] }];

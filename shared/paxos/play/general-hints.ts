@@ -5,8 +5,7 @@ import { judgeGeneral, voteOf, type GeneralAct } from '../general-rules.ts';
 import { isRequest } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
 import { armyOf } from '../../game/seats.ts';
-import type { NotebookChange, PlayerCommand } from './commands.ts';
-import { enter } from './apply-entry.ts';
+import { type NotebookChange, type PlayerCommand, enter } from './commands.ts';
 import type { Facts, Hint, Sentence } from './hint.ts';
 import type { PlayerView } from './view.ts';
 

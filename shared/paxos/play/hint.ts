@@ -1,5 +1,6 @@
 /** A hint: what the referee would find in an act before it is done, with the facts for a sentence. */
-import type { RuleId, Severity } from '../rules.ts';
+import type { RuleId } from '../rules.ts';
+import type { Severity } from '../../game/verdict.ts';
 
 /** A rule that can be broken in two ways has one sentence for each way. */
 export const SENTENCES = [

@@ -2,31 +2,14 @@
  * Limits a player's ballot numbers to a little above the highest one that the player knows. So the other players can
  * always outbid a number.
  */
-import type { Letter } from '../letters.ts';
+import { highestIn } from '../letters.ts';
 import { letterOf } from '../../game/message-log.ts';
 import type { Notebook } from '../notebook.ts';
 import type { Seat } from '../../game/seats.ts';
-import type { Act } from './act.ts';
-import type { GameEvent } from './events.ts';
+import type { Act, GameEvent } from './events.ts';
 import type { GameState } from './state.ts';
 
 export const NUMBER_STEP = 100;
-
-/** 0 where the letter has no number. */
-export function highestIn(letter: Letter): number {
-  switch (letter.kind) {
-    case 'announce':
-      return 0;
-    case 'promise':
-      return Math.max(letter.n, letter.accepted?.n ?? 0);
-    case 'reject':
-      return Math.max(letter.n, letter.promised);
-    case 'prepare':
-    case 'accept':
-    case 'accepted':
-      return letter.n;
-  }
-}
 
 function highestWritten(act: Act): number {
   switch (act.type) {

@@ -1,4 +1,5 @@
 /** What sets the game of a mission apart: it ends by itself, and it notices who is holding it up. */
+import type * as Engine from '../../game/events.ts';
 import { isRequest } from '../letters.ts';
 import { letterOf } from '../../game/message-log.ts';
 import { armiesOf, armyOf, isAcceptor, type Seat } from '../../game/seats.ts';
@@ -6,7 +7,7 @@ import type { UnstampedEvent } from './events.ts';
 import type { GameState } from './state.ts';
 
 /** Whether these arrivals complete the announcement of a chosen time. Copies that are still under way don't count. */
-export function completesAnnouncement(state: GameState, arrivals: readonly UnstampedEvent[]): boolean {
+export function completesAnnouncement(state: GameState, arrivals: readonly Engine.UnstampedEvent[]): boolean {
   const { header, referee, messengers } = state;
   if (header.mission === undefined || referee.chosen.length === 0) return false;
   const arrived = new Set(arrivals.flatMap((event) => (event.type === 'delivered' ? [event.letter] : [])));

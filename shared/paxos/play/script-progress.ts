@@ -6,9 +6,9 @@ import type { Letter } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import { armyOf, type Seat } from '../../game/seats.ts';
 import type { NotebookChange } from './commands.ts';
-import type { GameEvent } from './events.ts';
+import { letterSentBy, type GameEvent } from './events.ts';
 import type { Cue, CueAction, SeatScript, Stage } from './script.ts';
-import { fulfils, letterSentBy, lettersMoved } from './state.ts';
+import { fulfils, lettersMoved } from '../../game/state.ts';
 import { matches } from '../../game/network.ts';
 
 /** One seat's script and its progress. */

@@ -4,7 +4,8 @@
  */
 import { orderAsTold } from '../play/bots/general-bot.ts';
 import { claimOf, roundInHand } from '../play/bots/officer-bot.ts';
-import type { ChooseCommand, PlayerCommand } from '../play/commands.ts';
+import type { ChooseCommand } from '../../game/commands.ts';
+import type { PlayerCommand } from '../play/commands.ts';
 import type { PlayerHeader } from '../play/header.ts';
 import { isRefused, patienceOf } from '../play/patience.ts';
 import type { PlayerEvent } from '../play/redact.ts';

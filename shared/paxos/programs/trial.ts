@@ -2,11 +2,12 @@
  * One game of `check`: the program in one seat, honest bots in the others, and the referee. As in Paxos.tla, a message
  * stays in the network once it is sent. It is lost if no step delivers it, and duplicated if several do.
  */
-import type { Crashed, Recovered } from '../play/events.ts';
-import { RECORD_FORMAT } from '../play/header.ts';
-import type { RecordEvent, SessionRecord } from '../play/record.ts';
+import type { Crashed, Recovered, Unstamped } from '../../game/events.ts';
+import { RECORD_FORMAT } from '../../game/header.ts';
+import type { RecordEvent } from '../../game/record.ts';
+import type { SessionRecord } from '../play/record.ts';
 import { dutifulAnswer, toReply, type Answer } from '../answer.ts';
-import type { ProtocolAct, Unstamped } from '../events.ts';
+import type { ProtocolAct } from '../events.ts';
 import type { Finding } from '../finding.ts';
 import { canProve } from '../knowledge.ts';
 import { isRequest, type Pair, type Reply, type Request } from '../letters.ts';

@@ -1,9 +1,9 @@
 /** Writes a puzzle's game as an ordinary record, for the referee and the replay. */
-import type { Crashed, Recovered } from '../play/events.ts';
-import { RECORD_FORMAT } from '../play/header.ts';
+import type { Crashed, Recovered, Unstamped } from '../../game/events.ts';
+import { RECORD_FORMAT } from '../../game/header.ts';
 import type { SessionRecord } from '../play/record.ts';
 import { toReply } from '../answer.ts';
-import type { ProtocolAct, Unstamped } from '../events.ts';
+import type { ProtocolAct } from '../events.ts';
 import type { Request } from '../letters.ts';
 import { acceptorOf, proposerOf } from '../../game/seats.ts';
 import { generalIn, officerIn, positionsOf, storedOf, type Move, type Position, type Setup } from './position.ts';

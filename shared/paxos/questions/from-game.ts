@@ -1,7 +1,7 @@
 /** Turns a decision in a real game into a question about what that seat had read. The game's referee supplies the key. */
-import type { GameEvent } from '../play/events.ts';
+import { letterSentBy, type GameEvent } from '../play/events.ts';
 import type { GameHeader } from '../play/header.ts';
-import { fold, letterSentBy } from '../play/state.ts';
+import { fold } from '../play/game.ts';
 import { hasVoted } from '../acceptor-state.ts';
 import { isRequest, samePair, type Letter, type Pair, type Request } from '../letters.ts';
 import { letterOf } from '../../game/message-log.ts';

@@ -1,8 +1,8 @@
 /** A general's game without a server: letters are handed in, and acts get into the log as the server would have them. */
 import { LivePlayerGame, type SendCommand } from '../../../client/play/player-game.svelte.ts';
-import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
-import { enter } from '../../../shared/paxos/play/apply-entry.ts';
-import type { HelpLevel, PlayerHeader } from '../../../shared/paxos/play/header.ts';
+import { type PlayerCommand, enter } from '../../../shared/paxos/play/commands.ts';
+import type { HelpLevel } from '../../../shared/game/header.ts';
+import type { PlayerHeader } from '../../../shared/paxos/play/header.ts';
 import type { PlayerEvent } from '../../../shared/paxos/play/redact.ts';
 import { toReply } from '../../../shared/paxos/answer.ts';
 import { isRequest, type Letter } from '../../../shared/paxos/letters.ts';

@@ -1,6 +1,7 @@
 /** An officer at its table in a game without a server: every act goes through the one door, and others act by request. */
 import { LivePlayerGame, type SendCommand } from '../../../client/play/player-game.svelte.ts';
-import type { Actor, Command, PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+import type { Actor } from '../../../shared/game/commands.ts';
+import type { Command, PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { adviceOn } from '../../../shared/paxos/play/help.ts';
 import { playerHeader, type GameHeader } from '../../../shared/paxos/play/header.ts';
 import type { Acceptor, Proposer, Seat } from '../../../shared/game/seats.ts';

@@ -1,6 +1,7 @@
 /** Rooms as the server shows them, as short as a test can say it. */
 import { CALM_VALLEY } from '../../../shared/game/network.ts';
-import { playerHeader, RECORD_FORMAT, type GameHeader } from '../../../shared/paxos/play/header.ts';
+import { playerHeader, type GameHeader } from '../../../shared/paxos/play/header.ts';
+import { RECORD_FORMAT } from '../../../shared/game/header.ts';
 import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
 import type { GameView, RoomView, You } from '../../../shared/wire/room-view.ts';
 

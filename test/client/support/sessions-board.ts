@@ -8,7 +8,7 @@ import SessionsBoard from '../../../client/dashboard/sessions/SessionsBoard.svel
 import { language } from '../../../client/i18n/language.svelte.ts';
 import type { ClassCommand } from '../../../shared/class/commands.ts';
 import { CLASS_DEFAULTS } from '../../../shared/class/state.ts';
-import { writeRecord } from '../../../shared/paxos/play/record.ts';
+import { writeRecord } from '../../../shared/game/record.ts';
 import { judgeRecord } from '../../../shared/paxos/judge/judge.ts';
 import type { DeskView, PlayedGame, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';

@@ -6,7 +6,7 @@ import type { Notebook } from '../../../shared/paxos/notebook.ts';
 import { impossible } from '../../../shared/paxos/possible.ts';
 import { advance, generalIn, newReferee, type Referee } from '../../../shared/paxos/referee.ts';
 import { armyOf, type Acceptor } from '../../../shared/game/seats.ts';
-import { RECORD_FORMAT } from '../../../shared/paxos/play/header.ts';
+import { RECORD_FORMAT } from '../../../shared/game/header.ts';
 import type { SessionRecord } from '../../../shared/paxos/play/record.ts';
 import { SceneError, type Place } from './place.ts';
 import { onTheRoad, toAnswer, type Post, type Posted } from './post.ts';

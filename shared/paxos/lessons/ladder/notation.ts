@@ -1,6 +1,7 @@
 /** Shorthand for writing the built-in lessons. It yields plain data, the same as a lesson file holds. */
 import { CALM_VALLEY } from '../../../game/network.ts';
-import type { Step, Text, Turn } from '../../play/scene/scene.ts';
+import type { Step, Turn } from '../../play/scene/scene.ts';
+import type { Text } from '../../../game/scene/scene.ts';
 import type { Acceptor, Proposer } from '../../../game/seats.ts';
 import type { Topic } from '../../questions/concepts.ts';
 import { LESSON_FORMAT, type SceneLesson } from '../../../lessons/lesson.ts';

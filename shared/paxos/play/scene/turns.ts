@@ -1,28 +1,20 @@
-/**
- * The director runs a scene. It plays the bots, cues people when it is their turn, and begins the next step once the
- * current one is achieved. It reads the state and never the clock, so nothing depends on how fast anyone plays.
- */
-import { ownNumbers } from '../../own-numbers.ts';
-import { agreementHolds } from '../../referee.ts';
+/** Paxos's part in directing a scene: it plays the bots, cues people, and holds back letters that are out of turn. */
+import { nextArrival } from '../../../game/delivery.ts';
+import type { Direction, Fate } from '../../../game/protocol.ts';
+import { cue, play } from '../../../game/scene/director.ts';
+import { isTurn } from '../../../game/scene/scene.ts';
 import { acceptorOf, armiesOf, proposerOf, type Acceptor, type Seat } from '../../../game/seats.ts';
+import { viewAt } from '../../../game/state.ts';
+import { isRequest, type Letter, type Request } from '../../letters.ts';
+import { ownNumbers } from '../../own-numbers.ts';
 import { dutifully, unanswered } from '../bots/general-bot.ts';
 import { roundInHand } from '../bots/officer-bot.ts';
-import type { Actor, Command, PlayerCommand } from '../commands.ts';
-import { decide } from '../decide.ts';
-import { nextArrival } from '../../../game/delivery.ts';
-import type { GameEvent } from '../events.ts';
-import { hasEnded, type GameState } from '../state.ts';
+import type { PlayerCommand } from '../commands.ts';
+import type { GameState, SceneState } from '../state.ts';
 import type { PlayerView } from '../view.ts';
-import { isAchieved, isQuiet, viewAt, type SceneState } from './conditions.ts';
+import { isAchieved } from './conditions.ts';
 import { moveFor } from './moves.ts';
-import { isTurn, stepAt, type Cue, type Turn } from './scene.ts';
-
-/** Applies an event to the state, and to whatever else follows the game. */
-type Apply = (event: GameEvent) => void;
-
-type Move = readonly [command: Command, actor: Actor];
-
-const WORLD: Actor = { role: 'world' };
+import type { Step, Turn } from './scene.ts';
 
 /** A bot gives up its turn after writing to every general this often, so that a scene always ends. */
 const MOST_TRIES = 10;
@@ -36,74 +28,26 @@ export const MOST_MESSENGERS = 400;
 /** Free play ends after this many, or bots in a fast valley that loses every letter would retry faster than the clock runs. */
 const MOST_FREE_MESSENGERS = 2000;
 
-/** Makes every move that the scene makes by itself at this moment. It does nothing in a game without a scene. */
-export function direct(state: GameState, now: number, apply: Apply): void {
-  run(state, now, apply, Infinity);
-}
+export const owesAnswer = (view: PlayerView): boolean => unanswered(view).length > 0;
 
-/** Plays the prologue from start to finish, with the game time running ahead. Call it before anybody is seated. */
-export function playPrologue(state: GameState, apply: Apply): void {
-  const steps = state.scene?.scene.prologue?.length ?? 0;
-  if (steps === 0) return;
-  run(state, state.at, apply, steps);
-  for (let due = nextArrival(state); due !== null; due = nextArrival(state)) {
-    if (!make(state, [{ type: 'arrive' }, { role: 'clock' }], due, apply)) return;
-    run(state, due, apply, steps);
-  }
-}
-
-/** Stops short of the step with the index `limit`. */
-function run(state: GameState, now: number, apply: Apply, limit: number): void {
-  const { scene } = state;
-  while (scene !== null && !state.paused && !hasEnded(state)) {
-    const move = nextMove(state, scene);
-    if (move === 'wait') return;
-    // If a bot's move is refused, its step can't be achieved either.
-    if (move !== 'done' && make(state, move, now, apply)) continue;
-    const step = nextStep(state, scene);
-    if (step >= limit) return;
-    make(state, [stepAt(scene.scene, step) === null ? { type: 'end' } : { type: 'step', step }, WORLD], now, apply);
-  }
-}
-
-/** Returns false if the move is refused. */
-function make(state: GameState, [command, actor]: Move, now: number, apply: Apply): boolean {
-  const decision = decide(state, command, actor, now);
-  if (decision.ok) decision.events.forEach(apply);
-  return decision.ok;
-}
-
-function nextStep({ referee }: GameState, { scene, index }: SceneState): number {
-  let next = index + 1;
-  while (stepAt(scene, next)?.unless === 'broken' && !agreementHolds(referee)) next += 1;
-  return next;
-}
-
-function nextMove(state: GameState, scene: SceneState): Move | 'wait' | 'done' {
-  const { step, people, views } = scene;
-  if (step === null) return 'done';
+export function atOnce(state: GameState, scene: SceneState, step: Step): Direction | null {
+  const { people, views } = scene;
   for (const view of views.values()) {
     const [letter] = people.has(view.seat) ? [] : unanswered(view);
     if (letter !== undefined) return play(view, dutifully(view, letter));
   }
   if (step.do === 'play') return playFreely(state, scene);
   const early = scene.scene.together === true ? scene.scene.officers.find((seat) => isIdle(scene, seat)) : undefined;
-  if (early !== undefined) return cue(scene, early, { task: 'prepare' });
-  if (!isQuiet(state, scene)) return 'wait';
+  return early === undefined ? null : cue(scene, early, { task: 'prepare' });
+}
 
-  if (step.do === 'ask') {
-    // In a room full of people, a question would keep the others waiting.
-    const [alone, other] = people;
-    if (scene.answered || alone === undefined || other !== undefined) return 'done';
-    return cue(scene, alone, { task: 'ask', topic: step.topic });
-  }
-  if (!isTurn(step)) return 'done';
-  if (!isAchieved(state, scene, step)) return takeTurn(state, scene, step);
-  return step.do === 'announce' ? lastOrders(state, scene) : 'done';
+export function takeTurn(state: GameState, scene: SceneState, turn: Turn): Direction {
+  if (!isAchieved(state, scene, turn)) return moveInTurn(state, scene, turn);
+  return turn.do === 'announce' ? lastOrders(state, scene) : 'done';
 }
 
 /** The bots among the officers propose as soon as they can, and take turns to start again when nothing is on its way. */
-function playFreely(state: GameState, scene: SceneState): Move | 'wait' | 'done' {
+function playFreely(state: GameState, scene: SceneState): Direction {
   if (state.referee.chosen.length > 0 || scene.offstage.free >= MOST_FREE_MESSENGERS) return 'done';
   const uncued = [...scene.people].find((seat) => viewAt(scene, seat).cue?.step !== scene.index);
   if (uncued !== undefined) return cue(scene, uncued, { task: 'play' });
@@ -112,7 +56,8 @@ function playFreely(state: GameState, scene: SceneState): Move | 'wait' | 'done'
     .filter(({ seat, down }) => !scene.people.has(seat) && !down);
   // Time has to pass between two tries, or a valley that holds every letter would be flooded.
   const isStalled =
-    isQuiet(state, scene, state.at + state.header.valley.walk[1]) &&
+    (nextArrival(state) ?? Infinity) > state.at + state.header.valley.walk[1] &&
+    ![...scene.views.values()].some(owesAnswer) &&
     bots.every(({ sent, lastSentAt }) => sent.length === 0 || lastSentAt < state.at);
   const moves = bots
     .sort((a, b) => a.proposer.highest - b.proposer.highest)
@@ -129,7 +74,7 @@ function isIdle(scene: SceneState, seat: Seat): boolean {
   return scene.people.has(seat) && asked === null && sent.length === 0 && !down;
 }
 
-function takeTurn(state: GameState, scene: SceneState, turn: Turn): Move | 'wait' | 'done' {
+function moveInTurn(state: GameState, scene: SceneState, turn: Turn): Direction {
   const view = viewAt(scene, turn.by);
   const task = { task: turn.do, ...(turn.do === 'accept' ? { to: addressees(view, turn) } : {}) };
   if (scene.people.has(turn.by)) {
@@ -173,7 +118,7 @@ function inCharacter(state: GameState, view: PlayerView, command: PlayerCommand)
 }
 
 /** Every army that has heard the time gives its order. Where a person has heard it, the order is theirs to give. */
-function lastOrders({ header, referee }: GameState, scene: SceneState): Move | 'wait' | 'done' {
+function lastOrders({ header, referee }: GameState, scene: SceneState): Direction {
   let waiting = false;
   for (const army of armiesOf(header.armies)) {
     if (referee.orders.has(army)) continue;
@@ -192,13 +137,17 @@ function lastOrders({ header, referee }: GameState, scene: SceneState): Move | '
   return waiting ? 'wait' : 'done';
 }
 
-/** Cues a person, or waits for them if the cue already stands. */
-function cue(scene: SceneState, seat: Seat, task: Omit<Cue, 'step'>): Move | 'wait' {
-  const standing = viewAt(scene, seat).cue;
-  if (standing?.step === scene.index && standing.task === task.task) return 'wait';
-  return [{ type: 'cue', seat, cue: { step: scene.index, ...task } }, WORLD];
+/** A letter that is sent out of turn waits in the valley until its turn comes, so a fast player can't overtake the scene. */
+export function fateOf(scene: SceneState, step: Step, letter: Letter, waiting: boolean): Fate {
+  if (isRequest(letter)) return fateOfRequest(scene, step, letter);
+  if (letter.kind !== 'announce') return !waiting || step.do === 'release' ? 'pass' : 'hold';
+  return step.do === 'announce' || (step.do === 'confirm' && step.by === letter.from) ? 'pass' : 'hold';
 }
 
-function play({ seat }: PlayerView, command: PlayerCommand): Move {
-  return [command, { role: 'player', seat }];
+function fateOfRequest(scene: SceneState, step: Step, { kind, from, to }: Request): Fate {
+  if (!isTurn(step) || step.by !== from) return 'hold';
+  // An officer that has no majority to propose with must be able to get one.
+  if (step.do === 'accept' && kind === 'prepare') return roundInHand(viewAt(scene, from)) === null ? 'pass' : 'hold';
+  if (step.do === 'prepare' && kind === 'accept') return 'hold';
+  return step.reach === undefined || step.reach.includes(to) ? 'pass' : 'capture';
 }

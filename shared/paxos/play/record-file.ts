@@ -1,6 +1,6 @@
 /** Reads a record that a user supplies. Unlike the server's own records, it may be of any size and shape. */
-import type { FileText } from '../files/text-file.ts';
-import { readRecord, type ReadResult } from '../paxos/play/record.ts';
+import type { FileText } from '../../files/text-file.ts';
+import { readRecord, type ReadResult } from './record.ts';
 
 /**
  * A parsed object takes dozens of bytes even if it is written as `{}`, so the size limit alone does not bound memory.

@@ -1,0 +1,86 @@
+/** The commands of a game, and the actors that send them. The actor is a separate argument, never part of a command. */
+import type { Cue } from './scene/scene.ts';
+import type { Seat } from './seats.ts';
+
+/** A player's move. The protocol defines its types and fields, and the engine passes it through unread. */
+export interface Move {
+  readonly type: string;
+}
+
+/** A player's answer to the question that a scene asks at this step. */
+export interface ChooseCommand {
+  readonly type: 'choose';
+  readonly step: number;
+  readonly option: string;
+}
+
+/** The commands with which the director runs a scene. */
+export type SceneCommand =
+  | { readonly type: 'step'; readonly step: number }
+  | { readonly type: 'cue'; readonly seat: Seat; readonly cue: Cue };
+
+/** One messenger under way, by its letter and copy. `delay` is in milliseconds from now. */
+export type RedCommand =
+  | { readonly type: 'capture' | 'hold' | 'release' | 'copy'; readonly letter: string; readonly copy: number }
+  | { readonly type: 'delay'; readonly letter: string; readonly copy: number; readonly by: number };
+
+/** Takes a seat down for a while, or brings it back early. */
+export interface RaidCommand {
+  readonly type: 'raid' | 'recover';
+  readonly seat: Seat;
+}
+
+export type HostCommand =
+  | { readonly type: 'pause' | 'resume' | 'end' }
+  /** Last orders: the game ends `within` milliseconds of game time. */
+  | { readonly type: 'dawn'; readonly within: number };
+
+/** The game's room sends this command to say who plays a seat. */
+export interface SeatingCommand {
+  readonly type: 'seat';
+  readonly seat: Seat;
+  readonly player: string | null;
+  readonly bot: boolean;
+  readonly program?: true;
+}
+
+/** The clock's command. It makes due messengers arrive, and ends the game at dawn. */
+export type ClockCommand = { readonly type: 'arrive' };
+
+export type EngineCommand =
+  | ChooseCommand
+  | RedCommand
+  | RaidCommand
+  | HostCommand
+  | SeatingCommand
+  | SceneCommand
+  | ClockCommand;
+
+export type Command = Move | EngineCommand;
+
+export type Actor =
+  | { readonly role: 'player'; readonly seat: Seat }
+  /** The host runs the game, and may play the red army. */
+  | { readonly role: 'host' }
+  | { readonly role: 'red' }
+  | { readonly role: 'room' }
+  /** The director of a scene. */
+  | { readonly role: 'world' }
+  | { readonly role: 'clock' };
+
+/** Who may send each of the engine's commands. A host may also play the red army. */
+const SENDERS: Readonly<Record<EngineCommand['type'], readonly Actor['role'][]>> = {
+  choose: ['player'],
+  ...{ pause: ['host'], resume: ['host'], dawn: ['host'], end: ['host', 'world'] },
+  ...{ capture: ['host', 'red'], hold: ['host', 'red'], release: ['host', 'red'], delay: ['host', 'red'] },
+  ...{ copy: ['host', 'red'], raid: ['host', 'red'], recover: ['host', 'red'] },
+  ...{ step: ['world'], cue: ['world'], seat: ['room'], arrive: ['clock'] },
+};
+
+export function isEngineCommand(command: Command): command is EngineCommand {
+  return Object.hasOwn(SENDERS, command.type);
+}
+
+export function maySend({ role }: Actor, { type }: EngineCommand): boolean {
+  return SENDERS[type].includes(role);
+}

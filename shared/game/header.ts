@@ -1,0 +1,63 @@
+/** The header of a record, and what a player may see of it. A protocol adds its own settings to both. */
+import type { NetworkSettings } from './network.ts';
+import type { Scene } from './scene/scene.ts';
+
+/** A record without a `protocol`, which means Paxos. */
+export const RECORD_FORMAT = 'three-armies.record/1';
+/** A record with a `protocol`. Readers of the first format refuse it, where they would otherwise misjudge it. */
+export const PROTOCOL_RECORD_FORMAT = 'three-armies.record/2';
+
+/** The settings that every protocol has. */
+export interface Setting {
+  /** Left out for Paxos. */
+  readonly protocol?: string;
+  readonly armies: number;
+}
+
+/** Line 1 of a record: everything that a replay needs to know before the first event. */
+export interface Header extends Setting {
+  readonly format: typeof RECORD_FORMAT | typeof PROTOCOL_RECORD_FORMAT;
+  /** An opaque id, unique for each session. */
+  readonly id: string;
+  /** The protocol's own settings, and fields that the judge doesn't read. */
+  readonly [further: string]: unknown;
+}
+
+/**
+ * The response to a wrong act. guided: the act is blocked, and the right one is shown. coached: the player gets a
+ * warning, based on their own knowledge, and may continue. exam: nothing is said before the verdict.
+ */
+export const HELP_LEVELS = ['guided', 'coached', 'exam'] as const;
+export type HelpLevel = (typeof HELP_LEVELS)[number];
+
+/** For a forked game: the game that it continues, and their last common event. */
+export interface Parent {
+  readonly session: string;
+  readonly seq: number;
+}
+
+/** The header of a game that is played here, and not only judged. */
+export interface GameHeader extends Header {
+  /** At least 128 random bits as text; the fates of all messengers follow from it. No player ever sees it. */
+  readonly seed: string;
+  readonly valley: NetworkSettings;
+  readonly level: HelpLevel;
+  /** The lesson that this game belongs to. */
+  readonly lesson?: string;
+  readonly scene?: Scene;
+  /** When dawn is called automatically, and how long after it the game ends. Both in milliseconds of game time. */
+  readonly night?: { readonly at: number; readonly within: number };
+  /** The number of the room's mission, from 1. Such a game ends by itself. */
+  readonly mission?: number;
+  /** Set if this game was forked from another one. */
+  readonly parent?: Parent;
+}
+
+/** The header as one player gets it: with the rules and its own secrets, but without the seed and the network. */
+export interface PlayerHeader extends Setting {
+  readonly format: Header['format'];
+  readonly id: string;
+  readonly level: HelpLevel;
+  /** The number of the room's mission, if this game is one. */
+  readonly mission?: number;
+}

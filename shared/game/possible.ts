@@ -1,0 +1,125 @@
+/**
+ * What is physically impossible is refused and never logged, whoever asks (SPEC.md, "Impossible events"). What merely
+ * breaks the rules is possible, and the protocol's referee judges it.
+ */
+import type { Answered, Captured, Crashed, Delivered, Ended, Recovered, Sent, Unstamped, Wrote } from './events.ts';
+import { isDelivered, letterOf, type Letter, type MessageLog, type Reply } from './message-log.ts';
+import type { Seat } from './seats.ts';
+
+export type ImpossibleCode =
+  /** Something after `ended`. */
+  | 'after-end'
+  /** A seat that this game has not, or one that has no such act. */
+  | 'unknown-seat'
+  /** A letter whose kind does not go that way. */
+  | 'wrong-way'
+  /** A letter id that is taken. */
+  | 'id-reused'
+  /** A letter that was never sent. */
+  | 'letter-unknown'
+  /** An answer by another than the addressee. */
+  | 'not-addressee'
+  /** An order for an army by a player of another. */
+  | 'not-own-army'
+  /** A move by, a delivery to, or a raid on a seat that is down. */
+  | 'seat-down'
+  /** The recovery of a seat that is up. */
+  | 'seat-up'
+  /** An answer to a letter that never arrived, or was burnt. */
+  | 'not-delivered'
+  /** A reply not from the one who answers, not to the letter's writer, or not naming the letter. */
+  | 'reply-misaddressed'
+  /** A reply with another number (or, for accepted, another value) than the letter's. */
+  | 'reply-misnumbered'
+  /** A reply of a kind that does not answer this letter. */
+  | 'reply-unfit';
+
+export interface Impossible {
+  readonly code: ImpossibleCode;
+  readonly params: Readonly<Record<string, string | number>>;
+}
+
+/** A protocol's letters: who may send which to whom, and what answers what. */
+export interface Post {
+  readonly seats: (armies: number) => readonly Seat[];
+  /** Whether this letter may leave in a `sent` event. */
+  goesThatWay(letter: Letter): boolean;
+  /** The kinds of reply to each kind of letter. */
+  readonly replies: Readonly<Record<string, readonly string[]>>;
+}
+
+type Happening = Unstamped<Sent | Delivered | Captured | Answered | Wrote | Crashed | Recovered | Ended>;
+
+/** Why an event cannot happen in this game, or null if it can. */
+export function impossible(post: Post, messages: MessageLog, event: Happening): Impossible | null {
+  if (messages.ended) return refuse('after-end', {});
+  switch (event.type) {
+    case 'sent':
+      return impossibleToSend(post, messages, event.letter);
+    case 'delivered':
+    case 'captured': {
+      const letter = letterOf(messages, event.letter);
+      if (letter === null) return refuse('letter-unknown', { id: event.letter });
+      return event.type === 'delivered' ? seatDown(messages, letter.to) : null;
+    }
+    case 'answered':
+      return unableToMove(post, messages, event.by) ?? impossibleToAnswer(post, messages, event);
+    case 'wrote':
+      return unableToMove(post, messages, event.by);
+    case 'crashed':
+      return unableToMove(post, messages, event.seat);
+    case 'recovered': {
+      const { seat } = event;
+      return unknownSeat(post, messages, seat) ?? (messages.down.has(seat) ? null : refuse('seat-up', { seat }));
+    }
+    case 'ended':
+      return null;
+  }
+}
+
+function impossibleToSend(post: Post, messages: MessageLog, letter: Letter): Impossible | null {
+  const { id, kind, from, to } = letter;
+  const noSeat = unableToMove(post, messages, from) ?? unknownSeat(post, messages, to);
+  if (noSeat) return noSeat;
+  if (!post.goesThatWay(letter)) return refuse('wrong-way', { kind, from, to });
+  return messages.letters.has(id) ? refuse('id-reused', { id }) : null;
+}
+
+function impossibleToAnswer(
+  post: Post,
+  messages: MessageLog,
+  { by, re, reply }: Unstamped<Answered>,
+): Impossible | null {
+  const letter = letterOf(messages, re);
+  if (letter === null) return refuse('letter-unknown', { id: re });
+  if (letter.to !== by) return refuse('not-addressee', { id: re, to: letter.to, by });
+  if (!isDelivered(messages, re) || messages.burnt.has(re)) return refuse('not-delivered', { id: re });
+  if (reply === null) return null;
+  return unfit(post, letter, reply) ?? (messages.letters.has(reply.id) ? refuse('id-reused', { id: reply.id }) : null);
+}
+
+function unfit({ replies }: Post, letter: Letter, reply: Reply): Impossible | null {
+  const { id } = reply;
+  if (replies[letter.kind]?.includes(reply.kind) !== true) {
+    return refuse('reply-unfit', { kind: reply.kind, answers: letter.kind });
+  }
+  if (reply.re !== letter.id) return refuse('reply-misaddressed', { id, want: letter.id });
+  if (reply.from !== letter.to) return refuse('reply-misaddressed', { id, want: letter.to });
+  return reply.to === letter.from ? null : refuse('reply-misaddressed', { id, want: letter.from });
+}
+
+export function unableToMove(post: Post, messages: MessageLog, seat: Seat): Impossible | null {
+  return unknownSeat(post, messages, seat) ?? seatDown(messages, seat);
+}
+
+export function unknownSeat({ seats }: Post, { armies }: MessageLog, seat: Seat): Impossible | null {
+  return seats(armies).includes(seat) ? null : refuse('unknown-seat', { seat, armies });
+}
+
+function seatDown({ down }: MessageLog, seat: Seat): Impossible | null {
+  return down.has(seat) ? refuse('seat-down', { seat }) : null;
+}
+
+function refuse(code: ImpossibleCode, params: Impossible['params']): Impossible {
+  return { code, params };
+}

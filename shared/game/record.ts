@@ -1,0 +1,134 @@
+/**
+ * The session record: JSON Lines, with a header and then one event per line (SPEC.md, "The record"). The reader rejects
+ * an invalid record and names the line. It never throws.
+ */
+import { PROTOCOL_RECORD_FORMAT, RECORD_FORMAT, type Header } from './header.ts';
+import type { RecordError } from './record-error.ts';
+import { faultIn, STAMP, type Fault, type JsonObject, type Shape, type Table } from './record-validation.ts';
+
+/** Any line after the header: a protocol event, or an event of another type. */
+export interface RecordEvent {
+  readonly seq: number;
+  readonly at: number;
+  readonly type: string;
+}
+
+export interface SessionRecord<H = Header> {
+  readonly header: H;
+  readonly events: readonly RecordEvent[];
+}
+
+export type ReadResult<H = Header> =
+  | { readonly ok: true; readonly record: SessionRecord<H> }
+  | { readonly ok: false; readonly flaw: RecordError };
+
+/** How a protocol's records are read. */
+export interface RecordFormat {
+  /** The values of the header's optional fields. */
+  readonly defaults: JsonObject;
+  readonly header: Shape;
+  /**
+   * Returns a function that is given each event in turn, and says why it is malformed or impossible. It ignores
+   * events of unknown types.
+   */
+  readonly newChecker: (armies: number) => (event: RecordEvent & JsonObject) => Fault | null;
+}
+
+/** The maximum line length, in characters. Normal lines are far shorter. Longer lines are rejected without parsing. */
+export const MAX_LINE = 1 << 20;
+
+const NO_TABLE: Table = { armies: 0, seats: [] };
+
+/** `formatOf` gets the header's `protocol`, or undefined for the first format. It returns null for an unknown one. */
+export function readRecord(text: string, formatOf: (protocol: string | undefined) => RecordFormat | null): ReadResult {
+  const lines = linesOf(text.replace(/^\uFEFF/, '').trimEnd());
+  const top = lines.next();
+  if (top.done) return refuse(1, { code: 'empty-file', params: {} });
+
+  // One scan of the whole text avoids a check of every line. The key may also be written with escapes.
+  const doubtful = /__proto__|\\u00[567]/.test(text);
+  const first = readLine(top.value, doubtful);
+  if ('code' in first) return refuse(1, first);
+  const format = formatIn(first.object, formatOf);
+  if ('code' in format) return refuse(1, format);
+  const header = { ...format.defaults, ...first.object } as Header & { protocol?: string };
+  // The first format has no such field, so there it is as unknown as any other.
+  if (header.format === RECORD_FORMAT) delete header.protocol;
+  const wrong = faultIn(header, format.header, NO_TABLE);
+  if (wrong) return refuse(1, wrong);
+
+  const faultOf = format.newChecker(header.armies);
+  const events: RecordEvent[] = [];
+  for (const written of lines) {
+    const i = events.length + 1;
+    const line = readLine(written, doubtful);
+    if ('code' in line) return refuse(i + 1, line);
+    const event = line.object as RecordEvent & JsonObject;
+    const fault = faultIn(event, STAMP, NO_TABLE) ?? outOfOrder(event, events.at(-1)) ?? faultOf(event);
+    if (fault) return refuse(i + 1, fault);
+    events.push(event);
+  }
+  return { ok: true, record: { header, events } };
+}
+
+function formatIn({ format, protocol }: JsonObject, formatOf: Parameters<typeof readRecord>[1]): RecordFormat | Fault {
+  const isNamed = format === PROTOCOL_RECORD_FORMAT && typeof protocol === 'string';
+  const found = isNamed ? formatOf(protocol) : format === RECORD_FORMAT ? formatOf(undefined) : null;
+  const got = isNamed ? protocol : format;
+  return found ?? { code: 'unknown-format', params: { got: typeof got === 'string' ? got.slice(0, 40) : '—' } };
+}
+
+export function writeRecord({ header, events }: SessionRecord): string {
+  return [header, ...events].map((line) => `${JSON.stringify(line)}\n`).join('');
+}
+
+/** One at a time, so that a large file is never in memory as a list of lines. */
+function* linesOf(text: string): Generator<string, void> {
+  const lineEnd = text.includes('\n') ? '\n' : '\r';
+  for (let start = 0; start < text.length;) {
+    const found = text.indexOf(lineEnd, start);
+    const end = found === -1 ? text.length : found;
+    yield text.slice(start, end);
+    start = end + 1;
+  }
+}
+
+function readLine(line: string, doubtful: boolean): { readonly object: JsonObject } | Fault {
+  if (line.length > MAX_LINE) return { code: 'line-too-long', params: { limit: MAX_LINE } };
+  let value: unknown;
+  try {
+    value = JSON.parse(line);
+  } catch {
+    return { code: 'not-json', params: {} };
+  }
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+    return { code: 'not-an-object', params: {} };
+  }
+  if (doubtful && hasReservedKey(value)) {
+    return { code: 'reserved-key', params: { key: '__proto__' } };
+  }
+  return { object: value as JsonObject };
+}
+
+/** Walks with a list rather than by recursion: a hostile line may nest half a million deep. */
+function hasReservedKey(value: unknown): boolean {
+  const left: unknown[] = [value];
+  while (left.length > 0) {
+    const next = left.pop();
+    if (typeof next !== 'object' || next === null) continue;
+    if (Object.hasOwn(next, '__proto__')) return true;
+    for (const member of Object.values(next)) left.push(member);
+  }
+  return false;
+}
+
+function outOfOrder({ seq, at }: RecordEvent, last: RecordEvent | undefined): Fault | null {
+  const [want, before] = [(last?.seq ?? 0) + 1, last?.at ?? 0];
+  if (seq !== want) return { code: 'seq-gap', params: { want, got: seq } };
+  if (at < before) return { code: 'time-runs-back', params: { before, at } };
+  return last?.type === 'ended' ? { code: 'after-end', params: {} } : null;
+}
+
+function refuse(line: number, { code, params }: Fault): ReadResult {
+  return { ok: false, flaw: { line, code, params } };
+}

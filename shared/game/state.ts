@@ -1,0 +1,128 @@
+/**
+ * The state of a game: a fold of its log. `evolve` changes it in place, because copying ten thousand letters for each
+ * act would be slow. The state has one owner.
+ */
+import { chanceOf, type Chance, type Sha256 } from './chance.ts';
+import type { UnstampedEvent } from './events.ts';
+import type { GameHeader } from './header.ts';
+import type { Letter, MessageLog } from './message-log.ts';
+import { matches, type Messenger, type ScriptLine, type ScriptProgress, type Until } from './network.ts';
+import type { Scene, Step } from './scene/scene.ts';
+import type { Seat } from './seats.ts';
+import type { PlayerView } from './view.ts';
+
+/** What the engine reads of a protocol's referee. */
+export interface Referee {
+  readonly messages: MessageLog;
+}
+
+/** A protocol narrows `header`, `referee` and `scene`, and may add fields. */
+export interface GameState {
+  readonly header: GameHeader;
+  /** The hash function that random numbers come from. */
+  readonly digest: Sha256;
+  /** The sequence number of the last event. 0 before the first. */
+  seq: number;
+  /** Game time of the last event, milliseconds. */
+  at: number;
+  paused: boolean;
+  /** Game time at which the game ends by itself; null until dawn is called. */
+  ends: number | null;
+  readonly referee: Referee;
+  /** Messengers under way, by messengerKey. */
+  messengers: Map<string, Messenger>;
+  /** For each copied letter: the total number of messengers that left with it. */
+  readonly copies: Map<string, number>;
+  /** The letter count per sender and addressee, keyed by `wayOf`. It determines the next letter's random numbers. */
+  readonly written: Map<string, number>;
+  /** The progress of each line of the valley's script. */
+  readonly script: readonly ScriptProgress[];
+  /** The game time at which each raided seat recovers by itself. */
+  readonly recoveries: Map<Seat, number>;
+  /** Null in a game without a scene. */
+  readonly scene: SceneState | null;
+}
+
+/** The progress of a scene. */
+export interface SceneState {
+  readonly scene: Scene;
+  readonly views: ReadonlyMap<Seat, PlayerView>;
+  /** The seats in which a person plays. */
+  readonly people: Set<Seat>;
+  /** -1 before the first step. */
+  index: number;
+  step: Step | null;
+  /** The protocol's measure of the turn's progress when the step began. */
+  baseline: number;
+  /** How many letters, other than replies, have been sent in this step. */
+  sent: number;
+  /** How many messengers have left from one bot for another in the whole scene, in free play and in other steps. */
+  readonly offstage: { free: number; directed: number };
+  /** Whether anyone has been cued in this step. */
+  cued: boolean;
+  /** Whether this step's question has been answered. */
+  answered: boolean;
+}
+
+export function viewAt<View>({ views }: { readonly views: ReadonlyMap<Seat, View> }, seat: Seat): View {
+  const view = views.get(seat);
+  if (view === undefined) throw new RangeError(`the scene names ${seat}, which is not a seat of this game`);
+  return view;
+}
+
+export function messengerKey({ letter, copy }: Pick<Messenger, 'letter' | 'copy'>): string {
+  return `${letter} ${copy}`;
+}
+
+export const wayOf = ({ from, to }: Pick<Letter, 'from' | 'to'>): string => `${from} ${to}`;
+
+/**
+ * The chance for the next letter from one seat to another. It is named by the two seats and their letter count. So
+ * letters to other seats do not change what this addressee sees.
+ */
+export function chanceOfNext({ header, digest, written }: GameState, way: Pick<Letter, 'from' | 'to'>): Chance {
+  const name = wayOf(way);
+  return chanceOf(header.seed, `${name} ${(written.get(name) ?? 0) + 1}`, digest);
+}
+
+export function hasEnded({ referee }: GameState): boolean {
+  return referee.messages.ended;
+}
+
+export interface LetterMoved {
+  readonly type: Until['type'];
+  readonly letter: Letter;
+}
+
+/** What an event does to letters: an answer both answers one and sends another. */
+export function lettersMoved(
+  any: { readonly type: string },
+  find: (id: string) => Letter | null,
+): readonly LetterMoved[] {
+  const event = any as UnstampedEvent;
+  switch (event.type) {
+    case 'sent':
+      return [{ type: 'sent', letter: event.letter }];
+    case 'delivered': {
+      const letter = find(event.letter);
+      return letter === null ? [] : [{ type: 'delivered', letter }];
+    }
+    case 'answered': {
+      const letter = find(event.re);
+      const answered: LetterMoved[] = letter === null ? [] : [{ type: 'answered', letter }];
+      return event.reply === null ? answered : [...answered, { type: 'sent', letter: event.reply }];
+    }
+    default:
+      return [];
+  }
+}
+
+/** Whether this letter event is the one that a held messenger waits for. */
+export function fulfils(until: Until, { type, letter }: LetterMoved): boolean {
+  return until.type === type && matches(until, letter);
+}
+
+/** Whether this letter event ends the hold of this script line. */
+export function endsHold(line: ScriptLine, happened: LetterMoved): boolean {
+  return line.do === 'hold' && line.until !== null && fulfils(line.until, happened);
+}

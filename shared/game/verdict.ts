@@ -1,0 +1,44 @@
+/** What every protocol's verdict has (SPEC.md, "The judge"). */
+import type { Seat } from './seats.ts';
+
+/**
+ *  unsafe  can break the protocol's safety
+ *  belief  safety holds, but someone acts on what they cannot know
+ *  slow    only progress suffers
+ *  odd     harmless, but strange
+ */
+export type Severity = 'unsafe' | 'belief' | 'slow' | 'odd';
+
+/** One broken rule, said of a move. */
+export interface Finding<Rule extends string = string> {
+  readonly rule: Rule;
+  readonly severity: Severity;
+  /** False when an earlier move spoiled the notebook that led here: then that one is the root. */
+  readonly root: boolean;
+}
+
+/** A finding in its place. `by` is a seat, or "army i" for what a whole army does. */
+export interface Violation<Rule extends string = string> extends Finding<Rule> {
+  readonly seq: number;
+  readonly by: Seat | `army ${number}`;
+  /** The world erased a notebook, or this move follows from that. It is not held against the player. */
+  readonly world?: true;
+}
+
+/** sound: decided, no unsafe move. stuck: undecided, no unsafe move. lucky: unsafe, not broken. fatal: unsafe, broken. */
+export type Quadrant = 'sound' | 'stuck' | 'lucky' | 'fatal';
+
+export function quadrantOf(result: 'decided' | 'undecided' | 'broken', violations: readonly Finding[]): Quadrant {
+  if (violations.some(({ severity }) => severity === 'unsafe')) return result === 'broken' ? 'fatal' : 'lucky';
+  return result === 'undecided' ? 'stuck' : 'sound';
+}
+
+export interface Verdict<Rule extends string = string> {
+  readonly record: string;
+  /** Left out for Paxos. */
+  readonly protocol?: string;
+  /** `broken`, `undecided`, or one of the protocol's own outcomes. */
+  readonly outcome: string;
+  readonly quadrant: Quadrant;
+  readonly violations: readonly Violation<Rule>[];
+}

@@ -1,0 +1,3 @@
+import { loadAllProtocols } from '../../shared/protocols.ts';
+
+await loadAllProtocols();
