@@ -4,9 +4,14 @@
  */
 import type { Setting } from './game/header.ts';
 import type { Outline, Protocol } from './game/protocol.ts';
-import { outline as paxos } from './paxos/outline.ts';
+import * as paxos from './paxos/parts.ts';
 
-const REGISTRY = [{ outline: paxos, load: () => import('./paxos/protocol.ts') }] as const;
+/** What a protocol supplies, with its types erased. The layer that uses a part defines its interface. */
+interface Parts {
+  readonly protocol: Protocol;
+}
+
+const REGISTRY = [paxos] as const;
 
 export const OUTLINES = REGISTRY.map(({ outline }) => outline);
 
@@ -16,7 +21,7 @@ export type RuleId = (typeof OUTLINES)[number]['rules'][number]['id'];
 /** Anything that may name a protocol: a header, a room's settings, a lesson or a verdict. Without a name, it is Paxos. */
 export type Named = Pick<Setting, 'protocol'>;
 
-export const protocolIdOf = ({ protocol = paxos.id }: Named): string => protocol;
+export const protocolIdOf = ({ protocol = paxos.outline.id }: Named): string => protocol;
 
 export const isKnown = (named: Named): boolean => OUTLINES.some(({ id }) => id === protocolIdOf(named));
 
@@ -28,23 +33,32 @@ function entryOf(named: Named): (typeof REGISTRY)[number] {
 
 export const outlineOf = (named: Named): Outline => entryOf(named).outline;
 
-const loaded = new Map<string, Protocol>();
+const loaded = new Map<string, Partial<Parts>>(OUTLINES.map(({ id }) => [id, {}]));
 
-/** This is where a protocol's types are erased. */
-export async function loadProtocol(named: Named): Promise<Protocol> {
-  const { outline, load } = entryOf(named);
-  const protocol = (await load()).protocol as unknown as Protocol;
-  loaded.set(outline.id, protocol);
-  return protocol;
+/** Resolves to undefined if the part is optional and the protocol has none. */
+export async function loadPart<Name extends keyof Parts>(named: Named, name: Name): Promise<Parts[Name]> {
+  const { outline, parts } = entryOf(named);
+  const load = (parts as Partial<Record<string, () => Promise<Record<string, unknown>>>>)[name];
+  const part = (await load?.())?.[name] as Parts[Name];
+  Object.assign(loaded.get(outline.id) ?? {}, { [name]: part });
+  return part;
 }
 
-/** A server or a command loads them all when it starts. */
+/** A server or a command loads everything when it starts. */
 export async function loadAllProtocols(): Promise<void> {
-  await Promise.all(OUTLINES.map(({ id }) => loadProtocol({ protocol: id })));
+  const names = (parts: object): (keyof Parts)[] => Object.keys(parts) as (keyof Parts)[];
+  await Promise.all(
+    REGISTRY.flatMap(({ outline, parts }) => names(parts).map((name) => loadPart({ protocol: outline.id }, name))),
+  );
 }
 
-export function protocolOf(named: Named): Protocol {
-  const protocol = loaded.get(protocolIdOf(named));
-  if (protocol === undefined) throw new Error(`call loadProtocol before using ${protocolIdOf(named)}`);
-  return protocol;
+/** For code that can't wait. Whoever starts that code loads the part first. */
+export function partOf<Name extends keyof Parts>(named: Named, name: Name): Parts[Name] {
+  const part = loaded.get(protocolIdOf(named))?.[name];
+  if (part === undefined && name in entryOf(named).parts)
+    throw new Error(`${protocolIdOf(named)} has not loaded its ${name}`);
+  return part as Parts[Name];
 }
+
+export const loadProtocol = (named: Named): Promise<Protocol> => loadPart(named, 'protocol');
+export const protocolOf = (named: Named): Protocol => partOf(named, 'protocol');

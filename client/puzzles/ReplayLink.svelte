@@ -12,7 +12,7 @@
   async function open(): Promise<void> {
     const record = recordOf(attempt.challenge, attempt.allMoves, id);
     const [{ writeRecord }, { judge }, { keepRecord }, { library }] = await Promise.all([
-      import('../../shared/paxos/play/record.ts'),
+      import('../../shared/game/record.ts'),
       import('../../shared/paxos/judge/judge.ts'),
       import('../library/store-session.ts'),
       import('../library/library.ts'),

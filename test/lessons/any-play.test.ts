@@ -163,7 +163,7 @@ const IDEAS: Readonly<Record<string, (game: Played) => boolean>> = {
     return unaware && (verdict.chosen[0]?.seq ?? Infinity) < asked;
   },
   retry: (game) => adopted(game, 'P1') && viewOf(game.play, 'P1').proposer.prepared.size > 1,
-  vanished: (game) => game.play.state.down.has('P1') && adopted(game, 'P2'),
+  vanished: (game) => game.play.state.referee.messages.down.has('P1') && adopted(game, 'P2'),
   overtaken: (game) =>
     viewOf(game.play, 'A1').notebook.accepted?.n === 1 && game.verdict.chosen.every(({ n }) => n !== 1),
   'ghost-letter': (game) => {

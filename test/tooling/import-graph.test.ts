@@ -11,7 +11,8 @@ type Graph = ReadonlyMap<string, ReadonlySet<string>>;
 
 function sourcesIn(tree: string): Sources {
   const files = readdirSync(path.join(ROOT, tree), { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.(ts|svelte)$/.test(file))
+    // The registry loads protocols on demand for the folders that those protocols build on.
+    .filter((file) => /\.(ts|svelte)$/.test(file) && file !== 'protocols.ts')
     .map((file) => path.join(tree, file));
   return new Map(files.map((file) => [file, readFileSync(path.join(ROOT, file), 'utf8')]));
 }
