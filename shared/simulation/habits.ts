@@ -7,7 +7,7 @@ import { isRequest } from '../paxos/letters.ts';
 import { conceptOfRule, type Concept } from '../paxos/questions/concepts.ts';
 import { TIMES, type PosedQuestion } from '../paxos/questions/question.ts';
 import type { Dice } from '../paxos/questions/scene.ts';
-import { solve } from './solve.ts';
+import { solve } from '../paxos/class/solve.ts';
 
 /**
  * `cannot-tell` and `help-only` answer "I can't tell" wherever it is offered, and guess otherwise. `help-only` asks for

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { gradeAnswers } from '../../shared/class/grade-answers.ts';
+import { gradeAnswers } from '../../shared/paxos/class/grade-answers.ts';
 import type { Question } from '../../shared/lessons/lesson.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Reply } from '../../shared/room/events.ts';

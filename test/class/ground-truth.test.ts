@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { groundTruthOf } from '../../shared/class/ground-truth.ts';
+import { groundTruthOf } from '../../shared/paxos/class/ground-truth.ts';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import { NO_STAGE, type Stage } from '../../shared/paxos/play/script.ts';
 import { isProtocolType } from '../../shared/paxos/play/record-validation.ts';

@@ -5,7 +5,7 @@ import { attendanceOf } from '../../client/words/identities.ts';
 import { nextPress, skipAhead, stepBack } from '../../client/dashboard/plan/next-press.ts';
 import PlanEditor from '../../client/dashboard/plan/PlanEditor.svelte';
 import PlanSheet from '../../client/dashboard/plan/PlanSheet.svelte';
-import SlideRound from '../../client/dashboard/wall/SlideRound.svelte';
+import SlideRound from '../../client/paxos/class/SlideRound.svelte';
 import { PLANS, SLIDES, type PlanStep } from '../../shared/class/plan.ts';
 import { deskView, fakeModel } from './support/dashboard.ts';
 import { FIRST_STEP } from './support/plan.ts';

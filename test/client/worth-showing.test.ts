@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { goalIn, type GoalState, type RoomFacts } from '../../client/dashboard/rooms/room-goal.ts';
+import { goalIn, type GoalState, type RoomFacts } from '../../client/paxos/class/room-goal.ts';
 import { factsOf } from '../../client/dashboard/sessions/game-facts.ts';
 import { worthShowing, type Showable } from '../../client/dashboard/sessions/worth-showing.ts';
 import { isProtocolEvent, readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
-import { solve } from '../../shared/simulation/solve.ts';
+import { solve } from '../../shared/paxos/class/solve.ts';
 import { seedsFrom } from '../support/seeds.ts';
 
 test.each(CONCEPTS)('%s: the key follows from what the page shows', (concept) => {

@@ -3,7 +3,7 @@ import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import type { Doing, Person, Trouble } from './people.ts';
 import { UNDONE } from '../rooms/undone-words.ts';
-import type { TaskKind } from '../rooms/seat-task.ts';
+import type { TaskKind } from '../../paxos/class/seat-task.ts';
 
 const SENTENCES: Readonly<Record<TaskKind, () => string>> = {
   letter: m.people_stuck_letter,

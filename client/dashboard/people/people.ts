@@ -6,7 +6,7 @@ import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/cla
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { STILL_MS, type RoomSummary } from '../rooms/room-summary.ts';
 import { offered, type SortableRoom } from '../rooms/sort-rooms.ts';
-import type { TaskKind } from '../rooms/seat-task.ts';
+import type { TaskKind } from '../../paxos/class/seat-task.ts';
 
 /** A room's state as this page last read it. */
 export interface SeenRoom extends SortableRoom {

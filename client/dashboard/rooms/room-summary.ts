@@ -9,11 +9,11 @@ import { bitCount } from '../../../shared/paxos/tally.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { lessonAt, lessonPlayed } from '../../lessons/lesson-at.ts';
 import { battleOf } from '../../../shared/paxos/judge/battle.ts';
-import { goalIn, type GoalState } from './room-goal.ts';
+import { goalIn, type GoalState } from '../../paxos/class/room-goal.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
 import { isWaitingItsTurn } from '../../../shared/diagram/messenger-progress.ts';
-import { rests, taskOf, type Task } from './seat-task.ts';
-import { followSeats, newSeatViews, type Plot, type SeatViews } from './seat-views.ts';
+import { rests, taskOf, type Task } from '../../paxos/class/seat-task.ts';
+import { followSeats, newSeatViews, type Plot, type SeatViews } from '../../paxos/class/seat-views.ts';
 
 /** After this much game time without an act, a room or a player with a task may need help. */
 export const STILL_MS = 60_000;

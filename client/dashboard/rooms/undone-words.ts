@@ -1,6 +1,6 @@
 /** Short labels for a seat's undone task. */
 import { m } from '../../i18n/generated/messages.js';
-import type { TaskKind } from './seat-task.ts';
+import type { TaskKind } from '../../paxos/class/seat-task.ts';
 
 export const UNDONE: Readonly<Record<TaskKind, () => string>> = {
   letter: m.people_short_letter,

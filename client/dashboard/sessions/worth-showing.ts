@@ -3,7 +3,7 @@
  * then harmless mistakes, then normal games.
  */
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
-import type { GoalState } from '../rooms/room-goal.ts';
+import type { GoalState } from '../../paxos/class/room-goal.ts';
 import { BEGINNING, type DebriefPlace } from '../../../shared/wire/debrief.ts';
 import type { GameFacts, Mistake, Turn } from './game-facts.ts';
 

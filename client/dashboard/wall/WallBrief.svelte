@@ -4,7 +4,7 @@
   import OpeningPicture from '../../course/OpeningPicture.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import { SLIDE_TITLES } from '../plan/plan-words.ts';
-  import SlideRound from './SlideRound.svelte';
+  import SlideRound from '../../paxos/class/SlideRound.svelte';
 
   /** A slide of the briefing. It is laid out at one size and scaled to fit, so the dashboard's preview is exact. */
   let { slide }: { slide: Slide } = $props();

@@ -11,7 +11,7 @@ import {
   type Attempt,
   type Person,
 } from '../../class/assignments.ts';
-import { gradeAnswers } from '../../class/grade-answers.ts';
+import { gradeAnswers } from '../../paxos/class/grade-answers.ts';
 import { likeliest, UNLISTED, type Introduction, type StudentKey } from '../../class/identify.ts';
 import { findGame } from '../../class/state.ts';
 import { worksheetWith, type Worksheet } from '../../class/worksheets.ts';

@@ -2,7 +2,7 @@
 import { activityByStudent } from '../../class/activity-by-person.ts';
 import { workIn, type Evidence, type EvidenceEvent, type Scope } from '../../class/evidence.ts';
 import { evidenceIn, type PersonInGame } from '../../class/game-evidence.ts';
-import { gradeAnswers } from '../../class/grade-answers.ts';
+import { gradeAnswers } from '../../paxos/class/grade-answers.ts';
 import type { Played } from '../../class/state.ts';
 import { readRecord, type SessionRecord } from '../../paxos/play/record.ts';
 import { classDecisions, hasActed, missionDecisions } from '../../lessons/decisions.ts';

@@ -1,6 +1,6 @@
 /** One running game: its log, its game time, and each viewer's stream. */
 import { sessionStream } from '../base/stream-names.ts';
-import { groundTruthOf } from '../../class/ground-truth.ts';
+import { groundTruthOf } from '../../paxos/class/ground-truth.ts';
 import type { GroundTruth } from '../../class/events.ts';
 import type { Sha256 } from '../../game/chance.ts';
 import type { Actor } from '../../game/commands.ts';

@@ -1,9 +1,9 @@
 /** Answers a question from what its page shows, as a student who understands Paxos would. It never sees a key. */
-import { samePair, type Letter, type Pair } from '../paxos/letters.ts';
-import { EMPTY_NOTEBOOK, type Notebook } from '../paxos/notebook.ts';
-import { armyOf, quorumOf } from '../game/seats.ts';
-import { hasAccepted, isChosen, isOpen, votesSeen } from '../paxos/questions/knowledge.ts';
-import type { Option, PosedQuestion, Position, Prompt, Verdict } from '../paxos/questions/question.ts';
+import { samePair, type Letter, type Pair } from '../letters.ts';
+import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
+import { armyOf, quorumOf } from '../../game/seats.ts';
+import { hasAccepted, isChosen, isOpen, votesSeen } from '../questions/knowledge.ts';
+import type { Option, PosedQuestion, Position, Prompt, Verdict } from '../questions/question.ts';
 
 type Test = (option: Option) => boolean;
 
