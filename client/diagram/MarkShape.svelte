@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { PictureMark } from '../../shared/diagram/picture.ts';
   import { lozenge, pennant, triangle } from '../../shared/diagram/geometry.ts';
-  import { ballotLabel } from '../words/letters.ts';
+  import { ballotLabel } from '../paxos/words/letters.ts';
 
   interface Props {
     placed: PictureMark;

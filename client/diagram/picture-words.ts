@@ -7,7 +7,7 @@ import type { Letter } from '../../shared/paxos/letters.ts';
 import { m } from '../i18n/generated/messages.js';
 import { mishapWords } from '../words/events.ts';
 import { seatLabel } from '../words/judge.ts';
-import { ballotLabel, kindWords, letterLabel, pairLabel } from '../words/letters.ts';
+import { ballotLabel, kindWords, letterLabel, pairLabel } from '../paxos/words/letters.ts';
 
 /** A short label. The letter's title has the rest. */
 function labelLines(letter: Letter): readonly string[] {

@@ -2,7 +2,7 @@
   import type { Lesson } from '../../shared/lessons/lesson.ts';
   import { m } from '../i18n/generated/messages.js';
   import { aimWords } from '../words/lessons.ts';
-  import { kindWords } from '../words/letters.ts';
+  import { kindWords } from '../paxos/words/letters.ts';
   import Said from './Said.svelte';
 
   /** A print-only sheet for playing a lesson on paper, with a blank notebook and blank letters. */

@@ -3,7 +3,7 @@
   import { isAcceptor } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { seatLabel } from '../words/judge.ts';
-  import { ballotLabel, letterWords, pairLabel } from '../words/letters.ts';
+  import { ballotLabel, letterWords, pairLabel } from '../paxos/words/letters.ts';
 
   /** Shows the evidence for an answer: a general's notebook, or the last letters that an officer has read. */
   let { view }: { view: PlayerView } = $props();

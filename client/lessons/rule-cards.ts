@@ -7,7 +7,7 @@ import { isRequest, type LetterKind, type Request } from '../../shared/paxos/let
 import type { RuleId } from '../../shared/paxos/rules.ts';
 import { isAcceptor, quorumOf } from '../../shared/game/seats.ts';
 import { m } from '../i18n/generated/messages.js';
-import { ownNumbersWords } from '../words/own-numbers.ts';
+import { ownNumbersWords } from '../paxos/words/own-numbers.ts';
 
 export interface CardRule {
   /** The referee's rules that this one covers. The first identifies it, and supplies its reason. */

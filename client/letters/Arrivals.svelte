@@ -4,7 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { seatLabel } from '../words/judge.ts';
   import type { PlayerGame } from '../play/player-game.svelte.ts';
-  import { unopenedWords } from '../words/letters.ts';
+  import { unopenedWords } from '../paxos/words/letters.ts';
 
   /** Announces each arriving messenger to screen readers. */
   let { play, unopened }: { play: PlayerGame; unopened: number } = $props();

@@ -3,7 +3,7 @@
   import type { Letter } from '../../shared/paxos/letters.ts';
   import { m } from '../i18n/generated/messages.js';
   import Term from '../parts/Term.svelte';
-  import { letterWords, wayWords } from '../words/letters.ts';
+  import { letterWords, wayWords } from '../paxos/words/letters.ts';
   import Seal from '../parts/Seal.svelte';
 
   interface Props {

@@ -46,7 +46,7 @@
 {#if model.play !== null}
   {@const { play } = model}
   {#key play}
-    <Later part={() => import('../table/PlayerTable.svelte')}>
+    <Later part={() => import('../paxos/table/PlayerTable.svelte')}>
       {#snippet children(PlayerTable)}
         <PlayerTable
           {play}

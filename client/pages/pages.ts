@@ -4,7 +4,7 @@ import type { Pages } from '../browser/navigation.ts';
 
 /** On its way while a room is asked, or a class waits. Where it is shown, the page says what has not come. */
 function table(): void {
-  void Promise.allSettled([import('./RoomPages.svelte'), import('../table/PlayerTable.svelte')]);
+  void Promise.allSettled([import('./RoomPages.svelte'), import('../paxos/table/PlayerTable.svelte')]);
 }
 
 export const PAGES: Pages = {

@@ -8,7 +8,7 @@ import type { RuleId } from '../../shared/paxos/rules.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Aid } from '../../shared/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
-import { turnPage } from './past-notebook-entries.ts';
+import { turnPage } from '../paxos/boards/past-notebook-entries.ts';
 
 /** Sends a player's command. Resolves to null once it is in the log, or to the refusal. */
 export type SendCommand = (command: PlayerCommand) => Promise<Refused | null>;

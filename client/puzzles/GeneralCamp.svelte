@@ -7,7 +7,7 @@
   import Emblem from '../parts/Emblem.svelte';
   import Term from '../parts/Term.svelte';
   import { seatLabel } from '../words/judge.ts';
-  import { ballotLabel } from '../words/letters.ts';
+  import { ballotLabel } from '../paxos/words/letters.ts';
   import { proposalLabel } from '../words/puzzle-play.ts';
   import { capitalised } from '../words/text.ts';
   import MoveButton, { type Offer } from './MoveButton.svelte';

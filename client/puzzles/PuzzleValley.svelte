@@ -5,7 +5,7 @@
   import Emblem from '../parts/Emblem.svelte';
   import Icon from '../parts/Icon.svelte';
   import { seatLabel } from '../words/judge.ts';
-  import { ballotLabel, kindWords } from '../words/letters.ts';
+  import { ballotLabel, kindWords } from '../paxos/words/letters.ts';
   import { proposalLabel, replyLabel } from '../words/puzzle-play.ts';
   import MoveButton, { type Offer } from './MoveButton.svelte';
   import { leastHeight, roadsOf, type Road } from './roads.ts';

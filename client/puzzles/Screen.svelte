@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, type ComponentProps, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import Pseudocode from '../parts/Pseudocode.svelte';
+  import Pseudocode from '../paxos/Pseudocode.svelte';
 
   /** The layout of every stage of a puzzle. On a phone, the plan folds down to one line while the board is shown. */
   interface Props {

@@ -5,7 +5,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import { seatLabel } from '../words/judge.ts';
-  import { ballotLabel } from '../words/letters.ts';
+  import { ballotLabel } from '../paxos/words/letters.ts';
 
   /** Two games that look the same from one seat. Each has a row for every number and a column for every general. */
   let { position, witnesses }: { position: Position; witnesses: Witnesses } = $props();

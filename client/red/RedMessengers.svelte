@@ -3,7 +3,7 @@
   import type { RedCommand } from '../../shared/game/commands.ts';
   import { armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { wayWords } from '../words/letters.ts';
+  import { wayWords } from '../paxos/words/letters.ts';
   import Seal from '../parts/Seal.svelte';
   import type { Walker } from '../play/red-army-view.ts';
 

@@ -4,7 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { seatLabel } from '../words/judge.ts';
   import { listed } from '../words/text.ts';
-  import { wayWords } from '../words/letters.ts';
+  import { wayWords } from '../paxos/words/letters.ts';
   import Icon from '../parts/Icon.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';

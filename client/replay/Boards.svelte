@@ -3,8 +3,8 @@
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import { valueAt } from '../../shared/replay/value-timeline.ts';
   import { BLANK_MIND, BLANK_OFFICER } from '../../shared/replay/seat-at.ts';
-  import GaugeCard from '../room/GaugeCard.svelte';
-  import NotebookBoard from '../room/NotebookBoard.svelte';
+  import GaugeCard from '../paxos/boards/GaugeCard.svelte';
+  import NotebookBoard from '../paxos/boards/NotebookBoard.svelte';
   import { notebooksAt, type BoardData } from './board-data.ts';
   import MapPanel from './MapPanel.svelte';
   import MindBoard from './MindBoard.svelte';

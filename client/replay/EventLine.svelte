@@ -2,7 +2,7 @@
   import { linesAt } from '../words/plan-steps.ts';
   import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
-  import Pseudocode from '../parts/Pseudocode.svelte';
+  import Pseudocode from '../paxos/Pseudocode.svelte';
 
   /** The lines of pseudocode that the event at the playhead carries out, or breaks. */
   let { index, seq }: { index: SessionIndex; seq: number } = $props();

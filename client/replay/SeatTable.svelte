@@ -24,7 +24,7 @@
   const past = $derived({ letter });
 </script>
 
-<Later part={() => import('../table/PlayerTable.svelte')}>
+<Later part={() => import('../paxos/table/PlayerTable.svelte')}>
   {#snippet children(PlayerTable)}
     <PlayerTable {play} act={() => Promise.resolve(null)} now={() => play.view.at} connected paused {past} />
   {/snippet}

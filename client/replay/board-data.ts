@@ -2,8 +2,8 @@
 import { acceptorsOf, seatsOf, type Acceptor, type Seat } from '../../shared/game/seats.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import { valueAt, newTimeline, note, type ValueTimeline } from '../../shared/replay/value-timeline.ts';
-import { BLANK_NOTEBOOK_HISTORY, withPage } from '../play/past-notebook-entries.ts';
-import { owedOf, type NotebookRow } from '../room/game-boards.ts';
+import { BLANK_NOTEBOOK_HISTORY, withPage } from '../paxos/boards/past-notebook-entries.ts';
+import { owedOf, type NotebookRow } from '../paxos/boards/game-boards.ts';
 
 /** How long a value could be chosen, in events. Once it cannot, it never can again. */
 export interface Bar {

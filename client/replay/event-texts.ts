@@ -5,7 +5,7 @@ import type { Letter } from '../../shared/paxos/letters.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from '../words/judge.ts';
-import { letterLabel } from '../words/letters.ts';
+import { letterLabel } from '../paxos/words/letters.ts';
 import { eventWords } from '../words/events.ts';
 
 type Find = (id: string) => Letter | null;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { letterLabel, wayWords } from '../words/letters.ts';
+  import { letterLabel, wayWords } from '../paxos/words/letters.ts';
   import Board from '../parts/Board.svelte';
   import Seal from '../parts/Seal.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';

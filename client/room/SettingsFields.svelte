@@ -4,7 +4,7 @@
   import ScriptField from './ScriptField.svelte';
   import { acceptRules, armyCounts, chances, dawns, levels, tents, walks } from './settings-choices.ts';
   import type { EditableSettings } from './settings-editor.svelte.ts';
-  import WishFields from './WishFields.svelte';
+  import WishFields from '../paxos/WishFields.svelte';
 
   interface Props {
     draft: EditableSettings;

@@ -15,11 +15,11 @@
   import SeatName from '../parts/SeatName.svelte';
   import Diagram from '../diagram/Diagram.svelte';
   import EventList from './EventList.svelte';
-  import { gaugeNow, notebooksNow } from './game-boards.ts';
-  import GaugeCard from './GaugeCard.svelte';
+  import { gaugeNow, notebooksNow } from '../paxos/boards/game-boards.ts';
+  import GaugeCard from '../paxos/boards/GaugeCard.svelte';
   import HostControls from './HostControls.svelte';
   import MessengerList from './MessengerList.svelte';
-  import NotebookBoard from './NotebookBoard.svelte';
+  import NotebookBoard from '../paxos/boards/NotebookBoard.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SeatStrip from './SeatStrip.svelte';
   import { Ticking } from '../parts/ticking.svelte.ts';

@@ -3,7 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import { seatLabel } from '../words/judge.ts';
-  import { listIn, toggled } from './compose-sheet.ts';
+  import { listIn, toggled } from '../paxos/table/compose-sheet.ts';
   import Pick from './Pick.svelte';
 
   interface Props {

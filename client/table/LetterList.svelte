@@ -4,9 +4,9 @@
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import { seatLabel } from '../words/judge.ts';
-  import { letterLabel } from '../words/letters.ts';
+  import { letterLabel } from '../paxos/words/letters.ts';
   import { stateWords, type InLetter } from './inbox.ts';
-  import { isReply } from './rounds.ts';
+  import { isReply } from '../paxos/table/rounds.ts';
 
   /** Lists received letters for rereading, and this player's claims and announcements. */
   interface Props {

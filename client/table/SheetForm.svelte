@@ -5,7 +5,7 @@
   import RefereeSays from '../letters/RefereeSays.svelte';
   import SealButton from '../letters/SealButton.svelte';
   import type { Submission } from '../letters/submission.svelte.ts';
-  import type { Meant } from './answer-sheet.ts';
+  import type { Meant } from '../paxos/table/answer-sheet.ts';
 
   /** A form that sends one command when the player seals it. */
   interface Props {

@@ -2,7 +2,7 @@
 import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
 import { m } from '../i18n/generated/messages.js';
-import { kindWords } from '../words/letters.ts';
+import { kindWords } from '../paxos/words/letters.ts';
 
 export interface InLetter {
   readonly letter: Letter;

@@ -5,7 +5,7 @@ import type { Letter } from '../../shared/paxos/letters.ts';
 import type { Notebook } from '../../shared/paxos/notebook.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
-import { letterLabel } from './letters.ts';
+import { letterLabel } from '../paxos/words/letters.ts';
 
 type Find = (id: string) => Letter | null;
 

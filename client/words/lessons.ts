@@ -7,7 +7,7 @@ import type { LetterMatch } from '../../shared/game/network.ts';
 import { armyOf, isAcceptor, type Seat } from '../../shared/game/seats.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
-import { kindWords } from './letters.ts';
+import { kindWords } from '../paxos/words/letters.ts';
 import { listed } from './text.ts';
 
 export function roleWords(role: Role): string {

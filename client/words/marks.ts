@@ -5,7 +5,7 @@ import type { NotebookChange } from '../../shared/paxos/play/commands.ts';
 import { fits, toReply } from '../../shared/paxos/answer.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
-import { ballotLabel, letterWords, pairLabel } from './letters.ts';
+import { ballotLabel, letterWords, pairLabel } from '../paxos/words/letters.ts';
 
 export function markWords(kind: MarkKind): string {
   return kind === 'understanding' ? m.marks_understanding() : m.grades_part();

@@ -18,7 +18,7 @@ import {
 } from '../../shared/paxos/puzzles/position.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
-import { ballotLabel, kindWords } from './letters.ts';
+import { ballotLabel, kindWords } from '../paxos/words/letters.ts';
 import { planLines } from './plan.ts';
 import { capitalised, listed } from './text.ts';
 

@@ -6,7 +6,7 @@ import type { Concept, Misconception } from '../../shared/paxos/questions/concep
 import type { Option, PosedQuestion, Prompt, Question, Reason } from '../../shared/paxos/questions/question.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
-import { letterWords } from './letters.ts';
+import { letterWords } from '../paxos/words/letters.ts';
 import { capitalised, listed } from './text.ts';
 
 const generalLabel = (army: number): string => seatLabel(acceptorOf(army));

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { notebookHistory } from '../../client/play/past-notebook-entries.ts';
+import { notebookHistory } from '../../client/paxos/boards/past-notebook-entries.ts';
 import { inboxOf, stateWords } from '../../client/table/inbox.ts';
 import { adviceOn } from '../../shared/paxos/play/help.ts';
-import { answerIn, BLANK_ANSWER, BLANK_ENTRY, sheetOf, writingIn } from '../../client/table/answer-sheet.ts';
+import { answerIn, BLANK_ANSWER, BLANK_ENTRY, sheetOf, writingIn } from '../../client/paxos/table/answer-sheet.ts';
 import { GeneralSeat } from './support/general-seat.ts';
 
 const sheet = (texts: Partial<typeof BLANK_ANSWER>) => answerIn('letter', { ...BLANK_ANSWER, ...texts });

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { FormDrafts } from '../../client/letters/form-drafts.svelte.ts';
 import { isBlank, numberIn, timeIn } from '../../client/letters/field-text.ts';
-import { letterLabel, letterWords, unopenedWords, wayWords } from '../../client/words/letters.ts';
+import { letterLabel, letterWords, unopenedWords, wayWords } from '../../client/paxos/words/letters.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
 
 afterEach(() => {

@@ -5,7 +5,7 @@ import { language } from '../../client/i18n/language.svelte.ts';
 import { campsAround, wayIntoTheDark } from '../../client/map/camps.ts';
 import { lastArrival, lettersOut } from '../../client/map/own-letters.ts';
 import { outlookOf } from '../../client/map/outlook.ts';
-import { roundsOf } from '../../client/table/rounds.ts';
+import { roundsOf } from '../../client/paxos/table/rounds.ts';
 import TableValley from '../../client/table/TableValley.svelte';
 import { viewOf } from '../support/play.ts';
 import { crossing, OfficerSeat } from './support/officer-seat.ts';

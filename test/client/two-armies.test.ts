@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { LessonContext } from '../../client/lessons/lesson-context.svelte.ts';
 import { nextStepFor } from '../../client/lessons/next-step.ts';
-import { cardOn } from '../../client/table/card.ts';
+import { cardOn } from '../../client/paxos/table/card.ts';
 import { OfficerSeat } from './support/officer-seat.ts';
 
 test('one confirms what was confirmed, and gives an order in the end, though nobody can be sure', () => {

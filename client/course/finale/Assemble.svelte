@@ -3,7 +3,7 @@
   import { PAXOS, type LineId } from '../../../shared/paxos/puzzles/plan.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { progress } from '../../lessons/progress.svelte.ts';
-  import Pseudocode from '../../parts/Pseudocode.svelte';
+  import Pseudocode from '../../paxos/Pseudocode.svelte';
   import { puzzleTitle } from '../../words/puzzles.ts';
   import NextInCourse from '../NextInCourse.svelte';
   import { fits, PARTS, tilesOf, wordsOf, type Part, type Tile } from './assembly.ts';

@@ -6,7 +6,7 @@ import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
 import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
-import { kindWords } from '../../words/letters.ts';
+import { kindWords } from '../../paxos/words/letters.ts';
 import { conceptWords } from '../../words/questions.ts';
 
 type Options<Value extends string = string> = readonly (readonly [value: Value, words: string])[];

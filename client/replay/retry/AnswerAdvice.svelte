@@ -3,10 +3,10 @@
   import { adviceOn } from '../../../shared/paxos/play/help.ts';
   import type { Request } from '../../../shared/paxos/letters.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { letterWords } from '../../words/letters.ts';
+  import { letterWords } from '../../paxos/words/letters.ts';
   import AdviceNote from '../../parts/AdviceNote.svelte';
   import type { PlayerGame } from '../../play/player-game.svelte.ts';
-  import { sheetOf, YES } from '../../table/answer-sheet.ts';
+  import { sheetOf, YES } from '../../paxos/table/answer-sheet.ts';
 
   interface Props {
     play: PlayerGame;

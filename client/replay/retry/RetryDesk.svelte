@@ -6,10 +6,10 @@
   import { m } from '../../i18n/generated/messages.js';
   import { seatLabel } from '../../words/judge.ts';
   import Hint from '../../letters/Hint.svelte';
-  import { adviceWords } from '../../words/advice.ts';
+  import { adviceWords } from '../../paxos/words/advice.ts';
   import Icon from '../../parts/Icon.svelte';
   import { formatGameTime } from '../../words/events.ts';
-  import PlayerTable from '../../table/PlayerTable.svelte';
+  import PlayerTable from '../../paxos/table/PlayerTable.svelte';
   import AnswerAdvice from './AnswerAdvice.svelte';
   import { playBefore, RetrySession, type Task } from './retry-session.svelte.ts';
   import { uncapitalised } from '../../words/text.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { LessonContext, provideLesson } from '../../../client/lessons/lesson-context.svelte.ts';
-  import PlayerTable from '../../../client/table/PlayerTable.svelte';
+  import PlayerTable from '../../../client/paxos/table/PlayerTable.svelte';
   import type { PartView } from '../../../shared/wire/room-view.ts';
   import type { OfficerSeat } from './officer-seat.ts';
 

@@ -1,7 +1,7 @@
 /** A player's table on a page, and hands to work it with. */
 import { fireEvent, render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
-import PlayerTable from '../../../client/table/PlayerTable.svelte';
+import PlayerTable from '../../../client/paxos/table/PlayerTable.svelte';
 import type { GeneralSeat } from './general-seat.ts';
 import type { OfficerSeat } from './officer-seat.ts';
 

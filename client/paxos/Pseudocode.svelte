@@ -1,0 +1,160 @@
+<script lang="ts">
+  import type { LineId, Plan } from '../../shared/paxos/puzzles/plan.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { terms } from '../i18n/terms.svelte.ts';
+  import { planLines, roleWords, type PlanLine } from '../words/plan.ts';
+  import Icon from '../parts/Icon.svelte';
+
+  interface Props {
+    plan: Plan;
+    /** The lines that are being carried out. */
+    active?: readonly LineId[];
+    /** The lines that are broken or at fault. */
+    faulty?: readonly LineId[];
+    /** The lines that a repair has just added or changed. */
+    added?: readonly LineId[];
+    /** Shows only the active lines, until the reader unfolds the rest. */
+    folded?: boolean;
+  }
+  let { plan, active = [], faulty = [], added = [], folded = false }: Props = $props();
+
+  const ROLES = ['proposer', 'acceptor', 'learner'] as const;
+  const lines = $derived(planLines(plan));
+  const running = $derived(lines.filter(({ id }) => active.includes(id)));
+</script>
+
+{#snippet words({ id, text, term }: PlanLine)}
+  <span>
+    {#if faulty.includes(id)}<b class="mark">{m.pseudocode_mark_faulty()}</b>
+    {:else if added.includes(id)}<b class="mark">{m.pseudocode_mark_added()}</b>{/if}
+    {text}
+  </span>
+  {#if term !== '' && !text.includes(term)}<i class="term">{term}</i>{/if}
+{/snippet}
+
+{#snippet whole()}
+  <div class="whole card">
+    {#each ROLES as role (role)}
+      {@const { name, term } = roleWords(role)}
+      <p class="role">
+        <b>{name}</b>
+        {#if !terms.textbook || role === 'learner'}<i class="term">{term}</i>{/if}
+      </p>
+      <ol aria-label={name}>
+        {#each lines.filter((line) => line.role === role) as line (line.id)}
+          <li
+            class="line"
+            class:active={active.includes(line.id)}
+            class:faulty={faulty.includes(line.id)}
+            class:added={added.includes(line.id)}
+            aria-current={active.includes(line.id) ? 'step' : undefined}
+          >
+            {@render words(line)}
+          </li>
+        {/each}
+      </ol>
+    {/each}
+  </div>
+{/snippet}
+
+<div class="pseudocode">
+  {#if folded}
+    <details>
+      <summary class="card">
+        <span class="running">
+          {#each running as line (line.id)}
+            <span class="line" class:faulty={faulty.includes(line.id)}>{@render words(line)}</span>
+          {:else}
+            <span class="line bold">{m.pseudocode_unfold()}</span>
+          {/each}
+        </span>
+        <Icon name="down" />
+      </summary>
+      {@render whole()}
+    </details>
+  {:else}
+    {@render whole()}
+  {/if}
+</div>
+
+<style>
+  .pseudocode,
+  .pseudocode :lang(zh) {
+    min-width: 0;
+    font-size: var(--plan-size, var(--text-1));
+    line-height: 1.3;
+  }
+  .whole {
+    padding: var(--s-1) 0;
+  }
+  .role {
+    padding: 0.2em var(--s-2) 0.1em;
+  }
+  .line {
+    display: flex;
+    justify-content: space-between;
+    align-items: baseline;
+    gap: var(--s-2);
+    padding: 0.15em var(--s-2) 0.15em var(--s-4);
+  }
+  .term {
+    flex: none;
+    color: var(--ink-3);
+    font: var(--slanted) 1em / 1.3 var(--font-display);
+  }
+  .line .term {
+    padding-inline: 0.4em;
+    border: 1px solid color-mix(in srgb, currentColor 45%, transparent);
+    border-radius: var(--r-round);
+    font-size: max(0.9em, 0.75rem);
+  }
+  .added {
+    background: var(--army-3-soft);
+    box-shadow: inset 4px 0 var(--army-3);
+  }
+  .faulty {
+    background: var(--violation-soft);
+    box-shadow: inset 4px 0 var(--violation);
+  }
+  .added .term,
+  .faulty .term {
+    color: var(--ink-2);
+  }
+  .active:not(.faulty) {
+    background: var(--action);
+    color: var(--on-action);
+  }
+  .active:not(.faulty) .term {
+    color: inherit;
+  }
+  summary {
+    display: flex;
+    align-items: center;
+    min-height: var(--touch);
+    padding-right: var(--s-2);
+    cursor: pointer;
+    list-style: none;
+  }
+  summary::-webkit-details-marker {
+    display: none;
+  }
+  .running {
+    flex: 1;
+    min-width: 0;
+  }
+  .running .line {
+    padding-left: var(--s-2);
+  }
+  [open] > summary :global(.icon) {
+    transform: rotate(180deg);
+  }
+  @media (forced-colors: active) {
+    .added {
+      border-left: 6px double;
+    }
+    .faulty {
+      border-left: 6px solid;
+      text-decoration: underline wavy;
+    }
+  }
+</style>

@@ -1,0 +1,404 @@
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+  import type { LessonForPlayers } from '../../../shared/lessons/for-players.ts';
+  import { isRequest } from '../../../shared/paxos/letters.ts';
+  import { armyOf, type Seat } from '../../../shared/game/seats.ts';
+  import type { Refused } from '../../../shared/wire/refusal.ts';
+  import { pseudocode } from '../../browser/pseudocode.svelte.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { isChosenWell, noteShown } from '../../lessons/choices.ts';
+  import HelpSteps from '../../lessons/HelpSteps.svelte';
+  import { lessonContext } from '../../lessons/lesson-context.svelte.ts';
+  import { Practice } from '../../lessons/practice.svelte.ts';
+  import { progress } from '../../lessons/progress.svelte.ts';
+  import { isClosing, opensLetters } from '../../lessons/routine.ts';
+  import SecretOrder from '../../lessons/SecretOrder.svelte';
+  import Arrivals from '../../letters/Arrivals.svelte';
+  import { submissionsFor } from '../../letters/submissions.ts';
+  import Icon from '../../parts/Icon.svelte';
+  import Later from '../../parts/Later.svelte';
+  import type { Past, PlayerGame, SendCommand } from '../../play/player-game.svelte.ts';
+  import { rightWords } from '../../words/decisions.ts';
+  import { nextLetter } from './card.ts';
+  import { Correspondence } from './correspondence.svelte.ts';
+  import Countdown from '../../table/Countdown.svelte';
+  import { Guidance } from './guidance.svelte.ts';
+  import Narration from '../../table/Narration.svelte';
+  import OrderStanding from './OrderStanding.svelte';
+  import PaperworkCard from './PaperworkCard.svelte';
+  import Parting from '../../table/Parting.svelte';
+  import Places from './Places.svelte';
+  import TableBar from '../../table/TableBar.svelte';
+  import TableCard from './TableCard.svelte';
+  import TableDrawers from './TableDrawers.svelte';
+  import TableValley from '../../table/TableValley.svelte';
+  import { Turn } from './turn.svelte.ts';
+  import { partingWords } from './voice-words.ts';
+  import { whileWaiting } from '../../table/while-waiting.ts';
+  import { draftOf, writeOut } from './write-out.ts';
+
+  /** The table of a general or an officer: the valley, one card, and drawers at the bottom. */
+  interface Props {
+    play: PlayerGame;
+    act: SendCommand;
+    /** Game time. */
+    now: () => number;
+    connected: boolean;
+    paused: boolean;
+    /** The names of the other players. */
+    names?: ReadonlyMap<Seat, string>;
+    past?: Past | null;
+    lesson?: LessonForPlayers | null;
+    /** Ends the night. Given only if no other player has to agree. */
+    ondawn?: (() => void) | null;
+  }
+  let {
+    play,
+    act,
+    now,
+    connected,
+    paused,
+    names = new Map(),
+    past = null,
+    lesson = null,
+    ondawn = null,
+  }: Props = $props();
+
+  /** From this width in pixels, the player's hill is on the left. */
+  const WIDE = 992;
+  /** A heading with more characters than this uses a smaller font. */
+  const LONG = 60;
+
+  const army = $derived(armyOf(play.seat));
+  /** The player can no longer write. */
+  const over = $derived(play.view.ended || (past !== null && past.retried !== true));
+
+  /** An exam offers no help, and a game of announcements isn't Paxos. */
+  const showsLine = $derived(
+    pseudocode.shown && (over || play.header.level !== 'exam') && play.header.letters !== 'announcements',
+  );
+
+  const here = lessonContext();
+  const meanwhile = whileWaiting();
+  // svelte-ignore state_referenced_locally (another game makes another table)
+  const mail = new Correspondence(play, () => past, past === null && opensLetters(here, play.view));
+  const { drafts } = mail;
+  // svelte-ignore state_referenced_locally
+  const submissionOf = submissionsFor(play, act);
+  const practice = new Practice();
+  // svelte-ignore state_referenced_locally
+  const turn = new Turn(play, mail, practice, past === null ? here : null);
+  // svelte-ignore state_referenced_locally
+  if (past === null) {
+    $effect(() => {
+      play.unopened = mail.sealed.length;
+    });
+    const letters = { unopened: () => mail.sealed.length, pressing: () => turn.pressing.length };
+    const guidance = new Guidance(play, now, letters, () => here?.company === true);
+    here?.meet({
+      ...letters,
+      reading: () => mail.open?.letter.id ?? null,
+      advice: () => guidance.advice,
+      openNext: () => {
+        const next = nextLetter(mail.letters);
+        if (next !== null) void read(next.letter.id);
+      },
+      goOn: () => {
+        if (mail.open !== null && (mail.open.answered || !isRequest(mail.open.letter))) void close();
+      },
+      write,
+    });
+  }
+
+  const { step, offered, help, card } = $derived(turn);
+  const opened = $derived(mail.open?.letter.id ?? '');
+  /** The open request, if it still needs an answer. */
+  const unanswered = $derived(mail.open !== null && !mail.open.answered && isRequest(mail.open.letter) ? opened : null);
+  /** The heading that names the next step. */
+  const words = $derived(over ? (play.view.ended ? m.general_over() : '') : turn.words);
+
+  let width = $state(0);
+  let heading = $state<HTMLElement>();
+  let letterHeading = $state<HTMLElement>();
+  /** The number of sends since the page was opened. */
+  let parted = $state(0);
+  /** Tells screen readers what was sent. */
+  let said = $state('');
+  /** The last decision, if it was right, and why. */
+  let praised = $state.raw<{ readonly move: PlayerCommand; readonly words: string } | null>(null);
+  /** Shown only while the table still shows the round that it is about, or it would be read as advice on the next. */
+  const right = $derived.by(() => {
+    const letter = turn.rounds[0]?.letter;
+    if (praised === null) return '';
+    const { move, words: why } = praised;
+    if (move.type === 'prepare' || move.type === 'accept') {
+      return letter?.kind === move.type && letter.n === move.n ? why : '';
+    }
+    return move.type === 'answer' && card !== 'wait' ? m.right_last_reply({ why }) : why;
+  });
+
+  /** The game has written the current move for the player. */
+  let helped = false;
+
+  // The last orders come forward; what was being written is kept.
+  const dawn = $derived(play.view.ends !== null);
+  $effect(() => {
+    if (dawn && past === null) untrack(clear);
+  });
+
+  // A card can replace another by itself, and take the focused element with it.
+  const shown = $derived(`${card} ${opened}`);
+  $effect(() => {
+    void shown;
+    void tick().then(() => {
+      if (parted > 0 && document.activeElement === document.body) (letterHeading ?? heading)?.focus();
+    });
+  });
+
+  function clear(): void {
+    turn.writes = false;
+    mail.putAside();
+  }
+
+  async function read(id: string): Promise<void> {
+    praised = null;
+    if (past === null && !mail.isOpened(id)) progress.practised('open', true);
+    mail.read(id);
+    turn.writes = false;
+    await tick();
+    (letterHeading ?? heading)?.focus();
+  }
+
+  async function close(): Promise<void> {
+    clear();
+    await tick();
+    heading?.focus();
+  }
+
+  function write(command: PlayerCommand): void {
+    practice.show(command);
+    helped = true;
+    play.aided?.({ type: 'helped', re: command.type === 'answer' ? command.re : null });
+    writeOut(drafts, play.view, command);
+    if (command.type === 'answer') void read(command.re);
+    else void close();
+  }
+
+  /** Fills in the command as the last step of help. The decision then does not count as the player's own. */
+  function tell(command: PlayerCommand): void {
+    if (here !== null) noteShown(here.decisions, play.header.id, play.view, command);
+    write(command);
+  }
+
+  function sent(command: PlayerCommand): void {
+    const judged = here !== null && play.header.level !== 'exam';
+    const why =
+      judged && isChosenWell(here.decisions, play.header.id, play.view, command) ? rightWords(command, play.view) : '';
+    praised = why === '' ? null : { move: command, words: why };
+    said = `${partingWords(command, mail.letters)} ${why}`.trim();
+    // An announcement in a game of announcements alone is not the one that closes a game of Paxos.
+    const isShown = past === null && !helped && play.header.letters !== 'announcements';
+    if (isShown && isClosing(command)) progress.practised(command.type, true);
+    helped = false;
+    if (!['claim', 'order', 'write'].includes(command.type)) parted += 1;
+    // If the player has opened another letter meanwhile, it stays open.
+    if (command.type !== 'answer' || opened === command.re || opened === '') void close();
+  }
+
+  async function finish(): Promise<Refused | null> {
+    const moves = turn.closing;
+    turn.sending = moves;
+    praised = null;
+    let refusal: Refused | null = null;
+    for (const move of moves) refusal ??= await act(move);
+    turn.sending = null;
+    if (refusal !== null) return refusal;
+    said = moves.map((move) => partingWords(move, mail.letters)).join(' ');
+    if (moves.some(({ type }) => type === 'order')) ondawn?.();
+    void close();
+    return null;
+  }
+
+  const shared = $derived({ play, submissionOf, practice, connected, paused });
+  const form = $derived({ play, drafts, connected, paused });
+</script>
+
+<div class="table" class:wide={width >= WIDE} class:past={past !== null} bind:clientWidth={width}>
+  <TableValley
+    view={play.view}
+    wide={width >= WIDE}
+    {names}
+    sealed={card === 'sealed' ? mail.sealed.slice(1) : mail.sealed}
+    onopen={(id: string) => void read(id)}
+  />
+  <div class="under">
+    <!-- Only for a past moment. In a live game, the page shows this bar itself. -->
+    {#if past !== null}<header class="row-2"><TableBar {play} /></header>{/if}
+    <section class="desk" aria-labelledby={words === '' ? undefined : 'table-voice'}>
+      {#if here?.part?.breaks}<SecretOrder rule={here.part.breaks} view={play.view} isOpened={mail.isOpened} />{/if}
+      {#if right !== ''}<p class="right row-2"><Icon name="check" />{right}</p>{/if}
+      {#if card !== 'letter' && (over || card !== 'order')}
+        <Places view={play.view} rounds={turn.rounds} reading={opened} bind:heading={letterHeading} />
+      {/if}
+      {#if !over}<Narration view={play.view} />{/if}
+      <div class="no-gap" role="status">
+        {#if words !== ''}
+          <h2
+            class="voice capital no-outline"
+            class:long={words.length > LONG}
+            id="table-voice"
+            tabindex="-1"
+            bind:this={heading}
+          >
+            {words}
+          </h2>
+        {/if}
+      </div>
+      <TableCard
+        {...shared}
+        {mail}
+        {card}
+        {over}
+        round={mail.rounds[0] ?? null}
+        wanted={turn.wanted}
+        told={turn.told}
+        decides={turn.decides}
+        {now}
+        onopen={(id: string) => void read(id)}
+        onsent={sent}
+        onclose={() => void close()}
+        bind:heading={letterHeading}
+      >
+        {#snippet paperwork()}
+          <PaperworkCard moves={turn.closing} disabled={turn.sending !== null || paused} onpress={finish} />
+        {/snippet}
+      </TableCard>
+      {#if !over && help !== null && card !== 'sealed' && card !== 'paperwork'}
+        {#key `${words} ${opened}`}<HelpSteps
+            {help}
+            onhint={() => play.aided?.({ type: 'helped', re: unanswered })}
+            onwrite={tell}
+          />{/key}
+      {/if}
+      {#if !over && card !== 'paperwork' && offered !== null && offered.type !== 'answer' && !drafts.has(draftOf(offered))}
+        <button class="button plain" type="button" onclick={() => write(offered)}>{m.lesson_write()}</button>
+      {/if}
+      {#if !over && turn.mayWrite}
+        <button class="button plain" type="button" onclick={() => (turn.writes = true)}>{m.table_write()}</button>
+      {/if}
+      {#if (over || card !== 'order') && (play.view.order !== undefined || past !== null || dawn)}
+        <p class="muted wrap-0-3">
+          <OrderStanding view={play.view} past={past !== null} />
+          {#if play.view.ends !== null && !over}<Countdown ends={play.view.ends} {now} />{/if}
+        </p>
+      {/if}
+      {#if ondawn !== null && step?.free === true && (card === 'wait' || card === 'write')}
+        <button
+          class="button"
+          class:primary={step.kind === 'wait' && play.view.order !== undefined}
+          type="button"
+          onclick={ondawn}
+        >
+          <Icon name="dawn" />{m.lesson_dawn()}
+        </button>
+      {/if}
+      {#if card === 'wait' && !over && past === null && mail.sealed.length === 0}{@render meanwhile?.()}{/if}
+      {#if showsLine}
+        <Later part={() => import('./TableLine.svelte')}>
+          {#snippet children(TableLine)}<TableLine view={play.view} {mail} {turn} {over} />{/snippet}
+        </Later>
+      {/if}
+      {#key parted}{#if parted > 0}<Parting {army} />{/if}{/key}
+    </section>
+    <TableDrawers
+      {...form}
+      {mail}
+      {submissionOf}
+      {now}
+      {lesson}
+      {over}
+      past={past !== null}
+      onopen={(id: string) => void read(id)}
+      onsent={sent}
+    />
+  </div>
+  {#if past === null}<Arrivals {play} unopened={mail.sealed.length} />{/if}
+  <p class="hidden" role="status">{said}</p>
+</div>
+
+<style>
+  .table {
+    display: flex;
+    flex-direction: column;
+    min-height: calc(100dvh - 3.25rem - var(--notices, 0px));
+    background: var(--paper);
+    font-size: var(--text-3);
+    line-height: 1.4;
+  }
+  .table > :global(.valley) {
+    flex: 1 1 0;
+  }
+  .under {
+    display: flex;
+    flex: none;
+    flex-direction: column;
+  }
+  header {
+    padding: 0.5rem 1rem 0;
+  }
+  .desk {
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.7rem;
+    padding: 0.5rem 1rem 0.75rem;
+  }
+  .voice {
+    font: 700 var(--text-5) / 1.2 var(--font-display);
+    text-wrap: balance;
+  }
+  .long {
+    font-size: var(--text-4);
+    line-height: 1.3;
+  }
+  .right {
+    padding: 0.6rem 0.8rem;
+    border-left: 4px solid var(--ink);
+    background: var(--sunk);
+    font: 700 var(--text-3) / 1.35 var(--font-display);
+  }
+  .past {
+    min-height: 0;
+  }
+  .past > :global(.valley) {
+    min-height: 14rem;
+  }
+  /* A long card pushes the drawers down the page. Whatever scrolls into view leaves room for them. */
+  .desk :global(*) {
+    scroll-margin-bottom: 4rem;
+  }
+  .wide {
+    flex-direction: row-reverse;
+    height: calc(100dvh - 3.25rem - var(--notices, 0px));
+  }
+  /* The valley extends to the top of the page, unless notices are in between. */
+  .wide:not(.past) > :global(.valley) {
+    margin-top: min(0px, var(--notices, 0px) * 1000 - 3.25rem);
+  }
+  .wide.past {
+    height: 34rem;
+  }
+  .wide .under {
+    width: 33rem;
+    overflow-y: auto;
+  }
+  .wide .desk {
+    flex: 1;
+    align-content: center;
+    padding: 1rem 1rem 1rem 2.5rem;
+  }
+  .wide .voice {
+    font-size: 1.75rem;
+  }
+</style>

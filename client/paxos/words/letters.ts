@@ -1,0 +1,85 @@
+/** A letter's text, in the reader's language. Each call reads the current language, so callers redraw. */
+import type { Letter, LetterKind, Pair } from '../../../shared/paxos/letters.ts';
+import { m } from '../i18n/generated/messages.js';
+import { seatLabel } from '../../words/judge.ts';
+
+/** A ballot number. The sign tells it apart from an army's number, in every language. */
+export function ballotLabel(n: number): string {
+  return `#${n}`;
+}
+
+/** "#1, 06:00". */
+export function pairLabel({ n, value }: Pair): string {
+  return `${ballotLabel(n)}, ${value}`;
+}
+
+/** The full text, as shown on the opened letter. */
+export function letterWords(letter: Letter): string {
+  switch (letter.kind) {
+    case 'prepare':
+      return m.letter_prepare({ n: letter.n });
+    case 'promise': {
+      const { n, accepted } = letter;
+      return accepted === null
+        ? m.letter_promise_nothing({ n })
+        : m.letter_promise_report({ n, accepted: accepted.n, value: accepted.value });
+    }
+    case 'accept':
+      return m.letter_accept({ n: letter.n, value: letter.value });
+    case 'accepted':
+      return m.letter_accepted({ n: letter.n, value: letter.value });
+    case 'reject':
+      return m.letter_reject({ n: letter.n, promised: letter.promised });
+    case 'announce':
+      return m.letter_announce({ value: letter.value });
+  }
+}
+
+/** The short text, for a list or an envelope. */
+export function letterLabel(letter: Letter): string {
+  switch (letter.kind) {
+    case 'promise': {
+      const { n, accepted } = letter;
+      return accepted === null
+        ? m.letter_short_promise({ n })
+        : m.letter_short_report({ n, accepted: accepted.n, value: accepted.value });
+    }
+    case 'accept':
+      return m.letter_short_accept({ n: letter.n, value: letter.value });
+    case 'accepted':
+      return m.letter_short_accepted({ n: letter.n, value: letter.value });
+    case 'reject':
+      return m.letter_short_reject({ n: letter.n, promised: letter.promised });
+    case 'announce':
+      return m.letter_short_announce({ value: letter.value });
+    case 'prepare':
+      return letterWords(letter);
+  }
+}
+
+export function kindWords(kind: LetterKind): string {
+  switch (kind) {
+    case 'prepare':
+      return m.letter_kind_prepare();
+    case 'promise':
+      return m.letter_kind_promise();
+    case 'accept':
+      return m.letter_kind_accept();
+    case 'accepted':
+      return m.letter_kind_accepted();
+    case 'reject':
+      return m.letter_kind_reject();
+    case 'announce':
+      return m.letter_kind_announce();
+  }
+}
+
+/** "general 2 to officer 1". */
+export function wayWords({ from, to }: Pick<Letter, 'from' | 'to'>): string {
+  return m.letter_way({ from: seatLabel(from), to: seatLabel(to) });
+}
+
+export function unopenedWords(count: number): string {
+  if (count === 0) return m.letter_unopened_none();
+  return m.letter_unopened({ count });
+}
