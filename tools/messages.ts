@@ -6,7 +6,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
-import { EXEMPT, inTextbookWords } from '../messages/textbook/rewrite.ts';
+import { EXEMPT, inTextbookWords, protocolOfMessage } from '../messages/textbook/rewrite.ts';
 import { LESSONS } from '../shared/lessons/ladder.ts';
 import { ROOT } from './command.ts';
 
@@ -70,7 +70,7 @@ export function storyTexts(language: Language): Record<'messages' | 'lessons', r
 function textbookWording(language: Language): object {
   const changed = (entries: readonly Entry[]): readonly Entry[] =>
     entries.flatMap(([key, text]) => {
-      const rewritten = inTextbookWords(text, language);
+      const rewritten = inTextbookWords(text, language, protocolOfMessage(key));
       return rewritten === text ? [] : [[key, rewritten]];
     });
   const { messages, lessons } = storyTexts(language);

@@ -147,4 +147,4 @@ export const ENGLISH: readonly Rule[] = [...PHRASES, ...IDIOMS, ...WORDS];
 export const fixArticles = (text: string): string =>
   text
     .replaceAll(/\b(a) (?=“?(?:acceptor|adversary|action))/gi, '$1n ')
-    .replaceAll(/\b(a)n (?=“?(?:proposer|promise|value|node))/gi, '$1 ');
+    .replaceAll(/\b(a)n (?=“?(?:proposer|promise|value|node|coordinator|participant))/gi, '$1 ');

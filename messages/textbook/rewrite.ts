@@ -8,6 +8,7 @@ import { CHINESE, fixWordOrder } from './zh.ts';
  */
 export type Rule = readonly [pattern: string, replacement?: string];
 
+type Language = 'en' | 'zh';
 type Rewrite = (text: string) => string;
 
 /** Messages that keep the story's words: they are about the story, or they translate between the two vocabularies. */
@@ -24,23 +25,42 @@ function rewriter(rules: readonly Rule[], edge = ''): Rewrite {
     });
 }
 
-/** English patterns match whole words only. */
-const english = rewriter(
-  ENGLISH.map(([pattern, ...rest]) => [`(?:${pattern})(?!(?<=\\w)\\w)`, ...rest]),
-  '(?!(?<=\\w)\\w)',
-);
-const chinese = rewriter(CHINESE);
-
-const REWRITE: Readonly<Record<'en' | 'zh', Rewrite>> = {
-  en: (text) => fixArticles(english(text)),
-  zh: (text) => fixWordOrder(chinese(text)),
+/** A protocol's own terms. They come before the common rules, which are written for Paxos. */
+const OWN_TERMS: Readonly<Record<string, Readonly<Record<Language, readonly Rule[]>>>> = {
+  paxos: { en: [], zh: [] },
+  'two-phase-commit': {
+    en: [
+      ['generals', 'participants'],
+      ['(?<!in )general|general(?= [\\d{]|’s)', 'participant'],
+      ['officers', 'coordinators'],
+      ['officer', 'coordinator'],
+      ['majorit(?:y|ies)|a majority of the|times?|numbers?'],
+    ],
+    zh: [['多数将军', '多数参与者'], ['将军', '参与者'], ['参谋', '协调者'], ['\\bcommit\\b|时间']],
+  },
 };
+
+/** The protocol whose terms a message uses, by its key. */
+export const protocolOfMessage = (key: string): string =>
+  /^(tpc_|rule_T\d|remark_T\d)/.test(key) ? 'two-phase-commit' : 'paxos';
+
+const REWRITE = new Map(
+  Object.entries(OWN_TERMS).map(([protocol, own]): [string, Record<Language, Rewrite>] => {
+    // English patterns match whole words only.
+    const english = rewriter(
+      [...own.en, ...ENGLISH].map(([pattern, ...rest]) => [`(?:${pattern})(?!(?<=\\w)\\w)`, ...rest]),
+      '(?!(?<=\\w)\\w)',
+    );
+    const chinese = rewriter([...own.zh, ...CHINESE]);
+    return [protocol, { en: (text) => fixArticles(english(text)), zh: (text) => fixWordOrder(chinese(text)) }];
+  }),
+);
 
 /** Put in front of a name, it hides the name from every pattern that matches whole words. */
 const MARK = '__';
 
 /** Rewrites a plain text or an ICU message. Parameter names, such as `{time}`, and the product's name stay as they are. */
-export function inTextbookWords(text: string, language: 'en' | 'zh'): string {
+export function inTextbookWords(text: string, language: Language, protocol = 'paxos'): string {
   // In ICU, nested braces open a parameter and a branch of text in turn.
   let depth = 0;
   const marked = text
@@ -49,5 +69,5 @@ export function inTextbookWords(text: string, language: 'en' | 'zh'): string {
       return brace === '{' && depth % 2 === 1 ? brace + MARK : brace;
     })
     .replaceAll(/(?<=Three )(?=Armies)|(?<=three-)(?=armies)/g, MARK);
-  return REWRITE[language](marked).replaceAll(MARK, '');
+  return (REWRITE.get(protocol)?.[language](marked) ?? marked).replaceAll(MARK, '');
 }
