@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Parent } from '../../../shared/game/header.ts';
+  import type { Parent } from '../../shared/game/header.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { nameFor } from '../../library/session-summary.ts';
-  import { library } from '../../library/library.ts';
-  import Notice from '../../room/Notice.svelte';
-  import type { RoomModel } from '../../play/room-model.svelte.ts';
+  import { nameFor } from '../library/session-summary.ts';
+  import { library } from '../library/library.ts';
+  import Notice from '../room/Notice.svelte';
+  import type { RoomModel } from '../play/room-model.svelte.ts';
 
   /** Says which game this room's game was forked from. The host gets a button to resume time. */
   let { model, fork }: { model: RoomModel; fork: Parent } = $props();
