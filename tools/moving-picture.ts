@@ -6,7 +6,7 @@ import type { render } from 'svelte/server';
 import { readRecord } from '../shared/paxos/play/record.ts';
 import { judgeRecord } from '../shared/paxos/judge/judge.ts';
 import type { Battle } from '../shared/paxos/judge/verdict.ts';
-import { filmOf, type Scene } from '../shared/replay/film.ts';
+import { filmOf, type Scene } from '../shared/paxos/replay/film.ts';
 import { sessionIndexOf } from '../shared/replay/session-index.ts';
 import { ROOT } from './command.ts';
 import { flipBook } from './flip-book.ts';

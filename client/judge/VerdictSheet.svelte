@@ -3,9 +3,9 @@
   import type { Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
-  import BlameNote from './BlameNote.svelte';
+  import BlameNote from '../paxos/judge/BlameNote.svelte';
   import ChargeList from './ChargeList.svelte';
-  import FourLines from './FourLines.svelte';
+  import FourLines from '../paxos/judge/FourLines.svelte';
   import QuadrantChip from '../parts/QuadrantChip.svelte';
   import { meaningWords } from '../words/quadrants.ts';
   import { saveText } from '../browser/save-file.ts';

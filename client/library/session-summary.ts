@@ -5,7 +5,7 @@ import { ownViolations } from '../../shared/lessons/goals.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
-import { mistakesIn } from '../../shared/replay/retry.ts';
+import { mistakesIn } from '../../shared/paxos/replay/retry.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
 import { timesIn } from './mentioned-times.ts';
 import type { SessionSummary, StoredSession, Origin } from './stored-session.ts';

@@ -11,7 +11,7 @@
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import NextInCourse from '../course/NextInCourse.svelte';
-  import Ending from '../film/Ending.svelte';
+  import Ending from '../paxos/film/Ending.svelte';
   import Fold from '../parts/Fold.svelte';
   import Icon from '../parts/Icon.svelte';
   import { seatLabel } from '../words/judge.ts';

@@ -14,7 +14,7 @@
   import Perspectives from '../replay/Perspectives.svelte';
   import { Playhead } from '../replay/playhead.svelte.ts';
   import ReplayDesk from '../replay/ReplayDesk.svelte';
-  import TryAgain from '../replay/retry/TryAgain.svelte';
+  import TryAgain from '../paxos/replay/retry/TryAgain.svelte';
   import { showCursor } from '../replay/show-event.ts';
   import { stampsOf, type Session } from '../replay/open-session.ts';
   import { TourState } from '../replay/tour/tour-state.svelte.ts';
@@ -120,7 +120,7 @@
       {#snippet below()}
         {#if session.kind === 'record' && as === 'all'}
           {#if session.record.header['parent'] !== undefined}
-            <Later part={() => import('../replay/retry/BesideParent.svelte')}>
+            <Later part={() => import('../paxos/replay/retry/BesideParent.svelte')}>
               {#snippet children(BesideParent)}
                 <BesideParent {session} />
               {/snippet}
@@ -129,7 +129,7 @@
           {#if judged.verdict !== null}
             {@const { verdict } = judged}
             {#if session.index.header.letters !== 'announcements'}
-              <Later part={() => import('../replay/why/WhyPanel.svelte')}>
+              <Later part={() => import('../paxos/replay/why/WhyPanel.svelte')}>
                 {#snippet children(WhyPanel)}
                   <WhyPanel {session} {verdict} {head} />
                 {/snippet}

@@ -6,8 +6,8 @@
   import { library } from '../library/library.ts';
   import Page from '../parts/Page.svelte';
   import { route, searchOf } from '../browser/navigation.ts';
-  import type { Task } from '../replay/retry/retry-session.svelte.ts';
-  import { tasksIn } from '../replay/retry/tasks.ts';
+  import type { Task } from '../paxos/replay/retry/retry-session.svelte.ts';
+  import { tasksIn } from '../paxos/replay/retry/tasks.ts';
 
   /** The mistakes of one session. Without an id, the mistakes of every game played in this browser. */
   const id = $derived(route.params.id);
@@ -58,7 +58,7 @@
         </p>
       {/if}
       {#if tasks.length === 0}<h1 class="hidden">{title}</h1>{/if}
-      {#key rule}<Later part={() => import('../replay/retry/RetryDesk.svelte')}>
+      {#key rule}<Later part={() => import('../paxos/replay/retry/RetryDesk.svelte')}>
           {#snippet children(RetryDesk)}
             <RetryDesk {tasks} />
           {/snippet}

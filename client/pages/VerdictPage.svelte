@@ -5,7 +5,7 @@
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import AttemptOver from '../class/AttemptOver.svelte';
-  import Ending from '../film/Ending.svelte';
+  import Ending from '../paxos/film/Ending.svelte';
   import LessonDebrief from './LessonDebrief.svelte';
   import { lessonPlayed } from '../lessons/lesson-at.ts';
   import { isAlone } from '../net/alone-room-code.ts';

@@ -14,10 +14,10 @@
   import Later from '../parts/Later.svelte';
   import Soon from '../parts/Soon.svelte';
   import { seatLabel } from '../words/judge.ts';
-  import Boards from './Boards.svelte';
+  import Boards from '../paxos/replay/Boards.svelte';
   import { replayPerspective } from './perspective.ts';
-  import { boardDataOf } from './board-data.ts';
-  import GaugeBars from './GaugeBars.svelte';
+  import { boardDataOf } from '../paxos/replay/board-data.ts';
+  import GaugeBars from '../paxos/replay/GaugeBars.svelte';
   import { Drag } from './drag.svelte.ts';
   import Jumps from './Jumps.svelte';
   import { jumpsOf } from './jumps.ts';
@@ -252,7 +252,7 @@
         {#if whole.header.letters !== 'announcements'}
           <div class="screen-only">
             <Fold level={2} heading={m.line_replay()} bind:open={pseudocode.shown}>
-              <Later part={() => import('./EventLine.svelte')}>
+              <Later part={() => import('../paxos/replay/EventLine.svelte')}>
                 {#snippet children(EventLine)}<EventLine index={whole} seq={read.seq} />{/snippet}
               </Later>
             </Fold>

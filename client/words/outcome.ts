@@ -2,8 +2,8 @@
 import type { Battle, Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
 import { armyOf, quorumOf, seatsOf, type Acceptor, type Seat } from '../../shared/game/seats.ts';
-import type { Scene } from '../../shared/replay/film.ts';
-import type { Insight, Reason } from '../../shared/replay/reasons.ts';
+import type { Scene } from '../../shared/paxos/replay/film.ts';
+import type { Insight, Reason } from '../../shared/paxos/replay/reasons.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
 import { capitalised, listed } from './text.ts';

@@ -36,7 +36,7 @@ import {
   type GeneralStanding,
   type Mind,
   type OfficerStanding,
-} from './seat-at.ts';
+} from '../paxos/replay/seat-at.ts';
 import { replayable } from './tolerant-reader.ts';
 
 export interface SessionIndex {

@@ -1,5 +1,5 @@
 /** What the presenter of a replay says at each position. It reveals no later events. */
-import type { Stop } from './tour.ts';
+import type { Stop } from '../paxos/replay/tour.ts';
 
 /** The latest stops so far, which all belong to one moment. `stops`: all stops of the game, in order. */
 export function remarksAt(stops: readonly Stop[], seq: number): readonly Stop[] {

@@ -2,11 +2,11 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import Film from '../../client/film/Film.svelte';
+import Film from '../../client/paxos/film/Film.svelte';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
-import { filmOf } from '../../shared/replay/film.ts';
+import { filmOf } from '../../shared/paxos/replay/film.ts';
 import { sessionIndexOf } from '../../shared/replay/session-index.ts';
 import { exampleText } from '../support/example-text.ts';
 import { fakeMotion } from './support/stand-ins.ts';

@@ -11,9 +11,9 @@ import { readRecord } from '../../shared/paxos/play/record.ts';
 import { writeRecord } from '../../shared/game/record.ts';
 import { judge } from '../../shared/paxos/judge/judge.ts';
 import { exampleText } from '../support/example-text.ts';
-import TryAgain from '../../client/replay/retry/TryAgain.svelte';
-import BesideParent from '../../client/replay/retry/BesideParent.svelte';
-import { firstDifference } from '../../client/replay/retry/first-difference.ts';
+import TryAgain from '../../client/paxos/replay/retry/TryAgain.svelte';
+import BesideParent from '../../client/paxos/replay/retry/BesideParent.svelte';
+import { firstDifference } from '../../client/paxos/replay/retry/first-difference.ts';
 import { fakeJudge, fakeWays } from './support/stand-ins.ts';
 
 fakeJudge('at once');

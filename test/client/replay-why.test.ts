@@ -7,11 +7,11 @@ import { openBody, type FullSession } from '../../client/replay/open-session.ts'
 import { TourState } from '../../client/replay/tour/tour-state.svelte.ts';
 import Tour from '../../client/replay/tour/Tour.svelte';
 import TourStop from '../../client/replay/tour/TourStop.svelte';
-import { stopReason, stopWords, takeawayWords } from '../../client/replay/tour/stop-words.ts';
-import WhyPanel from '../../client/replay/why/WhyPanel.svelte';
+import { stopReason, stopWords, takeawayWords } from '../../client/paxos/replay/stop-words.ts';
+import WhyPanel from '../../client/paxos/replay/why/WhyPanel.svelte';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
-import { TAKEAWAYS } from '../../shared/replay/takeaways.ts';
-import { tourOf } from '../../shared/replay/tour.ts';
+import { TAKEAWAYS } from '../../shared/paxos/replay/takeaways.ts';
+import { tourOf } from '../../shared/paxos/replay/tour.ts';
 import { exampleText } from '../support/example-text.ts';
 
 afterEach(() => {

@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
-import { tasksOf } from '../../client/replay/retry/tasks.ts';
-import { RetrySession } from '../../client/replay/retry/retry-session.svelte.ts';
+import { tasksOf } from '../../client/paxos/replay/retry/tasks.ts';
+import { RetrySession } from '../../client/paxos/replay/retry/retry-session.svelte.ts';
 import { button, press, radio, seal, type } from './support/player-table.ts';
-import RetryDesk from '../../client/replay/retry/RetryDesk.svelte';
+import RetryDesk from '../../client/paxos/replay/retry/RetryDesk.svelte';
 import { gameView } from './support/rooms.ts';
 
 /** General 1 promised 5, then promised 2 to another; then officer-like acts are none of its business. */

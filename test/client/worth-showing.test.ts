@@ -8,8 +8,8 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
 import { exampleText } from '../support/example-text.ts';
-import { stopWords } from '../../client/replay/tour/stop-words.ts';
-import { stopsOf } from '../../shared/replay/tour.ts';
+import { stopWords } from '../../client/paxos/replay/stop-words.ts';
+import { stopsOf } from '../../shared/paxos/replay/tour.ts';
 import { exampleSession } from './support/replays.ts';
 
 function recordOf(name: string): SessionRecord {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import { insightOf, reasonOf } from '../../shared/replay/reasons.ts';
+import { insightOf, reasonOf } from '../../shared/paxos/replay/reasons.ts';
 import { sessionIndexOf } from '../../shared/replay/session-index.ts';
 import { exampleText } from '../support/example-text.ts';
 

@@ -6,7 +6,7 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { armyOf, seatsOf } from '../../shared/game/seats.ts';
 import { sessionIndexOf } from '../../shared/replay/session-index.ts';
 import { perspectiveOf, type Perspective, type PlayerLog } from '../../shared/replay/perspective.ts';
-import { mistakesIn, solutionFor, tryAgain, viewBefore, type Mistake } from '../../shared/replay/retry.ts';
+import { mistakesIn, solutionFor, tryAgain, viewBefore, type Mistake } from '../../shared/paxos/replay/retry.ts';
 import { randomGame } from '../support/random-game.ts';
 
 const SEEDS = Array.from({ length: 120 }, (_, i) => 4200 + i);

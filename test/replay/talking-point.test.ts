@@ -3,7 +3,7 @@ import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { sessionIndexOf } from '../../shared/replay/session-index.ts';
 import { haltsOf, remarksAt } from '../../shared/replay/talking-point.ts';
-import { stopsOf, tourOf } from '../../shared/replay/tour.ts';
+import { stopsOf, tourOf } from '../../shared/paxos/replay/tour.ts';
 import { exampleText } from '../support/example-text.ts';
 
 function opened(name: string) {

@@ -6,7 +6,7 @@ import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { Violation } from '../../../shared/paxos/finding.ts';
 import { causeOf } from '../../../shared/paxos/rules.ts';
 import { isProposer, type Seat } from '../../../shared/game/seats.ts';
-import { firstOfEachValue } from '../../../shared/replay/causes.ts';
+import { firstOfEachValue } from '../../../shared/paxos/replay/causes.ts';
 import { BEGINNING, type DebriefPlace } from '../../../shared/wire/debrief.ts';
 
 /** The mistake to talk about. */

@@ -4,7 +4,7 @@
   import type { FullSession } from '../open-session.ts';
   import type { TourState } from '../tour/tour-state.svelte.ts';
   import Tour from '../tour/Tour.svelte';
-  import WhyPanel from '../why/WhyPanel.svelte';
+  import WhyPanel from '../../paxos/replay/why/WhyPanel.svelte';
   import type { VerdictOn } from '../verdict.svelte.ts';
 
   /** A debrief's results: why agreement broke, the turning points, and three takeaways. */

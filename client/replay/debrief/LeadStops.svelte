@@ -2,12 +2,12 @@
   import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import type { SessionIndex } from '../../../shared/replay/session-index.ts';
   import { haltsOf } from '../../../shared/replay/talking-point.ts';
-  import { tourOf, type Stop } from '../../../shared/replay/tour.ts';
+  import { tourOf, type Stop } from '../../../shared/paxos/replay/tour.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import type { Playhead } from '../playhead.svelte.ts';
   import { showThere } from '../show-event.ts';
-  import { stopWords } from '../tour/stop-words.ts';
+  import { stopWords } from '../../paxos/replay/stop-words.ts';
 
   /** The turning points for the presenter: a button for each, and one button that steps through them. */
   interface Props {

@@ -1,9 +1,9 @@
 <script lang="ts">
   import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import { remarksAt } from '../../../shared/replay/talking-point.ts';
-  import { stopsOf } from '../../../shared/replay/tour.ts';
+  import { stopsOf } from '../../../shared/paxos/replay/tour.ts';
   import type { FullSession } from '../open-session.ts';
-  import { stopWords } from '../tour/stop-words.ts';
+  import { stopWords } from '../../paxos/replay/stop-words.ts';
 
   /** What has just happened in the presented game. It is the same on the wall, the desk and each phone. It inherits its font size. */
   interface Props {

@@ -1,6 +1,6 @@
 /** Gives the debrief the positions at which the presenter pauses, once the presented game is judged. */
 import { haltsOf } from '../../../shared/replay/talking-point.ts';
-import { tourOf } from '../../../shared/replay/tour.ts';
+import { tourOf } from '../../../shared/paxos/replay/tour.ts';
 import { countUpTo } from '../../../shared/replay/value-timeline.ts';
 import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
 import type { FullSession } from '../open-session.ts';

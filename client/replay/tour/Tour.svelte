@@ -2,11 +2,11 @@
   import { onMount } from 'svelte';
   import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import type { SessionIndex } from '../../../shared/replay/session-index.ts';
-  import { takeawaysOf } from '../../../shared/replay/takeaways.ts';
-  import { tourOf } from '../../../shared/replay/tour.ts';
+  import { takeawaysOf } from '../../../shared/paxos/replay/takeaways.ts';
+  import { tourOf } from '../../../shared/paxos/replay/tour.ts';
   import { m } from '../../i18n/generated/messages.js';
   import type { TourState } from './tour-state.svelte.ts';
-  import { stopWords, takeawayWords } from './stop-words.ts';
+  import { stopWords, takeawayWords } from '../../paxos/replay/stop-words.ts';
 
   /** A tour of the session's turning points, and three takeaways. It needs no teacher. */
   interface Props {

@@ -3,7 +3,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { reserveCaption } from '../show-event.ts';
   import type { TourState } from './tour-state.svelte.ts';
-  import { stopReason, stopWords } from './stop-words.ts';
+  import { stopReason, stopWords } from '../../paxos/replay/stop-words.ts';
 
   /** The tour's commentary on the diagram. `children` says where to go after the last stop. */
   let { guide, children }: { guide: TourState; children?: Snippet } = $props();

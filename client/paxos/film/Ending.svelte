@@ -1,0 +1,134 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
+  import type { Seat } from '../../../shared/game/seats.ts';
+  import { filmOf } from '../../../shared/paxos/replay/film.ts';
+  import { endsOnChoice, insightOf, reasonOf } from '../../../shared/paxos/replay/reasons.ts';
+  import type { SessionIndex } from '../../../shared/replay/session-index.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import Icon from '../../parts/Icon.svelte';
+  import { attackWords, insightWords, reasonWords, unconfirmedWords, type Headline } from '../../words/outcome.ts';
+  import Film from './Film.svelte';
+
+  /** The end of a game: the reader's result, the film, what decided the game and whether the reader could have known. */
+  interface Props {
+    headline: Headline;
+    verdict: Verdict;
+    /** Null if the reader may not have the record. Undefined while it loads. */
+    index: SessionIndex | null | undefined;
+    seat: Seat | null;
+    /** The game had only announcements, so the reader may not know any Paxos terms yet. */
+    plain: boolean;
+    /** Nothing was chosen, as the lesson intends, so nobody is named as the cause. */
+    intended?: boolean;
+    /** Follows the headline. On a phone it comes before the film. */
+    lead: Snippet;
+    children?: Snippet;
+  }
+  let { headline, verdict, index, seat, plain, intended = false, lead, children }: Props = $props();
+
+  const facts = $derived.by(() => {
+    const reason = reasonOf(index ?? null, verdict, seat);
+    if (plain) return unconfirmedWords(verdict.battle, reason, seat);
+    const insight = seat === null ? null : insightOf(index ?? null, verdict, seat);
+    return [
+      ...(index && endsOnChoice(index) ? [] : attackWords(verdict)),
+      ...(intended ? [] : reasonWords(reason, seat)),
+      ...(insight === null ? [] : [insightWords(insight)]),
+    ];
+  });
+</script>
+
+<div class="ending">
+  <div class="stack-3">
+    <header class:won={headline.won === true} class:lost={headline.won === false}>
+      {#if headline.won !== null}<span class="mark"><Icon name={headline.won ? 'check' : 'close'} /></span>{/if}
+      <div>
+        <h1 class="eyebrow">{m.verdict_heading()}</h1>
+        <h2 class="heading-5 breaks" lang={headline.lang}>{headline.words}</h2>
+      </div>
+    </header>
+    {@render lead()}
+  </div>
+  <div class="battle stack-1">
+    <div class="film">
+      {#if index !== undefined}
+        {#key index}
+          <Film film={filmOf(index)} battle={verdict.battle} armies={verdict.battle.armies.length} {seat} />
+        {/key}
+      {/if}
+    </div>
+    {#each facts as words (words)}<p class="large">{words}</p>{/each}
+  </div>
+  {#if children !== undefined}<div class="stack-4">{@render children()}</div>{/if}
+</div>
+
+<style>
+  .ending {
+    display: grid;
+    gap: var(--s-4) var(--s-6);
+    align-items: start;
+  }
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--s-3);
+    padding: var(--s-3) var(--s-4);
+    border: 2px solid var(--edge);
+    border-radius: var(--r-control);
+  }
+  .mark {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 2.75rem;
+    height: 2.75rem;
+    border: 2px solid;
+    border-radius: var(--r-round);
+    font-size: var(--text-5);
+  }
+  /* Success is filled and failure is an empty, dashed outline, so they differ without colour. */
+  .won {
+    border-color: var(--army-3);
+    background: var(--army-3-soft);
+  }
+  .won .mark {
+    border-color: var(--army-3);
+    background: var(--army-3);
+    color: var(--on-army);
+  }
+  .lost {
+    border: 2px dashed var(--line);
+  }
+  .film {
+    display: grid;
+    height: min(27rem, 52svh);
+  }
+  .film > :global(*) {
+    min-height: 0;
+  }
+  @media (max-width: 900px) {
+    /* From edge to edge. */
+    .film :global(.valley) {
+      margin: 0 calc(-1 * var(--s-4));
+    }
+  }
+  @media screen and (min-width: 901px) {
+    .ending {
+      grid-template-rows: auto 1fr;
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1.15fr);
+    }
+    .battle {
+      grid-row: 1 / span 2;
+      grid-column: 2;
+    }
+    .film {
+      height: min(32rem, 64svh);
+    }
+  }
+  @media print {
+    .film {
+      display: none;
+    }
+  }
+</style>

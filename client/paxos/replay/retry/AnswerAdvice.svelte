@@ -1,0 +1,40 @@
+<script lang="ts">
+  import { toReply } from '../../../../shared/paxos/answer.ts';
+  import { adviceOn } from '../../../../shared/paxos/play/help.ts';
+  import type { Request } from '../../../../shared/paxos/letters.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { letterWords } from '../../words/letters.ts';
+  import AdviceNote from '../../../parts/AdviceNote.svelte';
+  import type { PlayerGame } from '../../../play/player-game.svelte.ts';
+  import { sheetOf, YES } from '../../table/answer-sheet.ts';
+
+  interface Props {
+    play: PlayerGame;
+    letter: Request;
+  }
+  /** The right answer in words. */
+  let { play, letter }: Props = $props();
+
+  const answer = $derived(adviceOn(play.view, letter.id));
+  const sheet = $derived(sheetOf(play.view, answer));
+  const reply = $derived(answer.reply);
+  const words = $derived([
+    ...(sheet.promised === '' ? [] : [m.general_advice_promised({ n: sheet.promised })]),
+    ...(sheet.strike === YES ? [m.general_advice_strike()] : []),
+    ...(sheet.acceptedNumber === ''
+      ? []
+      : [m.general_advice_accepted({ n: sheet.acceptedNumber, value: sheet.acceptedTime })]),
+  ]);
+</script>
+
+<AdviceNote heading={m.general_advice()}>
+  <ul>
+    {#each words as line (line)}<li>{line}</li>{:else}<li>{m.general_advice_unchanged()}</li>{/each}
+    <!-- A reply gets its id only when it is sent. The text does not use the id. -->
+    <li>
+      {reply === null
+        ? m.general_advice_silence()
+        : m.general_advice_reply({ reply: letterWords(toReply(reply, letter, '')) })}
+    </li>
+  </ul>
+</AdviceNote>

@@ -1,0 +1,69 @@
+<script lang="ts">
+  import FourLines from '../../judge/FourLines.svelte';
+  import QuadrantChip from '../../../parts/QuadrantChip.svelte';
+  import { m } from '../../i18n/generated/messages.js';
+  import type { FullSession } from '../../../replay/open-session.ts';
+  import { VerdictOn } from '../../../replay/verdict.svelte.ts';
+  import { wordsOf } from '../../../replay/event-texts.ts';
+  import { firstDifference, type Side } from './first-difference.ts';
+
+  /** Compares two games with the same beginning: the verdict on each, and their first difference. */
+  let { parent, fork }: { parent: FullSession; fork: FullSession } = $props();
+
+  const uid = $props.id();
+
+  const sides = $derived([
+    { key: 'before', name: m.fork_before(), judged: new VerdictOn(parent) },
+    { key: 'now', name: m.fork_now(), judged: new VerdictOn(fork) },
+  ]);
+  const parting = $derived(firstDifference(parent.index, fork.index));
+
+  function sideWords(side: Side | null): string {
+    if (side === null) return m.fork_parts_over();
+    return m.fork_parts_at({ seq: side.event.seq, words: wordsOf(side.event, side.find) });
+  }
+</script>
+
+<div class="two">
+  {#each sides as { key, name, judged } (key)}
+    <section class="stack-2" aria-labelledby="{uid}-{key}">
+      <h3 class="heading-4" id="{uid}-{key}">{name}</h3>
+      {#if judged.verdict !== null}
+        <p><QuadrantChip quadrant={judged.verdict.quadrant} /></p>
+        <FourLines verdict={judged.verdict} />
+      {:else if judged.failed}
+        <p role="alert">{m.fork_failed()}</p>
+      {:else}
+        <p class="eyebrow" role="status">{m.judging_short()}</p>
+      {/if}
+    </section>
+  {/each}
+</div>
+<h3 class="heading-4" id="{uid}-parts">{m.fork_parts()}</h3>
+{#if parting === null}
+  <p>{m.fork_parts_none()}</p>
+{:else}
+  <dl aria-labelledby="{uid}-parts">
+    <dt class="bold">{m.fork_before()}</dt>
+    <dd>{sideWords(parting[0])}</dd>
+    <dt class="bold">{m.fork_now()}</dt>
+    <dd>{sideWords(parting[1])}</dd>
+  </dl>
+{/if}
+
+<style>
+  .two {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(22rem, 100%), 1fr));
+    gap: var(--s-4) var(--s-6);
+    min-width: 0;
+  }
+  section {
+    align-content: start;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: var(--s-1) var(--s-4);
+  }
+</style>

@@ -1,0 +1,95 @@
+<script lang="ts">
+  import { writeRecord } from '../../../../shared/game/record.ts';
+  import { seatsOf, type Seat } from '../../../../shared/game/seats.ts';
+  import { perspectiveOf, type PlayerLog } from '../../../../shared/replay/perspective.ts';
+  import { mistakesIn } from '../../../../shared/paxos/replay/retry.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { seatLabel } from '../../../words/judge.ts';
+  import { openFork, type ForkReply } from '../../../net/fork-game.ts';
+  import { recallName } from '../../../net/credentials.ts';
+  import { refusalWords } from '../../../words/refusals.ts';
+  import Choice from '../../../parts/Choice.svelte';
+  import Dialog from '../../../parts/Dialog.svelte';
+  import Icon from '../../../parts/Icon.svelte';
+  import { goToRoom } from '../../../browser/navigation.ts';
+  import type { FullSession, Session } from '../../../replay/open-session.ts';
+  import type { Viewpoint } from '../../../replay/track.ts';
+
+  /** Offers two ways to try again: fork the game here with bots, or retry one seat's mistakes. */
+  interface Props {
+    session: Session;
+    /** The session's id in the library. Null if it is not stored. */
+    id: string | null;
+    seq: number;
+    as: Viewpoint;
+  }
+  let { session, id, seq, as }: Props = $props();
+
+  /** The seq at which the dialog was opened. */
+  let asked = $state<number | null>(null);
+  let seat = $state<Seat | null>(null);
+  let opening = $state(false);
+  let refusal = $state.raw<Exclude<ForkReply, { ok: true }> | null>(null);
+
+  const optionsFor = ({ record }: FullSession) =>
+    [null, ...seatsOf(record.header.armies)].map((one) => ({
+      label: one === null ? m.fork_watch() : seatLabel(one),
+      hint: one === null ? m.fork_hint_watch() : m.fork_hint_seat(),
+      chosen: one === seat,
+      choose: () => (seat = one),
+    }));
+
+  function ask(): void {
+    [asked, seat, refusal] = [seq, as === 'all' ? null : as, null];
+  }
+
+  async function go({ record: { header, events } }: FullSession, from: number): Promise<void> {
+    if (opening) return;
+    opening = true;
+    refusal = null;
+    const name = recallName();
+    const reply = await openFork({
+      name: name === '' ? m.home_player() : name,
+      seat,
+      text: writeRecord({ header, events: events.slice(0, from) }),
+    });
+    opening = false;
+    if (reply.ok) await goToRoom(reply.code);
+    else refusal = reply;
+  }
+</script>
+
+{#snippet mistakes(log: PlayerLog, search: string)}
+  {@const count = mistakesIn(log).length}
+  {#if id !== null && count > 0}
+    <a class="button" href="/replay/{encodeURIComponent(id)}/retry{search}">
+      <Icon name="duel" />{m.retry_entry({ count })}
+    </a>
+  {/if}
+{/snippet}
+
+{#if session.kind === 'own'}
+  {@render mistakes(session.log, '')}
+{:else}
+  <button class="button" onclick={ask}><Icon name="fork" />{m.retry_title()}</button>
+  {#if asked !== null}
+    {@const from = asked}
+    <Dialog
+      title={from === 0 ? m.fork_title_start() : m.fork_title({ seq: from })}
+      close={m.fork_close()}
+      onclose={() => (asked = null)}
+    >
+      <p>{m.fork_words()}</p>
+      <Choice legend={m.fork_seat()} options={optionsFor(session)} />
+      <p class="small quiet">{m.fork_words_bots()}</p>
+      <p class="wrap-2">
+        <button class="button primary" aria-disabled={opening} onclick={() => void go(session, from)}>
+          {m.fork_go()}
+        </button>
+        {#if seat !== null}{@render mistakes(perspectiveOf(session.index, seat), `?as=${seat}`)}{/if}
+      </p>
+      <p class="no-gap" role="status">{opening ? m.fork_opening() : ''}</p>
+      {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+    </Dialog>
+  {/if}
+{/if}

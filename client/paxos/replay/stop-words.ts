@@ -1,0 +1,128 @@
+/** A stop of the guided tour, in the reader's language. */
+import { armyOf, type Seat } from '../../../shared/game/seats.ts';
+import type { Takeaway } from '../../../shared/paxos/replay/takeaways.ts';
+import type { Stop } from '../../../shared/paxos/replay/tour.ts';
+import { m } from '../../i18n/generated/messages.js';
+import { seatLabel } from '../../words/judge.ts';
+import { listed } from '../../words/text.ts';
+
+export function stopWords(stop: Stop): string {
+  switch (stop.type) {
+    case 'start':
+      return m.tour_start({ armies: stop.armies, quorum: stop.quorum });
+    case 'proposal':
+      return m.tour_proposal({ who: seatLabel(stop.seat), n: stop.n });
+    case 'captured':
+      return m.tour_captured({ from: seatLabel(stop.seat), to: seatLabel(stop.to), count: stop.count });
+    case 'free':
+      return m.tour_free({ who: seatLabel(stop.seat), n: stop.n });
+    case 'bound': {
+      const params = { who: seatLabel(stop.seat), n: stop.n, value: stop.values.join(m.list_comma()) };
+      return stop.values.length === 1 ? m.tour_bound(params) : m.tour_bound_several(params);
+    }
+    case 'overtaken':
+      return m.tour_overtaken({ who: seatLabel(stop.seat), n: stop.n, promised: stop.promised });
+    case 'minority':
+      return m.tour_minority({ value: stop.value, n: stop.n, who: listWords(stop.by) });
+    case 'violation': {
+      const { by, rule } = stop.violation;
+      if (stop.reuse !== undefined) {
+        const { n, first, meantFor } = stop.reuse;
+        return m.tour_reused({ n, first: seatLabel(first), who: seatLabel(by), owner: seatLabel(meantFor) });
+      }
+      return m.tour_violation({ who: seatLabel(by), name: m[`rule_${rule}_name` as const]() });
+    }
+    case 'mishap':
+      return MISHAPS[stop.what].words({ who: seatLabel(stop.seat) });
+    case 'forgot':
+      return m.tour_forgot({ who: seatLabel(stop.by) });
+    case 'chosen':
+      return m.tour_chosen({ value: stop.value, n: stop.n, who: listWords(stop.by) });
+    case 'again':
+      return m.tour_again({ value: stop.value, n: stop.n });
+    case 'broken':
+      return m.tour_broken({ value: stop.value, before: stop.before });
+    case 'knows':
+      return m.tour_knows({ who: seatLabel(stop.seat), value: stop.value });
+    case 'undecided':
+      return m.tour_undecided();
+    case 'letter':
+      return (stop.arrived ? m.tour_letter_arrived : m.tour_letter_lost)({
+        from: seatLabel(stop.seat),
+        to: seatLabel(stop.to),
+      });
+    case 'unknowing':
+      return m.tour_unknowing({ who: listWords(stop.generals) });
+    case 'battle':
+      return BATTLES[stop.outcome]();
+  }
+}
+
+/** Explains why a stop matters. Null if it needs no explanation. */
+export function stopReason(stop: Stop): string | null {
+  switch (stop.type) {
+    case 'violation':
+      return m[`rule_${stop.violation.rule}_why` as const]();
+    case 'mishap':
+      return MISHAPS[stop.what].why();
+    case 'forgot':
+      return m.tour_forgot_why();
+    case 'chosen':
+      return m.tour_chosen_why();
+    case 'bound':
+      return m.tour_bound_why();
+    case 'free':
+      return m.tour_free_why();
+    case 'overtaken':
+      return m.tour_overtaken_why();
+    case 'minority':
+      return m.tour_minority_why();
+    case 'knows':
+      return m.tour_knows_why();
+    case 'captured':
+      return m.tour_captured_why();
+    case 'letter':
+      return (stop.arrived ? m.tour_letter_arrived_why : m.tour_letter_lost_why)({ from: seatLabel(stop.seat) });
+    default:
+      return null;
+  }
+}
+
+const MISHAPS = {
+  rain: { words: m.tour_rain, why: m.tour_rain_why },
+  raid: { words: m.tour_raid, why: m.tour_raid_why },
+  recovery: { words: m.tour_recovery, why: m.tour_recovery_why },
+} as const;
+
+const BATTLES = {
+  victory: m.tour_battle_victory,
+  luck: m.tour_battle_luck,
+  risky: m.tour_battle_risky,
+  defeat: m.tour_battle_defeat,
+  stalemate: m.tour_battle_stalemate,
+} as const;
+
+function listWords(seats: readonly Seat[]): string {
+  return listed([...seats].sort((a, b) => armyOf(a) - armyOf(b)).map(seatLabel));
+}
+
+const LINES: Readonly<Record<Takeaway, () => string>> = {
+  storage: m.take_storage,
+  'one-slip': m.take_one_slip,
+  'several-slips': m.take_several_slips,
+  luck: m.take_luck,
+  duel: m.take_duel,
+  undecided: m.take_undecided,
+  unknowing: m.take_unknowing,
+  'chosen-before-known': m.take_chosen_before_known,
+  'carried-on': m.take_carried_on,
+  minority: m.take_minority,
+  'lost-letters': m.take_lost_letters,
+  overtaken: m.take_overtaken,
+  'quorums-meet': m.take_quorums_meet,
+  safety: m.take_safety,
+};
+
+export function takeawayWords(line: Takeaway): string {
+  return LINES[line]();
+}

@@ -1,0 +1,273 @@
+/**
+ * A guided tour of a session: its turning points in order. Each is a fact of the record and the moment at which it can
+ * be seen. The page has the words.
+ */
+import { mishapOf, type Mishap } from '../../diagram/space-time.ts';
+import type { GameEvent } from '../play/events.ts';
+import type { Verdict } from '../judge/verdict.ts';
+import type { Violation } from '../finding.ts';
+import { isRequest } from '../letters.ts';
+import { isOwnNumber } from '../own-numbers.ts';
+import { allowedBy } from '../safe-values.ts';
+import {
+  acceptorOf,
+  armyOf,
+  proposersOf,
+  quorumOf,
+  type Acceptor,
+  type Proposer,
+  type Seat,
+} from '../../game/seats.ts';
+import { endsOnChoice } from './reasons.ts';
+import type { SessionIndex } from '../../replay/session-index.ts';
+import { firstOfEachValue } from './causes.ts';
+
+/** The second officer to use a ballot number violates O6, even if that officer owns the number. */
+interface Reuse {
+  readonly n: number;
+  readonly first: Proposer;
+  readonly meantFor: Proposer;
+}
+
+export type Stop = { readonly seq: number } & (
+  | { readonly type: 'start'; readonly armies: number; readonly quorum: number }
+  | { readonly type: 'proposal'; readonly seat: Proposer; readonly n: number }
+  /** The first messenger that is caught, and how many there were in all. */
+  | { readonly type: 'captured'; readonly seat: Seat; readonly to: Seat; readonly count: number }
+  /** A quorum of promises is in, and no general reported anything: any value will do. */
+  | { readonly type: 'free'; readonly seat: Proposer; readonly n: number }
+  /** A quorum of promises has arrived, and the reports allow only these values. */
+  | { readonly type: 'bound'; readonly seat: Proposer; readonly n: number; readonly values: readonly string[] }
+  /** A general refuses because it has promised a higher ballot number to some officer. */
+  | { readonly type: 'overtaken'; readonly seat: Acceptor; readonly n: number; readonly promised: number }
+  /** Only these generals, too few, accept this proposal. */
+  | { readonly type: 'minority'; readonly value: string; readonly n: number; readonly by: readonly Acceptor[] }
+  | { readonly type: 'violation'; readonly violation: Violation; readonly reuse?: Reuse }
+  | ({ readonly type: 'mishap' } & Mishap)
+  /** A general goes by a notebook that the rain has erased, and so gives a wrong answer. */
+  | { readonly type: 'forgot'; readonly by: Violation['by'] }
+  | { readonly type: 'chosen'; readonly value: string; readonly n: number; readonly by: readonly Acceptor[] }
+  | { readonly type: 'again'; readonly value: string; readonly n: number }
+  | { readonly type: 'broken'; readonly value: string; readonly n: number; readonly before: string }
+  | { readonly type: 'knows'; readonly seat: Seat; readonly value: string }
+  | { readonly type: 'undecided' }
+  /** In a game of announcements: a letter arrives or is captured. */
+  | { readonly type: 'letter'; readonly seat: Seat; readonly to: Seat; readonly arrived: boolean }
+  /** Something is chosen, and these generals neither knew it nor were told. */
+  | { readonly type: 'unknowing'; readonly generals: readonly Acceptor[] }
+  /** `luck`: a victory by guessing. `risky`: a victory after a player broke a rule that protects agreement. */
+  | { readonly type: 'battle'; readonly outcome: Verdict['battle']['outcome'] | 'luck' | 'risky' }
+);
+
+/** A viewer cannot follow more stops. The least important ones are dropped first. */
+const STOPS = 14;
+
+type Kind = Stop['type'];
+
+/** The order in which kinds of stops are kept where there are too many of them. */
+const WORTH: readonly Kind[] = [
+  ...(['start', 'broken', 'chosen', 'violation', 'mishap', 'forgot', 'knows', 'undecided', 'unknowing'] as const),
+  ...(['battle', 'bound', 'overtaken', 'free', 'minority', 'captured', 'proposal', 'again', 'letter'] as const),
+];
+
+const isLesson = ({ header }: SessionIndex): boolean => header['scene'] !== undefined;
+
+export function tourOf(index: SessionIndex, verdict: Verdict): readonly Stop[] {
+  const stops = stopsOf(index, verdict);
+  return fewest(isLesson(index) ? stops.filter((stop) => !isRoutine(stop, stops)) : stops);
+}
+
+/** All stops, in game order. Within one moment, the cause comes first. */
+export function stopsOf(index: SessionIndex, verdict: Verdict): readonly Stop[] {
+  const last = index.seqs.at(-1) ?? 0;
+  const { armies } = index.header;
+  const battle: Stop = { seq: last, type: 'battle', outcome: battleOutcome(verdict) };
+  if (index.header.letters === 'announcements') return [...letters(index), battle];
+  const stops: Stop[] = [
+    { seq: 0, type: 'start', armies, quorum: quorumOf(armies) },
+    ...proposals(index.events),
+    ...captures(index),
+    ...quorums(index),
+    ...refusals(index),
+    // A lesson stages a minority on purpose. In other games it is incidental.
+    ...(isLesson(index) ? minorities(index) : []),
+    ...violationsIn(verdict).map((violation) => violationStop(index, violation)),
+    ...mishaps(index, verdict),
+    ...chosenIn(index, verdict),
+    ...firstToKnow(verdict),
+  ];
+  if (verdict.outcome === 'undecided') stops.push({ seq: last, type: 'undecided' }, battle);
+  else if (!endsOnChoice(index)) stops.push(...unknowing(index, verdict), battle);
+  return stops.sort((a, b) => a.seq - b.seq);
+}
+
+function battleOutcome({ battle, violations }: Verdict): Extract<Stop, { type: 'battle' }>['outcome'] {
+  if (battle.outcome !== 'victory') return battle.outcome;
+  if (!battle.earned) return 'luck';
+  return violations.some(({ severity, world }) => severity === 'unsafe' && world !== true) ? 'risky' : 'victory';
+}
+
+/** A lesson is short and makes one point, so its tour skips repetitions and what happens in every game. */
+function isRoutine(stop: Stop, stops: readonly Stop[]): boolean {
+  const alike = stops.filter(({ type }) => type === stop.type);
+  switch (stop.type) {
+    case 'proposal':
+      return stop === alike.find((other) => other.type === 'proposal' && other.seat === stop.seat);
+    case 'free':
+      return stop !== alike.at(-1);
+    case 'overtaken':
+    case 'knows':
+      return stop !== alike[0];
+    case 'captured':
+      return stops.some(({ type }) => type === 'mishap');
+    default:
+      return stop.type === 'again';
+  }
+}
+
+/** Keeps only the most important stops. */
+function fewest(stops: readonly Stop[]): readonly Stop[] {
+  // The last proposal ranks as high as the outcome.
+  const last = stops.findLast(({ type }) => type === 'proposal');
+  const worth = (stop: Stop): number => WORTH.indexOf(stop === last ? 'undecided' : stop.type);
+  const kept = new Set([...stops].sort((a, b) => worth(a) - worth(b)).slice(0, STOPS));
+  return stops.filter((stop) => kept.has(stop));
+}
+
+/** The first prepare request of each ballot number. */
+function proposals(events: readonly GameEvent[]): readonly Stop[] {
+  const seen = new Set<number>();
+  return events.flatMap((event): Stop[] => {
+    if (event.type !== 'sent' || event.letter.kind !== 'prepare' || seen.has(event.letter.n)) return [];
+    const { from, n } = event.letter;
+    seen.add(n);
+    return [{ seq: event.seq, type: 'proposal', seat: from, n }];
+  });
+}
+
+function letters({ events, drawing }: SessionIndex): readonly Stop[] {
+  return events.flatMap((event): Stop[] => {
+    const landed = event.type === 'delivered' || event.type === 'captured';
+    const letter = landed ? drawing.posted.get(event.letter)?.letter : undefined;
+    if (letter === undefined || armyOf(letter.from) === armyOf(letter.to)) return [];
+    return [{ seq: event.seq, type: 'letter', seat: letter.from, to: letter.to, arrived: event.type === 'delivered' }];
+  });
+}
+
+function captures({ events, drawing }: SessionIndex): readonly Stop[] {
+  const caught = events.filter((event) => event.type === 'captured');
+  const [first] = caught;
+  const letter = first === undefined ? null : (drawing.posted.get(first.letter)?.letter ?? null);
+  if (first === undefined || letter === null) return [];
+  return [{ seq: first.seq, type: 'captured', seat: letter.from, to: letter.to, count: caught.length }];
+}
+
+/** The moment at which an officer has a quorum of promises, once for each of its ballot numbers. */
+function quorums({ header, officers }: SessionIndex): readonly Stop[] {
+  const quorum = quorumOf(header.armies);
+  return [...officers].flatMap(([seat, { seqs, values }]) => {
+    const met = new Set<number>();
+    return values.flatMap(({ n, value, promises }, i): Stop[] => {
+      if (value !== null || promises.length < quorum || met.has(n)) return [];
+      met.add(n);
+      const allowed = allowedBy(new Map(promises.map(({ army, accepted }) => [army, accepted])), quorum);
+      const seq = seqs[i] ?? 0;
+      if (allowed.open) return [{ seq, type: 'free', seat, n }];
+      return [{ seq, type: 'bound', seat, n, values: [...allowed.values].sort() }];
+    });
+  });
+}
+
+/** Each general's first refusal of an accept request. Such a round fails or gets fewer votes. */
+function refusals({ events, drawing }: SessionIndex): readonly Stop[] {
+  const refused = new Set<Acceptor>();
+  return events.flatMap((event): Stop[] => {
+    if (event.type !== 'answered' || event.reply?.kind !== 'reject' || refused.has(event.by)) return [];
+    if (drawing.posted.get(event.re)?.letter.kind !== 'accept') return [];
+    const { n, promised } = event.reply;
+    if (promised <= n) return [];
+    refused.add(event.by);
+    return [{ seq: event.seq, type: 'overtaken', seat: event.by, n, promised }];
+  });
+}
+
+/** The first two proposals that some generals accepted, but never a quorum. Each stop is at the last acceptance. */
+function minorities({ header, seen }: SessionIndex): readonly Stop[] {
+  const stops = new Map<string, Extract<Stop, { type: 'minority' }>>();
+  for (const { event, vote } of seen) {
+    if (vote === null || event.type !== 'answered') continue;
+    const { n, value } = vote;
+    const key = `${n} ${value}`;
+    const by = stops.get(key)?.by ?? [];
+    if (!by.includes(event.by)) stops.set(key, { seq: event.seq, type: 'minority', n, value, by: [...by, event.by] });
+  }
+  return [...stops.values()].filter(({ by }) => by.length < quorumOf(header.armies)).slice(0, 2);
+}
+
+/** Every mishap, and the first wrong answer that the rain caused. */
+function mishaps({ events }: SessionIndex, { violations }: Verdict): readonly Stop[] {
+  const stops = events.flatMap((event): Stop[] => {
+    const mishap = mishapOf(event);
+    return mishap === null ? [] : [{ seq: event.seq, type: 'mishap', ...mishap }];
+  });
+  const forgot = violations.find(({ world, root }) => world === true && !root);
+  return forgot === undefined ? stops : [...stops, { seq: forgot.seq, type: 'forgot', by: forgot.by }];
+}
+
+/** Blamed violations first, then other root violations, the most severe first. Odd ones teach little. */
+function violationsIn({ violations, blame }: Verdict): readonly Violation[] {
+  const roots = violations.filter(({ root, severity }) => root && severity !== 'odd');
+  const unsafe = roots.filter(({ severity }) => severity === 'unsafe');
+  const rest = roots.filter(({ severity }) => severity !== 'unsafe');
+  const acts = new Set<number>();
+  return [...blame, ...unsafe, ...rest]
+    .filter(({ seq, world }) => world !== true && !acts.has(seq) && acts.add(seq))
+    .slice(0, 5);
+}
+
+/** The officers who share out the ballot numbers. A record from elsewhere may hold anything under `scene`. */
+function officersIn(header: SessionIndex['header']): readonly Proposer[] {
+  const all = proposersOf(header.armies);
+  const named: unknown = (header['scene'] as { readonly officers?: unknown } | null | undefined)?.officers;
+  return Array.isArray(named) ? named.flatMap((seat) => all.filter((one) => one === seat)) : all;
+}
+
+function violationStop({ events, header }: SessionIndex, violation: Violation): Stop {
+  const stop = { seq: violation.seq, type: 'violation', violation } as const;
+  if (violation.rule !== 'O6') return stop;
+  const requests = events.flatMap((event) =>
+    event.type === 'sent' && isRequest(event.letter) ? [{ ...event.letter, seq: event.seq }] : [],
+  );
+  const second = requests.find(({ seq }) => seq === violation.seq);
+  const first = requests.find(({ n }) => n === second?.n);
+  if (first === undefined) return stop;
+  const officers = officersIn(header);
+  const meantFor = officers.find((seat) => isOwnNumber(seat, { ...header, officers }, first.n)) ?? first.from;
+  return { ...stop, reuse: { n: first.n, first: first.from, meantFor } };
+}
+
+function chosenIn({ drawing }: SessionIndex, { chosen }: Verdict): readonly Stop[] {
+  const firsts = new Set(firstOfEachValue(chosen));
+  const before = chosen[0]?.value ?? '';
+  return chosen.map((pair, i): Stop => {
+    const { seq, n, value } = pair;
+    if (i > 0) return firsts.has(pair) ? { seq, type: 'broken', n, value, before } : { seq, type: 'again', n, value };
+    const quorum = drawing.chosen.find((each) => each.seq === seq)?.quorum ?? [];
+    return { seq, type: 'chosen', n, value, by: quorum.map(({ seat }) => acceptorOf(armyOf(seat))) };
+  });
+}
+
+/** The first two seats that knew the chosen value. */
+function firstToKnow({ knows }: Verdict): readonly Stop[] {
+  return Object.entries(knows)
+    .flatMap(([seat, since]): Extract<Stop, { type: 'knows' }>[] =>
+      since === null ? [] : [{ seq: since.seq, type: 'knows', seat: seat as Seat, value: since.value }],
+    )
+    .sort((a, b) => a.seq - b.seq)
+    .slice(0, 2);
+}
+
+function unknowing({ seqs, generals }: SessionIndex, { knows, told }: Verdict): readonly Stop[] {
+  const never = [...generals.keys()].filter((seat) => knows[seat] === null && told[seat] === null);
+  return never.length === 0 ? [] : [{ seq: seqs.at(-1) ?? 0, type: 'unknowing', generals: never }];
+}
