@@ -7,7 +7,7 @@
 
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { DIFFICULTIES, soloSettings, type Difficulty, type SoloSeat } from '../../shared/room/difficulty.ts';
+  import { DIFFICULTIES, soloSettings, type Difficulty, type SoloSeat } from '../../shared/paxos/room/difficulty.ts';
   import { m } from '../i18n/generated/messages.js';
   import CourseStart from '../course/CourseStart.svelte';
   import Valley from '../map/Valley.svelte';

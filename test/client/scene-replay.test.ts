@@ -24,7 +24,7 @@ import { sessionIndexOf } from '../../shared/replay/session-index.ts';
 import { takeawaysOf } from '../../shared/paxos/replay/takeaways.ts';
 import { replayable } from '../../shared/replay/tolerant-reader.ts';
 import { tourOf } from '../../shared/paxos/replay/tour.ts';
-import { playableEvent } from '../../shared/wire/fork-schema.ts';
+import { playableEvent } from '../../shared/paxos/room/forks.ts';
 import { playLesson } from '../support/lesson-play.ts';
 import { viewOf } from '../support/play.ts';
 import { builtIn } from './support/lessons.ts';

@@ -10,7 +10,7 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { beginningOf } from '../../shared/replay/fork.ts';
 import { replayable } from '../../shared/replay/tolerant-reader.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
-import { settingsOf } from '../../shared/wire/fork-schema.ts';
+import { settingsOf } from '../../shared/paxos/room/forks.ts';
 import { exampleText } from '../support/example-text.ts';
 import { act, headerFor, newPlay, playWithBots, take } from '../support/play.ts';
 

@@ -7,7 +7,7 @@ import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import { isRefused } from '../../shared/paxos/play/patience.ts';
 import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
-import { DIFFICULTIES, soloSettings, type Difficulty, type SoloSeat } from '../../shared/room/difficulty.ts';
+import { DIFFICULTIES, soloSettings, type Difficulty, type SoloSeat } from '../../shared/paxos/room/difficulty.ts';
 import { REQUESTS } from '../../shared/wire/schemas.ts';
 import * as host from '../host/entry.ts';
 import { fakeClock } from '../../bench/support/fake-clock.ts';

@@ -11,7 +11,7 @@ import { beginningOf } from '../../replay/fork.ts';
 import { replayable } from '../../replay/tolerant-reader.ts';
 import type { RoomEvent } from '../../room/events.ts';
 import { gameHeader } from '../../room/settings.ts';
-import { playableEvent, settingsOf } from '../../wire/fork-schema.ts';
+import { playableEvent, settingsOf } from '../../paxos/room/forks.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { inSteps } from '../base/time-slicing.ts';

@@ -2,11 +2,11 @@
  * The room settings for one person playing with bots. Bots could agree among themselves within seconds, so each preset
  * ties the rival officers to the player's progress. None uses the guided level, which names every move.
  */
-import type { HelpLevel } from '../game/header.ts';
-import { CALM_VALLEY, type LetterMatch, type ScriptLine } from '../game/network.ts';
-import type { Cue, Stage } from '../paxos/play/script.ts';
-import { acceptorsOf, type Acceptor, type Proposer } from '../game/seats.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
+import type { HelpLevel } from '../../game/header.ts';
+import { CALM_VALLEY, type LetterMatch, type ScriptLine } from '../../game/network.ts';
+import type { Cue, Stage } from '../play/script.ts';
+import { acceptorsOf, type Acceptor, type Proposer } from '../../game/seats.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../../room/settings.ts';
 
 export const DIFFICULTIES = ['easy', 'medium', 'hard'] as const;
 export type Difficulty = (typeof DIFFICULTIES)[number];

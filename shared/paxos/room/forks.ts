@@ -3,13 +3,13 @@
  * Unknown fields are dropped, and missing header fields get defaults.
  */
 import * as v from 'valibot';
-import type { GameEvent } from '../paxos/play/events.ts';
-import { number, numberOrNone, letterId, seat } from '../game/schemas.ts';
-import { time, until } from '../paxos/play/command-schemas.ts';
-import type { Header } from '../paxos/play/header.ts';
-import { proposersOf } from '../game/seats.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../room/settings.ts';
-import { rawName, SETTINGS, token } from './schemas.ts';
+import type { GameEvent } from '../play/events.ts';
+import { number, numberOrNone, letterId, seat } from '../../game/schemas.ts';
+import { time, until } from '../play/command-schemas.ts';
+import type { Header } from '../play/header.ts';
+import { proposersOf } from '../../game/seats.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../../room/settings.ts';
+import { rawName, SETTINGS, token } from '../../wire/schemas.ts';
 
 /** The request to fork a game: its record up to the moment from which the new game continues. */
 export const FORK = v.strictObject({
