@@ -5,13 +5,14 @@
 import type { Setting } from './game/header.ts';
 import type { Outline, Protocol } from './game/protocol.ts';
 import * as paxos from './paxos/parts.ts';
+import * as twoPhaseCommit from './two-phase-commit/parts.ts';
 
 /** What a protocol supplies, with its types erased. The layer that uses a part defines its interface. */
 interface Parts {
   readonly protocol: Protocol;
 }
 
-const REGISTRY = [paxos] as const;
+const REGISTRY = [paxos, twoPhaseCommit] as const;
 
 export const OUTLINES = REGISTRY.map(({ outline }) => outline);
 

@@ -24,7 +24,7 @@ An invalid record prints {"error": ...} instead, and the exit code is 2.
 A violation with "world": true was caused by a lesson's rain, not by the player in that seat.
 
 Options:
-  --timeline    Print one line for each event, with what is chosen and who knows it
+  --timeline    Print one line for each event, with the state of the game after it
   -h, --help    Show this help
 
 There are records to try in ${path.join(packageRoot(), 'examples')}`,

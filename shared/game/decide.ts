@@ -52,7 +52,9 @@ function move(protocol: Protocol, state: GameState, command: Move, actor: Actor,
   const acts = protocol.decide(state, command, actor.seat);
   if ('code' in acts) return acts;
   if (protocol.endsWith?.(state, acts) === true) return [...acts, { type: 'ended' }];
-  return [...acts, ...departures(protocol, state, acts, at)];
+  const events = [...acts, ...departures(protocol, state, acts, at)];
+  const within = state.ends === null ? (protocol.dawnAfter?.(state, acts) ?? null) : null;
+  return within === null ? events : [...events, { type: 'dawn', ends: at + within }];
 }
 
 function eventsFor(protocol: Protocol, state: GameState, command: EngineCommand, actor: Actor, at: number): Outcome {

@@ -29,7 +29,7 @@ export function departures(
   const happened: UnstampedEvent[] = [];
   for (const letter of letters) {
     const type = state.referee.messages.down.has(letter.to) ? 'captured' : 'delivered';
-    if (isAtOnce(state, letter)) happened.push({ type, letter: letter.id, copy: 0 });
+    if (isAtOnce(protocol, state, letter)) happened.push({ type, letter: letter.id, copy: 0 });
   }
   const progress = scriptAfter(state, acts, happened);
   for (const letter of letters) {
@@ -37,7 +37,7 @@ export function departures(
       const line = progress[i];
       if (line && matches(match, letter)) line.met += 1;
     });
-    if (isAtOnce(state, letter)) continue;
+    if (isAtOnce(protocol, state, letter)) continue;
     const messengers = messengersFor(valley, chanceOfNext(state, letter), letter, at, progress);
     for (const { copy, due, fate, until } of directed(protocol, state, letter, messengers, at)) {
       happened.push({ type: 'departed', letter: letter.id, copy, due, fate, until });
@@ -47,7 +47,8 @@ export function departures(
 }
 
 /** A scene has to be able to hold back any letter, so there every letter has a messenger. */
-function isAtOnce({ header, scene }: GameState, letter: Letter): boolean {
+function isAtOnce({ outline }: Protocol, { header, scene }: GameState, letter: Letter): boolean {
+  if (outline.officerCampsAlone === true) return false;
   return (scene === null || scene.step?.do === 'play') && staysInCamp(header.valley, letter);
 }
 

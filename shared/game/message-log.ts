@@ -21,13 +21,23 @@ export interface MessageLog<L extends Letter = Letter> {
   readonly undelivered: Set<string>;
   /** Ids of those that arrived, and were then lost in a raid on their recipient. */
   readonly burnt: Set<string>;
+  /** For each seat that has been raided: the ids delivered to it since. A later raid then needs no search. */
+  readonly sinceRaid: Map<Seat, string[]>;
   /** The seats that have been raided and have not recovered. */
   readonly down: Set<Seat>;
   ended: boolean;
 }
 
 export function newMessageLog<L extends Letter>(armies: number): MessageLog<L> {
-  return { armies, letters: new Map(), undelivered: new Set(), burnt: new Set(), down: new Set(), ended: false };
+  return {
+    armies,
+    letters: new Map(),
+    undelivered: new Set(),
+    burnt: new Set(),
+    sinceRaid: new Map(),
+    down: new Set(),
+    ended: false,
+  };
 }
 
 export function letterOf<L extends Letter>(messages: MessageLog<L>, id: string): L | null {
@@ -60,20 +70,31 @@ export function addToLog<L extends Letter>(messages: MessageLog<L>, any: { reado
     case 'answered':
       return event.reply === null ? undefined : addLetter(messages, event.reply);
     case 'delivered':
-      messages.undelivered.delete(event.letter);
-      // A copy replaces a burnt letter.
-      messages.burnt.delete(event.letter);
-      return;
+      return deliver(messages, event.letter);
     case 'crashed':
-      messages.down.add(event.seat);
-      for (const { id, to } of messages.letters.values()) {
-        if (to === event.seat && isDelivered(messages, id)) messages.burnt.add(id);
-      }
-      return;
+      return raid(messages, event.seat);
     case 'recovered':
       messages.down.delete(event.seat);
       return;
     case 'ended':
       messages.ended = true;
   }
+}
+
+function deliver({ letters, undelivered, burnt, sinceRaid }: MessageLog, id: string): void {
+  undelivered.delete(id);
+  if (sinceRaid.size === 0) return;
+  // A copy replaces a burnt letter.
+  burnt.delete(id);
+  const letter = letters.get(id);
+  if (letter !== undefined) sinceRaid.get(letter.to)?.push(id);
+}
+
+function raid({ letters, undelivered, burnt, sinceRaid, down }: MessageLog, seat: Seat): void {
+  const held =
+    sinceRaid.get(seat) ??
+    [...letters.values()].flatMap(({ id, to }) => (to === seat && !undelivered.has(id) ? [id] : []));
+  for (const id of held) burnt.add(id);
+  sinceRaid.set(seat, []);
+  down.add(seat);
 }

@@ -21,6 +21,8 @@ export interface Outline {
   readonly armies: { readonly least: number; readonly most: number };
   /** Officers first. */
   readonly seats: (armies: number) => readonly Seat[];
+  /** The officer shares no camp with a general, so every letter crosses the valley. */
+  readonly officerCampsAlone?: true;
   /** No two protocols share a rule's id. */
   readonly rules: readonly { readonly id: string; readonly name: string; readonly severity: Severity }[];
 }
@@ -66,6 +68,8 @@ export interface Protocol<T extends Types = ErasedTypes> {
   readonly decide: (state: T['state'], move: T['move'], seat: Seat) => readonly T['act'][] | Refusal;
   /** Whether the game ends with this move. */
   readonly endsWith?: (state: T['state'], acts: readonly T['act'][]) => boolean;
+  /** If this move calls dawn: the milliseconds from now until the game ends. */
+  readonly dawnAfter?: (state: T['state'], acts: readonly T['act'][]) => number | null;
   /** Whether these arrivals bring dawn forward, in a game that has a `night`. */
   readonly bringsDawn?: (state: T['state'], arrivals: readonly UnstampedEvent[]) => boolean;
 

@@ -6,7 +6,8 @@ import type { RecordErrorCode, Want } from '../../shared/game/record-error.ts';
 import { SENTENCES } from '../../shared/paxos/play/hint.ts';
 import type { LessonFaultCode, LessonWant } from '../../shared/lessons/fault.ts';
 import { LESSONS } from '../../shared/lessons/ladder.ts';
-import { RULES } from '../../shared/paxos/rules.ts';
+import { OUTLINES } from '../../shared/protocols.ts';
+import { RULES as COMMIT_RULES } from '../../shared/two-phase-commit/outline.ts';
 import type { OwnRefusal } from '../../client/net/response.ts';
 import { parametersOf } from '../../tools/messages.ts';
 
@@ -59,6 +60,8 @@ const FLAWS: Readonly<Record<RecordErrorCode, readonly string[]>> = {
   'letter-unknown': ['id'],
   'not-addressee': ['by', 'id', 'to'],
   'not-own-army': ['army', 'by'],
+  'seat-down': ['seat'],
+  'seat-up': ['seat'],
   'not-delivered': ['id'],
   'reply-misaddressed': ['id', 'want'],
   'reply-misnumbered': ['got', 'id', 'want'],
@@ -72,12 +75,15 @@ const WANTS: Readonly<Record<Want, true>> = {
   milliseconds: true,
   'pair-or-null': true,
   letter: true,
+  object: true,
   notebook: true,
+  'notebook-state': true,
   'reply-or-null': true,
   'letter-ids': true,
   'value-or-null': true,
   army: true,
   armies: true,
+  generals: true,
   'accept-rule': true,
   tent: true,
   general: true,
@@ -248,8 +254,10 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
 
 /** Messages that code reaches by an id. */
 const FAMILIES: readonly string[] = [
-  ...RULES.flatMap(({ id }) => ['name', 'done', 'right', 'why'].map((part) => `rule_${id}_${part}`)),
-  ...SENTENCES.map((sentence) => `remark_${sentence}`),
+  ...OUTLINES.flatMap(({ rules }) => rules).flatMap(({ id }) =>
+    ['name', 'done', 'right', 'why'].map((part) => `rule_${id}_${part}`),
+  ),
+  ...[...SENTENCES, ...COMMIT_RULES.map(({ id }) => id)].map((sentence) => `remark_${sentence}`),
   ...Object.keys(FLAWS).map((code) => `flaw_${underscored(code)}`),
   ...Object.keys(REFUSALS).map((code) => `refusal_${underscored(code)}`),
   ...Object.keys(LESSON_FAULTS).map((code) => `lesson_fault_${underscored(code)}`),

@@ -1,0 +1,34 @@
+/** The header of a game of two-phase commit, and each general's secret: whether its army is ready. */
+import { chanceOf, sha256 } from '../game/chance.ts';
+import type * as Engine from '../game/header.ts';
+import { acceptorsOf, armyOf, isAcceptor, type Seat } from '../game/seats.ts';
+import { outline } from './outline.ts';
+
+export interface Settings {
+  /** Whether each army is ready, army 1 first. For an army that is left out, this is dealt from the seed. */
+  readonly ready?: readonly boolean[];
+}
+
+export interface GameHeader extends Engine.GameHeader, Settings {}
+
+export interface PlayerHeader extends Engine.PlayerHeader {
+  readonly protocol: typeof outline.id;
+  /** Whether this general's army is ready. Null for the officer, and for those who hold no seat. */
+  readonly ready: boolean | null;
+}
+
+/** The share of dealt games in which every army is ready, whatever their number. */
+const ALL_READY = 2 / 3;
+
+/** Whether each army is ready, army 1 first. */
+export function readinessOf({ armies, seed, ready }: GameHeader): readonly boolean[] {
+  return acceptorsOf(armies).map(
+    (seat, i) => ready?.[i] ?? chanceOf(seed, `ready ${seat}`, sha256).draw() < ALL_READY ** (1 / armies),
+  );
+}
+
+export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeader {
+  const { format, id, armies, level, mission } = header;
+  const ready = seat !== null && isAcceptor(seat) ? (readinessOf(header)[armyOf(seat) - 1] ?? null) : null;
+  return { format, protocol: outline.id, id, armies, level, ready, ...(mission === undefined ? {} : { mission }) };
+}

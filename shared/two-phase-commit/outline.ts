@@ -1,0 +1,36 @@
+/** The seats and the table of rules (docs/two-phase-commit.md). The rules' conditions are in rules.ts. */
+import type { Outline } from '../game/protocol.ts';
+import { acceptorsOf, type Seat } from '../game/seats.ts';
+import type * as Engine from '../game/verdict.ts';
+
+/** The coordinator. */
+export const OFFICER = 'P1';
+
+export const RULES = [
+  { id: 'T1', name: 'commit-without-votes', severity: 'unsafe' },
+  { id: 'T2', name: 'commit-untold', severity: 'unsafe' },
+  { id: 'T3', name: 'abort-in-doubt', severity: 'unsafe' },
+  { id: 'T4', name: 'decision-reversed', severity: 'unsafe' },
+  { id: 'T5', name: 'yes-after-abort', severity: 'unsafe' },
+  { id: 'T6', name: 'yes-unwritten', severity: 'unsafe' },
+  { id: 'T7', name: 'decision-unwritten', severity: 'unsafe' },
+  { id: 'T8', name: 'notebook-lost', severity: 'unsafe' },
+  { id: 'T9', name: 'evidence-burnt', severity: 'belief' },
+  { id: 'T10', name: 'unsure-without-cause', severity: 'slow' },
+  { id: 'T11', name: 'request-after-decision', severity: 'odd' },
+] as const;
+
+export type RuleId = (typeof RULES)[number]['id'];
+export type Finding = Engine.Finding<RuleId>;
+
+export interface Violation extends Engine.Violation<RuleId> {
+  readonly by: Seat;
+}
+
+export const outline = {
+  id: 'two-phase-commit',
+  armies: { least: 2, most: 5 },
+  seats: (armies: number): readonly Seat[] => [OFFICER, ...acceptorsOf(armies)],
+  officerCampsAlone: true,
+  rules: RULES,
+} as const satisfies Outline;

@@ -1,0 +1,6 @@
+/** What the registry loads on demand. Each module exports its part under the part's name. */
+export { outline } from './outline.ts';
+
+export const parts = {
+  protocol: () => import('./protocol.ts'),
+};

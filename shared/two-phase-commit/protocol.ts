@@ -1,0 +1,43 @@
+/** Two-phase commit, as the engine takes it. */
+import type { ErasedTypes, Protocol } from '../game/protocol.ts';
+import type { Act, GameEvent, PlayerCommand, PlayerEvent } from './events.ts';
+import { playerHeader, type GameHeader, type PlayerHeader } from './header.ts';
+import { judgeRecord, timeline } from './judge.ts';
+import { EMPTY_NOTEBOOK, type Letter } from './letters.ts';
+import { dawnAfter, decideMove, type GameState } from './moves.ts';
+import { outline } from './outline.ts';
+import { isProtocolEvent, RECORD } from './record.ts';
+import { advance, isBroken, newReferee, type Referee } from './referee.ts';
+import { newView, viewEvent, type PlayerView } from './view.ts';
+
+interface Types extends Pick<ErasedTypes, 'recordHeader' | 'scene' | 'step' | 'turn'> {
+  readonly header: GameHeader;
+  readonly playerHeader: PlayerHeader;
+  readonly letter: Letter;
+  readonly move: PlayerCommand;
+  readonly act: Act;
+  readonly event: GameEvent;
+  readonly seen: PlayerEvent;
+  readonly view: PlayerView;
+  readonly referee: Referee;
+  readonly state: GameState;
+}
+
+export const protocol: Protocol<Types> = {
+  outline,
+  record: RECORD,
+  judge: judgeRecord,
+  timeline,
+  blankNotebook: EMPTY_NOTEBOOK,
+  newReferee,
+  evolve({ referee }, event) {
+    if (isProtocolEvent(event)) advance(referee, event);
+  },
+  mayMove: (_header, _seat, type) => type === 'send' || type === 'answer' || type === 'write',
+  decide: decideMove,
+  dawnAfter,
+  playerHeader,
+  newView,
+  viewEvent,
+  scenes: { atOnce: () => null, owesAnswer: () => false, takeTurn: () => 'done', fateOf: () => 'pass', isBroken },
+};
