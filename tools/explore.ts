@@ -1,7 +1,7 @@
 /**
- * npm run explore -- [--numbers N] [--slip ID[,ID…]]
+ * npm run explore -- [--protocol NAME] [--numbers N] [--slip ID[,ID…]]
  *
- * Checks every reachable state of a small Paxos. Exit code 1: an invariant failed. Exit code 2: invalid arguments.
+ * Checks every reachable state of a small game. Exit code 1: an invariant failed. Exit code 2: invalid arguments.
  */
 import { parseArgs } from 'node:util';
 import { explore, type Exploration } from '../shared/paxos/explore/explore.ts';
@@ -11,13 +11,17 @@ import { shortestBreak } from '../shared/paxos/explore/slips/shortest-break.ts';
 import { RECORD_FORMAT } from '../shared/game/header.ts';
 import type { Header } from '../shared/paxos/play/header.ts';
 import { writeRecord } from '../shared/game/record.ts';
+import { explore as exploreTwoPhase } from '../shared/two-phase-commit/explore.ts';
 
 const USAGE = `usage: npm run explore -- [--numbers N]
        npm run --silent explore -- [--numbers N] --slip ID[,ID…] > FILE.jsonl
+       npm run explore -- --protocol two-phase-commit
 
-Checks every reachable state with three acceptors, two values and proposal numbers 1 to N.
+Checks every reachable state of Paxos with three acceptors, two values and proposal numbers 1 to N,
+or of two-phase commit with three resource managers.
 
 Options:
+  --protocol P   paxos (default) or two-phase-commit
   --numbers N    The highest proposal number, from 1 to ${MOST_NUMBERS} (default: 3)
   --slip ID      Allow one violation of each listed rule, and print the shortest game that breaks agreement as a record
   --help         Show this help
@@ -26,12 +30,14 @@ Rules: ${SLIPS.join(' ')}
 (G1-odd is a lower promise while the notebook still shows the higher one.)`;
 
 const OPTIONS = {
-  numbers: { type: 'string', default: '3' },
+  protocol: { type: 'string', default: 'paxos' },
+  numbers: { type: 'string' },
   slip: { type: 'string' },
   help: { type: 'boolean', default: false },
 } as const;
 
 interface Arguments {
+  readonly protocol: 'paxos' | 'two-phase-commit';
   readonly numbers: number;
   readonly slips: readonly SlipId[];
   readonly help: boolean;
@@ -44,6 +50,7 @@ function main(args: string[]): number {
     return 2;
   }
   if (parsed.help) console.log(USAGE);
+  else if (parsed.protocol === 'two-phase-commit') return checkTwoPhase();
   else if (parsed.slips.length > 0) printShortestBreak(parsed);
   else return checkInvariants(parsed);
   return 0;
@@ -53,13 +60,18 @@ function main(args: string[]): number {
 function parse(args: string[]): Arguments | string {
   try {
     const { values } = parseArgs({ args, options: OPTIONS });
-    const numbers = /^\d+$/.test(values.numbers) ? Number(values.numbers) : 0;
+    const { protocol, numbers: highest = '3' } = values;
+    if (protocol !== 'paxos' && protocol !== 'two-phase-commit') return '--protocol must be paxos or two-phase-commit.';
+    if (protocol !== 'paxos' && (values.numbers ?? values.slip) !== undefined) {
+      return '--numbers and --slip apply only to Paxos.';
+    }
+    const numbers = /^\d+$/.test(highest) ? Number(highest) : 0;
     if (numbers < 1 || numbers > MOST_NUMBERS) return `--numbers must be an integer from 1 to ${MOST_NUMBERS}.`;
     const ids = values.slip?.split(',') ?? [];
     const unknown = ids.find((id) => !isSlipId(id));
     if (unknown !== undefined) return `--slip: unknown rule "${unknown}".`;
     if (new Set(ids).size < ids.length) return '--slip: list each rule only once.';
-    return { numbers, slips: ids.filter(isSlipId), help: values.help };
+    return { protocol, numbers, slips: ids.filter(isSlipId), help: values.help };
   } catch (error) {
     return (error as Error).message;
   }
@@ -83,15 +95,29 @@ function checkInvariants({ numbers }: Arguments): number {
   console.log(`${((performance.now() - start) / 1000).toFixed(1)} s`);
   if (found.failure === null) return 0;
   const { invariant, detail, trace } = found.failure;
-  console.error(`\n${invariant} fails: ${detail}\nafter ${trace.length} steps:`);
+  return printFailure(`${invariant} fails: ${detail}`, trace);
+}
+
+function checkTwoPhase(): number {
+  const { states, steps, forbidden, failure } = exploreTwoPhase(3);
+  console.log(`Two-phase commit, 3 resource managers\n${n(states)} distinct states, ${n(steps)} steps`);
+  if (failure !== null) return printFailure(failure.problem, failure.trace);
+  console.log(`Every step was judged correct, and ${n(forbidden)} forbidden moves were judged unsafe.`);
+  console.log('In every state, atomicity and validity hold.');
+  return 0;
+}
+
+function printFailure(problem: string, trace: readonly string[]): number {
+  console.error(`\n${problem}\nafter ${trace.length} steps:`);
   trace.forEach((step, i) => {
     console.error(`${String(i + 1).padStart(4)}  ${step}`);
   });
   return 1;
 }
 
+const n = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g, ',');
+
 function summary(numbers: number, { states, steps, depth, acts, growths, failure }: Exploration): readonly string[] {
-  const n = (count: number) => String(count).replace(/\B(?=(\d{3})+$)/g, ',');
   return [
     `Paxos, 3 acceptors, 2 values, numbers 1 to ${numbers}`,
     `${n(states)} distinct states, ${n(steps)} steps, depth ${depth}`,

@@ -1,5 +1,5 @@
 /**
- * npm run scenes: writes the scenes of test/scenarios and the puzzles' solutions into examples/, as session records. It
+ * npm run scenes: writes the scenes of both protocols and the puzzles' solutions into examples/, as session records. It
  * runs the tests that compare them, in update mode.
  */
 import { runPackage } from './command.ts';
@@ -9,6 +9,7 @@ process.exitCode = await runPackage('vitest/vitest.mjs', [
   '--project',
   'core',
   'test/scenarios/scenes',
+  'test/two-phase-commit/scenes',
   'test/puzzles/puzzles',
   '--update',
 ]);
