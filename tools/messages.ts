@@ -7,7 +7,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
 import { EXEMPT, inTextbookWords, protocolOfMessage } from '../messages/textbook/rewrite.ts';
-import { LESSONS } from '../shared/lessons/ladder.ts';
+import { LESSONS } from '../shared/lessons/built-in.ts';
 import { ROOT } from './command.ts';
 
 const FOLDER = path.join(ROOT, 'client/i18n/generated');

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { addressOf, type Item } from '../../shared/course/course.ts';
-  import { lessonWith } from '../../shared/lessons/ladder.ts';
+  import { lessonWith } from '../../shared/lessons/built-in.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';

@@ -2,7 +2,7 @@
   import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
-  import type { Help } from './next-step.ts';
+  import type { Help } from '../paxos/lessons/next-step.ts';
 
   /** Reveals help one step at a time, on request: where to look, then the rule, then the command. */
   let { help, onhint, onwrite }: { help: Help; onhint: () => void; onwrite: (act: PlayerCommand) => void } = $props();

@@ -1,6 +1,6 @@
 /** Stores a learner's answers to lesson questions, and whether each was right given the letters read. */
 import { ASKS, type Ask } from '../../shared/lessons/lesson.ts';
-import type { Answer } from '../../shared/lessons/questions.ts';
+import type { Answer } from '../../shared/paxos/lessons/questions.ts';
 import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
 import { GameNotes, type Note } from './game-notes.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the lesson that a room plays: a built-in lesson, or the host's custom lesson. */
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
-import { lessonWith } from '../../shared/lessons/ladder.ts';
+import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { LessonView, RoomView } from '../../shared/wire/room-view.ts';
 import type { Role } from '../../shared/lessons/goals.ts';
 

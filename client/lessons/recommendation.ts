@@ -1,5 +1,5 @@
 /** Which rule a learner should practise. */
-import { LADDER } from '../../shared/lessons/ladder.ts';
+import { LADDER } from '../../shared/lessons/built-in.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { RULES, type RuleId } from '../../shared/paxos/rules.ts';
 

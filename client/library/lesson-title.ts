@@ -34,7 +34,7 @@ export async function withLesson(library: Library, card: SessionSummary): Promis
 }
 
 async function builtInTitle(id: string): Promise<Text | null> {
-  const { lessonWith } = await import('../../shared/lessons/ladder.ts');
+  const { lessonWith } = await import('../../shared/lessons/built-in.ts');
   return lessonWith(id)?.title ?? null;
 }
 

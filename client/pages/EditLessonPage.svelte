@@ -6,7 +6,7 @@
   import { route } from '../browser/navigation.ts';
   import { nameOf } from '../lessons/edit/new-lesson.ts';
   import NotLasting from '../lessons/edit/NotLasting.svelte';
-  import { ownLessons } from '../lessons/edit/own-lessons.svelte.ts';
+  import { ownLessons } from '../lessons/own-lessons.svelte.ts';
 
   const kept = $derived(ownLessons.find(String(route.params.id ?? '')));
 </script>

@@ -5,8 +5,8 @@
   import { isAsExpected } from '../../shared/lessons/expectation.ts';
   import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
   import { clockOf, goalsReached, ownMistakes, type Clock, type OwnPart } from '../../shared/lessons/goals.ts';
-  import { lessonWith } from '../../shared/lessons/ladder.ts';
-  import { scoreOf } from '../../shared/lessons/score.ts';
+  import { lessonWith } from '../../shared/lessons/built-in.ts';
+  import { scoreOf } from '../../shared/paxos/lessons/score.ts';
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -23,12 +23,12 @@
   import { lessonHeadline, reachedWords } from '../words/lesson-result.ts';
   import type { Headline } from '../words/outcome.ts';
   import { answers as kept, sceneAnswers } from '../lessons/answers.ts';
-  import AnswerLines from '../lessons/AnswerLines.svelte';
+  import AnswerLines from '../paxos/lessons/AnswerLines.svelte';
   import { hasDecidedWell, slipsIn } from '../lessons/choices.ts';
   import DecideAgain from '../lessons/DecideAgain.svelte';
   import { definitionName, isDefinition } from '../lessons/glossary.ts';
   import { isAlone, roleIn } from '../lessons/lesson-at.ts';
-  import LessonScore from '../lessons/LessonScore.svelte';
+  import LessonScore from '../paxos/lessons/LessonScore.svelte';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Role } from '../../shared/lessons/goals.ts';
-  import { lessonWith } from '../../shared/lessons/ladder.ts';
+  import { lessonWith } from '../../shared/lessons/built-in.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import Page from '../parts/Page.svelte';
@@ -12,7 +12,7 @@
   import RoleChoice from '../lessons/RoleChoice.svelte';
   import Said from '../lessons/Said.svelte';
   import LessonIntro from '../lessons/LessonIntro.svelte';
-  import LessonSheet from '../lessons/LessonSheet.svelte';
+  import LessonSheet from '../paxos/lessons/LessonSheet.svelte';
   import StartButton from '../lessons/StartButton.svelte';
   import { localized } from '../words/lesson-texts.ts';
   import Soon from '../parts/Soon.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { parseLesson } from '../../shared/lessons/check.ts';
-  import { LESSONS, lessonWith } from '../../shared/lessons/ladder.ts';
+  import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
+  import { LESSONS, lessonWith } from '../../shared/lessons/built-in.ts';
   import { m } from '../i18n/generated/messages.js';
   import { dateWords } from '../words/dates.ts';
   import type { JudgedFile } from '../judge/judged-files.svelte.ts';
@@ -15,7 +15,7 @@
   import { LessonIntake, type Brought } from '../lessons/edit/lesson-intake.svelte.ts';
   import { copyText, emptyText, nameOf } from '../lessons/edit/new-lesson.ts';
   import NotLasting from '../lessons/edit/NotLasting.svelte';
-  import { exportLesson, ownLessons, type OwnLesson } from '../lessons/edit/own-lessons.svelte.ts';
+  import { exportLesson, ownLessons, type OwnLesson } from '../lessons/own-lessons.svelte.ts';
   import SelectField from '../lessons/edit/SelectField.svelte';
 
   const own = ownLessons;

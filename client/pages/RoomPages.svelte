@@ -3,11 +3,11 @@
   import { classDecisions, missionDecisions } from '../../shared/lessons/decisions.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
-  import { provideLesson, LessonContext } from '../lessons/lesson-context.svelte.ts';
+  import { provideLesson, LessonContext } from '../paxos/lessons/lesson-context.svelte.ts';
   import { noteChoice } from '../lessons/choices.ts';
   import { hasCompany, lessonAt } from '../lessons/lesson-at.ts';
   import LessonBar from '../lessons/LessonBar.svelte';
-  import LessonQuestion from '../lessons/LessonQuestion.svelte';
+  import LessonQuestion from '../paxos/lessons/LessonQuestion.svelte';
   import { meaningWords } from '../words/quadrants.ts';
   import RoomNotices from './RoomNotices.svelte';
   import PlayPage from './PlayPage.svelte';

@@ -13,7 +13,7 @@ async function fetchAll(): Promise<void> {
   readyAlone();
   readyRoom();
   const line = HAS_SERVER ? [import('socket.io-client')] : [];
-  await Promise.allSettled([import('../../shared/lessons/ladder.ts'), ...line]);
+  await Promise.allSettled([import('../../shared/lessons/built-in.ts'), ...line]);
 }
 
 /** Prefetches the course and game files that the home page lists. They download while the page renders, and do not run yet. */

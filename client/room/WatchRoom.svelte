@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { stoppedBefore } from '../../shared/lessons/score.ts';
+  import { stoppedBefore } from '../../shared/paxos/lessons/score.ts';
   import { seatsOf } from '../../shared/game/seats.ts';
   import { firstKnownAt } from '../../shared/paxos/knowledge.ts';
   import { knowledgeOf } from '../../shared/paxos/referee.ts';

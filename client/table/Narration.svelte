@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { PlayerView } from '../../shared/paxos/play/view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { againWords } from '../lessons/next-step.ts';
+  import { againWords } from '../paxos/lessons/next-step.ts';
   import Said from '../lessons/Said.svelte';
 
   /** What the world has just done to this seat, and what the lesson has to say at this point. */

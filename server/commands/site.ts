@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { addressOf, ITEMS } from '../../shared/course/course.ts';
-import { LESSONS } from '../../shared/lessons/ladder.ts';
+import { LESSONS } from '../../shared/lessons/built-in.ts';
 import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
 import { built } from '../system/package-root.ts';
 import { CommandError, UsageError, type Command } from './command.ts';

@@ -1,5 +1,5 @@
 /** decideClass: a command becomes events of the class's log, or a refusal code. Pure. */
-import { lessonWith } from '../lessons/ladder.ts';
+import { lessonWith } from '../lessons/built-in.ts';
 import { seatsOf } from '../game/seats.ts';
 import type { ClassCommand, InternalClassCommand, ClassRefusal, StudentCommand } from './commands.ts';
 import type { ClassEvent, Moment, SeatPlace, Student, GroundTruth } from './events.ts';

@@ -1,5 +1,5 @@
 /** Expands a step of the plan into commands that the instructor could also give one by one. */
-import { lessonWith } from '../lessons/ladder.ts';
+import { lessonWith } from '../lessons/built-in.ts';
 import { settingsOf } from '../lessons/settings-of.ts';
 import { ROOM_DEFAULTS } from '../room/settings.ts';
 import type { ClassCommand } from './commands.ts';

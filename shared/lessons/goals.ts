@@ -5,7 +5,7 @@ import { causeOf } from '../paxos/rules.ts';
 import { armyOf } from '../game/seats.ts';
 import type { Violation } from '../paxos/finding.ts';
 import type { Goal, Lesson } from './lesson.ts';
-import { stoppedBefore } from './score.ts';
+import { stoppedBefore } from '../paxos/lessons/score.ts';
 
 /** The player's role in a lesson: a seat, or the commander of the red army. */
 export type Role = Lesson['seats'][number];

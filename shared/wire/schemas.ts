@@ -7,10 +7,18 @@ import { HELP_LEVELS } from '../game/header.ts';
 import type { Command, PlayerCommand } from '../paxos/play/commands.ts';
 import { acceptor, armies, letterId, milliseconds, number, numberOrNone, some, span, seat } from '../game/schemas.ts';
 import { entry, reply, time, valley } from '../paxos/play/command-schemas.ts';
-import { checkLesson } from '../lessons/check.ts';
-import { isSoundInRoom } from '../lessons/in-room.ts';
+import { checkLesson } from '../paxos/lessons/files/check.ts';
+import { isSoundInRoom } from '../paxos/lessons/files/in-room.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import { LESSON, LESSON_IN_ROOM, lessonId, LONGEST_TITLE, MOST_QUESTIONS, SCENE, STAGE } from '../lessons/schema.ts';
+import {
+  LESSON,
+  LESSON_IN_ROOM,
+  lessonId,
+  LONGEST_TITLE,
+  MOST_QUESTIONS,
+  SCENE,
+  STAGE,
+} from '../paxos/lessons/files/schema.ts';
 import { RULES } from '../paxos/rules.ts';
 import { MAX_ARMIES } from '../game/seats.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';

@@ -3,7 +3,7 @@ import { groundTruthOf } from '../../shared/paxos/class/ground-truth.ts';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import { NO_STAGE, type Stage } from '../../shared/paxos/play/script.ts';
 import { isProtocolType } from '../../shared/paxos/play/record-validation.ts';
-import { lessonWith } from '../../shared/lessons/ladder.ts';
+import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { ProtocolEvent } from '../../shared/paxos/events.ts';
 import { advance, newReferee } from '../../shared/paxos/referee.ts';
 import type { Acceptor } from '../../shared/game/seats.ts';

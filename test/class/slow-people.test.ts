@@ -1,7 +1,7 @@
 /** Six people who read, think and write for long, and do what the page advises, in the games of a class. */
 import { describe, expect, test } from 'vitest';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
-import { lessonWith } from '../../shared/lessons/ladder.ts';
+import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { allAtOnce } from '../../shared/paxos/lessons/rooms/all-at-once.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';

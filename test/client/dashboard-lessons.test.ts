@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { LESSONS } from '../../shared/lessons/ladder.ts';
+import { LESSONS } from '../../shared/lessons/built-in.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { fiveArmies } from '../../shared/paxos/lessons/ladder/five-armies.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
@@ -10,8 +10,8 @@ import { refused } from '../../shared/wire/refusal.ts';
 import LessonFold from '../../client/dashboard/rooms/LessonFold.svelte';
 import { titleWith } from '../../client/dashboard/lessons/lesson-titles.ts';
 import type { RoomCardModel } from '../../client/dashboard/rooms/room-card-model.svelte.ts';
-import { writeJson } from '../../client/lessons/edit/json-text.ts';
-import { ownLessons } from '../../client/lessons/edit/own-lessons.svelte.ts';
+import { writeJson } from '../../client/lessons/json-text.ts';
+import { ownLessons } from '../../client/lessons/own-lessons.svelte.ts';
 import { deskView, fakeModel } from './support/dashboard.ts';
 import { settled } from './support/fake-socket.ts';
 

@@ -2,8 +2,8 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
-import LessonScore from '../../client/lessons/LessonScore.svelte';
-import type { Score } from '../../shared/lessons/score.ts';
+import LessonScore from '../../client/paxos/lessons/LessonScore.svelte';
+import type { Score } from '../../shared/paxos/lessons/score.ts';
 
 beforeEach(() => {
   language.choose('en');

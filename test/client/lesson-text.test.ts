@@ -1,7 +1,7 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { LESSONS } from '../../shared/lessons/ladder.ts';
-import { offsetOf, placeOf, valueAt, withAt, writeJson } from '../../client/lessons/edit/json-text.ts';
+import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { offsetOf, placeOf, valueAt, withAt, writeJson } from '../../client/lessons/json-text.ts';
 
 const found = (text: string, path: string) => {
   const { from, to } = placeOf(text, path);

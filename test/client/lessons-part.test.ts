@@ -1,11 +1,11 @@
 /** A seat's part of a lesson, as its player is told it, and the rules that come with it. */
 import { beforeEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { nextStepFor } from '../../client/lessons/next-step.ts';
-import { LessonContext } from '../../client/lessons/lesson-context.svelte.ts';
-import { hasCome, timesSeen } from '../../shared/lessons/moments.ts';
-import { actOf } from '../../client/lessons/part.ts';
-import { rulesOf } from '../../client/lessons/rule-cards.ts';
+import { nextStepFor } from '../../client/paxos/lessons/next-step.ts';
+import { LessonContext } from '../../client/paxos/lessons/lesson-context.svelte.ts';
+import { hasCome, timesSeen } from '../../shared/paxos/lessons/moments.ts';
+import { actOf } from '../../client/paxos/lessons/part.ts';
+import { rulesOf } from '../../client/paxos/lessons/rule-cards.ts';
 import type { Cue } from '../../shared/paxos/play/script.ts';
 import type { Decision } from '../../shared/lessons/lesson.ts';
 import { RULES } from '../../shared/paxos/rules.ts';

@@ -12,7 +12,7 @@ import IntakeList from '../../client/library/IntakeList.svelte';
 import SessionCard from '../../client/library/SessionCard.svelte';
 import { NO_FILTER, filterSessions } from '../../client/library/filter.ts';
 import { withLesson } from '../../client/library/lesson-title.ts';
-import { lessonWith } from '../../shared/lessons/ladder.ts';
+import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { titleOf } from '../../client/library/words.ts';
 import { gameView } from './support/rooms.ts';
 

@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { checkLesson, parseLesson } from '../../shared/lessons/check.ts';
-import { LESSONS } from '../../shared/lessons/ladder.ts';
+import { checkLesson, parseLesson } from '../../shared/paxos/lessons/files/check.ts';
+import { LESSONS } from '../../shared/lessons/built-in.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { SceneLesson, ScriptLesson } from '../../shared/lessons/lesson.ts';
 import { EditedLesson } from '../../client/lessons/edit/edited-lesson.svelte.ts';
-import { writeJson } from '../../client/lessons/edit/json-text.ts';
+import { writeJson } from '../../client/lessons/json-text.ts';
 import { LessonIntake } from '../../client/lessons/edit/lesson-intake.svelte.ts';
 import LessonEditor from '../../client/lessons/edit/LessonEditor.svelte';
 import { copyText, emptyText, nameOf } from '../../client/lessons/edit/new-lesson.ts';
-import { idIn, OwnLessons } from '../../client/lessons/edit/own-lessons.svelte.ts';
+import { idIn, OwnLessons } from '../../client/lessons/own-lessons.svelte.ts';
 import { newMemory, type Memory } from '../../client/browser/storage.ts';
 
 afterEach(cleanup);

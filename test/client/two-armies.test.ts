@@ -1,7 +1,7 @@
 /** Two armies that have nothing but announcements: name a time, confirm it, and stop some time. */
 import { expect, test } from 'vitest';
-import { LessonContext } from '../../client/lessons/lesson-context.svelte.ts';
-import { nextStepFor } from '../../client/lessons/next-step.ts';
+import { LessonContext } from '../../client/paxos/lessons/lesson-context.svelte.ts';
+import { nextStepFor } from '../../client/paxos/lessons/next-step.ts';
 import { cardOn } from '../../client/paxos/table/card.ts';
 import { OfficerSeat } from './support/officer-seat.ts';
 

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { forget, recall, remember, tabMemory } from '../../client/browser/storage.ts';
 import { Unsaved, unsaved } from '../../client/browser/unsaved.svelte.ts';
 import { reloadIfUpgraded, update } from '../../client/browser/update.svelte.ts';
-import { ownLessons } from '../../client/lessons/edit/own-lessons.svelte.ts';
+import { ownLessons } from '../../client/lessons/own-lessons.svelte.ts';
 import { LearnerProgress, progress } from '../../client/lessons/progress.svelte.ts';
 import ProgressFile from '../../client/lessons/ProgressFile.svelte';
 import { NO_PROGRESS } from '../../client/lessons/stored-progress.ts';

@@ -21,7 +21,7 @@ import { readRecord } from '../../shared/paxos/play/record.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
-import { lessonWith } from '../../shared/lessons/ladder.ts';
+import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { eventually } from '../support/eventually.ts';

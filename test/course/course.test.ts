@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { after, chapterOfLesson, ITEMS, standingOf, type Item } from '../../shared/course/course.ts';
-import { LADDER } from '../../shared/lessons/ladder.ts';
+import { LADDER } from '../../shared/lessons/built-in.ts';
 import { PUZZLE_IDS } from '../../shared/paxos/puzzles/puzzles.ts';
 
 const idsOf = (items: readonly Pick<Item, 'id'>[]) => items.map(({ id }) => id);

@@ -1,5 +1,5 @@
 /** The first screen of each lesson: its page, where the way in is in sight, and its table, with little on it. */
-import { LADDER } from '../../shared/lessons/ladder.ts';
+import { LADDER } from '../../shared/lessons/built-in.ts';
 import { isAcceptor } from '../../shared/game/seats.ts';
 import { expect, test } from './fixtures.ts';
 import { inSight, isWhollyInSight } from './table/in-sight.ts';

@@ -1,7 +1,7 @@
 /** An instructor's own lesson: brought with faults, mended, tried with bots, saved in a class, played by its rooms. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { parseLesson } from '../../shared/lessons/check.ts';
+import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { LiveStudent } from '../support/live-class.ts';

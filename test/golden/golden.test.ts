@@ -13,7 +13,7 @@ import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { fold } from '../../shared/paxos/play/game.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
-import { parseLesson } from '../../shared/lessons/check.ts';
+import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import { evolveRoom, NO_ROOM } from '../../shared/room/state.ts';

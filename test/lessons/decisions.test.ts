@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import { actIn, decisionAt, hasActed, hasDecided, isSound } from '../../shared/lessons/decisions.ts';
-import { LESSONS } from '../../shared/lessons/ladder.ts';
+import { LESSONS } from '../../shared/lessons/built-in.ts';
 import type { Decision } from '../../shared/lessons/lesson.ts';
 import { stubbornOfficer } from '../../shared/paxos/lessons/ladder/stubborn-officer.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';

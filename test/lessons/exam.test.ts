@@ -1,8 +1,8 @@
 /** A lesson as an examination. */
 import { expect, test } from 'vitest';
-import { checkLesson } from '../../shared/lessons/check.ts';
+import { checkLesson } from '../../shared/paxos/lessons/files/check.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
-import { LESSONS } from '../../shared/lessons/ladder.ts';
+import { LESSONS } from '../../shared/lessons/built-in.ts';
 
 test.each(LESSONS.filter(({ level }) => level === 'exam').map((lesson) => [lesson.id, lesson] as const))(
   '%s is an examination already',

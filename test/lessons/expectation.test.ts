@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/paxos/judge/judge.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
-import { lessonWith } from '../../shared/lessons/ladder.ts';
+import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { exampleText } from '../support/example-text.ts';
 
 test.each([

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { parseLesson } from '../../shared/lessons/check.ts';
-import { LESSONS } from '../../shared/lessons/ladder.ts';
+import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
+import { LESSONS } from '../../shared/lessons/built-in.ts';
 import { ASKS, DEFINITIONS, type SceneLesson } from '../../shared/lessons/lesson.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
-import { rehearse } from '../../shared/lessons/rehearsal.ts';
+import { rehearse } from '../../shared/paxos/lessons/files/rehearsal.ts';
 import { resultOf } from '../../shared/lessons/result.ts';
 import { markScene } from '../../shared/lessons/scene-questions.ts';
 import { TOPICS } from '../../shared/paxos/questions/concepts.ts';

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { newParts, followEvent } from '../../shared/paxos/play/script-progress.ts';
 import { officerBot } from '../../shared/paxos/play/bots/officer-bot.ts';
-import { checkLesson } from '../../shared/lessons/check.ts';
+import { checkLesson } from '../../shared/paxos/lessons/files/check.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
-import { hasCome, witnessOf } from '../../shared/lessons/moments.ts';
+import { hasCome, witnessOf } from '../../shared/paxos/lessons/moments.ts';
 import { resultOf } from '../../shared/lessons/result.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';

@@ -10,7 +10,7 @@ import { Program } from '../../server/programs/program.ts';
 import { actRows } from '../../shared/class/acts-spreadsheet.ts';
 import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { lessonWith } from '../../shared/lessons/ladder.ts';
+import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { missionSettings } from '../../shared/room/missions.ts';
 import { eventually } from '../support/eventually.ts';

@@ -1,7 +1,7 @@
 /** Lessons in the first format, as release 50e81d61 shipped them. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { parseLesson } from '../../shared/lessons/check.ts';
+import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
 import type { ScriptLesson } from '../../shared/lessons/lesson.ts';
 
 export function scriptLesson(id: 'one-after-another' | 'lost-notebook'): ScriptLesson {

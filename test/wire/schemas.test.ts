@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { forPlayers } from '../../shared/lessons/for-players.ts';
-import { LESSONS } from '../../shared/lessons/ladder.ts';
+import { LESSONS } from '../../shared/lessons/built-in.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { checkLesson } from '../../../shared/lessons/check.ts';
+  import { checkLesson } from '../../../shared/paxos/lessons/files/check.ts';
   import type { Lesson } from '../../../shared/lessons/lesson.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { writeJson } from '../../lessons/edit/json-text.ts';
-  import { exportLesson, jsonIn, ownLessons } from '../../lessons/edit/own-lessons.svelte.ts';
+  import { writeJson } from '../../lessons/json-text.ts';
+  import { exportLesson, jsonIn, ownLessons } from '../../lessons/own-lessons.svelte.ts';
   import { localized } from '../../words/lesson-texts.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import Icon from '../../parts/Icon.svelte';

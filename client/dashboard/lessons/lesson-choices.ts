@@ -1,11 +1,11 @@
 /** The lessons that an instructor can choose from, and the current choice. */
-import { parseLesson } from '../../../shared/lessons/check.ts';
-import { LESSONS, lessonWith } from '../../../shared/lessons/ladder.ts';
+import { parseLesson } from '../../../shared/paxos/lessons/files/check.ts';
+import { LESSONS, lessonWith } from '../../../shared/lessons/built-in.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
 import { settingsOf } from '../../../shared/lessons/settings-of.ts';
 import { ROOM_DEFAULTS, type LessonNote, type RoomSettings } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
-import type { OwnLesson } from '../../lessons/edit/own-lessons.svelte.ts';
+import type { OwnLesson } from '../../lessons/own-lessons.svelte.ts';
 import { localized } from '../../words/lesson-texts.ts';
 
 export type Source = 'ladder' | 'class' | 'browser';

@@ -1,5 +1,5 @@
 /** Titles of lessons on the dashboard, in the reader's language. */
-import { lessonWith } from '../../../shared/lessons/ladder.ts';
+import { lessonWith } from '../../../shared/lessons/built-in.ts';
 import type { Text } from '../../../shared/lessons/lesson.ts';
 import type { LessonNote } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';

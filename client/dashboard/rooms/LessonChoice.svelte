@@ -4,7 +4,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { ownLessons } from '../../lessons/edit/own-lessons.svelte.ts';
+  import { ownLessons } from '../../lessons/own-lessons.svelte.ts';
   import Said from '../../lessons/Said.svelte';
   import { localized } from '../../words/lesson-texts.ts';
   import { refusalWords } from '../../words/refusals.ts';

@@ -1,6 +1,6 @@
 /** Whether a played game has reached the goal of its lesson. */
 import type { Goal } from '../../../shared/lessons/lesson.ts';
-import { lessonWith } from '../../../shared/lessons/ladder.ts';
+import { lessonWith } from '../../../shared/lessons/built-in.ts';
 import { goalIn, type GoalState } from '../../paxos/class/room-goal.ts';
 import type { Fetched } from './games-cache.svelte.ts';
 import type { SessionsModel } from './sessions-model.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { isTaking } from '../../../shared/class/assignments.ts';
-  import { lessonWith } from '../../../shared/lessons/ladder.ts';
+  import { lessonWith } from '../../../shared/lessons/built-in.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Said from '../../lessons/Said.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { LessonFault } from '../../../shared/lessons/fault.ts';
+  import type { LessonFault } from '../../../shared/paxos/lessons/files/fault.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import StartButton from '../StartButton.svelte';
@@ -10,9 +10,9 @@
   import { focusField } from './focus-field.ts';
   import GoalFields from './GoalFields.svelte';
   import JsonField from './JsonField.svelte';
-  import type { TextRange } from './json-text.ts';
+  import type { TextRange } from '../json-text.ts';
   import { nameOf } from './new-lesson.ts';
-  import { exportLesson, type OwnLesson, type OwnLessons } from './own-lessons.svelte.ts';
+  import { exportLesson, type OwnLesson, type OwnLessons } from '../own-lessons.svelte.ts';
   import PlayFields from './PlayFields.svelte';
   import QuestionFields from './QuestionFields.svelte';
   import SceneFields from './SceneFields.svelte';

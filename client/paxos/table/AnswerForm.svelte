@@ -4,7 +4,7 @@
   import type { Request } from '../../../shared/paxos/letters.ts';
   import { armyOf } from '../../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import type { Practice } from '../../lessons/practice.svelte.ts';
+  import type { Practice } from '../lessons/practice.svelte.ts';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
   import type { Submission } from '../../letters/submission.svelte.ts';
   import type { NotebookHistory } from '../boards/past-notebook-entries.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
-  import type { Practice } from '../../lessons/practice.svelte.ts';
+  import type { Practice } from '../lessons/practice.svelte.ts';
   import type { Submission } from '../../letters/submission.svelte.ts';
   import type { PlayerGame } from '../../play/player-game.svelte.ts';
   import AnnounceForm from './AnnounceForm.svelte';

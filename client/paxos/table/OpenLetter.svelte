@@ -3,8 +3,8 @@
   import { adviceOn } from '../../../shared/paxos/play/help.ts';
   import { isRequest } from '../../../shared/paxos/letters.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { lessonContext } from '../../lessons/lesson-context.svelte.ts';
-  import type { Practice } from '../../lessons/practice.svelte.ts';
+  import { lessonContext } from '../lessons/lesson-context.svelte.ts';
+  import type { Practice } from '../lessons/practice.svelte.ts';
   import Slip from '../../letters/Slip.svelte';
   import type { Submission } from '../../letters/submission.svelte.ts';
   import type { PlayerGame } from '../../play/player-game.svelte.ts';

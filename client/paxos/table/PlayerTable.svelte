@@ -9,11 +9,11 @@
   import { m } from '../i18n/generated/messages.js';
   import { isChosenWell, noteShown } from '../../lessons/choices.ts';
   import HelpSteps from '../../lessons/HelpSteps.svelte';
-  import { lessonContext } from '../../lessons/lesson-context.svelte.ts';
-  import { Practice } from '../../lessons/practice.svelte.ts';
+  import { lessonContext } from '../lessons/lesson-context.svelte.ts';
+  import { Practice } from '../lessons/practice.svelte.ts';
   import { progress } from '../../lessons/progress.svelte.ts';
-  import { isClosing, opensLetters } from '../../lessons/routine.ts';
-  import SecretOrder from '../../lessons/SecretOrder.svelte';
+  import { isClosing, opensLetters } from '../lessons/routine.ts';
+  import SecretOrder from '../lessons/SecretOrder.svelte';
   import Arrivals from '../../letters/Arrivals.svelte';
   import { submissionsFor } from '../../letters/submissions.ts';
   import Icon from '../../parts/Icon.svelte';

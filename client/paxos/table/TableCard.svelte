@@ -4,7 +4,7 @@
   import { isRequest } from '../../../shared/paxos/letters.ts';
   import { isAcceptor } from '../../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import type { Practice } from '../../lessons/practice.svelte.ts';
+  import type { Practice } from '../lessons/practice.svelte.ts';
   import type { Submission } from '../../letters/submission.svelte.ts';
   import type { PlayerGame } from '../../play/player-game.svelte.ts';
   import { seatLabel } from '../../words/judge.ts';

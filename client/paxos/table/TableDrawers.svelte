@@ -3,7 +3,7 @@
   import type { LessonForPlayers } from '../../../shared/lessons/for-players.ts';
   import { isAcceptor } from '../../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import RuleCard from '../../lessons/RuleCard.svelte';
+  import RuleCard from '../lessons/RuleCard.svelte';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
   import type { Submission } from '../../letters/submission.svelte.ts';
   import Fold from '../../parts/Fold.svelte';

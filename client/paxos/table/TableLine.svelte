@@ -3,7 +3,7 @@
   import { linesOf } from '../../words/plan-steps.ts';
   import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { lessonContext } from '../../lessons/lesson-context.svelte.ts';
+  import { lessonContext } from '../lessons/lesson-context.svelte.ts';
   import Pseudocode from '../Pseudocode.svelte';
   import { kindIn, kindOf } from './compose-sheet.ts';
   import type { Correspondence } from './correspondence.svelte.ts';

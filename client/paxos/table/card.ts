@@ -3,7 +3,7 @@ import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import { isRequest } from '../../../shared/paxos/letters.ts';
 import { isAcceptor, quorumOf } from '../../../shared/game/seats.ts';
-import { isConfirmed } from '../../lessons/next-step.ts';
+import { isConfirmed } from '../lessons/next-step.ts';
 import type { InLetter } from '../../table/inbox.ts';
 import { hasReply, isReply, type Round } from './rounds.ts';
 

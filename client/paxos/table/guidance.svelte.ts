@@ -2,7 +2,7 @@
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { adviceForOfficer } from '../../../shared/paxos/play/help.ts';
 import { isProposer } from '../../../shared/game/seats.ts';
-import type { TableActions } from '../../lessons/lesson-context.svelte.ts';
+import type { TableActions } from '../lessons/lesson-context.svelte.ts';
 import { Ticking } from '../../parts/ticking.svelte.ts';
 import type { PlayerGame } from '../../play/player-game.svelte.ts';
 

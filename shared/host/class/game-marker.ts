@@ -6,7 +6,7 @@ import { gradeAnswers } from '../../paxos/class/grade-answers.ts';
 import type { Played } from '../../class/state.ts';
 import { readRecord, type SessionRecord } from '../../paxos/play/record.ts';
 import { classDecisions, hasActed, missionDecisions } from '../../lessons/decisions.ts';
-import { lessonWith } from '../../lessons/ladder.ts';
+import { lessonWith } from '../../lessons/built-in.ts';
 import type { Member, Reply } from '../../room/events.ts';
 import { sightsIn, type RoomState } from '../../room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { LessonContext, provideLesson } from '../../../client/lessons/lesson-context.svelte.ts';
+  import { LessonContext, provideLesson } from '../../../client/paxos/lessons/lesson-context.svelte.ts';
   import PlayerTable from '../../../client/paxos/table/PlayerTable.svelte';
   import type { PartView } from '../../../shared/wire/room-view.ts';
   import type { OfficerSeat } from './officer-seat.ts';

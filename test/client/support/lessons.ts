@@ -2,7 +2,7 @@
 import { Connection } from '../../../client/net/connection.svelte.ts';
 import { RoomModel } from '../../../client/play/room-model.svelte.ts';
 import type { PlayerEvent } from '../../../shared/paxos/play/redact.ts';
-import { lessonWith } from '../../../shared/lessons/ladder.ts';
+import { lessonWith } from '../../../shared/lessons/built-in.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../../shared/wire/wire.ts';

@@ -1,0 +1,41 @@
+<script lang="ts">
+  import type { PlayerView } from '../../../shared/paxos/play/view.ts';
+  import { keyOf } from '../../../shared/paxos/lessons/questions.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import Icon from '../../parts/Icon.svelte';
+  import { reasonWords } from '../../words/questions.ts';
+  import { capitalised } from '../../words/text.ts';
+  import type { Answered } from '../../lessons/answers.ts';
+
+  /** Shows at once whether an answer is right, and why. The grade uses only the letters that this player has read. */
+  let { view, answered }: { view: PlayerView; answered: Answered } = $props();
+
+  const { ask, right } = $derived(answered);
+  const key = $derived(keyOf(view, ask));
+  const result = $derived.by(() => {
+    if (right) return m.question_right();
+    if (ask === 'known') return key.answer === true ? m.lesson_ask_add_yourself() : m.lesson_ask_omit_yourself();
+    const answer = key.answer === null ? m.lesson_ask_cannot() : key.answer ? m.class_yes() : m.class_no();
+    return m.question_wrong({ answer: capitalised(answer) });
+  });
+</script>
+
+<div class="stack-1">
+  <p class="grade row-2" class:right>
+    <Icon name={right ? 'check' : 'warn'} /><b>{result}</b>
+  </p>
+  <p>{reasonWords(key.reason, view.header.armies)}</p>
+  {#if ask === 'known'}<p>{m.lesson_why_known()}</p>{/if}
+</div>
+
+<style>
+  .grade {
+    font: 700 var(--text-4) / 1.3 var(--font-display);
+  }
+  .grade :global(.icon) {
+    color: var(--violation);
+  }
+  .grade.right :global(.icon) {
+    color: inherit;
+  }
+</style>

@@ -1,0 +1,31 @@
+<script lang="ts">
+  import type { Answer } from '../../../shared/paxos/lessons/questions.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { seatLabel } from '../../words/judge.ts';
+  import Icon from '../../parts/Icon.svelte';
+  import type { Answered } from '../../lessons/answers.ts';
+  import { askWords } from '../../words/lessons.ts';
+
+  let { answers }: { answers: readonly Answered[] } = $props();
+
+  function answerWords(answer: Answer): string {
+    if (answer === null) return m.lesson_ask_cannot();
+    if (typeof answer === 'boolean') return answer ? m.class_yes() : m.class_no();
+    return answer.length === 0 ? m.class_nobody() : answer.map(seatLabel).join(m.list_comma());
+  }
+</script>
+
+<ul class="stack-3">
+  {#each answers as { index, ask, answer, right } (index)}
+    <li>
+      <b>{askWords(ask)}</b>
+      <p>
+        {m.class_line_yours()}
+        {answerWords(answer)}
+        <span class="chip">
+          <Icon name={right ? 'check' : 'close'} />{right ? m.class_line_right() : m.class_line_wrong()}
+        </span>
+      </p>
+    </li>
+  {/each}
+</ul>

@@ -1,0 +1,103 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { hasCome } from '../../../shared/paxos/lessons/moments.ts';
+  import type { Refused } from '../../../shared/wire/refusal.ts';
+  import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import AskSheet from '../../parts/AskSheet.svelte';
+  import type { RoomModel } from '../../play/room-model.svelte.ts';
+  import { isRight, type Answer } from '../../../shared/paxos/lessons/questions.ts';
+  import { answers, type Answered } from '../../lessons/answers.ts';
+  import AnswerGrade from './AnswerGrade.svelte';
+  import AskForm from './AskForm.svelte';
+  import { isAlone, lessonAt } from '../../lessons/lesson-at.ts';
+  import { lessonContext } from './lesson-context.svelte.ts';
+  import { askWords } from '../../words/lessons.ts';
+  import WhatIRead from './WhatIRead.svelte';
+
+  /** Asks a solo player the lesson's questions at their set moments. The game pauses for each question. */
+  let { model, view, session }: { model: RoomModel; view: RoomView; session: string } = $props();
+
+  // svelte-ignore state_referenced_locally (another game makes another component)
+  let answered = $state.raw<readonly Answered[]>(answers.of(session));
+  /** The latest answer, kept until the player has read its grade. */
+  let graded = $state.raw<Answered | null>(null);
+  const here = lessonContext();
+
+  const questions = $derived(view.lesson === null || !isAlone(view) ? [] : (lessonAt(view.lesson)?.questions ?? []));
+  /** The index of the due, unanswered question; -1 for none. No question is asked while letters are unopened. */
+  const index = $derived.by(() => {
+    const play = model.play?.view;
+    if (play === undefined || play.ended) return -1;
+    if (graded !== null) return graded.index;
+    if ((model.play?.unopened ?? 0) > 0) return -1;
+    return questions.findIndex(({ at }, i) => !answered.some((one) => one.index === i) && hasCome(play, at));
+  });
+  const question = $derived(questions[index] ?? null);
+
+  /**
+   * The last question for which a pause was requested. The request is sent once, and the view updates a moment later.
+   */
+  let stopped = -1;
+  /** The result of the last pause request. The view's running state may be older. */
+  let stopping: Promise<Refused | null> = Promise.resolve(null);
+  /** The game is paused for a question. */
+  let holds = false;
+  $effect(() => {
+    if (question === null) {
+      if (holds) untrack(() => void release());
+      return;
+    }
+    holds = true;
+    if (view.game?.running !== true || stopped === index) return;
+    stopped = index;
+    stopping = model.rule({ type: 'pause' });
+  });
+
+  /** Resumes the game when the question is answered or gone, for example because another person joined. */
+  async function release(): Promise<void> {
+    holds = false;
+    const stood = stopped !== -1 && (await stopping) === null;
+    if (question !== null || model.play?.view.ended === true) return;
+    if (stood || view.game?.running === false) void model.rule({ type: 'resume' });
+    stopped = -1;
+  }
+
+  function answer(given: Answer): void {
+    if (question === null || model.play === null) return;
+    const right = isRight(model.play.view, question.ask, given);
+    const one: Answered = { index, ask: question.ask, answer: given, right };
+    answers.keep(session, one);
+    // Also reports the answer to the person who assigned the lesson.
+    if (view.attempt !== null) void model.arrange({ type: 'reply', question: one.index, answer: given });
+    answered = [...answered, one];
+    graded = one;
+  }
+
+  /** The player has read the letter that the question was about, so this closes the letter too. */
+  function goOn(): void {
+    graded = null;
+    here?.table?.goOn();
+  }
+</script>
+
+{#if question !== null}
+  {#key index}
+    <AskSheet heading={askWords(question.ask)}>
+      {#if model.play !== null}
+        <WhatIRead view={model.play.view} />
+        {#if graded === null}
+          {#if question.ask !== 'sure'}<p class="quiet">{m.lesson_ask_means()}</p>{/if}
+          <AskForm ask={question.ask} armies={view.armies} onanswer={answer} />
+        {/if}
+        <!-- Screen readers announce a status only if its element exists before its text appears. -->
+        <div class="no-gap" role="status">
+          {#if graded !== null}<AnswerGrade view={model.play.view} answered={graded} />{/if}
+        </div>
+        {#if graded !== null}
+          <button class="button primary" onclick={goOn}>{m.lesson_ask_go_on()}</button>
+        {/if}
+      {/if}
+    </AskSheet>
+  {/key}
+{/if}

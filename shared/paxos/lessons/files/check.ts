@@ -1,0 +1,56 @@
+/** Validates a lesson and reports all its faults, each once. */
+import { utf8ToBytes } from '@noble/hashes/utils.js';
+import * as v from 'valibot';
+import type { LessonFault } from './fault.ts';
+import { faultInJson } from './json-fault.ts';
+import type { Lesson } from '../../../lessons/lesson.ts';
+import { LESSON } from './schema.ts';
+import { senseFaults } from './sense.ts';
+import { shapeFault, unknownFields } from './shape-faults.ts';
+
+export type CheckedLesson =
+  | { readonly ok: true; readonly lesson: Lesson }
+  | { readonly ok: false; readonly faults: readonly LessonFault[] };
+
+/** The maximum size of a lesson as JSON without spaces, in bytes. A lesson is sent with its room. */
+export const LARGEST_LESSON = 12 * 1024;
+/** Longer text is refused without parsing. The limit is far more than a lesson needs, even with spaces. */
+const LONGEST_TEXT = 64 * 1024;
+
+export function parseLesson(text: string): CheckedLesson {
+  if (text.length > LONGEST_TEXT) return { ok: false, faults: [tooBig(text.length)] };
+  const wrong = faultInJson(text);
+  if (wrong !== null) return { ok: false, faults: [{ path: '', code: 'not-json', params: { ...wrong } }] };
+  return checkLesson(JSON.parse(text));
+}
+
+export function checkLesson(value: unknown): CheckedLesson {
+  const { output, issues, success } = v.safeParse(LESSON, value);
+  const shape = [
+    ...(issues ?? []).flatMap((issue) => shapeFault(issue) ?? []),
+    ...(typeof value === 'object' ? unknownFields(value, output) : []),
+  ];
+  const faults = [...shape, ...senseFaults(output, shape)];
+  if (faults.length > 0 || !success) return { ok: false, faults: onePerPlace(faults) };
+  return isTooBig(output) ? { ok: false, faults: [tooBig(bytesOf(output))] } : { ok: true, lesson: output };
+}
+
+/** Takes a whole lesson, or the part that a room stores. */
+export function isTooBig(lesson: object): boolean {
+  return bytesOf(lesson) > LARGEST_LESSON;
+}
+
+function bytesOf(lesson: object): number {
+  return utf8ToBytes(JSON.stringify(lesson)).length;
+}
+
+function tooBig(got: number): LessonFault {
+  return { path: '', code: 'too-big', params: { got, most: LARGEST_LESSON } };
+}
+
+/** Keeps only the first fault for each path. */
+function onePerPlace(faults: readonly LessonFault[]): readonly LessonFault[] {
+  const places = new Map<string, LessonFault>();
+  for (const fault of faults) if (!places.has(fault.path)) places.set(fault.path, fault);
+  return [...places.values()];
+}

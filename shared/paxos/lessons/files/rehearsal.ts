@@ -1,0 +1,98 @@
+/**
+ * Plays a lesson with bots through the real director, and reports where the game differs from what the lesson says.
+ * These are warnings for the author. They don't make a lesson invalid, so the server never has to play an upload.
+ */
+import type { Actor } from '../../../game/commands.ts';
+import type { Command } from '../../play/commands.ts';
+import { decide, direct, playPrologue, evolve, newGame } from '../../play/game.ts';
+import { nextArrival } from '../../../game/delivery.ts';
+import type { GameEvent } from '../../play/events.ts';
+import type { SessionRecord } from '../../play/record.ts';
+import { isAchieved } from '../../play/scene/conditions.ts';
+import { MOST_MESSENGERS } from '../../play/scene/turns.ts';
+import { isTurn } from '../../../game/scene/scene.ts';
+import { hasEnded } from '../../../game/state.ts';
+import { judgeRecord } from '../../judge/judge.ts';
+import type { Verdict } from '../../judge/verdict.ts';
+import { seatsOf } from '../../../game/seats.ts';
+import { gameHeader } from '../../../room/settings.ts';
+import { isAsExpected } from '../../../lessons/expectation.ts';
+import type { LessonFault } from './fault.ts';
+import type { SceneLesson } from '../../../lessons/lesson.ts';
+import { resultOf } from '../../../lessons/result.ts';
+import { stepsIn } from './scene-faults.ts';
+import { settingsOf } from '../../../lessons/settings-of.ts';
+
+/** The lesson must be valid. A `play` step depends on chance, so the rehearsal stops there. */
+export function rehearse(lesson: SceneLesson): readonly LessonFault[] {
+  const { record, failed } = playThrough(lesson);
+  // Later steps and the result may only have gone wrong because of this one.
+  if (failed !== null) return [failed];
+  if (record.events.at(-1)?.type !== 'ended') return [];
+  const verdict = judgeRecord(record);
+  return [...expectationFaults(lesson, verdict), ...missedGoals(lesson, verdict, record)];
+}
+
+function playThrough(lesson: SceneLesson): { readonly record: SessionRecord; readonly failed: LessonFault | null } {
+  // Bad luck in the valley isn't a fault of the scene.
+  const valley = { ...lesson.valley, capture: 0, delay: 0, copy: 0 };
+  const header = gameHeader(settingsOf({ ...lesson, valley, night: null }, false), 'rehearsal', 'rehearsal');
+  const state = newGame(header);
+  const steps = stepsIn(lesson.scene);
+  const events: GameEvent[] = [];
+  const failures: LessonFault[] = [];
+
+  const apply = (event: GameEvent): void => {
+    const { scene } = state;
+    if (scene !== null && (event.type === 'stepped' || event.type === 'ended')) {
+      const [path = '', step] = steps[scene.index] ?? [];
+      if (step !== undefined && isTurn(step) && !isAchieved(state, scene, step)) {
+        failures.push(
+          scene.offstage.directed < MOST_MESSENGERS
+            ? { path, code: 'step-fails', params: { seat: step.by, what: step.do } }
+            : { path, code: 'scene-too-long', params: { most: MOST_MESSENGERS } },
+        );
+      }
+    }
+    evolve(state, event);
+    events.push(event);
+  };
+  const act = (command: Command, actor: Actor, at: number): void => {
+    const decision = decide(state, command, actor, at);
+    if (decision.ok) decision.events.forEach(apply);
+  };
+
+  playPrologue(state, apply);
+  for (const seat of seatsOf(lesson.armies)) act({ type: 'seat', seat, player: null, bot: true }, { role: 'room' }, 0);
+  for (;;) {
+    direct(state, state.at, apply);
+    const due = nextArrival(state);
+    if (due === null || hasEnded(state) || failures.length > 0 || state.scene?.step?.do === 'play') break;
+    act({ type: 'arrive' }, { role: 'clock' }, due);
+  }
+  return { record: { header, events }, failed: failures[0] ?? null };
+}
+
+function expectationFaults({ expect }: SceneLesson, verdict: Verdict): readonly LessonFault[] {
+  if (isAsExpected(expect, verdict)) return [];
+  const broken = verdict.violations.filter(({ severity }) => severity !== 'odd');
+  const found = {
+    outcome: [verdict.outcome],
+    chosen: [...new Set(verdict.chosen.map(({ value }) => value))],
+    breaks: [...new Set(broken.map(({ rule }) => rule))],
+  };
+  return (['outcome', 'chosen', 'breaks'] as const)
+    .filter((field) => !isAsExpected({ ...found, [field]: expect[field] }, verdict))
+    .map((field) => ({ path: `expect.${field}`, code: 'unexpected', params: { got: JSON.stringify(found[field]) } }));
+}
+
+/** Bots are asked no questions, and they play faster than people, so the goals `answer` and `delay` are left out. */
+function missedGoals(lesson: SceneLesson, verdict: Verdict, record: SessionRecord): readonly LessonFault[] {
+  const seats = lesson.seats.filter((seat) => seat !== 'red');
+  const results = seats.map((seat) => resultOf(lesson, seat, verdict, record, []));
+  return lesson.goals.flatMap(({ kind }, i): readonly LessonFault[] => {
+    const seat = seats.find((_, at) => results[at]?.goals[i] === false);
+    if (seat === undefined || kind === 'answer' || kind === 'delay') return [];
+    return [{ path: `goals.${i}`, code: 'goal-missed', params: { seat } }];
+  });
+}

@@ -1,0 +1,195 @@
+/** The schema of a lesson file. The semantic checks are in sense.ts. */
+import * as v from 'valibot';
+import { acceptor, armies, milliseconds, number, some, span, seat } from '../../../game/schemas.ts';
+import { entry, happening, match, reply, time, valley } from '../../play/command-schemas.ts';
+import { HELP_LEVELS } from '../../../game/header.ts';
+import { TURNS, type Scene, type Step } from '../../play/scene/scene.ts';
+import {
+  LEAST_PATIENCE,
+  TEMPERS,
+  type CueAction,
+  type LetterEvent,
+  type SeatScript,
+  type Stage,
+} from '../../play/script.ts';
+import { RULES, type RuleId } from '../../rules.ts';
+import { MAX_ARMIES, type Proposer, type Seat } from '../../../game/seats.ts';
+import { TOPICS } from '../../questions/concepts.ts';
+import type { LessonForPlayers } from '../../../lessons/for-players.ts';
+import {
+  ASKS,
+  DECISION_ACTS,
+  DEFINITIONS,
+  LESSON_FORMAT,
+  OUTCOMES,
+  ROUTINES,
+  SABOTAGE,
+  SCRIPT_FORMAT,
+  type Goal,
+  type Lesson,
+  type SceneLesson,
+  type ScriptLesson,
+  type Text,
+} from '../../../lessons/lesson.ts';
+
+export const LONGEST_TITLE = 60;
+export const MOST_QUESTIONS = 6;
+export const LONGEST_PARAGRAPH = 600;
+const LONGEST_NARRATION = 200;
+const MOST_STEPS = 24;
+
+const RULE_IDS: readonly RuleId[] = RULES.map(({ id }) => id);
+const rule = v.picklist(RULE_IDS);
+
+const textOf = (longest: number): v.GenericSchema<unknown, Text> => {
+  const words = v.exactOptional(v.pipe(v.string('text'), v.maxLength(longest)));
+  return v.strictObject({ en: words, zh: words });
+};
+const title = textOf(LONGEST_TITLE);
+const paragraph = textOf(LONGEST_PARAGRAPH);
+const listOf = <Schema extends v.GenericSchema>(one: Schema, least: number, most: number) =>
+  v.pipe(v.array(one), v.minLength(least), v.maxLength(most));
+
+const moment: v.GenericSchema<unknown, LetterEvent> = v.strictObject({ ...happening, times: v.exactOptional(number) });
+
+const action: v.GenericSchema<unknown, CueAction> = v.variant('type', [
+  v.strictObject({ type: v.literal('prepare'), to: some(acceptor), n: number }),
+  v.strictObject({ type: v.literal('accept'), to: some(acceptor), n: number, value: time }),
+  v.strictObject({ type: v.literal('announce'), to: some(seat), value: time }),
+  v.strictObject({ type: v.literal('claim'), n: number, value: time }),
+  v.strictObject({ type: v.literal('order'), value: v.nullable(time) }),
+  v.strictObject({ type: v.literal('write'), entry }),
+  v.strictObject({ type: v.literal('answer'), letter: v.strictObject(match), entry, reply: v.nullable(reply) }),
+]);
+
+const script: v.GenericSchema<unknown, SeatScript> = v.strictObject({
+  cues: v.exactOptional(listOf(v.strictObject({ when: v.nullable(moment), do: action }), 0, 20)),
+  then: v.exactOptional(v.picklist(['play', 'rest'])),
+  temper: v.exactOptional(v.picklist(TEMPERS)),
+  patience: v.exactOptional(v.pipe(milliseconds, v.minValue(LEAST_PATIENCE, 'a-second-to-an-hour'))),
+  used: v.exactOptional(number),
+  breaks: v.exactOptional(rule),
+});
+
+const officer = v.custom<Proposer>((value) => typeof value === 'string' && /^P[1-9]$/.test(value), 'officer');
+
+const anyStep = {
+  letters: v.exactOptional(
+    listOf(
+      v.strictObject({
+        match: v.strictObject({ from: match.from, to: match.to, kind: match.kind }),
+        do: v.picklist(['capture', 'hold', 'copy']),
+      }),
+      0,
+      6,
+    ),
+  ),
+  say: v.exactOptional(v.record(v.pipe(v.string(), seat), textOf(LONGEST_NARRATION))),
+  unless: v.exactOptional(v.literal('broken')),
+};
+
+const step: v.GenericSchema<unknown, Step> = v.variant('do', [
+  v.strictObject({
+    do: v.picklist(TURNS),
+    by: officer,
+    reach: v.exactOptional(some(acceptor)),
+    open: v.exactOptional(v.boolean('yes-no')),
+    ...anyStep,
+  }),
+  v.strictObject({ do: v.literal('ask'), topic: v.picklist(TOPICS), ...anyStep }),
+  v.strictObject({ do: v.literal('rain'), on: acceptor, ...anyStep }),
+  v.strictObject({ do: v.picklist(['raid', 'recover']), on: seat, ...anyStep }),
+  v.strictObject({ do: v.literal('play'), ...anyStep }),
+  v.strictObject({ do: v.literal('release'), ...anyStep }),
+]);
+
+export const SCENE: v.GenericSchema<unknown, Scene> = v.strictObject({
+  officers: listOf(officer, 1, MAX_ARMIES),
+  together: v.exactOptional(v.boolean('yes-no')),
+  prologue: v.exactOptional(listOf(step, 0, MOST_STEPS)),
+  steps: listOf(step, 1, MOST_STEPS),
+});
+
+const goal: v.GenericSchema<unknown, Goal> = v.variant('kind', [
+  v.strictObject({
+    kind: v.picklist(['consensus', 'undecided', 'broken', 'victory', 'clean', 'decide', 'answer', 'know']),
+  }),
+  v.strictObject({ kind: v.literal('chosen'), value: time }),
+  v.strictObject({ kind: v.literal('break'), rule }),
+  v.strictObject({ kind: v.literal('delay'), for: milliseconds, budget: v.exactOptional(number) }),
+]);
+
+const MINUTES = 'minutes';
+const playable = v.custom<Seat | 'red'>((value) => value === 'red' || v.is(seat, value), 'seat-or-red');
+
+export const lessonId = v.pipe(v.string('lesson-id'), v.regex(/^[a-z\d]+(-[a-z\d]+)*$/, 'lesson-id'), v.maxLength(40));
+
+/** The fields that players may read. See for-players.ts. */
+const shown = {
+  id: lessonId,
+  title,
+  idea: paragraph,
+  minutes: v.pipe(v.number(MINUTES), v.integer(MINUTES), v.minValue(1, MINUTES), v.maxValue(20, MINUTES)),
+  before: listOf(paragraph, 1, 4),
+  after: listOf(paragraph, 1, 4),
+  headline: v.exactOptional(title),
+  armies,
+  acceptRule: v.picklist(['textbook', 'seed']),
+  tent: v.picklist(['separate', 'shared']),
+  letters: v.exactOptional(v.literal('announcements')),
+  level: v.picklist(HELP_LEVELS),
+  decisions: v.exactOptional(
+    listOf(v.strictObject({ by: seat, act: v.picklist(DECISION_ACTS), n: v.exactOptional(number) }), 0, 10),
+  ),
+  goals: listOf(goal, 1, 4),
+  cards: listOf(v.strictObject({ cites: v.picklist([...RULE_IDS, ...DEFINITIONS]), text: paragraph }), 1, 4),
+} satisfies Record<Exclude<keyof LessonForPlayers, 'routine' | 'questions'>, unknown>;
+
+const routine = v.picklist(ROUTINES);
+const questions = listOf(v.strictObject({ at: moment, ask: v.picklist(ASKS) }), 0, MOST_QUESTIONS);
+
+/** A lesson as a room stores it. A built-in lesson has only its id. */
+export const LESSON_IN_ROOM: v.GenericSchema<unknown, LessonForPlayers | Pick<Lesson, 'id'>> = v.union([
+  v.strictObject({ id: lessonId }),
+  v.strictObject({ ...shown, routine }),
+  v.strictObject({ ...shown, questions }),
+]);
+
+export const STAGE = v.record(v.pipe(v.string(), seat), script) as v.GenericSchema<unknown, Stage>;
+
+const common = {
+  ...shown,
+  seats: listOf(playable, 1, 10),
+  valley,
+  wishes: v.array(time),
+  pace: span,
+  dawn: milliseconds,
+  night: v.nullable(milliseconds),
+  expect: v.strictObject({
+    outcome: listOf(v.picklist(OUTCOMES), 1, OUTCOMES.length),
+    chosen: v.exactOptional(listOf(time, 0, 4)),
+    breaks: v.exactOptional(listOf(rule, 0, RULE_IDS.length)),
+  }),
+};
+
+const sceneLesson = v.strictObject({
+  format: v.literal(LESSON_FORMAT),
+  ...common,
+  routine,
+  saboteur: v.exactOptional(v.strictObject({ seat: officer, rule: v.picklist(SABOTAGE) })),
+  scene: SCENE,
+} satisfies Readonly<Record<keyof SceneLesson, unknown>>);
+
+const scriptLesson = v.strictObject({
+  format: v.literal(SCRIPT_FORMAT),
+  ...common,
+  stage: STAGE,
+  questions,
+} satisfies Readonly<Record<keyof ScriptLesson, unknown>>);
+
+/** A file with a missing or unknown format is checked as the version that it resembles, so its other faults are listed too. */
+export const LESSON: v.GenericSchema<unknown, Lesson> = v.lazy((input) => {
+  const { format, stage, scene } = (input ?? {}) as Readonly<Record<string, unknown>>;
+  const resemblesScript = format !== LESSON_FORMAT && stage !== undefined && scene === undefined;
+  return format === SCRIPT_FORMAT || resemblesScript ? scriptLesson : sceneLesson;
+});

@@ -1,0 +1,42 @@
+/** Grades an answer to a lesson's fixed question by what the player can deduce (SPEC.md, "Answer keys"). */
+import type { PlayerView } from '../play/view.ts';
+import { deduce } from '../questions/deductions.ts';
+import { isChosen, isOpen, positionOf } from '../questions/knowledge.ts';
+import type { Reason } from '../questions/question.ts';
+import type { Reply } from '../../room/events.ts';
+import type { Ask } from '../../lessons/lesson.ts';
+
+export type Answer = Reply['answer'];
+
+export interface Key {
+  /** Null for "I can't tell". For `known`, whether the player's own seat belongs in the answer. */
+  readonly answer: boolean | null;
+  readonly reason: Reason;
+}
+
+export function keyOf(view: PlayerView, ask: Ask): Key {
+  if (ask === 'sure') return { answer: false, reason: { code: 'last-letter' } };
+  const aboutChosen = ask !== 'open';
+  if (view.header.letters === 'announcements') return { answer: !aboutChosen, reason: { code: 'no-proposals' } };
+
+  const position = positionOf(view);
+  const { verdict, reason } = aboutChosen ? isChosen(position) : isOpen(position);
+  if (verdict !== 'unknown') return { answer: verdict === 'yes', reason };
+  // An officer without rivals, or one of only two armies, may be able to rule out a majority.
+  const { chosen, open } = deduce(position, view.header);
+  if (aboutChosen ? chosen === false : open === true) {
+    return { answer: !aboutChosen, reason: { code: view.header.alone ? 'no-rivals' : 'no-majority' } };
+  }
+  return { answer: ask === 'you-know' || ask === 'known' ? false : null, reason };
+}
+
+export function isRight(view: PlayerView, ask: Ask, answer: Answer): boolean {
+  const key = keyOf(view, ask);
+  // A player need not trust an announcement, and a lesson's story may not mention that the other officers stay out.
+  const mayDoubt = key.reason.code === 'announced' || key.reason.code === 'no-rivals';
+  if (ask === 'chosen' || ask === 'open') return answer === key.answer || (mayDoubt && answer === null);
+  if (ask === 'known' ? typeof answer === 'boolean' : typeof answer === 'object' && answer !== null) return false;
+  // The player cannot know what others have read, so only their own seat is graded.
+  const claims = typeof answer === 'boolean' ? answer : (answer ?? []).includes(view.seat);
+  return claims === key.answer || (mayDoubt && !claims);
+}
