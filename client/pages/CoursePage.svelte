@@ -11,10 +11,10 @@
   /** The body of each page. It takes no props, and has its own heading and its own link to the next item. */
   const BODIES: Readonly<Record<PageId, () => Promise<{ readonly default: Component }>>> = {
     replicas: () => import('../course/Opening.svelte'),
-    assemble: () => import('../course/finale/Assemble.svelte'),
-    'why-highest': () => import('../course/finale/WhyHighest.svelte'),
-    'replicated-log': () => import('../course/finale/ReplicatedLog.svelte'),
-    exam: () => import('../course/finale/Exam.svelte'),
+    assemble: () => import('../paxos/course/Assemble.svelte'),
+    'why-highest': () => import('../paxos/course/WhyHighest.svelte'),
+    'replicated-log': () => import('../paxos/course/ReplicatedLog.svelte'),
+    exam: () => import('../paxos/course/Exam.svelte'),
   };
 
   const item = $derived(itemWith(route.params.id ?? ''));

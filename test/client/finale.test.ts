@@ -1,10 +1,10 @@
 /** The four pages that end the course. */
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import Assemble from '../../client/course/finale/Assemble.svelte';
-import { fits, PARTS, tilesOf, wordsOf } from '../../client/course/finale/assembly.ts';
-import Exam from '../../client/course/finale/Exam.svelte';
-import { attemptIn, questionsOf, revisitFor } from '../../client/course/finale/exam.ts';
+import Assemble from '../../client/paxos/course/Assemble.svelte';
+import { fits, PARTS, tilesOf, wordsOf } from '../../client/paxos/course/assembly.ts';
+import Exam from '../../client/paxos/course/Exam.svelte';
+import { attemptIn, questionsOf, revisitFor } from '../../client/paxos/course/exam.ts';
 import {
   CHOSEN,
   GENERALS,
@@ -16,7 +16,7 @@ import {
   reportsOf,
   withBallot,
   type Row,
-} from '../../client/course/finale/induction.ts';
+} from '../../client/paxos/course/induction.ts';
 import {
   accept,
   chosenIn,
@@ -28,9 +28,9 @@ import {
   REPLICAS,
   reportedIn,
   roundTrips,
-} from '../../client/course/finale/log.ts';
-import ReplicatedLog from '../../client/course/finale/ReplicatedLog.svelte';
-import WhyHighest from '../../client/course/finale/WhyHighest.svelte';
+} from '../../client/paxos/course/log.ts';
+import ReplicatedLog from '../../client/paxos/course/ReplicatedLog.svelte';
+import WhyHighest from '../../client/paxos/course/WhyHighest.svelte';
 import { recall } from '../../client/browser/storage.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import { planLines } from '../../client/words/plan.ts';

@@ -6,11 +6,11 @@ import { LESSONS } from '../../shared/lessons/built-in.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { SceneLesson, ScriptLesson } from '../../shared/lessons/lesson.ts';
-import { EditedLesson } from '../../client/lessons/edit/edited-lesson.svelte.ts';
+import { EditedLesson } from '../../client/paxos/lessons/edit/edited-lesson.svelte.ts';
 import { writeJson } from '../../client/lessons/json-text.ts';
-import { LessonIntake } from '../../client/lessons/edit/lesson-intake.svelte.ts';
-import LessonEditor from '../../client/lessons/edit/LessonEditor.svelte';
-import { copyText, emptyText, nameOf } from '../../client/lessons/edit/new-lesson.ts';
+import { LessonIntake } from '../../client/paxos/lessons/edit/lesson-intake.svelte.ts';
+import LessonEditor from '../../client/paxos/lessons/edit/LessonEditor.svelte';
+import { copyText, emptyText, nameOf } from '../../client/paxos/lessons/edit/new-lesson.ts';
 import { idIn, OwnLessons } from '../../client/lessons/own-lessons.svelte.ts';
 import { newMemory, type Memory } from '../../client/browser/storage.ts';
 

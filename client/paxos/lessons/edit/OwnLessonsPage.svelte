@@ -1,22 +1,22 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
-  import { LESSONS, lessonWith } from '../../shared/lessons/built-in.ts';
+  import { parseLesson } from '../../../../shared/paxos/lessons/files/check.ts';
+  import { LESSONS, lessonWith } from '../../../../shared/lessons/built-in.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { dateWords } from '../words/dates.ts';
-  import type { JudgedFile } from '../judge/judged-files.svelte.ts';
-  import DropZone from '../judge/DropZone.svelte';
-  import Icon from '../parts/Icon.svelte';
-  import Page from '../parts/Page.svelte';
-  import SureButton from '../parts/SureButton.svelte';
-  import { goToOwnLesson } from '../browser/navigation.ts';
-  import { localized } from '../words/lesson-texts.ts';
-  import BroughtList from '../lessons/edit/BroughtList.svelte';
-  import { LessonIntake, type Brought } from '../lessons/edit/lesson-intake.svelte.ts';
-  import { copyText, emptyText, nameOf } from '../lessons/edit/new-lesson.ts';
-  import NotLasting from '../lessons/edit/NotLasting.svelte';
-  import { exportLesson, ownLessons, type OwnLesson } from '../lessons/own-lessons.svelte.ts';
-  import SelectField from '../lessons/edit/SelectField.svelte';
+  import { dateWords } from '../../../words/dates.ts';
+  import type { JudgedFile } from '../../../judge/judged-files.svelte.ts';
+  import DropZone from '../../../judge/DropZone.svelte';
+  import Icon from '../../../parts/Icon.svelte';
+  import Page from '../../../parts/Page.svelte';
+  import SureButton from '../../../parts/SureButton.svelte';
+  import { goToOwnLesson } from '../../../browser/navigation.ts';
+  import { localized } from '../../../words/lesson-texts.ts';
+  import BroughtList from './BroughtList.svelte';
+  import { LessonIntake, type Brought } from './lesson-intake.svelte.ts';
+  import { copyText, emptyText, nameOf } from './new-lesson.ts';
+  import NotLasting from './NotLasting.svelte';
+  import { exportLesson, ownLessons, type OwnLesson } from '../../../lessons/own-lessons.svelte.ts';
+  import SelectField from './SelectField.svelte';
 
   const own = ownLessons;
   own.look();

@@ -1,13 +1,13 @@
 /** The options of the editor's drop-down lists, in the reader's language. */
-import type { Step } from '../../../shared/paxos/play/scene/scene.ts';
-import type { LetterKind } from '../../../shared/paxos/letters.ts';
-import type { RuleId } from '../../../shared/paxos/rules.ts';
-import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
-import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
+import type { Step } from '../../../../shared/paxos/play/scene/scene.ts';
+import type { LetterKind } from '../../../../shared/paxos/letters.ts';
+import type { RuleId } from '../../../../shared/paxos/rules.ts';
+import { seatsOf, type Seat } from '../../../../shared/game/seats.ts';
+import { CONCEPTS } from '../../../../shared/paxos/questions/concepts.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
-import { kindWords } from '../../paxos/words/letters.ts';
-import { conceptWords } from '../../words/questions.ts';
+import { seatLabel } from '../../../words/judge.ts';
+import { kindWords } from '../../words/letters.ts';
+import { conceptWords } from '../../../words/questions.ts';
 
 type Options<Value extends string = string> = readonly (readonly [value: Value, words: string])[];
 

@@ -1,12 +1,12 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import Later from '../parts/Later.svelte';
-  import Page from '../parts/Page.svelte';
-  import RoomNote from '../parts/RoomNote.svelte';
-  import { route } from '../browser/navigation.ts';
-  import { nameOf } from '../lessons/edit/new-lesson.ts';
-  import NotLasting from '../lessons/edit/NotLasting.svelte';
-  import { ownLessons } from '../lessons/own-lessons.svelte.ts';
+  import Later from '../../../parts/Later.svelte';
+  import Page from '../../../parts/Page.svelte';
+  import RoomNote from '../../../parts/RoomNote.svelte';
+  import { route } from '../../../browser/navigation.ts';
+  import { nameOf } from './new-lesson.ts';
+  import NotLasting from './NotLasting.svelte';
+  import { ownLessons } from '../../../lessons/own-lessons.svelte.ts';
 
   const kept = $derived(ownLessons.find(String(route.params.id ?? '')));
 </script>
@@ -23,7 +23,7 @@
   {:else}
     <article class="page-body stack-5">
       <NotLasting own={ownLessons} />
-      {#key kept.key}<Later part={() => import('../lessons/edit/LessonEditor.svelte')}>
+      {#key kept.key}<Later part={() => import('./LessonEditor.svelte')}>
           {#snippet children(LessonEditor)}
             <LessonEditor own={ownLessons} {kept} />
           {/snippet}

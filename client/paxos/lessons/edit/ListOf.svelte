@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
   import { m } from '../../i18n/generated/messages.js';
-  import Icon from '../../parts/Icon.svelte';
+  import Icon from '../../../parts/Icon.svelte';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
 
   /** Edits a list in a lesson. Each entry has a remove button, and one button adds an entry. */

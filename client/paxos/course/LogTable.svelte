@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import { ballotLabel } from '../../paxos/words/letters.ts';
+  import { ballotLabel } from '../words/letters.ts';
   import type { Cell, ReplicaRow } from './log.ts';
 
   interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../i18n/generated/messages.js';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
-  import type { TextRange } from '../json-text.ts';
+  import type { TextRange } from '../../../lessons/json-text.ts';
 
   /** Edits the whole lesson as JSON text. */
   let { editing }: { editing: EditedLesson } = $props();

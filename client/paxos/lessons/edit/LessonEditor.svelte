@@ -1,18 +1,18 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { LessonFault } from '../../../shared/paxos/lessons/files/fault.ts';
+  import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Icon from '../../parts/Icon.svelte';
-  import StartButton from '../StartButton.svelte';
+  import Icon from '../../../parts/Icon.svelte';
+  import StartButton from '../../../lessons/StartButton.svelte';
   import { EditedLesson } from './edited-lesson.svelte.ts';
   import DecisionFields from './DecisionFields.svelte';
   import FaultList from './FaultList.svelte';
   import { focusField } from './focus-field.ts';
   import GoalFields from './GoalFields.svelte';
   import JsonField from './JsonField.svelte';
-  import type { TextRange } from '../json-text.ts';
+  import type { TextRange } from '../../../lessons/json-text.ts';
   import { nameOf } from './new-lesson.ts';
-  import { exportLesson, type OwnLesson, type OwnLessons } from '../own-lessons.svelte.ts';
+  import { exportLesson, type OwnLesson, type OwnLessons } from '../../../lessons/own-lessons.svelte.ts';
   import PlayFields from './PlayFields.svelte';
   import QuestionFields from './QuestionFields.svelte';
   import SceneFields from './SceneFields.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../i18n/generated/messages.js';
-  import type { OwnLessons } from '../own-lessons.svelte.ts';
+  import type { OwnLessons } from '../../../lessons/own-lessons.svelte.ts';
 
   let { own }: { own: OwnLessons } = $props();
 </script>

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { plainText } from '../../../shared/room/typed-text.ts';
-  import TextField from '../../parts/TextField.svelte';
+  import { plainText } from '../../../../shared/room/typed-text.ts';
+  import TextField from '../../../parts/TextField.svelte';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
 
   /** Edits a short text or a number in a lesson. */

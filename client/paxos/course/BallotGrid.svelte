@@ -4,7 +4,7 @@
   import Emblem from '../../parts/Emblem.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { seatLabel } from '../../words/judge.ts';
-  import { ballotLabel, pairLabel } from '../../paxos/words/letters.ts';
+  import { ballotLabel, pairLabel } from '../words/letters.ts';
   import { CHOSEN, GENERALS, reportsOf, type Row } from './induction.ts';
 
   /** Who accepted what: a row for each number and a column for each general. */

@@ -3,9 +3,9 @@
   import { PAXOS, type LineId } from '../../../shared/paxos/puzzles/plan.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { progress } from '../../lessons/progress.svelte.ts';
-  import Pseudocode from '../../paxos/Pseudocode.svelte';
+  import Pseudocode from '../Pseudocode.svelte';
   import { puzzleTitle } from '../../words/puzzles.ts';
-  import NextInCourse from '../NextInCourse.svelte';
+  import NextInCourse from '../../course/NextInCourse.svelte';
   import { fits, PARTS, tilesOf, wordsOf, type Part, type Tile } from './assembly.ts';
   import Outcome from './Outcome.svelte';
   import Step from './Step.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../i18n/generated/messages.js';
-  import Icon from '../../parts/Icon.svelte';
-  import { fileFaultWords } from '../../words/files.ts';
+  import Icon from '../../../parts/Icon.svelte';
+  import { fileFaultWords } from '../../../words/files.ts';
   import FaultList from './FaultList.svelte';
   import type { Brought } from './lesson-intake.svelte.ts';
 

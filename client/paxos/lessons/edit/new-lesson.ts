@@ -1,11 +1,11 @@
 /** Creates the starting text of a custom lesson: a copy of another lesson, or an empty template. */
-import { CALM_VALLEY } from '../../../shared/game/network.ts';
-import { lessonWith } from '../../../shared/lessons/built-in.ts';
-import { LESSON_FORMAT, type Lesson } from '../../../shared/lessons/lesson.ts';
+import { CALM_VALLEY } from '../../../../shared/game/network.ts';
+import { lessonWith } from '../../../../shared/lessons/built-in.ts';
+import { LESSON_FORMAT, type Lesson } from '../../../../shared/lessons/lesson.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { localized } from '../../words/lesson-texts.ts';
-import { writeJson, valueAt, withAt } from '../json-text.ts';
-import { idIn, jsonIn, type OwnLesson, type OwnLessons } from '../own-lessons.svelte.ts';
+import { localized } from '../../../words/lesson-texts.ts';
+import { writeJson, valueAt, withAt } from '../../../lessons/json-text.ts';
+import { idIn, jsonIn, type OwnLesson, type OwnLessons } from '../../../lessons/own-lessons.svelte.ts';
 
 const LONGEST_ID = 40;
 

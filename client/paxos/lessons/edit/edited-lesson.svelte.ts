@@ -1,18 +1,18 @@
 /** A lesson being edited. Its JSON text is the source of truth, and the form edits that text. */
 import * as v from 'valibot';
-import { armies, span } from '../../../shared/game/schemas.ts';
-import { time, valley } from '../../../shared/paxos/play/command-schemas.ts';
-import { CALM_VALLEY } from '../../../shared/game/network.ts';
-import { parseLesson } from '../../../shared/paxos/lessons/files/check.ts';
-import type { LessonFault } from '../../../shared/paxos/lessons/files/fault.ts';
-import { SCRIPT_FORMAT } from '../../../shared/lessons/lesson.ts';
-import { rehearse } from '../../../shared/paxos/lessons/files/rehearsal.ts';
-import { MAX_ARMIES, proposersOf } from '../../../shared/game/seats.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../../../shared/room/settings.ts';
-import type { EditableSettings } from '../../room/settings-editor.svelte.ts';
+import { armies, span } from '../../../../shared/game/schemas.ts';
+import { time, valley } from '../../../../shared/paxos/play/command-schemas.ts';
+import { CALM_VALLEY } from '../../../../shared/game/network.ts';
+import { parseLesson } from '../../../../shared/paxos/lessons/files/check.ts';
+import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
+import { SCRIPT_FORMAT } from '../../../../shared/lessons/lesson.ts';
+import { rehearse } from '../../../../shared/paxos/lessons/files/rehearsal.ts';
+import { MAX_ARMIES, proposersOf } from '../../../../shared/game/seats.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../../../../shared/room/settings.ts';
+import type { EditableSettings } from '../../../room/settings-editor.svelte.ts';
 import { faultWords } from './fault-words.ts';
-import { offsetOf, placeOf, valueAt, withAt, type TextRange } from '../json-text.ts';
-import { jsonIn } from '../own-lessons.svelte.ts';
+import { offsetOf, placeOf, valueAt, withAt, type TextRange } from '../../../lessons/json-text.ts';
+import { jsonIn } from '../../../lessons/own-lessons.svelte.ts';
 
 export class EditedLesson implements EditableSettings {
   readonly #text: () => string;

@@ -3,9 +3,9 @@
   import { m } from '../../i18n/generated/messages.js';
   import { progress } from '../../lessons/progress.svelte.ts';
   import { seatLabel } from '../../words/judge.ts';
-  import { pairLabel } from '../../paxos/words/letters.ts';
+  import { pairLabel } from '../words/letters.ts';
   import { capitalised, listed } from '../../words/text.ts';
-  import NextInCourse from '../NextInCourse.svelte';
+  import NextInCourse from '../../course/NextInCourse.svelte';
   import BallotGrid from './BallotGrid.svelte';
   import { CHOSEN, highestNumber, OPENING, overlapOf, QUORUM, reportsOf, withBallot } from './induction.ts';
   import Outcome from './Outcome.svelte';

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { TURNS } from '../../../shared/paxos/play/scene/scene.ts';
-  import { acceptorsOf, proposersOf, seatsOf, type Seat } from '../../../shared/game/seats.ts';
+  import { TURNS } from '../../../../shared/paxos/play/scene/scene.ts';
+  import { acceptorsOf, proposersOf, seatsOf, type Seat } from '../../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Icon from '../../parts/Icon.svelte';
-  import { seatLabel } from '../../words/judge.ts';
+  import Icon from '../../../parts/Icon.svelte';
+  import { seatLabel } from '../../../words/judge.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import FlagField from './FlagField.svelte';
   import { focusField } from './focus-field.ts';
