@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isChosenWell, noteChoice } from '../../client/lessons/choices.ts';
-import { rightWords } from '../../client/words/decisions.ts';
+import { rightWords } from '../../client/paxos/lessons/decision-words.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import { GeneralSeat } from './support/general-seat.ts';
 import { OfficerSeat } from './support/officer-seat.ts';

@@ -3,7 +3,7 @@
   import type { RuleId } from '../../../shared/paxos/rules.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import { secretWords } from '../../words/secrets.ts';
+  import { secretWords } from './secret-words.ts';
 
   /** Shows a secret order, which only one seat receives. */
   let { rule, view, isOpened }: { rule: RuleId; view: PlayerView; isOpened: (id: string) => boolean } = $props();

@@ -13,7 +13,7 @@ import { isAcceptor } from '../../../shared/game/seats.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import { adviceWords } from '../words/advice.ts';
-import { decisionWords, helpWords } from '../../words/decisions.ts';
+import { decisionWords, helpWords } from './decision-words.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
 import type { LessonContext } from './lesson-context.svelte.ts';
 import { cueActionWords } from '../../words/lessons.ts';

@@ -19,7 +19,7 @@
   import Icon from '../../parts/Icon.svelte';
   import Later from '../../parts/Later.svelte';
   import type { Past, PlayerGame, SendCommand } from '../../play/player-game.svelte.ts';
-  import { rightWords } from '../../words/decisions.ts';
+  import { rightWords } from '../lessons/decision-words.ts';
   import { nextLetter } from './card.ts';
   import { Correspondence } from './correspondence.svelte.ts';
   import Countdown from '../../table/Countdown.svelte';

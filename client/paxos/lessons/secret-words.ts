@@ -1,10 +1,10 @@
 /**
  * The text of a saboteur's secret task. It names the exact action, as far as the player can see what it contradicts.
  */
-import type { PlayerView } from '../../shared/paxos/play/view.ts';
-import type { RuleId } from '../../shared/paxos/rules.ts';
+import type { PlayerView } from '../../../shared/paxos/play/view.ts';
+import type { RuleId } from '../../../shared/paxos/rules.ts';
 import { m } from '../i18n/generated/messages.js';
-import { seatLabel } from './judge.ts';
+import { seatLabel } from '../../words/judge.ts';
 
 /** `isOpened`: the text reveals nothing from unopened letters. */
 export function secretWords(rule: RuleId, view: PlayerView, isOpened: (id: string) => boolean): string {
