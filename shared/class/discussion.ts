@@ -3,7 +3,7 @@ import type { RuleId } from '../paxos/rules.ts';
 import type { Seat } from '../game/seats.ts';
 import type { PosedQuestion, Question } from '../paxos/questions/question.ts';
 import type { ClassCommand } from './commands.ts';
-import type { ClassDecision } from './decide.ts';
+import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import type { Evidence } from './evidence.ts';
 import type { ClassState } from './state.ts';

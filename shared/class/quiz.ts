@@ -7,7 +7,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { CONCEPTS, type Concept, type Misconception } from '../paxos/questions/concepts.ts';
 import { generateQuestion } from '../paxos/questions/generate.ts';
 import type { PosedQuestion, Question } from '../paxos/questions/question.ts';
-import type { ClassDecision } from './decide.ts';
+import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from './evidence.ts';
 import { nextConcept } from './next-concept.ts';

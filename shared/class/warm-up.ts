@@ -1,7 +1,7 @@
 /** The warm-up: every student solves the meeting's puzzle alone, and the instructor shows the shortest solution. */
 import { isSolution } from '../paxos/puzzles/challenge.ts';
 import { PUZZLE_IDS, PUZZLES, type PuzzleId } from '../paxos/puzzles/puzzles.ts';
-import type { ClassDecision } from './decide.ts';
+import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import type { ClassState } from './state.ts';
 

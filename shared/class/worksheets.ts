@@ -5,7 +5,7 @@
 import { isSolution } from '../paxos/puzzles/challenge.ts';
 import { PUZZLES, type PuzzleId } from '../paxos/puzzles/puzzles.ts';
 import { assignmentIn, isTaking, MOST_ATTEMPTS, type Person, type Task } from './assignments.ts';
-import type { ClassDecision } from './decide.ts';
+import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import { NO_WORK, workIn, type Scope, type Work } from './evidence.ts';
 import { marksOf, type Marks } from './marks.ts';

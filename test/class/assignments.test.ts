@@ -8,7 +8,9 @@ import {
   type Attempting,
 } from '../../shared/class/assignments.ts';
 import type { ClassCommand } from '../../shared/class/commands.ts';
-import { decideClass, decideClassInternal, type ClassDecision } from '../../shared/class/decide.ts';
+import { decideClass } from '../../shared/class/decide.ts';
+import { decideClassInternal } from '../../shared/class/decide-internal.ts';
+import type { ClassDecision } from '../../shared/class/decision.ts';
 import type { ClassEvent } from '../../shared/class/events.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';

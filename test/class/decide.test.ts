@@ -1,14 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { ClassCommand, ClassRefusal } from '../../shared/class/commands.ts';
-import {
-  decideClass,
-  decideClassInternal,
-  decideStudent,
-  MOST_LESSONS,
-  newRoomsFor,
-  type DecisionContext,
-  type ClassDecision,
-} from '../../shared/class/decide.ts';
+import { decideClass, decideStudent, MOST_LESSONS, newRoomsFor } from '../../shared/class/decide.ts';
+import { decideClassInternal } from '../../shared/class/decide-internal.ts';
+import type { DecisionContext, ClassDecision } from '../../shared/class/decision.ts';
 import type { ClassEvent, Guess, SeatPlace, GroundTruth } from '../../shared/class/events.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';

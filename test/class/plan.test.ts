@@ -1,7 +1,9 @@
 /** The plan of a class: a step brings about what the instructor could do one by one. */
 import { describe, expect, test } from 'vitest';
 import type { ClassCommand } from '../../shared/class/commands.ts';
-import { decideClass, decideClassInternal, newRoomsFor, type DecisionContext } from '../../shared/class/decide.ts';
+import { decideClass, newRoomsFor } from '../../shared/class/decide.ts';
+import { decideClassInternal } from '../../shared/class/decide-internal.ts';
+import type { DecisionContext } from '../../shared/class/decision.ts';
 import type { ClassEvent } from '../../shared/class/events.ts';
 import { MOST_STEPS, PLANS, sceneOf, SLIDES } from '../../shared/class/plan.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';

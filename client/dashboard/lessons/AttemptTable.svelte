@@ -11,13 +11,13 @@
   import { library } from '../../library/library.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import Icon from '../../parts/Icon.svelte';
-  import SureButton from '../../parts/SureButton.svelte';
   import { formatGameTime } from '../../words/events.ts';
   import PersonName from '../../room/PersonName.svelte';
   import { goToReplay } from '../../browser/navigation.ts';
   import { withRetry } from '../../net/retry-when-busy.ts';
   import { withIdentifier } from '../../words/identities.ts';
   import { bestAttempts, byPerson } from '../results/best-attempts.ts';
+  import DeleteName from './DeleteName.svelte';
 
   interface Props {
     model: Pick<ClassModel, 'request'>;
@@ -82,15 +82,7 @@
             <th scope="rowgroup" rowspan={tries(person)}>
               <PersonName {name} />
               <span class="small quiet breaks">{withIdentifier(person, entries?.get(person))}</span>
-              {#if name !== null}
-                <SureButton
-                  sure={m.keep_forget_sure()}
-                  label={m.keep_named({ what: m.keep_forget(), game: name })}
-                  onsure={() => onforget(person)}
-                >
-                  {m.keep_forget()}
-                </SureButton>
-              {/if}
+              <DeleteName {name} ondelete={() => onforget(person)} />
             </th>
           {/if}
           <td>

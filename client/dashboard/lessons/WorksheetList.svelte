@@ -2,8 +2,8 @@
   import type { WorksheetResult } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
-  import SureButton from '../../parts/SureButton.svelte';
   import PersonName from '../../room/PersonName.svelte';
+  import DeleteName from './DeleteName.svelte';
 
   /** How far each person has got with their questions or puzzles. */
   let { worksheets, onforget }: { worksheets: readonly WorksheetResult[]; onforget: (person: string) => void } =
@@ -16,15 +16,7 @@
       <li class="line-2">
         <b><PersonName {name} /></b>
         {m.assign_of({ count: done, all: size })}
-        {#if name !== null}
-          <SureButton
-            sure={m.keep_forget_sure()}
-            label={m.keep_named({ what: m.keep_forget(), game: name })}
-            onsure={() => onforget(person)}
-          >
-            {m.keep_forget()}
-          </SureButton>
-        {/if}
+        <DeleteName {name} ondelete={() => onforget(person)} />
       </li>
     {/each}
   </ul>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Term from '../../parts/Term.svelte';
   import type { Column } from './past-notebook-entries.ts';
   import Board from '../../parts/Board.svelte';

@@ -4,7 +4,7 @@
   import type { Battle } from '../../../shared/paxos/judge/verdict.ts';
   import type { Seat } from '../../../shared/game/seats.ts';
   import type { Film } from '../../../shared/paxos/replay/film.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import { Playhead } from '../../replay/playhead.svelte.ts';
   import { dawnWords, sceneWords } from '../../words/outcome.ts';

@@ -2,7 +2,7 @@
   import type { Battle } from '../../../shared/paxos/judge/verdict.ts';
   import { armyOf, type Seat } from '../../../shared/game/seats.ts';
   import type { Acceptance, FilmLetter, Scene } from '../../../shared/paxos/replay/film.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import type { Point } from '../../map/hill.ts';
   import type { Frame } from '../../map/camps.ts';
   import Messenger from '../../map/Messenger.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import FilmScene from './FilmScene.svelte';
 
   /** Sizes the film's picture to fill its container. */

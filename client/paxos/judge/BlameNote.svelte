@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Violation } from '../../../shared/paxos/finding.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import SeatName from '../../parts/SeatName.svelte';
   import EventLink from '../../parts/EventLink.svelte';
   import RuleMark from '../../parts/RuleMark.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ChosenPair, Since, Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import { isAcceptor, type Seat } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import SeatName from '../../parts/SeatName.svelte';
   import EventLink from '../../parts/EventLink.svelte';
   import { dawnWords } from '../../words/outcome.ts';

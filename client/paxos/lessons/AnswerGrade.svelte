@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { PlayerView } from '../../../shared/paxos/play/view.ts';
   import { keyOf } from '../../../shared/paxos/lessons/questions.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import { reasonWords } from '../../words/questions.ts';
   import { capitalised } from '../../words/text.ts';

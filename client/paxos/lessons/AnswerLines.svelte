@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Answer } from '../../../shared/paxos/lessons/questions.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import { seatLabel } from '../../words/judge.ts';
   import Icon from '../../parts/Icon.svelte';
   import type { Answered } from '../../lessons/answers.ts';

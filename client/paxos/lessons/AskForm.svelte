@@ -2,7 +2,7 @@
   import type { Ask } from '../../../shared/lessons/lesson.ts';
   import type { Answer } from '../../../shared/paxos/lessons/questions.ts';
   import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import SeatName from '../../parts/SeatName.svelte';
   import { askWords } from '../../words/lessons.ts';
 

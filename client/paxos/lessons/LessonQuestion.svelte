@@ -3,7 +3,7 @@
   import { hasCome } from '../../../shared/paxos/lessons/moments.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import AskSheet from '../../parts/AskSheet.svelte';
   import type { RoomModel } from '../../play/room-model.svelte.ts';
   import { isRight, type Answer } from '../../../shared/paxos/lessons/questions.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Score } from '../../../shared/paxos/lessons/score.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
 
   /** Shows how many messengers the red army stopped to keep everyone undecided, and why that worked. */
   interface Props {

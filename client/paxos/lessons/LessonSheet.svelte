@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Lesson } from '../../../shared/lessons/lesson.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import { aimWords } from '../../words/lessons.ts';
   import { kindWords } from '../words/letters.ts';
   import Said from '../../lessons/Said.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RuleId } from '../../../shared/paxos/rules.ts';
   import { pseudocode } from '../../browser/pseudocode.svelte.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Term from '../../parts/Term.svelte';
   import { seatLabel } from '../../words/judge.ts';
   import Dialog from '../../parts/Dialog.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { PlayerView } from '../../../shared/paxos/play/view.ts';
   import type { RuleId } from '../../../shared/paxos/rules.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import { secretWords } from './secret-words.ts';
 

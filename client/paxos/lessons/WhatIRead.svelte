@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { PlayerView } from '../../../shared/paxos/play/view.ts';
   import { isAcceptor } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import { seatLabel } from '../../words/judge.ts';
   import { ballotLabel, letterWords, pairLabel } from '../words/letters.ts';
 

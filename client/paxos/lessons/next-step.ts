@@ -10,7 +10,7 @@ import { isRequest } from '../../../shared/paxos/letters.ts';
 import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
 import { firstOwnNumbers } from '../../../shared/paxos/own-numbers.ts';
 import { isAcceptor } from '../../../shared/game/seats.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import { adviceWords } from '../words/advice.ts';
 import { decisionWords, helpWords } from './decision-words.ts';

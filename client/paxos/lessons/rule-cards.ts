@@ -6,7 +6,7 @@ import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import { isRequest, type LetterKind, type Request } from '../../../shared/paxos/letters.ts';
 import type { RuleId } from '../../../shared/paxos/rules.ts';
 import { isAcceptor, quorumOf } from '../../../shared/game/seats.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 import { ownNumbersWords } from '../words/own-numbers.ts';
 
 export interface CardRule {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { lozenge } from '../../../shared/diagram/geometry.ts';
   import { timeOfSeq } from '../../../shared/diagram/time-scale.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import type { Bar, BoardData } from './board-data.ts';
   import { xOf, type Scale } from '../../replay/scale.ts';
   import type { Track } from '../../replay/track.ts';

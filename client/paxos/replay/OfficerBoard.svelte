@@ -1,7 +1,7 @@
 <script lang="ts">
   import { acceptorOf, type Proposer } from '../../../shared/game/seats.ts';
   import type { OfficerStanding } from '../../../shared/paxos/replay/seat-at.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Board from '../../parts/Board.svelte';
   import SeatName from '../../parts/SeatName.svelte';
 

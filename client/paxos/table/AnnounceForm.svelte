@@ -1,6 +1,6 @@
 <script lang="ts">
   import { armyOf, isProposer, seatsOf, type Seat } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import { timeIn } from '../../letters/field-text.ts';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
   import type { Submission } from '../../letters/submission.svelte.ts';

@@ -3,7 +3,7 @@
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import type { Request } from '../../../shared/paxos/letters.ts';
   import { armyOf } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import type { Practice } from '../lessons/practice.svelte.ts';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
   import type { Submission } from '../../letters/submission.svelte.ts';

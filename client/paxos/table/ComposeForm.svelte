@@ -6,7 +6,7 @@
   import { highestIn, type Pair } from '../../../shared/paxos/letters.ts';
   import { isOwnNumber, ownNumbers } from '../../../shared/paxos/own-numbers.ts';
   import { armyOf, quorumOf } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import type { Practice } from '../lessons/practice.svelte.ts';
   import { isBlank, numberIn } from '../../letters/field-text.ts';
   import NumberField from './NumberField.svelte';

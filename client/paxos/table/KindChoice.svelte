@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Choice from '../../table/Choice.svelte';
   import { KINDS, type Kind } from './compose-sheet.ts';
 

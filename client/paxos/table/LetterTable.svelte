@@ -1,6 +1,6 @@
 <script lang="ts">
   import { armiesOf, armyOf } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
   import { seatLabel } from '../../words/judge.ts';
   import { kindWords, letterLabel, pairLabel } from '../words/letters.ts';

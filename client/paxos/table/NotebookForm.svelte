@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import { armyOf } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
   import type { Submission } from '../../letters/submission.svelte.ts';
   import type { NotebookHistory } from '../boards/past-notebook-entries.ts';

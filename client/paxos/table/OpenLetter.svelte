@@ -2,7 +2,7 @@
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import { adviceOn } from '../../../shared/paxos/play/help.ts';
   import { isRequest } from '../../../shared/paxos/letters.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import { lessonContext } from '../lessons/lesson-context.svelte.ts';
   import type { Practice } from '../lessons/practice.svelte.ts';
   import Slip from '../../letters/Slip.svelte';

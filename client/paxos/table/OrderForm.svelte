@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import { armyOf } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import { timeIn } from '../../letters/field-text.ts';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
   import type { Submission } from '../../letters/submission.svelte.ts';

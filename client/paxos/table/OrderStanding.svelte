@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
 
   /** Shows the army's latest order. `past`: the view shows an earlier moment. */
   let { view, past = false }: { view: PlayerView; past?: boolean } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import { refusalWords } from '../../words/refusals.ts';
 

@@ -2,7 +2,7 @@
   import type { PlayerView } from '../../../shared/paxos/play/view.ts';
   import type { Reply } from '../../../shared/paxos/letters.ts';
   import { armyOf } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
   import Seal from '../../parts/Seal.svelte';
   import Term from '../../parts/Term.svelte';

@@ -6,7 +6,7 @@
   import { armyOf, type Seat } from '../../../shared/game/seats.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import { pseudocode } from '../../browser/pseudocode.svelte.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import { isChosenWell, noteShown } from '../../lessons/choices.ts';
   import HelpSteps from '../../lessons/HelpSteps.svelte';
   import { lessonContext } from '../lessons/lesson-context.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Request } from '../../../shared/paxos/letters.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import NumberField from './NumberField.svelte';
   import TimeField from './TimeField.svelte';
   import Icon from '../../parts/Icon.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Pair, Request } from '../../../shared/paxos/letters.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Term from '../../parts/Term.svelte';
   import { pairLabel } from '../words/letters.ts';
   import { NOTHING, PAIR, SILENCE, type AnswerTexts } from './answer-sheet.ts';

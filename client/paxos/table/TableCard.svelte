@@ -3,7 +3,7 @@
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import { isRequest } from '../../../shared/paxos/letters.ts';
   import { isAcceptor } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import type { Practice } from '../lessons/practice.svelte.ts';
   import type { Submission } from '../../letters/submission.svelte.ts';
   import type { PlayerGame } from '../../play/player-game.svelte.ts';

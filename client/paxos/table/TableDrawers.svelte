@@ -2,7 +2,7 @@
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import type { LessonForPlayers } from '../../../shared/lessons/for-players.ts';
   import { isAcceptor } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import RuleCard from '../lessons/RuleCard.svelte';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
   import type { Submission } from '../../letters/submission.svelte.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
 
   /** Buttons that fill in a time already mentioned. The player types any other time. */
   interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import type { TermId } from '../../words/terms.ts';
   import Field from './Field.svelte';
   import { isBlank, timeIn } from '../../letters/field-text.ts';

@@ -2,7 +2,7 @@
   import type { PlayerView } from '../../../shared/paxos/play/view.ts';
   import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
   import { isAcceptor, type Seat } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import { seatLabel } from '../../words/judge.ts';
   import type { Round } from './rounds.ts';

@@ -2,7 +2,7 @@
 import { untrack } from 'svelte';
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { isAcceptor } from '../../../shared/game/seats.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 import type { LessonContext } from '../lessons/lesson-context.svelte.ts';
 import { nextStepFor } from '../lessons/next-step.ts';
 import type { Practice } from '../lessons/practice.svelte.ts';

@@ -4,7 +4,7 @@ import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
 import type { Letter } from '../../../shared/paxos/letters.ts';
 import { isAcceptor } from '../../../shared/game/seats.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 import type { NextStep } from '../lessons/next-step.ts';
 import { seatLabel } from '../../words/judge.ts';
 import { letterWords } from '../words/letters.ts';

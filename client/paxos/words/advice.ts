@@ -1,7 +1,7 @@
 /** Describes an officer's next correct action. Each call reads the current language, so callers redraw. */
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 
 export function adviceWords(advice: PlayerCommand | null, { order, sent }: PlayerView, unopened: number): string {
   // The correct action may depend on an unopened letter.

@@ -1,6 +1,6 @@
 /** A letter's text, in the reader's language. Each call reads the current language, so callers redraw. */
 import type { Letter, LetterKind, Pair } from '../../../shared/paxos/letters.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 
 /** A ballot number. The sign tells it apart from an army's number, in every language. */

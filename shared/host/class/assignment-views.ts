@@ -11,7 +11,12 @@ import type {
   OpenHomework,
   WorksheetResult,
 } from '../../wire/class-view.ts';
-import type { Classroom } from './classroom.ts';
+import type { ClassNames } from './class-names.ts';
+
+interface NamedClass {
+  readonly state: ClassState;
+  readonly names: ClassNames;
+}
 
 export function assignmentViews(state: ClassState): readonly AssignmentView[] {
   return state.assignments.flatMap((assignment, i): AssignmentView[] => {
@@ -57,7 +62,7 @@ export function openHomework({ assignments }: ClassState, now: number): readonly
 }
 
 /** The worksheets in the order they started. Null unless the assignment has questions or puzzles. */
-export function worksheetResults({ state, names }: Classroom, number: number): readonly WorksheetResult[] | null {
+export function worksheetResults({ state, names }: NamedClass, number: number): readonly WorksheetResult[] | null {
   const assignment = assignmentIn(state, number);
   if (assignment === null || !('task' in assignment)) return null;
   return worksheetsAt(state, number).map((sheet) => ({
@@ -69,7 +74,7 @@ export function worksheetResults({ state, names }: Classroom, number: number): r
 }
 
 /** The attempts in the order they started. Null if there is no such assignment. */
-export function attemptViews({ state, names }: Classroom, number: number): readonly AttemptView[] | null {
+export function attemptViews({ state, names }: NamedClass, number: number): readonly AttemptView[] | null {
   if (assignmentIn(state, number) === null) return null;
   return attemptsAt(state, number).map((attempt): AttemptView => ({
     person: attempt.person,

@@ -26,8 +26,10 @@ import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassRooms } from './class-rooms.ts';
-import type { Classroom } from './classroom.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassNames } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
+import type { InternalClassCommand } from '../../class/commands.ts';
 
 export interface AttemptRequest {
   readonly assignment: number;
@@ -38,14 +40,16 @@ export interface AttemptRequest {
 }
 
 export class Attempts {
-  readonly #classroom: Classroom;
+  readonly #log: ClassLog;
+  readonly #names: ClassNames;
   readonly #rooms: ClassRooms;
   readonly #deps: ClassDeps;
   /** Whether `scoreOld` has already looked for attempts that a stopped server left unscored. */
   #looked = false;
 
-  constructor(classroom: Classroom, rooms: ClassRooms, deps: ClassDeps) {
-    this.#classroom = classroom;
+  constructor(log: ClassLog, names: ClassNames, rooms: ClassRooms, deps: ClassDeps) {
+    this.#log = log;
+    this.#names = names;
     this.#rooms = rooms;
     this.#deps = deps;
   }
@@ -57,28 +61,27 @@ export class Attempts {
     role,
     tokenHash: token,
   }: AttemptRequest): Promise<Attempt | Refused> {
-    const classroom = this.#classroom;
     const { rooms, wallTime } = this.#deps;
-    if (attemptWith(classroom.state, token) === null) {
+    if (attemptWith(this.#log.state, token) === null) {
       const expected = this.#whoIs(introduction);
       if ('ok' in expected) return expected;
       const wish = { assignment: number, person: expected.person, role, at: wallTime() };
-      if (againstAttempt(classroom.decided, wish) === 'attempts-used') this.#makeRoom(number);
+      if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Checks in advance, so that a refused request creates no room.
-      const reason = againstAttempt(classroom.decided, wish);
-      const assignment = assignmentIn(classroom.state, number);
+      const reason = againstAttempt(this.#log.decided, wish);
+      const assignment = assignmentIn(this.#log.state, number);
       if (reason !== null || assignment === null || 'task' in assignment)
         return refused(reason ?? 'unknown-assignment');
-      const { link, code } = classroom.state;
+      const { link, code } = this.#log.state;
       const settings = settingsOf(examOf(assignment.lesson, role), assignment.own);
       const room = await rooms.open(settings, { code, link, attempt: number });
       // Somebody else may have taken the last free attempt meanwhile.
-      if (againstAttempt(classroom.decided, wish) === 'attempts-used') this.#makeRoom(number);
+      if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Somebody else may also have taken the name or the next pseudonym.
       const found = this.#whoIs(introduction);
       if ('ok' in found) return found;
       const { person, key } = found;
-      const refusal = await classroom.attempt(introduction.name, key, {
+      const refusal = await this.#start(introduction.name, key, {
         type: 'attempt',
         ...wish,
         person,
@@ -87,10 +90,10 @@ export class Attempts {
       });
       if (refusal !== null) return refusal;
     }
-    const attempt = attemptWith(classroom.state, token);
+    const attempt = attemptWith(this.#log.state, token);
     const room = attempt === null ? null : await rooms.find(attempt.room);
     if (attempt === null || room === null) return refused('moved');
-    return (await this.settle(room, attempt)) ?? attempt;
+    return (await this.#rooms.settleAttempt(room, attempt)) ?? attempt;
   }
 
   /** Begins or continues a worksheet. A retry with the same token returns the same one. */
@@ -99,8 +102,7 @@ export class Attempts {
     introduction,
     tokenHash: token,
   }: Omit<AttemptRequest, 'role'>): Promise<Worksheet | Refused> {
-    const classroom = this.#classroom;
-    if (worksheetWith(classroom.state, assignment, token) === null) {
+    if (worksheetWith(this.#log.state, assignment, token) === null) {
       const found = this.#whoIs(introduction);
       if ('ok' in found) return found;
       const command = {
@@ -108,21 +110,41 @@ export class Attempts {
         assignment,
         person: found.person,
         token,
-        at: classroom.now(),
+        at: this.#deps.wallTime(),
       } as const;
-      const refusal = await classroom.attempt(introduction.name, found.key, command);
+      const refusal = await this.#start(introduction.name, found.key, command);
       if (refusal !== null) return refusal;
     }
-    return worksheetWith(classroom.state, assignment, token) ?? refused('moved');
+    return worksheetWith(this.#log.state, assignment, token) ?? refused('moved');
+  }
+
+  /** Starts an attempt or a worksheet. A new person gets this name, and the key replaces any earlier one. */
+  async #start(
+    name: string,
+    key: StudentKey | null,
+    command: Extract<InternalClassCommand, { type: 'attempt' | 'begin-worksheet' }>,
+  ): Promise<Refused | null> {
+    const { person } = command;
+    const before = this.#log.decided;
+    const isNew = this.#names.of(person) === null;
+    const refusal = await new Promise<Refused | null>((resolve) => {
+      this.#log.runInternal(command, resolve);
+      if (this.#log.decided === before) return;
+      if (isNew) this.#names.reserve(person, name, key);
+      else if (key !== null) this.#names.link(person, key);
+    });
+    if (refusal !== null && isNew) this.#names.release(person);
+    if (refusal === null && (isNew || key !== null)) await this.#names.set(person, this.#names.of(person) ?? name);
+    return refusal;
   }
 
   /** The person who makes an attempt, and the key to link them to, if that is news. */
   #whoIs(
     introduction: AttemptRequest['introduction'],
   ): { readonly person: Person; readonly key: StudentKey | null } | Refused {
-    const { names, decided } = this.#classroom;
+    const { decided } = this.#log;
     const { name, identifier, returning = true } = introduction;
-    const identity = names.identify('p', introduction);
+    const identity = this.#names.identify('p', introduction);
     if (identity.is === 'ambiguous') return refused('which-student', { name });
     if (identity.is === 'mistaken') return refused('wrong-identifier');
     const { known, key } = identity;
@@ -140,14 +162,10 @@ export class Attempts {
   /** Deletes one abandoned attempt, if there is one. */
   #makeRoom(assignment: number): void {
     const { rooms, log } = this.#deps;
-    const spare = spareAttempt(
-      this.#classroom.decided,
-      assignment,
-      (code) => rooms.running(code)?.idleFor() ?? Infinity,
-    );
+    const spare = spareAttempt(this.#log.decided, assignment, (code) => rooms.running(code)?.idleFor() ?? Infinity);
     if (spare === null || spare.session === null) return;
     const { room, session } = spare;
-    this.#classroom.runInternal({ type: 'erase', session, due: false }, (refusal) => {
+    this.#log.runInternal({ type: 'erase', session, due: false }, (refusal) => {
       if (refusal !== null) return;
       this.#delete(room, session).catch((error: unknown) => {
         log.error({ error, room }, 'failed to delete an abandoned attempt');
@@ -163,27 +181,16 @@ export class Attempts {
     await store.remove(sessionStream(session));
   }
 
-  /** Reconciles the room with the attempt, and starts its game once everyone is there. */
-  async settle(room: Room, { person, token, role }: Attempt): Promise<Refused | null> {
-    const classroom = this.#classroom;
-    room.classControl.rekeyHost(classroom.state.link);
-    const [as, seat] = role === 'red' ? (['red', null] as const) : (['player', role] as const);
-    const wanted = [{ student: person, token, as, seat }];
-    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: classroom.names.of(person) })));
-    this.#rooms.noteMembers(room, wanted);
-    return room.classControl.begin('attempt');
-  }
-
   /** Revokes the old link in all attempt rooms. Rooms that are not in memory are updated when they are loaded. */
   rekey(link: string): void {
-    for (const { room } of this.#classroom.state.attempts.values())
+    for (const { room } of this.#log.state.attempts.values())
       this.#deps.rooms.running(room)?.classControl.rekeyHost(link);
   }
 
   /** Deletes this person's name from the rooms of their attempts. */
   forget(person: Person): void {
     const { store, log, rooms } = this.#deps;
-    const { attempts, members } = this.#classroom.decided;
+    const { attempts, members } = this.#log.decided;
     for (const { person: whose, room, token } of attempts.values()) {
       if (whose !== person) continue;
       const held = rooms.running(room);
@@ -197,12 +204,11 @@ export class Attempts {
   }
 
   async score(room: Room): Promise<void> {
-    const classroom = this.#classroom;
     const { verdicts, wallTime } = this.#deps;
-    const attempt = classroom.state.attempts.get(room.code);
+    const attempt = this.#log.state.attempts.get(room.code);
     const { session, phase, replies } = room.state;
     if (attempt?.result !== null || session === null || phase !== 'over') return;
-    const assignment = classroom.state.assignments[attempt.assignment - 1];
+    const assignment = this.#log.state.assignments[attempt.assignment - 1];
     const lesson = assignment !== undefined && 'lesson' in assignment ? assignment.lesson : undefined;
     const judged = await verdicts.on(session);
     const read = readRecord(await verdicts.record(session));
@@ -215,7 +221,7 @@ export class Attempts {
       ...resultOf(lesson, attempt.role, judged.verdict, read.record, answers),
       ended: (await verdicts.lastAt(session)) ?? wallTime(),
     };
-    classroom.runInternal({ type: 'score', room: room.code, result }, () => undefined);
+    this.#log.runInternal({ type: 'score', room: room.code, result });
   }
 
   /**
@@ -223,17 +229,14 @@ export class Attempts {
    * fact from the record, if it is still stored. The marks stay as they were given.
    */
   async completeOldResults(assignment: number): Promise<void> {
-    const classroom = this.#classroom;
-    for (const { room, role, session, result } of attemptsAt(classroom.state, assignment)) {
+    for (const { room, role, session, result } of attemptsAt(this.#log.state, assignment)) {
       if (result === null || result.acted !== undefined || session === null) continue;
-      if (findGame(classroom.state, session) === null) continue;
+      if (findGame(this.#log.state, session) === null) continue;
       // A damaged record must not hide the results of everyone else.
       const read = readRecord(await this.#deps.verdicts.record(session).catch(() => ''));
       if (!read.ok) continue;
       const completed = { ...result, acted: hasActed(role, read.record) };
-      await new Promise((resolve) => {
-        classroom.runInternal({ type: 'score', room, result: completed }, resolve);
-      });
+      await this.#log.record({ type: 'score', room, result: completed });
     }
   }
 
@@ -242,7 +245,7 @@ export class Attempts {
     if (this.#looked) return;
     this.#looked = true;
     const { rooms, verdicts, log } = this.#deps;
-    for (const { room, session, result } of this.#classroom.state.attempts.values()) {
+    for (const { room, session, result } of this.#log.state.attempts.values()) {
       if (result !== null || rooms.running(room) !== null) continue;
       // Loading a room notifies its class, which scores it. An abandoned room is not loaded.
       const over = session === null || (await verdicts.isOver(session));

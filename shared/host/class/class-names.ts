@@ -20,7 +20,8 @@ import { rosterIn, rosterRows, type RosterEntry } from '../../class/roster.ts';
 import { numbered, sameName } from '../../room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';
-import type { Classroom, ClassPast } from './classroom.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 
 /** Students of the class and people who play assignments have separate pseudonyms. These are their first letters. */
@@ -34,10 +35,17 @@ export interface Named extends Participant {
 /** Keys are stored with the roster, in rows named after pseudonyms, so that one write replaces both. */
 const PSEUDONYM = /^[sp]\d+$/;
 
+export interface StoredNames {
+  readonly names: ReadonlyMap<Student, string>;
+  /** The stored rows of the roster. */
+  readonly roster: ReadonlyMap<string, string>;
+}
+
 export class ClassNames {
   /** By student, or by person of an assignment. A name is added as soon as its owner's arrival is decided, before it is stored. */
   readonly #given: Map<Student, string>;
-  readonly #classroom: Classroom;
+  readonly #log: ClassLog;
+  readonly #presence: ClassPresence;
   readonly #deps: ClassDeps;
   /** Serialises writes to the roster's rows, so that an upload cannot overwrite a newer key. */
   readonly #inTurn = oneAtATime();
@@ -45,9 +53,10 @@ export class ClassNames {
   #roster: readonly RosterEntry[];
   #index: RosterIndex;
 
-  constructor(classroom: Classroom, deps: ClassDeps, { names, roster }: Pick<ClassPast, 'names' | 'roster'>) {
+  constructor(log: ClassLog, presence: ClassPresence, deps: ClassDeps, { names, roster }: StoredNames) {
     this.#given = new Map(names);
-    this.#classroom = classroom;
+    this.#log = log;
+    this.#presence = presence;
     this.#deps = deps;
     this.#keys = new Map([...roster].filter(([row]) => PSEUDONYM.test(row)));
     this.#roster = rosterIn(roster);
@@ -74,7 +83,7 @@ export class ClassNames {
 
   /** The current and pending members of a group who have a name. */
   everyone(group: Group): readonly Named[] {
-    const { decided } = this.#classroom;
+    const { decided } = this.#log;
     return [...this.#given]
       .filter(([who]) => (group === 's' ? isStudent(decided, who) : who.startsWith(group)))
       .map(([who, name]) => ({ ...this.participant(who), who, name }));
@@ -122,7 +131,7 @@ export class ClassNames {
   /** Stores the name and the key, and then changes the name in memory. Null deletes both, and the roster entry. */
   async set(who: Student, name: string | null): Promise<void> {
     const { store } = this.#deps;
-    const stream = classStream(this.#classroom.code);
+    const stream = classStream(this.#log.code);
     if (name === null) {
       await this.removeFromRoster(who);
       await store.forgetName(stream, who);
@@ -138,7 +147,7 @@ export class ClassNames {
   /** Deletes the name and the key from memory at once. A failure of the store is logged. */
   forget(who: Student): void {
     const { store, log } = this.#deps;
-    const { code } = this.#classroom;
+    const { code } = this.#log;
     this.#given.delete(who);
     Promise.all([store.forgetName(classStream(code), who), this.#dropKey(who)]).catch((error: unknown) => {
       log.error({ error, class: code }, 'failed to delete a name');
@@ -150,12 +159,12 @@ export class ClassNames {
     return this.#inTurn(async () => {
       const index = indexRoster(roster);
       const rows = new Map([...rosterRows(roster), ...this.#keysFor(index)]);
-      await this.#deps.store.setNames(rosterStream(this.#classroom.code), rows);
+      await this.#deps.store.setNames(rosterStream(this.#log.code), rows);
       // Somebody may have arrived during the write.
       this.#keys = this.#keysFor(index);
       this.#roster = roster;
       this.#index = index;
-      this.#classroom.presence.changed();
+      this.#presence.changed();
     });
   }
 
@@ -191,7 +200,7 @@ export class ClassNames {
 
   #storeKey(who: Student): Promise<void> {
     const { store } = this.#deps;
-    const stream = rosterStream(this.#classroom.code);
+    const stream = rosterStream(this.#log.code);
     return this.#inTurn(() => {
       const key = this.#keys.get(who);
       return key === undefined ? store.forgetName(stream, who) : store.setName(stream, who, key);

@@ -1,13 +1,16 @@
 /** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
-import { decideClassInternal } from '../../class/decide.ts';
+import { decideClassInternal } from '../../class/decide-internal.ts';
 import type { Student } from '../../class/events.ts';
 import { decideNextMission, isOnMissions } from '../../class/missions.ts';
 import { isAfterPlay } from '../../class/plan.ts';
 import { isStill, type ClassState } from '../../class/state.ts';
 import type { Room } from '../room/room.ts';
-import type { Classroom } from './classroom.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassNames } from './class-names.ts';
+import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
-import { desiredMembers } from './desired-members.ts';
+import type { Attempt } from '../../class/assignments.ts';
+import type { Refused } from '../../wire/refusal.ts';
 
 /** A value that matches no token's hash. */
 const NOBODY = '';
@@ -18,17 +21,21 @@ const LAST_ORDERS = 30_000;
 export class ClassRooms {
   /** The rooms whose last load failed. */
   readonly unreadable = new Set<string>();
-  readonly #classroom: Classroom;
+  readonly #log: ClassLog;
+  readonly #names: ClassNames;
+  readonly #presence: ClassPresence;
   readonly #deps: ClassDeps;
 
-  constructor(classroom: Classroom, deps: ClassDeps) {
-    this.#classroom = classroom;
+  constructor(log: ClassLog, names: ClassNames, presence: ClassPresence, deps: ClassDeps) {
+    this.#log = log;
+    this.#names = names;
+    this.#presence = presence;
     this.#deps = deps;
   }
 
   /** All readable rooms. */
   async all(): Promise<readonly Room[]> {
-    const found = await Promise.all(this.#classroom.decided.rooms.map((code) => this.find(code)));
+    const found = await Promise.all(this.#log.decided.rooms.map((code) => this.find(code)));
     return found.filter((room) => room !== null);
   }
 
@@ -36,50 +43,50 @@ export class ClassRooms {
   async find(code: string): Promise<Room | null> {
     try {
       const room = await this.#deps.rooms.find(code);
-      if (this.unreadable.delete(code)) this.#classroom.presence.changed();
+      if (this.unreadable.delete(code)) this.#presence.changed();
       return room;
     } catch (error) {
-      this.#deps.log.error({ error, class: this.#classroom.code, room: code }, 'failed to load a room in a class');
+      this.#deps.log.error({ error, class: this.#log.code, room: code }, 'failed to load a room in a class');
       this.unreadable.add(code);
-      this.#classroom.presence.changed();
+      this.#presence.changed();
       return null;
     }
   }
 
   open(): Promise<Room> {
-    const { code, decided } = this.#classroom;
+    const { code, decided } = this.#log;
     return this.#deps.rooms.open(decided.settings.room, { code, link: decided.link, attempt: null });
   }
 
   /** The characters that the settings add to the logs of this many rooms. */
   sizeOfSettings(rooms: number): number {
-    return rooms === 0 ? 0 : rooms * JSON.stringify(this.#classroom.decided.settings.room).length;
+    return rooms === 0 ? 0 : rooms * JSON.stringify(this.#log.decided.settings.room).length;
   }
 
   /** A room has its own member ids. The class records each id's student, and keeps that after the student leaves. */
-  noteMembers(room: Room, wanted: readonly { readonly student: Student; readonly token: string }[]): void {
+  #noteMembers(room: Room, wanted: readonly { readonly student: Student; readonly token: string }[]): void {
     const members = wanted.flatMap(({ student, token }) => {
       const member = room.memberToBe(token);
       return member === null ? [] : [[member, student] as const];
     });
     const command = { type: 'enrol', room: room.code, members: Object.fromEntries(members) } as const;
-    const decision = decideClassInternal(this.#classroom.decided, command, this.#deps.limits.students);
-    if (decision.ok && decision.events.length > 0) this.#classroom.runInternal(command, () => undefined);
+    const decision = decideClassInternal(this.#log.decided, command, this.#deps.limits.students);
+    if (decision.ok && decision.events.length > 0) this.#log.runInternal(command);
   }
 
   /** Reconciles every room with the durable state of the class. `before` is the previous state. */
   async settleAll(before: ClassState): Promise<void> {
-    for (const code of new Set([...before.rooms, ...this.#classroom.state.rooms])) await this.settle(code);
+    for (const code of new Set([...before.rooms, ...this.#log.state.rooms])) await this.settle(code);
   }
 
   async settle(code: string): Promise<void> {
     const room = await this.find(code);
     // Reads the state after the await, so that decisions made meanwhile count.
-    const { state, decided, names } = this.#classroom;
+    const { state, decided } = this.#log;
     if (room === null) return;
     const attempt = state.attempts.get(code);
     if (attempt !== undefined) {
-      await this.#classroom.attempts.settle(room, attempt);
+      await this.settleAttempt(room, attempt);
       return;
     }
     if (!state.rooms.includes(code)) {
@@ -91,14 +98,16 @@ export class ClassRooms {
     room.classControl.rekeyHost(state.link);
     // A room that started a game just before the settings changed gets them when that game is over.
     if (room.state.settings.armies !== state.settings.room.armies) room.classControl.settle(state.settings.room);
-    const wanted = desiredMembers(state, code);
+    const wanted = [...state.students].flatMap(([student, { token, place }]) =>
+      place?.room === code ? [{ student, token, as: place.role, seat: place.seat }] : [],
+    );
     // A student with a new token stays the same member, on the same seat.
     for (const [member, student] of decided.members.get(code) ?? []) {
       const token = wanted.find((one) => one.student === student)?.token;
       if (token !== undefined) room.classControl.rekey(member, token);
     }
-    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: names.of(one.student) })));
-    this.noteMembers(room, wanted);
+    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(one.student) })));
+    this.#noteMembers(room, wanted);
     // A question freezes time as soon as it is decided, and until its end is durable.
     if (isStill(state, code) || isStill(decided, code)) room.classControl.freeze();
     else room.classControl.thaw();
@@ -107,10 +116,20 @@ export class ClassRooms {
     await this.#followPlan(room, state);
   }
 
+  /** Reconciles the room with the attempt, and starts its game once everyone is there. */
+  async settleAttempt(room: Room, { person, token, role }: Attempt): Promise<Refused | null> {
+    room.classControl.rekeyHost(this.#log.state.link);
+    const [as, seat] = role === 'red' ? (['red', null] as const) : (['player', role] as const);
+    const wanted = [{ student: person, token, as, seat }];
+    room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(person) })));
+    this.#noteMembers(room, wanted);
+    return room.classControl.begin('attempt');
+  }
+
   /** The class seats a room for its next mission first, and the room starts it once that is durable. */
   async #followMissions(room: Room, state: ClassState): Promise<void> {
     const { code, classControl } = room;
-    const { decided, presence } = this.#classroom;
+    const { decided } = this.#log;
     if (!isOnMissions(decided)) {
       if (!classControl.hasMission || decided.settings.room.mission !== undefined) return;
       classControl.end();
@@ -124,9 +143,9 @@ export class ClassRooms {
       await classControl.beginMission(set.number);
       return;
     }
-    const present = [...decided.students.keys()].filter((student) => presence.whereabouts(student).is === 'here');
+    const present = [...decided.students.keys()].filter((student) => this.#presence.whereabouts(student).is === 'here');
     const command = { type: 'next-mission', room: code, after, present } as const;
-    if (decideNextMission(decided, command).length > 0) this.#classroom.runInternal(command, () => undefined);
+    if (decideNextMission(decided, command).length > 0) this.#log.runInternal(command);
   }
 
   /** Ends each game that the question is about before the true answer is revealed. */
@@ -136,7 +155,7 @@ export class ClassRooms {
     if (ask.moments[room.code]?.session === room.state.session) room.classControl.callDawn(LAST_ORDERS);
     const rooms = await this.all();
     if (rooms.some(({ code, playing }) => playing && ask.rooms.includes(code))) return;
-    this.#classroom.runInternal({ type: 'reveal' }, () => undefined);
+    this.#log.runInternal({ type: 'reveal' });
   }
 
   /**

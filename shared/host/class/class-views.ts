@@ -6,15 +6,28 @@ import type { Student } from '../../class/events.ts';
 import { conceptsToRevisit } from '../../class/meetings.ts';
 import { isPlayStep, sceneOf } from '../../class/plan.ts';
 import { handedIn } from '../../class/progress-sheets.ts';
-import { type Ask, type ClassState } from '../../class/state.ts';
+import type { Ask, ClassState } from '../../class/state.ts';
 import type { AskView, DeskView, PlanView, StudentAsk, StudentView, Tally } from '../../wire/class-view.ts';
 import { matchRoster } from '../../class/identify.ts';
 import { quizAtStep, quizView, ticketView } from '../../class/quiz.ts';
 import { ownWarmUp, warmUpView } from '../../class/warm-up.ts';
 import { assignmentViews, openHomework } from './assignment-views.ts';
-import type { Classroom } from './classroom.ts';
+import type { ClassNames } from './class-names.ts';
+import type { ClassPresence } from './class-presence.ts';
+import type { AdmissionRequests } from '../base/admission-requests.ts';
 
-export function deskView(classroom: Classroom, atServer: boolean): DeskView {
+/** What the views are built from. */
+interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled'> {
+  readonly state: ClassState;
+  readonly names: ClassNames;
+  readonly presence: ClassPresence;
+  readonly claims: AdmissionRequests<Student>;
+  readonly unreadable: ReadonlySet<string>;
+  /** Milliseconds since 1970. */
+  readonly now: () => number;
+}
+
+export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const { code, state, unreadable, names, presence, claims, keeping, stalled } = classroom;
   const students = [...state.students].map(([student, { place }]) => ({
     student,
@@ -85,7 +98,7 @@ function planView(state: ClassState, now: number): PlanView {
 }
 
 /** Null if the student is no longer in the class. */
-export function studentView(classroom: Classroom, student: Student): StudentView | null {
+export function studentView(classroom: ViewedClass, student: Student): StudentView | null {
   const { code, state, names, stalled } = classroom;
   // An absent student who opens the class waits while their return is being stored.
   const token = state.absent.get(student);

@@ -10,7 +10,7 @@ import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';
 import { sizeOf } from '../base/store.ts';
 import type { Room } from '../room/room.ts';
-import { Classroom } from './classroom.ts';
+import { Classroom, type ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 
 /** A class, from the lines of its log. */
@@ -27,15 +27,9 @@ export class Classes extends Registry<Classroom> {
   /** Keyed by the hash of the token that creates the class. */
   readonly #opened: IdempotentRequests<{ readonly code: string }>;
 
-  constructor(deps: Omit<ClassDeps, 'drop'>) {
+  constructor(deps: ClassDeps) {
     super((code) => this.#load(code));
-    this.#deps = {
-      ...deps,
-      drop: (classroom) => {
-        deps.metrics.outdated.inc();
-        this.drop(classroom, 'moved');
-      },
-    };
+    this.#deps = deps;
     this.#opened = new IdempotentRequests(deps.clock);
     deps.commit.onStall(() => {
       for (const { presence } of this) presence.changed();
@@ -99,7 +93,7 @@ export class Classes extends Registry<Classroom> {
       names: new Map(),
       roster: new Map(),
     };
-    const classroom = this.add(new Classroom(code, this.#deps, past));
+    const classroom = this.add(this.#build(code, past));
     const refusal = await new Promise<Refused | null>((resolve) => {
       classroom.runInternal({ type: 'open', code, link, passphrase, settings, plan }, resolve);
     });
@@ -108,12 +102,19 @@ export class Classes extends Registry<Classroom> {
     return refusal;
   }
 
+  #build(code: string, past: ClassPast): Classroom {
+    return new Classroom(code, this.#deps, past, (classroom) => {
+      this.#deps.metrics.outdated.inc();
+      this.drop(classroom, 'moved');
+    });
+  }
+
   async #load(code: string): Promise<Classroom | null> {
     const { store, clock } = this.#deps;
     const stretches = await store.read(classStream(code));
     if (stretches.length === 0) return null;
     const lines = stretches.flatMap((stretch) => stretch.lines);
-    return new Classroom(code, this.#deps, {
+    return this.#build(code, {
       state: await classIn(lines, clock),
       length: lines.length,
       size: sizeOf(stretches),

@@ -3,7 +3,6 @@ import type { HostDeps } from '../base/deps.ts';
 import type { Rooms } from '../room/rooms.ts';
 import type { GroupCommit } from '../base/group-commit.ts';
 import type { VerdictCache } from '../room/verdict-cache.ts';
-import type { Classroom } from './classroom.ts';
 
 export interface ClassDeps extends HostDeps {
   readonly commit: GroupCommit;
@@ -11,6 +10,4 @@ export interface ClassDeps extends HostDeps {
   readonly verdicts: VerdictCache;
   /** A code that neither a room nor a class has. */
   readonly freeCode: () => Promise<string>;
-  /** Evicts a class from memory after another writer has appended to its log. */
-  readonly drop: (classroom: Classroom) => void;
 }

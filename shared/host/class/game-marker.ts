@@ -10,16 +10,16 @@ import { lessonWith } from '../../lessons/built-in.ts';
 import type { Member, Reply } from '../../room/events.ts';
 import { sightsIn, type RoomState } from '../../room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
-import type { Classroom } from './classroom.ts';
+import type { ClassLog } from './class-log.ts';
 import type { ClassDeps } from './deps.ts';
 
 export class GameMarker {
-  readonly #classroom: Classroom;
+  readonly #log: ClassLog;
   readonly #deps: ClassDeps;
   #last: Promise<void> = Promise.resolve();
 
-  constructor(classroom: Classroom, deps: ClassDeps) {
-    this.#classroom = classroom;
+  constructor(log: ClassLog, deps: ClassDeps) {
+    this.#log = log;
     this.#deps = deps;
   }
 
@@ -29,8 +29,8 @@ export class GameMarker {
    */
   catchUp(only: (game: Played) => boolean = () => true): Promise<void> {
     this.#last = this.#last.then(async () => {
-      for (const game of this.#classroom.decided.played) {
-        const due = this.#classroom.decided.marking.games.get(game.session);
+      for (const game of this.#log.decided.played) {
+        const due = this.#log.decided.marking.games.get(game.session);
         if (due?.marked !== false || game.gone || !only(game)) continue;
         await this.#mark(game, due.scope).catch((error: unknown) => {
           this.#deps.log.error({ error, session: game.session }, 'failed to mark a game');
@@ -52,9 +52,7 @@ export class GameMarker {
         ? await this.#inMeeting(game, scope, read.record, room)
         : this.#atHome(scope, read.record, room);
     if (found === null) return;
-    await new Promise((resolve) => {
-      this.#classroom.runInternal({ type: 'mark', session, found }, resolve);
-    });
+    await this.#log.record({ type: 'mark', session, found });
   }
 
   /** Null if the judge failed. */
@@ -68,7 +66,7 @@ export class GameMarker {
     await verdicts.on(session);
     const summary = await verdicts.summary(session);
     if (summary === null) return null;
-    const { members, lessons } = this.#classroom.decided;
+    const { members, lessons } = this.#log.decided;
     const students = members.get(room.code) ?? new Map<Member, string>();
     const lesson = id === null ? null : (lessons.get(id) ?? lessonWith(id));
     const withoutLesson = record.header['mission'] === undefined ? classDecisions : missionDecisions;
@@ -92,7 +90,7 @@ export class GameMarker {
 
   /** Understanding comes from a person's first attempt that shows anything. Later ones are practice. */
   #atHome(scope: { readonly assignment: number }, record: SessionRecord, room: RoomState): readonly EvidenceEvent[] {
-    const { attempts, assignments, portfolio } = this.#classroom.decided;
+    const { attempts, assignments, portfolio } = this.#log.decided;
     const attempt = attempts.get(room.code);
     const assignment = assignments[scope.assignment - 1];
     if (attempt === undefined || assignment === undefined || 'task' in assignment) return [];

@@ -4,24 +4,29 @@ import { hasUnstoredGrades } from '../../class/marking.ts';
 import type { LegacyGrades, TermRecord } from '../../class/meetings.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import { classStream } from '../base/stream-names.ts';
-import type { Classroom } from './classroom.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassPresence } from './class-presence.ts';
+import type { GameMarker } from './game-marker.ts';
 import type { ClassDeps } from './deps.ts';
 import { DAY_MS } from './retention-policy.ts';
 import { legacyGradesOf } from './student-activity.ts';
 
 export class TermKeeper {
-  readonly #classroom: Classroom;
+  readonly #log: ClassLog;
+  readonly #presence: ClassPresence;
+  readonly #marker: GameMarker;
   readonly #deps: ClassDeps;
 
-  constructor(classroom: Classroom, deps: ClassDeps) {
-    this.#classroom = classroom;
+  constructor(log: ClassLog, presence: ClassPresence, marker: GameMarker, deps: ClassDeps) {
+    this.#log = log;
+    this.#presence = presence;
+    this.#marker = marker;
     this.#deps = deps;
   }
 
   /** Makes an absent student present. */
   welcome(student: Student): void {
-    const classroom = this.#classroom;
-    if (classroom.decided.absent.has(student)) classroom.runInternal({ type: 'return', student }, () => undefined);
+    if (this.#log.decided.absent.has(student)) this.#log.runInternal({ type: 'return', student });
   }
 
   /**
@@ -29,7 +34,8 @@ export class TermKeeper {
    * only looked in become absent again.
    */
   callRoll(): void {
-    const { presence, decided } = this.#classroom;
+    const { decided } = this.#log;
+    const presence = this.#presence;
     for (const student of decided.absent.keys()) if (presence.whereabouts(student).is === 'here') this.welcome(student);
     if (decided.meeting === 1 || decided.plan.since !== null) return;
     const students = [...decided.students].flatMap(([student, { place }]) =>
@@ -41,26 +47,23 @@ export class TermKeeper {
   /** Logs the instructor's visit, unless the class has changed within the last day anyway. */
   async noteVisit(): Promise<void> {
     const { store, wallTime } = this.#deps;
-    const last = await store.lastAt(classStream(this.#classroom.code));
+    const last = await store.lastAt(classStream(this.#log.code));
     if (last !== null && wallTime() - last > DAY_MS) await this.record({ type: 'visited' });
   }
 
   async legacyGrades(): Promise<LegacyGrades> {
-    const { state } = this.#classroom;
+    const { state } = this.#log;
     return state.term.legacyGrades ?? legacyGradesOf(this.#deps, state);
   }
 
   /** Makes the marks independent of the finished games. It runs before a meeting ends or a game is deleted. */
   async storeMarks(): Promise<Refused | null> {
-    const classroom = this.#classroom;
-    await classroom.marker.catchUp();
-    if (!hasUnstoredGrades(classroom.state)) return null;
+    await this.#marker.catchUp();
+    if (!hasUnstoredGrades(this.#log.state)) return null;
     return this.record({ type: 'legacy-graded', grades: await this.legacyGrades() });
   }
 
   record(record: TermRecord): Promise<Refused | null> {
-    return new Promise((resolve) => {
-      this.#classroom.runInternal(record, resolve);
-    });
+    return this.#log.record(record);
   }
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import Icon from '../../../parts/Icon.svelte';
   import { fileFaultWords } from '../../../words/files.ts';
   import FaultList from './FaultList.svelte';

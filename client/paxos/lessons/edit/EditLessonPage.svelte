@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import Later from '../../../parts/Later.svelte';
   import Page from '../../../parts/Page.svelte';
   import RoomNote from '../../../parts/RoomNote.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import Icon from '../../../parts/Icon.svelte';
   import { faultWords } from './fault-words.ts';
 

@@ -2,7 +2,7 @@
   import type { Goal } from '../../../../shared/lessons/lesson.ts';
   import { RULES, type RuleId } from '../../../../shared/paxos/rules.ts';
   import { timeIn } from '../../../letters/field-text.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import { goalWords } from '../../../words/lessons.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import ListOf from './ListOf.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import type { TextRange } from '../../../lessons/json-text.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import Icon from '../../../parts/Icon.svelte';
   import StartButton from '../../../lessons/StartButton.svelte';
   import { EditedLesson } from './edited-lesson.svelte.ts';

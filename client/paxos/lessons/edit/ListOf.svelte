@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import Icon from '../../../parts/Icon.svelte';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
 

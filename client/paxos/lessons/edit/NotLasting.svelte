@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import type { OwnLessons } from '../../../lessons/own-lessons.svelte.ts';
 
   let { own }: { own: OwnLessons } = $props();

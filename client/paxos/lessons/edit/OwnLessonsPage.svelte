@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import { parseLesson } from '../../../../shared/paxos/lessons/files/check.ts';
   import { LESSONS, lessonWith } from '../../../../shared/lessons/built-in.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import { dateWords } from '../../../words/dates.ts';
   import type { JudgedFile } from '../../../judge/judged-files.svelte.ts';
   import DropZone from '../../../judge/DropZone.svelte';

@@ -2,7 +2,7 @@
   import type { Role } from '../../../../shared/lessons/goals.ts';
   import { OUTCOMES, type Outcome } from '../../../../shared/lessons/lesson.ts';
   import { seatsOf } from '../../../../shared/game/seats.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import SettingsFields from '../../../room/SettingsFields.svelte';
   import { goalWords, roleWords } from '../../../words/lessons.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';

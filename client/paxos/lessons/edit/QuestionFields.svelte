@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Until } from '../../../../shared/game/network.ts';
   import { ASKS } from '../../../../shared/lessons/lesson.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import { askWords } from '../../../words/lessons.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import ListOf from './ListOf.svelte';

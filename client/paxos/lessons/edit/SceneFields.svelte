@@ -1,7 +1,7 @@
 <script lang="ts">
   import { SABOTAGE } from '../../../../shared/lessons/lesson.ts';
   import { proposersOf } from '../../../../shared/game/seats.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import FlagField from './FlagField.svelte';
   import ListOf from './ListOf.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { TURNS } from '../../../../shared/paxos/play/scene/scene.ts';
   import { acceptorsOf, proposersOf, seatsOf, type Seat } from '../../../../shared/game/seats.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import Icon from '../../../parts/Icon.svelte';
   import { seatLabel } from '../../../words/judge.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';

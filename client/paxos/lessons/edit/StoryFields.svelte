@@ -2,7 +2,7 @@
   import { DEFINITIONS, type Citation } from '../../../../shared/lessons/lesson.ts';
   import { RULES } from '../../../../shared/paxos/rules.ts';
   import { plainText } from '../../../../shared/room/typed-text.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import { definitionName } from '../../../lessons/glossary.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import ListOf from './ListOf.svelte';

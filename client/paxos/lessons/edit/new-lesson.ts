@@ -2,7 +2,7 @@
 import { CALM_VALLEY } from '../../../../shared/game/network.ts';
 import { lessonWith } from '../../../../shared/lessons/built-in.ts';
 import { LESSON_FORMAT, type Lesson } from '../../../../shared/lessons/lesson.ts';
-import { m } from '../../i18n/generated/messages.js';
+import { m } from '../../../i18n/generated/messages.js';
 import { localized } from '../../../words/lesson-texts.ts';
 import { writeJson, valueAt, withAt } from '../../../lessons/json-text.ts';
 import { idIn, jsonIn, type OwnLesson, type OwnLessons } from '../../../lessons/own-lessons.svelte.ts';

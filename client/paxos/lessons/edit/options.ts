@@ -4,7 +4,7 @@ import type { LetterKind } from '../../../../shared/paxos/letters.ts';
 import type { RuleId } from '../../../../shared/paxos/rules.ts';
 import { seatsOf, type Seat } from '../../../../shared/game/seats.ts';
 import { CONCEPTS } from '../../../../shared/paxos/questions/concepts.ts';
-import { m } from '../../i18n/generated/messages.js';
+import { m } from '../../../i18n/generated/messages.js';
 import { seatLabel } from '../../../words/judge.ts';
 import { kindWords } from '../../words/letters.ts';
 import { conceptWords } from '../../../words/questions.ts';

@@ -2,7 +2,7 @@
   import { toReply } from '../../../../shared/paxos/answer.ts';
   import { adviceOn } from '../../../../shared/paxos/play/help.ts';
   import type { Request } from '../../../../shared/paxos/letters.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import { letterWords } from '../../words/letters.ts';
   import AdviceNote from '../../../parts/AdviceNote.svelte';
   import type { PlayerGame } from '../../../play/player-game.svelte.ts';

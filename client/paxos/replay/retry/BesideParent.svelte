@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Parent } from '../../../../shared/game/header.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import { nameFor } from '../../../library/session-summary.ts';
   import { library } from '../../../library/library.ts';
   import { openBody, type FullSession } from '../../../replay/open-session.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import FourLines from '../../judge/FourLines.svelte';
   import QuadrantChip from '../../../parts/QuadrantChip.svelte';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import type { FullSession } from '../../../replay/open-session.ts';
   import { VerdictOn } from '../../../replay/verdict.svelte.ts';
   import { wordsOf } from '../../../replay/event-texts.ts';

@@ -3,7 +3,7 @@
   import type { PlayerCommand } from '../../../../shared/paxos/play/commands.ts';
   import { isRequest } from '../../../../shared/paxos/letters.ts';
   import type { Refused } from '../../../../shared/wire/refusal.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import { seatLabel } from '../../../words/judge.ts';
   import Hint from '../../../letters/Hint.svelte';
   import { adviceWords } from '../../words/advice.ts';

@@ -3,7 +3,7 @@
   import { seatsOf, type Seat } from '../../../../shared/game/seats.ts';
   import { perspectiveOf, type PlayerLog } from '../../../../shared/replay/perspective.ts';
   import { mistakesIn } from '../../../../shared/paxos/replay/retry.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import { seatLabel } from '../../../words/judge.ts';
   import { openFork, type ForkReply } from '../../../net/fork-game.ts';
   import { recallName } from '../../../net/credentials.ts';

@@ -2,7 +2,7 @@
   import type { Verdict } from '../../../../shared/paxos/judge/verdict.ts';
   import { chainsOf, firstOfEachValue } from '../../../../shared/paxos/replay/causes.ts';
   import type { SessionIndex } from '../../../../shared/replay/session-index.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import EventLink from '../../../parts/EventLink.svelte';
   import RuleMark from '../../../parts/RuleMark.svelte';
   import { actWordsAt } from './act-words.ts';

@@ -2,7 +2,7 @@
   import type { Verdict } from '../../../../shared/paxos/judge/verdict.ts';
   import { repairedGame } from '../../../../shared/paxos/replay/repaired-game.ts';
   import Diagram from '../../../diagram/Diagram.svelte';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import EventLink from '../../../parts/EventLink.svelte';
   import { seatLabel } from '../../../words/judge.ts';
   import type { Playhead } from '../../../replay/playhead.svelte.ts';

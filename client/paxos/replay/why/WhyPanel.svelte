@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Verdict } from '../../../../shared/paxos/judge/verdict.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import { offerGoTo } from '../../../parts/event-target.ts';
   import VerdictSheet from '../../../judge/VerdictSheet.svelte';
   import type { Playhead } from '../../../replay/playhead.svelte.ts';

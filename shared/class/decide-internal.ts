@@ -1,0 +1,94 @@
+/** Decides the commands that the server issues itself. */
+import type { InternalClassCommand } from './commands.ts';
+import type { ClassEvent, Student } from './events.ts';
+import { againstAttempt, attemptWith } from './assignments.ts';
+import { decideMarking, scopeOfRoom } from './marking.ts';
+import { decideNextMission } from './missions.ts';
+import { everyStudent } from './meetings.ts';
+import { findGame, studentWith, type ClassState } from './state.ts';
+import { decideBeginWorksheet } from './worksheets.ts';
+import { arrive } from './decide-seats.ts';
+import { done, refuse, type ClassDecision } from './decision.ts';
+
+/** `mostStudents` is a limit of the server. */
+export function decideClassInternal(
+  state: ClassState,
+  command: InternalClassCommand,
+  mostStudents: number,
+): ClassDecision {
+  switch (command.type) {
+    case 'open': {
+      const { code, link, passphrase, settings, plan } = command;
+      const opened: ClassEvent = { type: 'opened', code, link, passphrase, settings };
+      return plan === undefined ? done(opened) : done(opened, { type: 'planned', steps: plan });
+    }
+    case 'relink':
+      return done({ type: 'relinked', link: command.link });
+    case 'arrive':
+      if (state.locked) return refuse('class-locked');
+      if (state.students.size + state.absent.size >= mostStudents) return refuse('class-full');
+      return arrive(state, command.token);
+    case 'return': {
+      const token = state.absent.get(command.student);
+      return token === undefined ? done() : arrive(state, token, command.student);
+    }
+    case 'went-home':
+    case 'legacy-graded':
+    case 'passphrase-set':
+    case 'visited':
+      return done(command);
+    case 'rekey':
+      return rekey(state, command.student, command.token);
+    case 'mark':
+      return done(...decideMarking(state.marking, command));
+    case 'list':
+      return done(...(state.listedOnly === command.only ? [] : [{ type: 'listed', only: command.only } as const]));
+    case 'erase': {
+      const { session, due } = command;
+      if (findGame(state, session) === null) return done();
+      return done(due ? { type: 'erased', session, due } : { type: 'erased', session });
+    }
+    case 'enrol': {
+      const known = state.members.get(command.room);
+      const news = Object.entries(command.members).filter(([member, student]) => known?.get(member) !== student);
+      if (news.length === 0) return done();
+      return done({ type: 'enrolled', room: command.room, members: Object.fromEntries(news) });
+    }
+    case 'next-mission':
+      return done(...decideNextMission(state, command));
+    case 'play':
+      if (state.played.some(({ session }) => session === command.session)) return done();
+      return state.rooms.includes(command.room) || state.attempts.has(command.room)
+        ? done({ ...command, type: 'played', scope: scopeOfRoom(state, command.room) })
+        : refuse('not-in-class');
+    case 'attempt': {
+      // A retry after a lost response refers to the same attempt.
+      if (attemptWith(state, command.token) !== null) return done();
+      const reason = againstAttempt(state, command);
+      return reason === null ? done({ ...command, type: 'attempted' }) : refuse(reason);
+    }
+    case 'begin-worksheet':
+      return decideBeginWorksheet(state, command);
+    case 'reveal': {
+      const ask = state.asks.at(-1);
+      const isDue = ask?.closed === true && !ask.shown;
+      return done(...(isDue ? [{ type: 'shown', ask: state.asks.length } as const] : []));
+    }
+    case 'score': {
+      const { room, result } = command;
+      const attempt = state.attempts.get(room);
+      // A result is final once it says whether the player acted.
+      const isOpen = attempt !== undefined && attempt.result?.acted === undefined;
+      return done(...(isOpen ? [{ type: 'scored', room, result } as const] : []));
+    }
+  }
+}
+
+/** Replaces a student's token. Refuses a token that already belongs to another student or to the instructor. */
+function rekey(state: ClassState, student: Student, token: string): ClassDecision {
+  const current = everyStudent(state).get(student);
+  if (current === undefined) return refuse('unknown-student');
+  if (current === token) return done();
+  if (token === state.link || studentWith(state, token) !== null) return refuse('claim-over');
+  return done({ type: 'rekeyed', student, token });
+}

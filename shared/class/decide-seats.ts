@@ -1,0 +1,134 @@
+/** Decides who sits where: arrivals, seating, moves and the rotation between rounds. */
+import { seatsOf } from '../game/seats.ts';
+import type { ClassRefusal } from './commands.ts';
+import type { ClassEvent, SeatPlace, Student } from './events.ts';
+import { isOnMissions, latecomerPlace } from './missions.ts';
+import { newRooms, nextSeats, spread, type Board } from './seating.ts';
+import { askThatIsOn, type ClassState } from './state.ts';
+import { done, refuse, type ClassDecision, type DecisionContext } from './decision.ts';
+
+/** A student who arrives during a play step takes a bot's seat. Only the instructor opens another room. */
+export function arrive(state: ClassState, token: string, student = `s${state.arrived + 1}`): ClassDecision {
+  const arrived: ClassEvent = { type: 'arrived', student, token };
+  const beside = isOnMissions(state) ? latecomerPlace(state) : null;
+  if (beside !== null) return done(arrived, { type: 'placed', student, place: beside });
+  if (state.plan.steps[state.plan.at]?.kind !== 'play' || askThatIsOn(state) !== null) return done(arrived);
+  const boards = boardsOf(state, false).filter(({ free }) => free.length > 0);
+  const place = boards.length === 0 ? undefined : spread([student], boards, seatingRules(state)).get(student);
+  return place === undefined ? done(arrived) : done(arrived, { type: 'placed', student, place });
+}
+
+/** How many new rooms it takes to seat the waiting students, or `all` of them. */
+export function roomsToSeat(state: ClassState, all: boolean): number {
+  return newRooms(toSeat(state, all).length, boardsOf(state, all), seatingRules(state));
+}
+
+function seatingRules({ settings }: ClassState) {
+  return { armies: settings.room.armies, leftovers: settings.leftovers };
+}
+
+function toSeat({ students }: ClassState, all: boolean): readonly Student[] {
+  return [...students].filter(([, { place }]) => all || place === null).map(([student]) => student);
+}
+
+/** The existing rooms with their free seats. Empty if all students are seated again. */
+function boardsOf({ rooms, students, settings }: ClassState, all: boolean): readonly Board[] {
+  if (all) return [];
+  const taken = [...students.values()].flatMap(({ place }) => (place?.role === 'player' ? [place] : []));
+  return rooms.map((room) => ({
+    room,
+    free: seatsOf(settings.room.armies).filter(
+      (seat) => !taken.some((place) => place.room === room && place.seat === seat),
+    ),
+  }));
+}
+
+export function seat(state: ClassState, all: boolean, { fresh, playing }: DecisionContext): ClassDecision {
+  if (askThatIsOn(state)) return refuse('frozen');
+  if (all && playing.size > 0) return refuse('game-on');
+  const students = toSeat(state, all);
+  if (students.length === 0) return refuse('nobody-waits');
+  const seats = seatsOf(state.settings.room.armies);
+  const boards = [...boardsOf(state, all), ...fresh.map((room): Board => ({ room, free: seats }))];
+  if (boards.length === 0) return done();
+  const places = spread(students, boards, seatingRules(state));
+  return done(
+    ...(all ? state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })) : []),
+    ...fresh.map((room): ClassEvent => ({ type: 'roomed', room })),
+    ...[...places].map(([student, place]): ClassEvent => ({ type: 'placed', student, place })),
+  );
+}
+
+/** The reason why the student cannot be moved there, or null. */
+function against({ rooms, students, settings }: ClassState, student: Student, place: SeatPlace): ClassRefusal | null {
+  if (!rooms.includes(place.room)) return 'not-in-class';
+  if (place.seat === null) return againstSeatless(students, student, place);
+  if (place.role === 'watcher' || place.role === 'red' || !seatsOf(settings.room.armies).includes(place.seat))
+    return 'no-such-seat';
+  const others = [...students].filter(([other, { place: theirs }]) => other !== student && isSameSeat(theirs, place));
+  const first = others.some(([, { place: theirs }]) => theirs?.role === 'player');
+  if (place.role === 'player') return first ? 'place-taken' : null;
+  return first ? null : 'nobody-to-pair';
+}
+
+function againstSeatless(
+  students: ClassState['students'],
+  student: Student,
+  { role, room }: SeatPlace,
+): ClassRefusal | null {
+  if (role === 'watcher') return null;
+  if (role !== 'red') return 'no-such-seat';
+  const taken = [...students].some(
+    ([other, { place }]) => other !== student && place?.role === 'red' && place.room === room,
+  );
+  return taken ? 'place-taken' : null;
+}
+
+function isSameSeat(a: SeatPlace | null, b: SeatPlace | null): boolean {
+  return a !== null && b !== null && a.room === b.room && a.seat === b.seat && a.seat !== null;
+}
+
+export function move(state: ClassState, student: Student, place: SeatPlace | null): ClassDecision {
+  if (!state.students.has(student)) return refuse('unknown-student');
+  const reason = place === null ? null : against(state, student, place);
+  if (reason !== null) return refuse(reason);
+  return done(...promoted(state, student, place), { type: 'placed', student, place });
+}
+
+export function swap({ students }: ClassState, [one, other]: readonly [Student, Student]): ClassDecision {
+  const [a, b] = [students.get(one), students.get(other)];
+  if (!a || !b) return refuse('unknown-student');
+  return done({ type: 'placed', student: one, place: b.place }, { type: 'placed', student: other, place: a.place });
+}
+
+export function leaving(state: ClassState, student: Student): readonly ClassEvent[] {
+  return [...promoted(state, student, null), { type: 'left', student }];
+}
+
+/** When the player of a pair leaves the seat, the partner becomes the player. */
+function promoted({ students }: ClassState, student: Student, to: SeatPlace | null): readonly ClassEvent[] {
+  const from = students.get(student)?.place ?? null;
+  if (from?.role !== 'player' || isSameSeat(from, to)) return [];
+  const second = [...students].find(
+    ([other, { place }]) => other !== student && place?.role === 'partner' && isSameSeat(place, from),
+  );
+  return second ? [{ type: 'placed', student: second[0], place: from }] : [];
+}
+
+export function nextRound(state: ClassState, rotate: boolean): ClassDecision {
+  if (askThatIsOn(state)) return refuse('frozen');
+  const { armies } = state.settings.room;
+  const places = [...state.students.values()].flatMap(({ place }) => place ?? []);
+  const turns = new Map(
+    state.rooms.map((room) => {
+      const seats = places.flatMap((one) => (one.room === room && one.role === 'player' ? (one.seat ?? []) : []));
+      return [room, nextSeats(seats, armies)] as const;
+    }),
+  );
+  const moves = [...state.students].flatMap(([student, { place }]): ClassEvent[] => {
+    if (!rotate || place === null || place.seat === null) return [];
+    const seat = turns.get(place.room)?.get(place.seat) ?? place.seat;
+    return [{ type: 'placed', student, place: { ...place, seat } }];
+  });
+  return done({ type: 'round', round: state.round + 1 }, ...moves);
+}

@@ -1,0 +1,131 @@
+/** The log of a class: its state, the commands that append to it, and whose budget each command is charged to. */
+import { decideClassInternal } from '../../class/decide-internal.ts';
+import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/commands.ts';
+import type { ClassDecision } from '../../class/decision.ts';
+import type { ClassEvent } from '../../class/events.ts';
+import { evolveClass, type ClassState } from '../../class/state.ts';
+import { refused, type Refused } from '../../wire/refusal.ts';
+import { EventStream, type HeldStream } from '../base/event-stream.ts';
+import { LogBudget, type Payer } from '../base/log-budget.ts';
+import type { Append } from '../base/store.ts';
+import { classStream } from '../base/stream-names.ts';
+import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
+import type { ClassDeps } from './deps.ts';
+
+export type Decision = ClassDecision | { readonly ok: false; readonly code: 'seen-too-much' };
+
+/** A log as loaded from the store. */
+export interface StoredLog {
+  readonly state: ClassState;
+  readonly length: number;
+  readonly size: number;
+  readonly commands: ReadonlySet<string>;
+}
+
+interface Listeners {
+  /** Called after a change has become durable. */
+  readonly changed: (before: ClassState) => void;
+  /** Another writer has appended to the log. */
+  readonly outdated: () => void;
+}
+
+type Asked = ClassCommand | InternalClassCommand | StudentCommand;
+
+/** These commands are free: each ends, once, something that was already paid for. They work even if the log is full. */
+const ENDS: ReadonlySet<Asked['type']> = new Set([
+  'thaw',
+  'close',
+  'remove',
+  'leave',
+  'enrol',
+  'next-mission',
+  'score',
+  'mark',
+  'reveal',
+  'erase',
+  'legacy-graded',
+] as const);
+
+/** Shares of the log that students cannot use up: one for the instructor, one for recording game starts. */
+const KEPT_FOR_TEACHING = { instructor: 1 / 4, play: 1 / 16 };
+
+/** Null if the command is free. */
+export function payerOf({ type }: Asked, payer: Payer): Payer | null {
+  return ENDS.has(type) ? null : payer;
+}
+
+export class ClassLog implements StreamOwner {
+  readonly code: string;
+  readonly writer: StreamWriter;
+  readonly outdated: () => void;
+  readonly #changed: Listeners['changed'];
+  readonly #mostStudents: number;
+  readonly #stream: EventStream<ClassState, ClassEvent>;
+
+  constructor(code: string, deps: ClassDeps, { state, length, size, commands }: StoredLog, listeners: Listeners) {
+    const { classLog: most, students: places } = deps.limits;
+    const people = (): ClassState['students'] => this.decided.students;
+    this.code = code;
+    this.outdated = listeners.outdated;
+    this.#changed = listeners.changed;
+    this.#mostStudents = places;
+    this.#stream = new EventStream({ name: classStream(code), state, length, evolve: evolveClass, show: (now) => now });
+    const budget = new LogBudget(deps, { most, size, people, places, kept: KEPT_FOR_TEACHING });
+    this.writer = new StreamWriter(this, deps, budget, commands);
+  }
+
+  /** The durable state. */
+  get state(): ClassState {
+    return this.#stream.durable;
+  }
+
+  /** The decided state, which may not be durable yet. */
+  get decided(): ClassState {
+    return this.#stream.pending;
+  }
+
+  get held(): HeldStream {
+    return this.#stream.held;
+  }
+
+  get gathered(): number {
+    return this.#stream.gathered;
+  }
+
+  take(): readonly Append[] {
+    return this.#stream.take();
+  }
+
+  publish(): () => void {
+    const before = this.state;
+    this.#stream.publish();
+    return () => {
+      if (this.state !== before) this.#changed(before);
+    };
+  }
+
+  /** Runs a command that the class issues itself, or that results from a request with a token or passphrase. */
+  runInternal(command: InternalClassCommand, answer: Answer = () => undefined): void {
+    // Many people cause these commands, and some are not in the class yet. All commands of one type share a budget.
+    const payer = payerOf(command, { who: command.type });
+    this.run(null, payer, () => decideClassInternal(this.decided, command, this.#mostStudents), answer);
+  }
+
+  /** Resolves once the command is durable or refused. */
+  record(command: InternalClassCommand): Promise<Refused | null> {
+    return new Promise((resolve) => {
+      this.runInternal(command, resolve);
+    });
+  }
+
+  run(id: string | null, payer: Payer | null, decide: () => Decision, answer: Answer): void {
+    const carryOut = (): boolean | Refused => {
+      const decision = decide();
+      if (!decision.ok) return refused(decision.code);
+      for (const event of decision.events) this.#stream.add(event);
+      if (id !== null && decision.events.length > 0) this.#stream.note(id);
+      return decision.events.length > 0;
+    };
+    this.writer.run(id, payer, carryOut, answer);
+  }
+}

@@ -1,0 +1,167 @@
+/** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
+import type { ClassCommand } from '../../class/commands.ts';
+import { decideClass, newRoomsFor } from '../../class/decide.ts';
+import { wantsSubject, type Subject } from '../../class/discussion.ts';
+import type { ClassEvent, Moment, GroundTruth } from '../../class/events.ts';
+import { endsGames } from '../../class/plan.ts';
+import { askThatIsOn, type ClassState } from '../../class/state.ts';
+import { refused, type Refused } from '../../wire/refusal.ts';
+import type { Room } from '../room/room.ts';
+import type { Answer } from '../base/stream-writer.ts';
+import { ClassPresence } from './class-presence.ts';
+import { ClassRooms } from './class-rooms.ts';
+import type { ClassDeps } from './deps.ts';
+import { GameMarker } from './game-marker.ts';
+import { nextSubject } from './discussion-subject.ts';
+import { TermKeeper } from './term-keeper.ts';
+import type { DecisionContext, ClassDecision } from '../../class/decision.ts';
+import { payerOf, type ClassLog, type Decision } from './class-log.ts';
+
+/** An instructor acts for a whole class. */
+const PAYER = { who: 'instructor', times: 8 };
+
+interface Parts {
+  readonly log: ClassLog;
+  readonly rooms: ClassRooms;
+  readonly presence: ClassPresence;
+  readonly term: TermKeeper;
+  readonly marker: GameMarker;
+}
+
+export class Teaching {
+  readonly #log: ClassLog;
+  readonly #rooms: ClassRooms;
+  readonly #presence: ClassPresence;
+  readonly #term: TermKeeper;
+  readonly #marker: GameMarker;
+  readonly #deps: ClassDeps;
+
+  constructor({ log, rooms, presence, term, marker }: Parts, deps: ClassDeps) {
+    this.#log = log;
+    this.#rooms = rooms;
+    this.#presence = presence;
+    this.#term = term;
+    this.#marker = marker;
+    this.#deps = deps;
+  }
+
+  async run(id: string, command: ClassCommand, answer: Answer): Promise<void> {
+    const own = `instructor:${id}`;
+    const payer = payerOf(command, PAYER);
+    if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
+    const endsMeeting = command.type === 'next-meeting' && command.from === this.#log.decided.meeting;
+    const unstored = endsMeeting ? await this.#windUp() : null;
+    if (unstored !== null) {
+      answer(unstored);
+      return;
+    }
+    const rooms = await this.#rooms.all();
+    const subject = wantsSubject(this.#log.decided, command) ? { subject: await this.#subject(rooms) } : {};
+    // Other commands may have run during the await.
+    if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
+    this.#term.callRoll();
+    if (endsMeeting || (command.type === 'step' && endsGames(this.#log.decided.plan, command.from, command.to))) {
+      for (const room of rooms) room.classControl.end();
+    }
+    // Decides once in advance, so that a refused command creates no room.
+    const context = decisionContext(rooms, [], this.#deps.wallTime());
+    const first = decideClass(this.#log.decided, command, context);
+    if (!first.ok) {
+      answer(refused(first.code));
+      return;
+    }
+    const fresh: Room[] = [];
+    this.#log.writer.pay(payer, this.#rooms.sizeOfSettings(newRoomsFor(this.#log.decided, command, context)));
+    // Somebody may arrive while a room is opened.
+    while (fresh.length < newRoomsFor(this.#log.decided, command, context)) fresh.push(await this.#rooms.open());
+    const before = this.#log.decided;
+    const { gathered } = this.#log;
+    const decide = (): Decision => {
+      const decision = decideClass(this.#log.decided, command, {
+        ...decisionContext(rooms, fresh, this.#deps.wallTime()),
+        ...subject,
+      });
+      return withoutBarred(command, decision, this.#log.decided, rooms);
+    };
+    // The budget check passed above, and the rooms exist. So the command is only charged here, not checked again.
+    this.#log.run(own, null, decide, answer);
+    this.#log.writer.pay(payer, this.#log.gathered - gathered);
+    if (endsMeeting) this.#term.callRoll();
+    const hasMovedOn = endsMeeting || this.#log.decided.plan.at !== before.plan.at;
+    if (hasMovedOn || this.#log.decided.discussions.length > before.discussions.length) this.#presence.presenter.stop();
+    // The room changes below go into the same commit as the class's decision. A crash cannot separate them.
+    const { settings } = this.#log.decided;
+    if (settings !== before.settings) {
+      this.#log.writer.pay(payer, this.#rooms.sizeOfSettings(rooms.length));
+      for (const room of [...rooms, ...fresh]) room.classControl.settle(settings.room);
+    }
+    const ask = askThatIsOn(this.#log.decided);
+    if (ask === null || ask.number === askThatIsOn(before)?.number) return;
+    // Freezes the rooms now, so that the recorded ground truth stays true.
+    for (const room of rooms) if (ask.rooms.includes(room.code)) room.classControl.freeze();
+  }
+
+  /** A question covers every phone, so nobody could give last orders. Running games end at once, and can be discussed too. */
+  async #subject(rooms: readonly Room[]): Promise<Subject> {
+    await endGames(rooms);
+    // The moves that the referee stopped are known from the marks.
+    await this.#marker.catchUp(({ assignment }) => assignment === undefined);
+    return nextSubject(this.#deps, this.#log.decided);
+  }
+
+  /** Ends the meeting's games, and stores what they showed. */
+  async #windUp(): Promise<Refused | null> {
+    await endGames(await this.#rooms.all());
+    return this.#term.storeMarks();
+  }
+}
+
+/** Resolves once the games' ends are durable. */
+async function endGames(rooms: readonly Room[]): Promise<void> {
+  for (const room of rooms) room.classControl.end();
+  await Promise.all(rooms.map((room) => room.settled()));
+}
+
+/** `now`: in milliseconds since 1970. */
+function decisionContext(rooms: readonly Room[], fresh: readonly Room[], now: number): DecisionContext {
+  const truths: Record<string, () => GroundTruth> = {};
+  const moments: Record<string, Moment> = {};
+  for (const room of rooms) {
+    const now = room.classControl.truthNow();
+    if (now === null) continue;
+    truths[room.code] = now.truth;
+    moments[room.code] = now.moment;
+  }
+  return {
+    fresh: fresh.map(({ code }) => code),
+    playing: new Set(rooms.filter(({ playing }) => playing).map(({ code }) => code)),
+    truths,
+    moments,
+    now,
+  };
+}
+
+/**
+ * Blocks placements that would show a student a second seat of a running game. When many students are seated at once,
+ * only the blocked ones keep waiting.
+ */
+function withoutBarred(
+  command: ClassCommand,
+  decision: ClassDecision,
+  { students }: ClassState,
+  rooms: readonly Room[],
+): Decision {
+  if (!decision.ok) return decision;
+  const barred = (event: ClassEvent): boolean => {
+    if (event.type !== 'placed' || event.place === null) return false;
+    const { place } = event;
+    const token = students.get(event.student)?.token;
+    const sight = place.role === 'red' ? 'red' : place.seat;
+    const room = rooms.find(({ code }) => code === place.room);
+    return token !== undefined && sight !== null && room?.classControl.mayTake(token, sight) === false;
+  };
+  if (!decision.events.some(barred)) return decision;
+  const rest = decision.events.filter((event) => !barred(event));
+  const some = command.type === 'step' || (command.type === 'seat' && rest.some(({ type }) => type === 'placed'));
+  return some ? { ok: true, events: rest } : { ok: false, code: 'seen-too-much' };
+}
