@@ -9,7 +9,7 @@ import { pictureOf } from '../shared/diagram/picture.ts';
 import type { Words } from '../shared/diagram/picture-labels.ts';
 import { draw, newSpaceTime, type SpaceTime } from '../shared/diagram/space-time.ts';
 import { IN_VIEW, wholeOf } from '../shared/diagram/viewport.ts';
-import { judgeEvent } from '../shared/diagram/judged-event.ts';
+import { judgeEvent } from '../shared/paxos/judged-event.ts';
 import type { GameEvent } from '../shared/paxos/play/events.ts';
 import { newReferee } from '../shared/paxos/referee.ts';
 import { longRecord } from './support/long-record.ts';

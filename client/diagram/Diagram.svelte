@@ -16,7 +16,7 @@
     zoomed,
     type Viewport,
   } from '../../shared/diagram/viewport.ts';
-  import type { JudgedEvent } from '../../shared/diagram/judged-event.ts';
+  import type { JudgedEvent } from '../../shared/paxos/judged-event.ts';
   import { keyOf } from '../browser/keyboard.ts';
   import { inOwnFrame } from '../browser/frame-queue.ts';
   import { m } from '../i18n/generated/messages.js';

@@ -6,7 +6,7 @@
   import type { Steps } from '../../shared/diagram/picture-labels.ts';
   import type { SpaceTime } from '../../shared/diagram/space-time.ts';
   import { wholeOf, type Viewport } from '../../shared/diagram/viewport.ts';
-  import type { JudgedEvent } from '../../shared/diagram/judged-event.ts';
+  import type { JudgedEvent } from '../../shared/paxos/judged-event.ts';
   import { m } from '../i18n/generated/messages.js';
   import { language } from '../i18n/language.svelte.ts';
   import { saveFile } from '../browser/save-file.ts';

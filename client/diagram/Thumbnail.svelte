@@ -1,6 +1,6 @@
 <script lang="ts">
   import { THUMBNAIL, thumbnailOf } from '../../shared/diagram/thumbnail.ts';
-  import type { JudgedEvent } from '../../shared/diagram/judged-event.ts';
+  import type { JudgedEvent } from '../../shared/paxos/judged-event.ts';
   import { m } from '../i18n/generated/messages.js';
   import './diagram.css';
   import { Drawing } from './drawing.ts';

@@ -1,6 +1,6 @@
 /** The space-time diagram of the game that is shown, folded as its events come. */
 import { draw, newSpaceTime, type SpaceTime } from '../../shared/diagram/space-time.ts';
-import type { JudgedEvent } from '../../shared/diagram/judged-event.ts';
+import type { JudgedEvent } from '../../shared/paxos/judged-event.ts';
 
 export class Drawing {
   #session: string | null = null;

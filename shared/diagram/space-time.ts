@@ -11,7 +11,7 @@ import { armyOf, isProposer, type Acceptor, type Proposer, type Seat } from '../
 import { LONGEST_WAIT, newTimeScale, passTime, type TimeScale } from './time-scale.ts';
 import { binarySearch } from './binary-search.ts';
 import { walkOn, type MessengerProgress } from './messenger-progress.ts';
-import type { JudgedEvent } from './judged-event.ts';
+import type { JudgedEvent } from '../paxos/judged-event.ts';
 
 /** One messenger with one copy of a letter: a line from its writer's lane to its addressee's. */
 export interface Flight {

@@ -1,6 +1,6 @@
 /** The fold of a game's whole log for a watching host: events, violations and messengers. */
 import { walkOn, type MessengerProgress } from './messenger-progress.ts';
-import { judgeEvent, type JudgedEvent } from './judged-event.ts';
+import { judgeEvent, type JudgedEvent } from '../paxos/judged-event.ts';
 import type { GameEvent } from '../paxos/play/events.ts';
 import { messengerKey } from '../game/state.ts';
 import { newReferee, type Referee } from '../paxos/referee.ts';

@@ -1,5 +1,5 @@
 /** The moments that people look for in a replay. They are marks on the slider and the targets of its jumps. */
-import type { JudgedEvent } from '../diagram/judged-event.ts';
+import type { JudgedEvent } from '../paxos/judged-event.ts';
 import type { RuleId } from '../paxos/rules.ts';
 import type { Seat } from '../game/seats.ts';
 

@@ -5,7 +5,7 @@
 import { draw, newSpaceTime, type SpaceTime } from '../diagram/space-time.ts';
 import { newWatchedGame, watchEvent, type WatchedGame } from '../diagram/watched-game.ts';
 import type { MessengerProgress } from '../diagram/messenger-progress.ts';
-import type { JudgedEvent } from '../diagram/judged-event.ts';
+import type { JudgedEvent } from '../paxos/judged-event.ts';
 import type { GameEvent } from '../paxos/play/events.ts';
 import type { Header } from '../paxos/play/header.ts';
 import { isProtocolEvent, type SessionRecord } from '../paxos/play/record.ts';

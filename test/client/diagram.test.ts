@@ -5,7 +5,7 @@ import Diagram from '../../client/diagram/Diagram.svelte';
 import { Drawing } from '../../client/diagram/drawing.ts';
 import Thumbnail from '../../client/diagram/Thumbnail.svelte';
 import { language } from '../../client/i18n/language.svelte.ts';
-import type { JudgedEvent } from '../../shared/diagram/judged-event.ts';
+import type { JudgedEvent } from '../../shared/paxos/judged-event.ts';
 import { drawn, exampleGame } from '../support/witnessed-game.ts';
 
 const { armies, seen } = exampleGame('story-crossing');

@@ -1,6 +1,6 @@
 /** What a watcher makes of a game: its events as the referee saw them, and the space-time diagram folded from them. */
 import { draw, newSpaceTime, type SpaceTime } from '../../shared/diagram/space-time.ts';
-import { judgeEvent, type JudgedEvent } from '../../shared/diagram/judged-event.ts';
+import { judgeEvent, type JudgedEvent } from '../../shared/paxos/judged-event.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { newReferee } from '../../shared/paxos/referee.ts';

@@ -1,13 +1,13 @@
 /** An event together with the referee's findings. The diagram and the replay are folds of these. */
-import type { GameEvent } from '../paxos/play/events.ts';
-import { isProtocolType } from '../paxos/play/record-validation.ts';
+import type { GameEvent } from './play/events.ts';
+import { isProtocolType } from './play/record-validation.ts';
 import { isRain } from '../game/events.ts';
-import type { ProtocolEvent } from '../paxos/events.ts';
-import { isExcused } from '../paxos/finding.ts';
-import { voteOf } from '../paxos/general-rules.ts';
-import type { Pair } from '../paxos/letters.ts';
-import { advance, findings, generalActOf, knowledgeOf, type Referee } from '../paxos/referee.ts';
-import type { RuleId } from '../paxos/rules.ts';
+import type { ProtocolEvent } from './events.ts';
+import { isExcused } from './finding.ts';
+import { voteOf } from './general-rules.ts';
+import type { Pair } from './letters.ts';
+import { advance, findings, generalActOf, knowledgeOf, type Referee } from './referee.ts';
+import type { RuleId } from './rules.ts';
 import { armyOf, proposerOf, type Seat } from '../game/seats.ts';
 import { letterOf } from '../game/message-log.ts';
 
