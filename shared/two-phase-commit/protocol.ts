@@ -8,9 +8,10 @@ import { dawnAfter, decideMove, type GameState } from './moves.ts';
 import { outline } from './outline.ts';
 import { isProtocolEvent, RECORD } from './record.ts';
 import { advance, isBroken, newReferee, type Referee } from './referee.ts';
+import { atOnce, fateOf, owesAnswer, takeTurn, type SceneState, type Step, type Turn } from './scenes.ts';
 import { newView, viewEvent, type PlayerView } from './view.ts';
 
-interface Types extends Pick<ErasedTypes, 'recordHeader' | 'scene' | 'step' | 'turn'> {
+interface Types extends Pick<ErasedTypes, 'recordHeader'> {
   readonly header: GameHeader;
   readonly playerHeader: PlayerHeader;
   readonly letter: Letter;
@@ -21,6 +22,9 @@ interface Types extends Pick<ErasedTypes, 'recordHeader' | 'scene' | 'step' | 't
   readonly view: PlayerView;
   readonly referee: Referee;
   readonly state: GameState;
+  readonly scene: SceneState;
+  readonly step: Step;
+  readonly turn: Turn;
 }
 
 export const protocol: Protocol<Types> = {
@@ -39,5 +43,5 @@ export const protocol: Protocol<Types> = {
   playerHeader,
   newView,
   viewEvent,
-  scenes: { atOnce: () => null, owesAnswer: () => false, takeTurn: () => 'done', fateOf: () => 'pass', isBroken },
+  scenes: { atOnce, owesAnswer, takeTurn, fateOf, isBroken },
 };
