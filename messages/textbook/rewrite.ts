@@ -11,9 +11,9 @@ export type Rule = readonly [pattern: string, replacement?: string];
 type Language = 'en' | 'zh';
 type Rewrite = (text: string) => string;
 
-/** Messages that keep the story's words: they are about the story, or they translate between the two vocabularies. */
+/** Messages that keep the story's words: they are about the story, or they span two vocabularies or protocols. */
 export const EXEMPT =
-  /^(title$|page_title$|map_label$|term_|glossary_|terms_(?!phase_)|(slide|notes)_(problem|roles|purpose|ticket|end)_|replicas_)/;
+  /^(title$|page_title$|map_label$|term_|glossary_|terms_(?!phase_)|(slide|notes)_(problem|roles|purpose|ticket|end)_|replicas_|flaw_(wrong_way|reply_unfit)$)/;
 
 function rewriter(rules: readonly Rule[], edge = ''): Rewrite {
   const any = new RegExp(rules.map(([pattern]) => `(${edge}(?:${pattern}))`).join('|'), 'gi');
@@ -42,7 +42,7 @@ const OWN_TERMS: Readonly<Record<string, Readonly<Record<Language, readonly Rule
 
 /** The protocol whose terms a message uses, by its key. */
 export const protocolOfMessage = (key: string): string =>
-  /^(tpc_|rule_T\d|remark_T\d)/.test(key) ? 'two-phase-commit' : 'paxos';
+  /^(tpc_|rule_T\d|remark_T\d|want_(generals|notebook_state)$)/.test(key) ? 'two-phase-commit' : 'paxos';
 
 const REWRITE = new Map(
   Object.entries(OWN_TERMS).map(([protocol, own]): [string, Record<Language, Rewrite>] => {

@@ -36,6 +36,12 @@ describe('npm run judge', () => {
     expect(status).toBe(0);
   });
 
+  test('records of both protocols can be mixed', () => {
+    const { lines, status } = judge(path.join(root, 'examples', 'two-phase-commit', 'blocked.jsonl'), good);
+    expect(lines).toMatchObject([{ protocol: 'two-phase-commit', outcome: 'blocked' }, { record: 'story-stubborn' }]);
+    expect(status).toBe(0);
+  });
+
   test('what is no record gets its error in that place; exit 2, and the others are judged', () => {
     const cut = file('cut.jsonl', '{"format":"three-armies.record/1","id":"cut"}\n{"seq":1,"at"');
     const long = file(

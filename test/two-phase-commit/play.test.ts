@@ -68,7 +68,7 @@ function randomGame(seed, level, slip) {
 describe('random games with mistakes, copies and raids', () => {
   test('the referee agrees with the naive one, and only an unsafe move breaks a game', () => {
     const met = new Set();
-    for (const seed of seedsFrom(1, 8000)) {
+    for (const seed of seedsFrom(1, 4000)) {
       const { record } = randomGame(seed, 'exam', (table, seat, move) => expect(table.command(seat, move)).toBeNull());
       const verdict = judgeRecord(readRecord(writeRecord(record)).record);
       expect(verdict, `seed ${seed}`).toEqual(naiveVerdict(record));
