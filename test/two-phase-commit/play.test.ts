@@ -62,6 +62,7 @@ function randomGame(seed, level, slip) {
       expect([hintsOn(view, correct), table.command(seat, correct)], `seed ${seed}`).toEqual([[], null]);
     table.wait(random.between(0, 3000));
   }
+  if (random.chance(0.5)) table.command('red', { type: 'raid', seat: 'P1' });
   return table;
 }
 
