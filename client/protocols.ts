@@ -2,9 +2,11 @@
 import type { Component } from 'svelte';
 import { protocolIdOf, type Named } from '../shared/protocols.ts';
 import { parts as paxos } from './paxos/parts.ts';
+import type { Presenter } from './questions/presenter.ts';
 
 /** What a protocol supplies to the page, with its types erased. */
 interface Parts {
+  readonly questions: Presenter;
   readonly table: Component;
 }
 

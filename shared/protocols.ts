@@ -5,11 +5,15 @@
 import type { Setting } from './game/header.ts';
 import type { Outline, Protocol } from './game/protocol.ts';
 import * as paxos from './paxos/parts.ts';
+import type { Puzzles } from './puzzles/part.ts';
+import type { Questions } from './questions/part.ts';
 import * as twoPhaseCommit from './two-phase-commit/parts.ts';
 
 /** What a protocol supplies, with its types erased. The layer that uses a part defines its interface. */
 interface Parts {
   readonly protocol: Protocol;
+  readonly questions: Questions;
+  readonly puzzles: Puzzles;
 }
 
 const REGISTRY = [paxos, twoPhaseCommit] as const;

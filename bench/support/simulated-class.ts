@@ -11,7 +11,7 @@ import { PLANS } from '../../shared/class/plan.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Concept } from '../../shared/paxos/questions/concepts.ts';
-import { Dice } from '../../shared/paxos/questions/scene.ts';
+import { Dice } from '../../shared/game/dice.ts';
 import { questionSet } from '../../shared/class/assignments.ts';
 import type { Habit } from '../../shared/simulation/habits.ts';
 import { SimulatedStudent, type StudentSocket } from '../../shared/simulation/student.ts';

@@ -50,10 +50,9 @@
   <VoteOptions {discussion} picked={sending ?? vote} onpick={round === null ? undefined : pick} />
   <p class="muted" role="status">{receipt}</p>
   {#if outcome !== null}
-    {@const { witnesses } = outcome.question.explanation}
     {#if belief !== undefined}<p class="muted">{m.question_belief({ belief: misconceptionWords(belief) })}</p>{/if}
     <p>{explanationWords(outcome.question)}</p>
-    {#if witnesses !== null}<WitnessGames position={question.position} {witnesses} />{/if}
+    <WitnessGames question={outcome.question} />
     {#if outcome.origin !== null}<p class="muted">{originWords(outcome.origin)}</p>{/if}
   {/if}
 </section>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PosedQuestion, Question } from '../../shared/paxos/questions/question.ts';
+  import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import { explanationWords, misconceptionWords, optionWords, resultWords } from '../words/questions.ts';
@@ -79,9 +79,7 @@
       <p>{explanationWords(keyed)}</p>
     {/if}
   </div>
-  {#if answer !== null && keyed?.explanation.witnesses}
-    <WitnessGames position={question.position} witnesses={keyed.explanation.witnesses} />
-  {/if}
+  {#if keyed !== null && answer !== null}<WitnessGames question={keyed} />{/if}
 </div>
 
 <style>

@@ -1,6 +1,6 @@
 /** The text of a class discussion. */
 import type { DiscussionStage, Origin } from '../../shared/class/discussion.ts';
-import type { PosedQuestion } from '../../shared/paxos/questions/question.ts';
+import type { PosedQuestion } from '../../shared/questions/question.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import { m } from '../i18n/generated/messages.js';
 

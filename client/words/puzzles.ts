@@ -5,7 +5,6 @@ import { m } from '../i18n/generated/messages.js';
 type Message = () => string;
 
 interface PuzzleTexts {
-  readonly title: Message;
   /** Sets the scene, without giving the attack away. */
   readonly brief: Message;
   /** What went wrong. It is true of every winning attack. */
@@ -19,7 +18,6 @@ interface PuzzleTexts {
 
 const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   'accept-everything': {
-    title: m.puzzle_accept_everything_title,
     brief: m.puzzle_accept_everything_brief,
     why: m.puzzle_accept_everything_why,
     question: m.puzzle_accept_everything_question,
@@ -27,7 +25,6 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
     takeaway: m.puzzle_accept_everything_takeaway,
   },
   'first-order-wins': {
-    title: m.puzzle_first_order_wins_title,
     brief: m.puzzle_first_order_wins_brief,
     why: m.puzzle_first_order_wins_why,
     question: m.puzzle_first_order_wins_question,
@@ -35,7 +32,6 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
     takeaway: m.puzzle_first_order_wins_takeaway,
   },
   'no-report': {
-    title: m.puzzle_no_report_title,
     brief: m.puzzle_no_report_brief,
     why: m.puzzle_no_report_why,
     question: m.puzzle_no_report_question,
@@ -43,7 +39,6 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
     takeaway: m.puzzle_no_report_takeaway,
   },
   'one-reply': {
-    title: m.puzzle_one_reply_title,
     brief: m.puzzle_one_reply_brief,
     why: m.puzzle_one_reply_why,
     question: m.puzzle_one_reply_question,
@@ -51,7 +46,6 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
     takeaway: m.puzzle_one_reply_takeaway,
   },
   'no-promise': {
-    title: m.puzzle_no_promise_title,
     brief: m.puzzle_no_promise_brief,
     why: m.puzzle_no_promise_why,
     question: m.puzzle_no_promise_question,
@@ -59,7 +53,6 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
     takeaway: m.puzzle_no_promise_takeaway,
   },
   'first-report': {
-    title: m.puzzle_first_report_title,
     brief: m.puzzle_first_report_brief,
     why: m.puzzle_first_report_why,
     question: m.puzzle_first_report_question,
@@ -67,13 +60,11 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
     takeaway: m.puzzle_first_report_takeaway,
   },
   paxos: {
-    title: m.puzzle_paxos_title,
     brief: m.puzzle_paxos_brief,
     earned: m.puzzle_paxos_earned,
     takeaway: m.puzzle_paxos_takeaway,
   },
   'paxos-stall': {
-    title: m.puzzle_paxos_stall_title,
     brief: m.puzzle_paxos_stall_brief,
     why: m.puzzle_paxos_stall_why,
     question: m.puzzle_paxos_stall_question,
@@ -81,7 +72,6 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
     takeaway: m.puzzle_paxos_stall_takeaway,
   },
   'memory-only': {
-    title: m.puzzle_memory_only_title,
     brief: m.puzzle_memory_only_brief,
     why: m.puzzle_memory_only_why,
     question: m.puzzle_memory_only_question,
@@ -89,7 +79,6 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
     takeaway: m.puzzle_memory_only_takeaway,
   },
   'count-copies': {
-    title: m.puzzle_count_copies_title,
     brief: m.puzzle_count_copies_brief,
     why: m.puzzle_count_copies_why,
     question: m.puzzle_count_copies_question,
@@ -129,13 +118,9 @@ const REPAIRS: Readonly<Record<RepairId, readonly [text: Message, verdict: Messa
   check_numbers: [m.puzzle_fix_check_numbers, m.puzzle_fix_check_numbers_verdict],
 };
 
-export function puzzleWords(id: PuzzleId): Readonly<Record<Exclude<keyof PuzzleTexts, 'title'>, string>> {
+export function puzzleWords(id: PuzzleId): Readonly<Record<keyof PuzzleTexts, string>> {
   const { brief, why, question, earned, takeaway } = PUZZLES[id];
   return { brief: brief(), why: why?.() ?? '', question: question?.() ?? '', earned: earned(), takeaway: takeaway() };
-}
-
-export function puzzleTitle(id: PuzzleId): string {
-  return PUZZLES[id].title();
 }
 
 export function repairWords(id: RepairId): { readonly text: string; readonly verdict: string } {

@@ -1,6 +1,6 @@
 /** Chooses the concept of a student's next question from the evidence so far. */
 import type { Concept } from '../paxos/questions/concepts.ts';
-import { Dice } from '../paxos/questions/scene.ts';
+import { Dice } from '../game/dice.ts';
 import { isUnanswered, type Evidence } from './evidence.ts';
 
 /** The odds that a student misunderstands a concept, before any evidence. */

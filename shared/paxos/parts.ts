@@ -3,4 +3,6 @@ export { outline } from './outline.ts';
 
 export const parts = {
   protocol: () => import('./protocol.ts'),
+  questions: () => import('./questions/generate.ts'),
+  puzzles: () => import('./puzzles/part.ts'),
 };

@@ -6,7 +6,7 @@ import type { PlayerView } from '../paxos/play/view.ts';
 import { isRequest } from '../paxos/letters.ts';
 import { conceptOfRule, type Concept } from '../paxos/questions/concepts.ts';
 import { TIMES, type PosedQuestion } from '../paxos/questions/question.ts';
-import type { Dice } from '../paxos/questions/scene.ts';
+import type { Dice } from '../game/dice.ts';
 import { solve } from '../paxos/class/solve.ts';
 
 /**

@@ -14,7 +14,7 @@ import { startOf } from '../paxos/puzzles/challenge.ts';
 import { moveId } from '../paxos/puzzles/position.ts';
 import { PUZZLES, type PuzzleId } from '../paxos/puzzles/puzzles.ts';
 import { search } from '../paxos/puzzles/search.ts';
-import { Dice } from '../paxos/questions/scene.ts';
+import { Dice } from '../game/dice.ts';
 import type { StudentView } from '../wire/class-view.ts';
 import type { RoomView } from '../wire/room-view.ts';
 import type { RequestName, Requests } from '../wire/schemas.ts';

@@ -2,6 +2,9 @@
 import type { Outline } from '../game/protocol.ts';
 import { acceptorsOf, type Seat } from '../game/seats.ts';
 import type * as Engine from '../game/verdict.ts';
+import type { PuzzleList } from '../puzzles/part.ts';
+import type { Syllabus } from '../questions/part.ts';
+import { CONCEPTS, MISCONCEPTIONS, RULE_CONCEPTS } from './concepts.ts';
 
 /** The coordinator. */
 export const OFFICER = 'P1';
@@ -33,4 +36,11 @@ export const outline = {
   seats: (armies: number): readonly Seat[] => [OFFICER, ...acceptorsOf(armies)],
   officerCampsAlone: true,
   rules: RULES,
-} as const satisfies Outline;
+  concepts: CONCEPTS,
+  topics: CONCEPTS,
+  ownGameTopics: [],
+  misconceptions: MISCONCEPTIONS,
+  ruleConcepts: RULE_CONCEPTS satisfies Record<RuleId, string>,
+  puzzles: ['majority-commit', 'leave-after-yes'],
+  unbreakable: [],
+} as const satisfies Outline & Syllabus & PuzzleList;

@@ -3,7 +3,7 @@ import type { Evidence } from '../../shared/class/evidence.ts';
 import { marksOf } from '../../shared/class/marks.ts';
 import { nextConcept } from '../../shared/class/next-concept.ts';
 import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
-import { Dice } from '../../shared/paxos/questions/scene.ts';
+import { Dice } from '../../shared/game/dice.ts';
 
 /** Asks a student who errs on 80% of the questions about one concept, and on 5% of the others. */
 function quizzed(weak: Concept, count: number, student: string): readonly Evidence[] {

@@ -1,14 +1,8 @@
 /** The text of generated questions gives nothing away, in either language. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
-import {
-  explanationWords,
-  misconceptionWords,
-  optionWords,
-  questionWords,
-  settingWords,
-  shownLetterWords,
-} from '../../client/words/questions.ts';
+import { explanationWords, misconceptionWords, optionWords, questionWords } from '../../client/words/questions.ts';
+import { settingWords, shownLetterWords } from '../../client/paxos/questions/words.ts';
 import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import type { Question } from '../../shared/paxos/questions/question.ts';

@@ -1,7 +1,7 @@
 /** Paxos as a Parsons problem: its lines in four parts, each mixed with flawed lines from the puzzles. */
 import { PAXOS, type LineId, type Plan } from '../../../shared/paxos/puzzles/plan.ts';
 import { PUZZLES, repaired, type PuzzleId, type RepairId } from '../../../shared/paxos/puzzles/puzzles.ts';
-import { Dice } from '../../../shared/paxos/questions/scene.ts';
+import { Dice } from '../../../shared/game/dice.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { planLines, type PlanLine } from '../../words/plan.ts';
 

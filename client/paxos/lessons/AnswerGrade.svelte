@@ -3,7 +3,7 @@
   import { keyOf } from '../../../shared/paxos/lessons/questions.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import { reasonWords } from '../../words/questions.ts';
+  import { reasonWords } from '../questions/words.ts';
   import { capitalised } from '../../words/text.ts';
   import type { Answered } from '../../lessons/answers.ts';
 

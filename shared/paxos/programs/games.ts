@@ -1,7 +1,16 @@
 /** The games that `check` plays: scenes that provoke one rule each, and random games. */
-import { acceptorOf, acceptorsOf, isProposer, proposerOf, proposersOf, quorumOf } from '../../game/seats.ts';
-import type { Acceptor, Proposer, Seat } from '../../game/seats.ts';
-import { Dice } from '../questions/scene.ts';
+import {
+  acceptorOf,
+  acceptorsOf,
+  isProposer,
+  proposerOf,
+  proposersOf,
+  quorumOf,
+  type Acceptor,
+  type Proposer,
+  type Seat,
+} from '../../game/seats.ts';
+import { Dice } from '../../game/dice.ts';
 import type { Message, Setup, Step, Trial } from './trial.ts';
 
 export const ROLES = ['acceptor', 'proposer'] as const;

@@ -2,22 +2,12 @@
  * The ten puzzles. The first six are cumulative: each plan is the previous one with its right repair, and the last
  * repair gives Paxos. A plan still has every later flaw, so its cast is limited until only its own flaw can be used.
  */
+import { outline } from '../outline.ts';
 import type { Challenge, Goal } from './challenge.ts';
 import type { LineId, Plan } from './plan.ts';
 import type { Cast, Move } from './position.ts';
 
-export const PUZZLE_IDS = [
-  'accept-everything',
-  'first-order-wins',
-  'no-report',
-  'one-reply',
-  'no-promise',
-  'first-report',
-  'paxos',
-  'paxos-stall',
-  'memory-only',
-  'count-copies',
-] as const;
+export const PUZZLE_IDS = outline.puzzles;
 export type PuzzleId = (typeof PUZZLE_IDS)[number];
 
 /** What a repair changes in the plan. A wrong repair may need another cast or goal to show how it fails. */

@@ -14,8 +14,10 @@ export const CONCEPTS = [
 ] as const;
 export type Concept = (typeof CONCEPTS)[number];
 
+export const OWN_GAME_TOPICS = ['is-chosen', 'is-open', 'two-generals'] as const;
+
 /** What a question can be about: a concept, either half of `unreliable`, or the player's own position in a running game. */
-export const TOPICS = [...CONCEPTS, 'counting', 'memory', 'is-chosen', 'is-open', 'two-generals'] as const;
+export const TOPICS = [...CONCEPTS, 'counting', 'memory', ...OWN_GAME_TOPICS] as const;
 export type Topic = (typeof TOPICS)[number];
 
 /** Every wrong option stands for one of these. */
@@ -63,7 +65,7 @@ export const MISCONCEPTIONS = {
 } as const satisfies Record<string, Concept>;
 export type Misconception = keyof typeof MISCONCEPTIONS;
 
-const RULE_CONCEPTS: Readonly<Record<RuleId, Concept>> = {
+export const RULE_CONCEPTS: Readonly<Record<RuleId, Concept>> = {
   G1: 'promising',
   G2: 'unreliable',
   G3: 'accepting',

@@ -4,7 +4,7 @@ import type { Notebook } from '../notebook.ts';
 import type { Concept, Misconception } from './concepts.ts';
 import type { Conclusion } from './knowledge.ts';
 import type { Choice, Position, Prompt, Question, Reason, Verdict, Witnesses } from './question.ts';
-import type { Dice } from './scene.ts';
+import type { Dice } from '../../game/dice.ts';
 
 export interface Candidate {
   readonly choice: Choice;

@@ -16,7 +16,7 @@ import { isChosenDraft } from './knowledge-forms.ts';
 import { positionFrom, votesSeen } from './knowledge.ts';
 import { judgedCounts } from './officer-forms.ts';
 import type { Choice, Position, Question, Reason } from './question.ts';
-import { Dice } from './scene.ts';
+import { Dice } from '../../game/dice.ts';
 
 /** The part of a player's command that says which decision it was. */
 export type Move =

@@ -7,7 +7,8 @@ import { acceptorOf } from '../../game/seats.ts';
 import type { Misconception } from './concepts.ts';
 import { judged, type Candidate, type Draft } from './draft.ts';
 import type { Position } from './question.ts';
-import { Scene, type Dice } from './scene.ts';
+import { Scene } from './scene.ts';
+import type { Dice } from '../../game/dice.ts';
 
 type Move = readonly [ReplyDraft, Notebook, Misconception | null];
 

@@ -1,4 +1,5 @@
 /** Generates questions. The same arguments always give the same question. */
+import type { Questions } from '../../questions/part.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { Concept, Topic } from './concepts.ts';
 import { judged, questionOf, type Draft, type Form } from './draft.ts';
@@ -25,7 +26,7 @@ import {
   votesNeeded,
 } from './officer-forms.ts';
 import type { Position, Question } from './question.ts';
-import { Dice } from './scene.ts';
+import { Dice } from '../../game/dice.ts';
 
 /** A form that is listed twice is drawn twice as often. */
 const FORMS: Readonly<Record<Concept, readonly Form[]>> = {
@@ -65,6 +66,13 @@ export function questionAbout(topic: Exclude<Topic, keyof typeof OWN_POSITION>, 
   const dice = new Dice(`${topic} ${seed}`);
   return questionOf('unreliable', HALVES[topic](dice), dice);
 }
+
+export const questions: Questions = {
+  generate(topic, seed, view) {
+    if (view === undefined && isAboutOwnGame(topic)) throw new RangeError(`a question on ${topic} needs a game`);
+    return questionOn(topic as Topic, seed, view as PlayerView);
+  },
+};
 
 /** The key is the Two Generals theorem, which holds however many letters have arrived. */
 function twoGenerals(position: Position): Draft {

@@ -3,7 +3,8 @@ import { agreementHolds } from '../referee.ts';
 import { verdictDraft, type Draft } from './draft.ts';
 import { hasAccepted, isChosen, isOpen } from './knowledge.ts';
 import type { Position, Reason } from './question.ts';
-import { Scene, type Dice } from './scene.ts';
+import { Scene } from './scene.ts';
+import type { Dice } from '../../game/dice.ts';
 
 export function isChosenDraft(position: Position): Draft {
   const conclusion = isChosen(position);

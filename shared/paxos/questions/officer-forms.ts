@@ -8,7 +8,8 @@ import type { Misconception } from './concepts.ts';
 import { judged, type Candidate, type Draft } from './draft.ts';
 import { votesSeen } from './knowledge.ts';
 import { TIMES, type Choice, type Reason } from './question.ts';
-import { Scene, type Dice } from './scene.ts';
+import { Scene } from './scene.ts';
+import type { Dice } from '../../game/dice.ts';
 
 const officerOf = ({ referee, home }: Scene): OfficerState => officerIn(referee, proposerOf(home));
 const ascending = (armies: Iterable<number>): readonly number[] => [...armies].sort((a, b) => a - b);

@@ -1,5 +1,5 @@
 /** A short random game that sets up a question. It is played before the referee, and any finding is a bug. */
-import { chanceOf, sha256 } from '../../game/chance.ts';
+import type { Dice } from '../../game/dice.ts';
 import { dutifulAnswer, toReply } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import type { Letter, Reply, Request } from '../letters.ts';
@@ -7,31 +7,6 @@ import { impossible } from '../possible.ts';
 import { advance, findings, generalIn, newReferee, type Referee } from '../referee.ts';
 import { acceptorOf, armiesOf, armyOf, isAcceptor, proposerOf, type Proposer, type Seat } from '../../game/seats.ts';
 import { TIMES, type Position } from './question.ts';
-
-/** Random choices that depend only on the seed. */
-export class Dice {
-  readonly #seed: string;
-  #rolls = 0;
-
-  constructor(seed: string) {
-    this.#seed = seed;
-  }
-
-  /** An integer from 0 to `count` - 1. */
-  below(count: number): number {
-    this.#rolls += 1;
-    return Math.floor(chanceOf(this.#seed, String(this.#rolls), sha256).draw() * count);
-  }
-
-  pick<const T>(items: readonly T[]): T {
-    return items[this.below(items.length)] as T;
-  }
-
-  shuffled<T>(items: readonly T[]): T[] {
-    const rest = [...items];
-    return items.flatMap(() => rest.splice(this.below(rest.length), 1));
-  }
-}
 
 export class Scene {
   readonly referee: Referee;

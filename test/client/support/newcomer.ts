@@ -7,7 +7,10 @@ import { terms } from '../../../client/i18n/terms.svelte.ts';
 import { progress } from '../../../client/lessons/progress.svelte.ts';
 import { roomCredentials } from '../../../client/net/credentials.ts';
 import { classCredentials } from '../../../client/net/student-credentials.ts';
+import { loadPresenter } from '../../../client/questions/load.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
+
+await loadPresenter({});
 
 configure({ asyncUtilTimeout: PATIENCE_MS });
 

@@ -1,0 +1,45 @@
+/** What a protocol supplies for generated questions. A question is plain JSON without prose: the page puts it into words. */
+import type { Seat } from '../game/seats.ts';
+import type { PlayerView } from '../game/view.ts';
+
+/** The part of an outline that says what a protocol's chapter teaches. No two protocols share an id in it. */
+export interface Syllabus {
+  /** In the order in which they are taught. */
+  readonly concepts: readonly string[];
+  /** What a scene can ask about: every concept, and perhaps narrower topics. */
+  readonly topics: readonly string[];
+  /** The topics whose questions are about the player's own position in a running game. */
+  readonly ownGameTopics: readonly string[];
+  /** The concept of each misconception. Every wrong option stands for one. */
+  readonly misconceptions: Readonly<Record<string, string>>;
+  /** The concept behind each rule. */
+  readonly ruleConcepts: Readonly<Record<string, string>>;
+}
+
+/** The part of a question that a student may see before answering. A protocol adds its own fields at every level. */
+export interface Posed<Concept extends string> {
+  readonly concept: Concept;
+  readonly prompt: { readonly form: string };
+  /** What one seat sees. */
+  readonly position: { readonly armies: number; readonly seat: Seat };
+  /** An id is derived from what the option says, so it does not reveal the key. */
+  readonly options: readonly { readonly id: string; readonly kind: string }[];
+}
+
+export interface Keyed<Concept extends string, Misconception extends string> extends Posed<Concept> {
+  /** The id of the one right option. */
+  readonly key: string;
+  readonly explanation: {
+    /** Why the key is right. */
+    readonly reason: { readonly code: string };
+    /** The misconception behind each wrong option, by the option's id. */
+    readonly misconceptions: Readonly<Record<string, Misconception>>;
+    /** For the key "I can't tell": two games that fit the position. The answer is yes in the first and no in the second. */
+    readonly witnesses: readonly [yes: object, no: object] | null;
+  };
+}
+
+export interface Questions {
+  /** The same arguments always give the same question. Only a topic about the player's own game needs the view. */
+  readonly generate: (topic: string, seed: string, view?: PlayerView) => Keyed<string, string>;
+}
