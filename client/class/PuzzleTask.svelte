@@ -13,7 +13,8 @@
   import Screen from '../puzzles/Screen.svelte';
   import { Search } from '../puzzles/search.svelte.ts';
   import { goalWords, scoreWords } from '../words/puzzle-play.ts';
-  import { puzzleTitle, puzzleWords } from '../words/puzzles.ts';
+  import { puzzleTitle } from '../words/puzzles.ts';
+  import { puzzleWords } from '../paxos/puzzles/texts.ts';
   import { refusalWords } from '../words/refusals.ts';
 
   /** A puzzle whose solution goes to the server, as a warm-up or homework. A different puzzle creates a new component. */

@@ -7,7 +7,8 @@
   import Icon from '../parts/Icon.svelte';
   import { changedLines } from '../words/plan.ts';
   import { goalWords, scoreWords } from '../words/puzzle-play.ts';
-  import { puzzleTitle, puzzleWords, repairWords } from '../words/puzzles.ts';
+  import { puzzleTitle } from '../words/puzzles.ts';
+  import { puzzleWords, repairWords } from '../paxos/puzzles/texts.ts';
   import AttackScreen from './AttackScreen.svelte';
   import { Attempt } from './attempt.svelte.ts';
   import Note from './Note.svelte';

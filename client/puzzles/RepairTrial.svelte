@@ -6,7 +6,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { changedLines } from '../words/plan.ts';
   import { powerWords } from '../words/puzzle-play.ts';
-  import { repairWords } from '../words/puzzles.ts';
+  import { repairWords } from '../paxos/puzzles/texts.ts';
   import AttackScreen from './AttackScreen.svelte';
   import { Attempt } from './attempt.svelte.ts';
   import FilmScreen from './FilmScreen.svelte';

@@ -2,7 +2,8 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { puzzleTitle, puzzleWords } from '../../words/puzzles.ts';
+  import { puzzleTitle } from '../../words/puzzles.ts';
+  import { puzzleWords } from '../../paxos/puzzles/texts.ts';
 
   /** How many have solved the warm-up, and the control that puts the shortest solution on the projector. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();

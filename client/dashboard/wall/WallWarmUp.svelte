@@ -6,7 +6,7 @@
   import FilmScreen from '../../puzzles/FilmScreen.svelte';
   import Note from '../../puzzles/Note.svelte';
   import { goalWords } from '../../words/puzzle-play.ts';
-  import { puzzleWords } from '../../words/puzzles.ts';
+  import { puzzleWords } from '../../paxos/puzzles/texts.ts';
 
   /** How many have solved the warm-up. When the instructor asks for it, a student's solution plays instead. */
   let { view }: { view: DeskView } = $props();

@@ -3,7 +3,7 @@ import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import type { DecisionAct } from '../../../shared/lessons/lesson.ts';
 import { isOwnNumber } from '../../../shared/paxos/own-numbers.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 
 export function decisionWords({ act, n }: { readonly act: DecisionAct; readonly n: number }): string {
   switch (act) {

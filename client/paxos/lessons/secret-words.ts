@@ -3,7 +3,7 @@
  */
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import type { RuleId } from '../../../shared/paxos/rules.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 
 /** `isOpened`: the text reveals nothing from unopened letters. */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { DECISION_ACTS } from '../../../../shared/lessons/lesson.ts';
   import { seatsOf } from '../../../../shared/game/seats.ts';
-  import { m } from '../../i18n/generated/messages.js';
+  import { m } from '../../../i18n/generated/messages.js';
   import { decisionWords } from '../decision-words.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import ListOf from './ListOf.svelte';

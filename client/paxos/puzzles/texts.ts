@@ -1,0 +1,129 @@
+/** The texts of puzzles and their repairs, in the reader's language. */
+import type { PuzzleId, RepairId } from '../../../shared/paxos/puzzles/puzzles.ts';
+import { m } from '../../i18n/generated/messages.js';
+
+type Message = () => string;
+
+interface PuzzleTexts {
+  /** Sets the scene, without giving the attack away. */
+  readonly brief: Message;
+  /** What went wrong. It is true of every winning attack. */
+  readonly why?: Message;
+  /** Asks for the repair. */
+  readonly question?: Message;
+  /** The heading and the text of the last screen. */
+  readonly earned: Message;
+  readonly takeaway: Message;
+}
+
+const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
+  'accept-everything': {
+    brief: m.puzzle_accept_everything_brief,
+    why: m.puzzle_accept_everything_why,
+    question: m.puzzle_accept_everything_question,
+    earned: m.puzzle_accept_everything_earned,
+    takeaway: m.puzzle_accept_everything_takeaway,
+  },
+  'first-order-wins': {
+    brief: m.puzzle_first_order_wins_brief,
+    why: m.puzzle_first_order_wins_why,
+    question: m.puzzle_first_order_wins_question,
+    earned: m.puzzle_first_order_wins_earned,
+    takeaway: m.puzzle_first_order_wins_takeaway,
+  },
+  'no-report': {
+    brief: m.puzzle_no_report_brief,
+    why: m.puzzle_no_report_why,
+    question: m.puzzle_no_report_question,
+    earned: m.puzzle_no_report_earned,
+    takeaway: m.puzzle_no_report_takeaway,
+  },
+  'one-reply': {
+    brief: m.puzzle_one_reply_brief,
+    why: m.puzzle_one_reply_why,
+    question: m.puzzle_one_reply_question,
+    earned: m.puzzle_one_reply_earned,
+    takeaway: m.puzzle_one_reply_takeaway,
+  },
+  'no-promise': {
+    brief: m.puzzle_no_promise_brief,
+    why: m.puzzle_no_promise_why,
+    question: m.puzzle_no_promise_question,
+    earned: m.puzzle_no_promise_earned,
+    takeaway: m.puzzle_no_promise_takeaway,
+  },
+  'first-report': {
+    brief: m.puzzle_first_report_brief,
+    why: m.puzzle_first_report_why,
+    question: m.puzzle_first_report_question,
+    earned: m.puzzle_first_report_earned,
+    takeaway: m.puzzle_first_report_takeaway,
+  },
+  paxos: {
+    brief: m.puzzle_paxos_brief,
+    earned: m.puzzle_paxos_earned,
+    takeaway: m.puzzle_paxos_takeaway,
+  },
+  'paxos-stall': {
+    brief: m.puzzle_paxos_stall_brief,
+    why: m.puzzle_paxos_stall_why,
+    question: m.puzzle_paxos_stall_question,
+    earned: m.puzzle_paxos_stall_earned,
+    takeaway: m.puzzle_paxos_stall_takeaway,
+  },
+  'memory-only': {
+    brief: m.puzzle_memory_only_brief,
+    why: m.puzzle_memory_only_why,
+    question: m.puzzle_memory_only_question,
+    earned: m.puzzle_memory_only_earned,
+    takeaway: m.puzzle_memory_only_takeaway,
+  },
+  'count-copies': {
+    brief: m.puzzle_count_copies_brief,
+    why: m.puzzle_count_copies_why,
+    question: m.puzzle_count_copies_question,
+    earned: m.puzzle_count_copies_earned,
+    takeaway: m.puzzle_count_copies_takeaway,
+  },
+};
+
+/** What each repair does, and why it holds or fails. */
+const REPAIRS: Readonly<Record<RepairId, readonly [text: Message, verdict: Message]>> = {
+  unanimous: [m.puzzle_fix_unanimous, m.puzzle_fix_unanimous_verdict],
+  first_only: [m.puzzle_fix_first_only, m.puzzle_fix_first_only_verdict],
+  later_time: [m.puzzle_fix_later_time, m.puzzle_fix_later_time_verdict],
+  resend: [m.puzzle_fix_resend, m.puzzle_fix_resend_verdict],
+  five_generals: [m.puzzle_fix_five_generals, m.puzzle_fix_five_generals_verdict],
+  numbers: [m.puzzle_fix_numbers, m.puzzle_fix_numbers_verdict],
+  ask: [m.puzzle_fix_ask, m.puzzle_fix_ask_verdict],
+  lower_wins: [m.puzzle_fix_lower_wins, m.puzzle_fix_lower_wins_verdict],
+  switch_once: [m.puzzle_fix_switch_once, m.puzzle_fix_switch_once_verdict],
+  ask_all: [m.puzzle_fix_ask_all, m.puzzle_fix_ask_all_verdict],
+  ask_majority: [m.puzzle_fix_ask_majority, m.puzzle_fix_ask_majority_verdict],
+  ask_first_general: [m.puzzle_fix_ask_first_general, m.puzzle_fix_ask_first_general_verdict],
+  lock: [m.puzzle_fix_lock, m.puzzle_fix_lock_verdict],
+  more_replies: [m.puzzle_fix_more_replies, m.puzzle_fix_more_replies_verdict],
+  promise: [m.puzzle_fix_promise, m.puzzle_fix_promise_verdict],
+  last_report: [m.puzzle_fix_last_report, m.puzzle_fix_last_report_verdict],
+  highest_report: [m.puzzle_fix_highest_report, m.puzzle_fix_highest_report_verdict],
+  commonest_report: [m.puzzle_fix_commonest_report, m.puzzle_fix_commonest_report_verdict],
+  leap: [m.puzzle_fix_leap, m.puzzle_fix_leap_verdict],
+  no_promises: [m.puzzle_fix_no_promises, m.puzzle_fix_no_promises_verdict],
+  leader: [m.puzzle_fix_leader, m.puzzle_fix_leader_verdict],
+  store_both: [m.puzzle_fix_store_both, m.puzzle_fix_store_both_verdict],
+  store_vote: [m.puzzle_fix_store_vote, m.puzzle_fix_store_vote_verdict],
+  store_promise: [m.puzzle_fix_store_promise, m.puzzle_fix_store_promise_verdict],
+  three_letters: [m.puzzle_fix_three_letters, m.puzzle_fix_three_letters_verdict],
+  count_generals: [m.puzzle_fix_count_generals, m.puzzle_fix_count_generals_verdict],
+  check_numbers: [m.puzzle_fix_check_numbers, m.puzzle_fix_check_numbers_verdict],
+};
+
+export function puzzleWords(id: PuzzleId): Readonly<Record<keyof PuzzleTexts, string>> {
+  const { brief, why, question, earned, takeaway } = PUZZLES[id];
+  return { brief: brief(), why: why?.() ?? '', question: question?.() ?? '', earned: earned(), takeaway: takeaway() };
+}
+
+export function repairWords(id: RepairId): { readonly text: string; readonly verdict: string } {
+  const [text, verdict] = REPAIRS[id];
+  return { text: text(), verdict: verdict() };
+}
