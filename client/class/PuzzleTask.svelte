@@ -12,7 +12,7 @@
   import Note from '../puzzles/Note.svelte';
   import Screen from '../puzzles/Screen.svelte';
   import { Search } from '../puzzles/search.svelte.ts';
-  import { goalWords, scoreWords } from '../words/puzzle-play.ts';
+  import { goalWords, scoreWords } from '../paxos/puzzles/words.ts';
   import { puzzleTitle } from '../words/puzzles.ts';
   import { puzzleWords } from '../paxos/puzzles/texts.ts';
   import { refusalWords } from '../words/refusals.ts';

@@ -16,7 +16,7 @@ export const PAGES: Pages = {
   '/lessons/edit': () => comes(() => import('../paxos/lessons/edit/OwnLessonsPage.svelte')),
   '/lessons/edit/:id': () => comes(() => import('../paxos/lessons/edit/EditLessonPage.svelte')),
   '/puzzles/:id': () => comes(() => import('./PuzzlePage.svelte')),
-  '/sandbox': () => comes(() => import('./SandboxPage.svelte')),
+  '/sandbox': () => comes(() => import('../paxos/puzzles/SandboxPage.svelte')),
   '/glossary': () => comes(() => import('./GlossaryPage.svelte')),
   '/practice': () => comes(() => import('./PracticePage.svelte')),
   '/lab': () => comes(() => import('./LabPage.svelte')),

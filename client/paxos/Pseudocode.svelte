@@ -2,7 +2,7 @@
   import type { LineId, Plan } from '../../shared/paxos/puzzles/plan.ts';
   import { m } from '../i18n/generated/messages.js';
   import { terms } from '../i18n/terms.svelte.ts';
-  import { planLines, roleWords, type PlanLine } from '../words/plan.ts';
+  import { planLines, roleWords, type PlanLine } from './words/plan.ts';
   import Icon from '../parts/Icon.svelte';
 
   interface Props {

@@ -4,10 +4,10 @@
   import { hasPromises, type LineId } from '../../shared/paxos/puzzles/plan.ts';
   import type { Move } from '../../shared/paxos/puzzles/position.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { goalWords, hintWords, linesRun, lossWords, obstacleWords, turnWords } from '../words/puzzle-play.ts';
+  import { goalWords, hintWords, linesRun, lossWords, obstacleWords, turnWords } from '../paxos/puzzles/words.ts';
   import type { Attempt } from './attempt.svelte.ts';
-  import Board from './Board.svelte';
-  import ChosenTimes from './ChosenTimes.svelte';
+  import Board from '../paxos/puzzles/Board.svelte';
+  import ChosenTimes from '../paxos/puzzles/ChosenTimes.svelte';
   import Note from './Note.svelte';
   import Screen from './Screen.svelte';
   import { Search } from './search.svelte.ts';

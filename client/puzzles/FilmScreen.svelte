@@ -5,9 +5,9 @@
   import { opening, type Position, type Setup } from '../../shared/paxos/puzzles/position.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
-  import { linesRun, turnWords } from '../words/puzzle-play.ts';
-  import Board from './Board.svelte';
-  import ChosenTimes from './ChosenTimes.svelte';
+  import { linesRun, turnWords } from '../paxos/puzzles/words.ts';
+  import Board from '../paxos/puzzles/Board.svelte';
+  import ChosenTimes from '../paxos/puzzles/ChosenTimes.svelte';
   import Screen from './Screen.svelte';
 
   /** Plays a game by itself. The student can pause it, step through it, or skip to the end. */

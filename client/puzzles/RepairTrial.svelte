@@ -4,8 +4,8 @@
   import { repaired, type Puzzle, type RepairId } from '../../shared/paxos/puzzles/puzzles.ts';
   import { rematch } from '../../shared/paxos/puzzles/rematch.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { changedLines } from '../words/plan.ts';
-  import { powerWords } from '../words/puzzle-play.ts';
+  import { changedLines } from '../paxos/words/plan.ts';
+  import { powerWords } from '../paxos/puzzles/words.ts';
   import { repairWords } from '../paxos/puzzles/texts.ts';
   import AttackScreen from './AttackScreen.svelte';
   import { Attempt } from './attempt.svelte.ts';

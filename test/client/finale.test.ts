@@ -33,7 +33,7 @@ import ReplicatedLog from '../../client/paxos/course/ReplicatedLog.svelte';
 import WhyHighest from '../../client/paxos/course/WhyHighest.svelte';
 import { recall } from '../../client/browser/storage.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
-import { planLines } from '../../client/words/plan.ts';
+import { planLines } from '../../client/paxos/words/plan.ts';
 import { itemWith } from '../../shared/course/course.ts';
 import { castVote, grant, newAcceptorState } from '../../shared/paxos/acceptor-state.ts';
 import { allowedBy, allows } from '../../shared/paxos/safe-values.ts';

@@ -1,7 +1,7 @@
 /** Whatever a student does in a puzzle, the page has a sentence for it. */
 import { describe, expect, test } from 'vitest';
-import { planLines } from '../../client/words/plan.ts';
-import { hintWords, linesRun, lossWords, turnWords } from '../../client/words/puzzle-play.ts';
+import { planLines } from '../../client/paxos/words/plan.ts';
+import { hintWords, linesRun, lossWords, turnWords } from '../../client/paxos/puzzles/words.ts';
 import { hintsFor } from '../../shared/paxos/puzzles/advice.ts';
 import { startOf } from '../../shared/paxos/puzzles/challenge.ts';
 import { positionsOf } from '../../shared/paxos/puzzles/position.ts';

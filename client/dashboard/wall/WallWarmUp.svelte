@@ -5,7 +5,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import FilmScreen from '../../puzzles/FilmScreen.svelte';
   import Note from '../../puzzles/Note.svelte';
-  import { goalWords } from '../../words/puzzle-play.ts';
+  import { goalWords } from '../../paxos/puzzles/words.ts';
   import { puzzleWords } from '../../paxos/puzzles/texts.ts';
 
   /** How many have solved the warm-up. When the instructor asks for it, a student's solution plays instead. */

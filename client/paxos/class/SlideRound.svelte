@@ -3,8 +3,8 @@
   import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
   import { movesNamed, positionsOf, type Setup } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Board from '../../puzzles/Board.svelte';
-  import { turnWords } from '../../words/puzzle-play.ts';
+  import Board from '../puzzles/Board.svelte';
+  import { turnWords } from '../puzzles/words.ts';
 
   /** Plays one part of a game of Paxos on the puzzle board, and tells each move as it happens. */
   let { part }: { part: keyof typeof PARTS } = $props();

@@ -3,7 +3,7 @@ import { PAXOS, type LineId, type Plan } from '../../../shared/paxos/puzzles/pla
 import { PUZZLES, repaired, type PuzzleId, type RepairId } from '../../../shared/paxos/puzzles/puzzles.ts';
 import { Dice } from '../../../shared/game/dice.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { planLines, type PlanLine } from '../../words/plan.ts';
+import { planLines, type PlanLine } from '../words/plan.ts';
 
 /** A line of some plan. */
 export interface Tile {

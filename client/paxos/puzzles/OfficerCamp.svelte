@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorOf, proposerOf } from '../../shared/game/seats.ts';
+  import { acceptorOf, proposerOf } from '../../../shared/game/seats.ts';
   import {
     nextNumber,
     officerIn,
@@ -7,14 +7,14 @@
     wishOf,
     type Position,
     type Setup,
-  } from '../../shared/paxos/puzzles/position.ts';
+  } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Emblem from '../parts/Emblem.svelte';
-  import Term from '../parts/Term.svelte';
-  import { seatLabel } from '../words/judge.ts';
-  import { proposalLabel, reportLabel } from '../words/puzzle-play.ts';
-  import { capitalised } from '../words/text.ts';
-  import MoveButton, { type Offer } from './MoveButton.svelte';
+  import Emblem from '../../parts/Emblem.svelte';
+  import Term from '../../parts/Term.svelte';
+  import { seatLabel } from '../../words/judge.ts';
+  import { proposalLabel, reportLabel } from './words.ts';
+  import { capitalised } from '../../words/text.ts';
+  import MoveButton, { type Offer } from '../../puzzles/MoveButton.svelte';
 
   let { setup, position, officer, offer }: { setup: Setup; position: Position; officer: number; offer: Offer } =
     $props();

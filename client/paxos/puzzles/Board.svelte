@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { armiesOf } from '../../shared/game/seats.ts';
+  import { armiesOf } from '../../../shared/game/seats.ts';
   import {
     legalMoves,
     moveId,
@@ -8,9 +8,9 @@
     type Move,
     type Position,
     type Setup,
-  } from '../../shared/paxos/puzzles/position.ts';
+  } from '../../../shared/paxos/puzzles/position.ts';
   import GeneralCamp from './GeneralCamp.svelte';
-  import type { Offer } from './MoveButton.svelte';
+  import type { Offer } from '../../puzzles/MoveButton.svelte';
   import OfficerCamp from './OfficerCamp.svelte';
   import PuzzleValley from './PuzzleValley.svelte';
 

@@ -1,5 +1,5 @@
 /** The roads across a puzzle's valley, in pixels. Generals are along the top edge, and officers along the bottom. */
-import type { Cast } from '../../shared/paxos/puzzles/position.ts';
+import type { Cast } from '../../../shared/paxos/puzzles/position.ts';
 
 export interface Road {
   readonly officer: number;

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { PUZZLE_IDS } from '../../shared/paxos/puzzles/puzzles.ts';
+  import { PUZZLE_IDS } from '../../../shared/paxos/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { puzzleWords } from '../paxos/puzzles/texts.ts';
+  import { puzzleWords } from './texts.ts';
 
   /** The six repairs that add up to Paxos, each beside the failure that it prevents. */
   const FAILURES = [

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { timesChosen, type Position } from '../../shared/paxos/puzzles/position.ts';
+  import { timesChosen, type Position } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../i18n/generated/messages.js';
 
   let { position }: { position: Position } = $props();

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { acceptorOf, proposerOf } from '../../shared/game/seats.ts';
-  import { officerIn, opening, type Position, type Setup } from '../../shared/paxos/puzzles/position.ts';
+  import { acceptorOf, proposerOf } from '../../../shared/game/seats.ts';
+  import { officerIn, opening, type Position, type Setup } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Emblem from '../parts/Emblem.svelte';
-  import Icon from '../parts/Icon.svelte';
-  import { seatLabel } from '../words/judge.ts';
-  import { ballotLabel, kindWords } from '../paxos/words/letters.ts';
-  import { proposalLabel, replyLabel } from '../words/puzzle-play.ts';
-  import MoveButton, { type Offer } from './MoveButton.svelte';
+  import Emblem from '../../parts/Emblem.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import { seatLabel } from '../../words/judge.ts';
+  import { ballotLabel, kindWords } from '../words/letters.ts';
+  import { proposalLabel, replyLabel } from './words.ts';
+  import MoveButton, { type Offer } from '../../puzzles/MoveButton.svelte';
   import { leastHeight, roadsOf, type Road } from './roads.ts';
 
   let { setup, positions, offer }: { setup: Setup; positions: readonly Position[]; offer: Offer } = $props();

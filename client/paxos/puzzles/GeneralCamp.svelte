@@ -1,16 +1,16 @@
 <script lang="ts">
-  import { samePair, type Pair } from '../../shared/paxos/letters.ts';
-  import { acceptorOf } from '../../shared/game/seats.ts';
-  import { hasPromises } from '../../shared/paxos/puzzles/plan.ts';
-  import { generalIn, opening, type Position, type Setup } from '../../shared/paxos/puzzles/position.ts';
+  import { samePair, type Pair } from '../../../shared/paxos/letters.ts';
+  import { acceptorOf } from '../../../shared/game/seats.ts';
+  import { hasPromises } from '../../../shared/paxos/puzzles/plan.ts';
+  import { generalIn, opening, type Position, type Setup } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Emblem from '../parts/Emblem.svelte';
-  import Term from '../parts/Term.svelte';
-  import { seatLabel } from '../words/judge.ts';
-  import { ballotLabel } from '../paxos/words/letters.ts';
-  import { proposalLabel } from '../words/puzzle-play.ts';
-  import { capitalised } from '../words/text.ts';
-  import MoveButton, { type Offer } from './MoveButton.svelte';
+  import Emblem from '../../parts/Emblem.svelte';
+  import Term from '../../parts/Term.svelte';
+  import { seatLabel } from '../../words/judge.ts';
+  import { ballotLabel } from '../words/letters.ts';
+  import { proposalLabel } from './words.ts';
+  import { capitalised } from '../../words/text.ts';
+  import MoveButton, { type Offer } from '../../puzzles/MoveButton.svelte';
 
   let {
     setup,

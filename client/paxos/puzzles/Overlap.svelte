@@ -1,11 +1,11 @@
 <script lang="ts">
-  import { acceptorOf, armiesOf, quorumOf } from '../../shared/game/seats.ts';
+  import { acceptorOf, armiesOf, quorumOf } from '../../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Emblem from '../parts/Emblem.svelte';
-  import { seatLabel } from '../words/judge.ts';
-  import { capitalised, listed } from '../words/text.ts';
-  import Note from './Note.svelte';
-  import Screen from './Screen.svelte';
+  import Emblem from '../../parts/Emblem.svelte';
+  import { seatLabel } from '../../words/judge.ts';
+  import { capitalised, listed } from '../../words/text.ts';
+  import Note from '../../puzzles/Note.svelte';
+  import Screen from '../../puzzles/Screen.svelte';
 
   /** The student tries to pick a majority of five generals that misses the majority who accepted. */
   let { ondone }: { ondone: () => void } = $props();

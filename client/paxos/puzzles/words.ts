@@ -1,10 +1,10 @@
 /** What happens in a puzzle's game, in the reader's language: moves, goals, hints and the reasons for a loss. */
-import type { ReplyDraft } from '../../shared/paxos/answer.ts';
-import type { Pair } from '../../shared/paxos/letters.ts';
-import { acceptorOf, proposerOf } from '../../shared/game/seats.ts';
-import { obstaclesIn, type Hint, type Obstacle } from '../../shared/paxos/puzzles/advice.ts';
-import type { Challenge, Goal } from '../../shared/paxos/puzzles/challenge.ts';
-import { hasNumbers, hasPhaseOne, hasPromises, type LineId, type Plan } from '../../shared/paxos/puzzles/plan.ts';
+import type { ReplyDraft } from '../../../shared/paxos/answer.ts';
+import type { Pair } from '../../../shared/paxos/letters.ts';
+import { acceptorOf, proposerOf } from '../../../shared/game/seats.ts';
+import { obstaclesIn, type Hint, type Obstacle } from '../../../shared/paxos/puzzles/advice.ts';
+import type { Challenge, Goal } from '../../../shared/paxos/puzzles/challenge.ts';
+import { hasNumbers, hasPhaseOne, hasPromises, type LineId, type Plan } from '../../../shared/paxos/puzzles/plan.ts';
 import {
   generalIn,
   officerIn,
@@ -15,12 +15,12 @@ import {
   type Position,
   type Setup,
   type Turn,
-} from '../../shared/paxos/puzzles/position.ts';
+} from '../../../shared/paxos/puzzles/position.ts';
 import { m } from '../i18n/generated/messages.js';
-import { seatLabel } from './judge.ts';
-import { ballotLabel, kindWords } from '../paxos/words/letters.ts';
-import { planLines } from './plan.ts';
-import { capitalised, listed } from './text.ts';
+import { seatLabel } from '../../words/judge.ts';
+import { ballotLabel, kindWords } from '../words/letters.ts';
+import { planLines } from '../words/plan.ts';
+import { capitalised, listed } from '../../words/text.ts';
 
 /** "#1 06:00", or the time alone in a plan without numbers. */
 export function proposalLabel(plan: Plan, { n, value }: Pair): string {
