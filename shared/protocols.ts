@@ -2,8 +2,11 @@
  * The registry of protocols. An outline is always at hand. The rest of a protocol loads on demand, so that a page
  * downloads only the protocol that it plays.
  */
+import type { GenericSchema } from 'valibot';
 import type { Setting } from './game/header.ts';
 import type { Outline, Protocol } from './game/protocol.ts';
+import type { Forking, Hosting } from './room/hosting.ts';
+import type { RoomSettings } from './room/settings.ts';
 import * as paxos from './paxos/parts.ts';
 import type { Puzzles } from './puzzles/part.ts';
 import type { Questions } from './questions/part.ts';
@@ -14,6 +17,10 @@ interface Parts {
   readonly protocol: Protocol;
   readonly questions: Questions;
   readonly puzzles: Puzzles;
+  readonly hosting: Hosting;
+  /** Validates the settings of a room that plays this protocol. */
+  readonly settingsSchema: GenericSchema<unknown, RoomSettings>;
+  readonly forking?: Forking;
 }
 
 const REGISTRY = [paxos, twoPhaseCommit] as const;
@@ -27,6 +34,10 @@ export type RuleId = (typeof OUTLINES)[number]['rules'][number]['id'];
 export type Named = Pick<Setting, 'protocol'>;
 
 export const protocolIdOf = ({ protocol = paxos.outline.id }: Named): string => protocol;
+
+/** For spreading into anything that names its protocol. Paxos is never named, so that older readers still read it. */
+export const protocolField = (named: Named): Named =>
+  protocolIdOf(named) === paxos.outline.id ? {} : { protocol: protocolIdOf(named) };
 
 export const isKnown = (named: Named): boolean => OUTLINES.some(({ id }) => id === protocolIdOf(named));
 
@@ -43,6 +54,8 @@ const loaded = new Map<string, Partial<Parts>>(OUTLINES.map(({ id }) => [id, {}]
 /** Resolves to undefined if the part is optional and the protocol has none. */
 export async function loadPart<Name extends keyof Parts>(named: Named, name: Name): Promise<Parts[Name]> {
   const { outline, parts } = entryOf(named);
+  const known = loaded.get(outline.id)?.[name];
+  if (known !== undefined) return known as Parts[Name];
   const load = (parts as Partial<Record<string, () => Promise<Record<string, unknown>>>>)[name];
   const part = (await load?.())?.[name] as Parts[Name];
   Object.assign(loaded.get(outline.id) ?? {}, { [name]: part });

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { pino } from 'pino';
 import { io, type Socket } from 'socket.io-client';
+import { loadAllProtocols } from '../../shared/protocols.ts';
 import { createApplication } from '../../server/application.ts';
 import { configFrom } from '../../server/config.ts';
 import { STAGES } from '../../shared/class/discussion.ts';
@@ -48,6 +49,7 @@ class Stretch {
 async function startServer(seed: string) {
   const clock = fakeClock();
   const dice = new Dice(`${seed} server`);
+  await loadAllProtocols();
   const { http, close } = createApplication({
     page: '/nowhere',
     config: configFrom({ HOST: '127.0.0.1' }, '/'),

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { ScriptLine } from '../../shared/game/network.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
-import { REQUESTS } from '../../shared/wire/schemas.ts';
+import { valley } from '../../shared/paxos/play/command-schemas.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
 
 export interface ScriptFault {
@@ -59,11 +59,7 @@ export function readScript(text: string): ScriptResult {
     return fault('json');
   }
   if (!Array.isArray(given)) return fault('list');
-  const command = {
-    type: 'settle',
-    settings: { ...ROOM_DEFAULTS, valley: { ...ROOM_DEFAULTS.valley, script: given } },
-  };
-  const parsed = v.safeParse(REQUESTS.arrange, { id: 'only-read', command });
+  const parsed = v.safeParse(valley, { ...ROOM_DEFAULTS.valley, script: given });
   if (parsed.success) return { ok: true, script: given as readonly ScriptLine[] };
   return { ok: false, faults: parsed.issues.map(faultOf) };
 }
@@ -72,7 +68,7 @@ function fault(want: ScriptWant): ScriptResult {
   return { ok: false, faults: [{ line: null, field: '', want }] };
 }
 
-/** `command.settings.valley.script.2.match.from` is line 3, `match.from`. */
+/** `script.2.match.from` is line 3, `match.from`. */
 function faultOf({ path, expected }: v.BaseIssue<unknown>): ScriptFault {
   const keys = (path ?? []).map(({ key }) => String(key));
   const [line, ...field] = keys.slice(keys.indexOf('script') + 1);

@@ -1,6 +1,6 @@
 /** The preset values that a host can choose. A room opened with other values keeps them until a preset is chosen. */
 import { HELP_LEVELS, type HelpLevel } from '../../shared/game/header.ts';
-import type { RoomSettings } from '../../shared/room/settings.ts';
+import type { RoomSettings } from '../../shared/paxos/room/settings.ts';
 import type { ChoiceOption } from '../parts/choice-option.ts';
 import { m } from '../i18n/generated/messages.js';
 import type { EditableSettings } from './settings-editor.svelte.ts';

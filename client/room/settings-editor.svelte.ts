@@ -1,7 +1,7 @@
 /**
  * Settings that are being edited. Each change is sent at once. Later changes build on it before the response arrives.
  */
-import { ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../../shared/paxos/room/settings.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
 
 /** The settings of one room, of several rooms, or of a class. */
@@ -24,7 +24,7 @@ export interface Settled {
 export function settledRoom(model: RoomModel): Settled {
   return {
     settings: () => {
-      const settings = model.view?.settings ?? null;
+      const settings = (model.view?.settings ?? null) as RoomSettings | null;
       return settings?.mission === undefined ? settings : { ...ROOM_DEFAULTS, armies: settings.armies };
     },
     waits: () => model.pending.length > 0,

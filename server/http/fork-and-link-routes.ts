@@ -7,7 +7,7 @@ import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
 import type { Forks } from '../../shared/host/room/fork.ts';
 import { tidyName } from '../../shared/room/names.ts';
-import { FORK } from '../../shared/paxos/room/forks.ts';
+import { FORK } from '../../shared/wire/schemas.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { FIRST_FAULT } from '../../shared/wire/schemas.ts';
 import { SHARES, type ShareAnswers, type ShareRequests } from '../../shared/wire/shares.ts';

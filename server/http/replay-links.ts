@@ -1,8 +1,9 @@
 /** Replay links: checks share rights, creates links and opens them. */
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
-import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { playerHeader, type GameHeader } from '../../shared/paxos/play/header.ts';
-import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
+import type { GameEvent } from '../../shared/game/events.ts';
+import type { GameHeader } from '../../shared/game/header.ts';
+import type { PlayerEvent } from '../../shared/game/redact.ts';
+import { outlineOf, protocolOf } from '../../shared/protocols.ts';
 import { findGame } from '../../shared/class/state.ts';
 import { refused, type Refused } from '../../shared/wire/refusal.ts';
 import { SHARE_DAYS, type Link, type Offer, type Shared, type ShareRequests } from '../../shared/wire/shares.ts';
@@ -73,7 +74,8 @@ export async function openLink(link: string, { store, wallTime, clock, linkKey }
   const events: PlayerEvent[] = [];
   const seen = await replayFor(stretches, { role: 'player', seat }, clock);
   await inSteps(seen, clock, (line) => events.push(JSON.parse(line) as PlayerEvent));
-  return { until, log: { header: playerHeader(JSON.parse(head) as GameHeader, seat), seat, events } };
+  const header = JSON.parse(head) as GameHeader;
+  return { until, log: { header: protocolOf(header).playerHeader(header, seat), seat, events } } as unknown as Shared;
 }
 
 async function rightsOf({ code, token, session }: Asking, sharing: Sharing): Promise<Rights | Refused> {
@@ -84,7 +86,8 @@ async function rightsOf({ code, token, session }: Asking, sharing: Sharing): Pro
   const room = place.room === null ? null : await roomAsOfGame(sharing, place.room, session);
   const [head] = (await store.read(sessionStream(session))).flatMap(({ lines }) => lines);
   if (room === null || head === undefined) return refused('session-gone');
-  return mayShare({ tokenHash, host: place.host }, room, (JSON.parse(head) as GameHeader).armies);
+  const header = JSON.parse(head) as GameHeader;
+  return mayShare({ tokenHash, host: place.host }, room, outlineOf(header).seats(header.armies));
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Decides which views of a finished game a person may share. People may share only the views that they may see. */
 import { memberWith, type RoomState } from '../../shared/room/state.ts';
-import { seatsOf, type Seat } from '../../shared/game/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { Offer } from '../../shared/wire/shares.ts';
 
 export interface Asker {
@@ -10,12 +10,11 @@ export interface Asker {
 }
 
 /** `room`: the last state of the room while this game was its current game. */
-export function mayShare({ tokenHash, host }: Asker, room: RoomState, armies: number): Omit<Offer, 'days'> {
+export function mayShare({ tokenHash, host }: Asker, room: RoomState, seats: readonly Seat[]): Omit<Offer, 'days'> {
   const sight = room.held.get(tokenHash) ?? null;
   // A player still belongs to the room after moving on to the next room.
   const belongs = sight !== null || memberWith(room, tokenHash) !== null;
-  if (room.phase === 'over' && (host || (room.released && belongs)))
-    return { everything: true, seats: seatsOf(armies) };
+  if (room.phase === 'over' && (host || (room.released && belongs))) return { everything: true, seats };
   const own: readonly Seat[] = sight === null || sight === 'red' ? [] : [sight];
   return { everything: false, seats: own };
 }

@@ -2,9 +2,11 @@
 import { parentPort } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
+import { loadAllProtocols } from '../../shared/protocols.ts';
 import { channelTo } from '../system/thread-channel.ts';
 
 const FUNCTIONS = { judgeGame };
 export type JudgeThread = typeof FUNCTIONS;
 
+await loadAllProtocols();
 if (parentPort !== null) createBirpc(FUNCTIONS, channelTo(parentPort));

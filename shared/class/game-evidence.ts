@@ -134,7 +134,7 @@ class SeatAttempts {
     }
     for (const { member, aid, seq } of aids) {
       if (member !== this.#player) continue;
-      if (aid.type === 'stopped') this.#attempt(aid.command, seq, true);
+      if (aid.type === 'stopped') this.#attempt(aid.command as PlayerCommand, seq, true);
       else this.#helped.add(aid.re === null ? this.#nextMove : `answer ${aid.re}`);
     }
   }

@@ -23,6 +23,12 @@ export interface Outline {
   readonly seats: (armies: number) => readonly Seat[];
   /** The officer shares no camp with a general, so every letter crosses the valley. */
   readonly officerCampsAlone?: true;
+  /** The protocol's own settings in a new room. */
+  readonly defaults?: object;
+  /** Turns a room's settings into the header's secrets, where a plain copy of them won't do. */
+  readonly deal?: (settings: never) => object;
+  /** For a protocol whose free games grow with the company and rotate their seats: how this many people play. */
+  readonly seating?: (people: number) => { readonly armies: number; readonly red: boolean };
   /** No two protocols share a rule's id. */
   readonly rules: readonly { readonly id: string; readonly name: string; readonly severity: Severity }[];
 }

@@ -4,7 +4,7 @@ import type { Text } from '../game/scene/scene.ts';
 import type { LetterEvent, Stage } from '../paxos/play/script.ts';
 import type { RuleId } from '../paxos/rules.ts';
 import type { Proposer, Seat } from '../game/seats.ts';
-import type { RoomSettings } from '../room/settings.ts';
+import type { RoomSettings } from '../paxos/room/settings.ts';
 
 export type { Text };
 
@@ -38,7 +38,10 @@ export interface ScriptLesson extends LessonBase {
 }
 
 /** A lesson has every setting of a room, and adds what people read, do and answer. */
-export interface LessonBase extends Omit<RoomSettings, 'lesson' | 'mission' | 'night' | 'scene' | 'stage'> {
+export interface LessonBase extends Omit<
+  RoomSettings,
+  'protocol' | 'lesson' | 'mission' | 'night' | 'scene' | 'stage'
+> {
   /** Letters, digits and hyphens. Unique among the built-in lessons, or among one collection of custom lessons. */
   readonly id: string;
   readonly title: Text;

@@ -1,5 +1,5 @@
 /** Converts a lesson to the settings of a room that plays it. */
-import type { RoomSettings } from '../room/settings.ts';
+import type { RoomSettings } from '../paxos/room/settings.ts';
 import { forPlayers } from './for-players.ts';
 import type { Lesson, SceneLesson, ScriptLesson } from './lesson.ts';
 

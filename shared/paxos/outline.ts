@@ -1,14 +1,22 @@
 import type { Outline } from '../game/protocol.ts';
-import { MAX_ARMIES, MIN_ARMIES, seatsOf } from '../game/seats.ts';
 import type { PuzzleList } from '../puzzles/part.ts';
 import type { Syllabus } from '../questions/part.ts';
 import { CONCEPTS, MISCONCEPTIONS, OWN_GAME_TOPICS, RULE_CONCEPTS, TOPICS } from './questions/concepts.ts';
+import { MAX_ARMIES, MIN_ARMIES, proposersOf, seatsOf } from '../game/seats.ts';
 import { RULES } from './rules.ts';
 
 export const outline = {
   id: 'paxos',
   armies: { least: MIN_ARMIES, most: MAX_ARMIES },
   seats: seatsOf,
+  defaults: {
+    acceptRule: 'textbook',
+    tent: 'separate',
+    wishes: ['06:00', '07:00', '08:00', '09:00', '10:00', '11:00', '12:00', '13:00', '14:00'],
+  },
+  deal: ({ armies, wishes }: { readonly armies: number; readonly wishes: readonly string[] }) => ({
+    wishes: Object.fromEntries(proposersOf(armies).map((officer, i) => [officer, wishes[i] ?? '06:00'])),
+  }),
   rules: RULES,
   concepts: CONCEPTS,
   topics: TOPICS,

@@ -5,4 +5,7 @@ export const parts = {
   protocol: () => import('./protocol.ts'),
   questions: () => import('./questions/generate.ts'),
   puzzles: () => import('./puzzles/part.ts'),
+  hosting: () => import('./room/hosting.ts'),
+  settingsSchema: () => import('./room/settings-schema.ts'),
+  forking: () => import('./room/forks.ts'),
 };

@@ -1,5 +1,5 @@
 /** decideRoom: a command becomes events of the room's log, or a refusal code. Pure. */
-import { seatsOf, type Seat } from '../game/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { Aid, Member, RoomEvent } from './events.ts';
 import { nextMission } from './missions.ts';
@@ -45,7 +45,9 @@ export function decideRoom(room: RoomState, command: RoomCommand, by: Member, se
 
 /** Whether the command changes the seating. In a class's room, only the class may do that. */
 function isSeating({ settings }: RoomState, command: RoomCommand): boolean {
-  if (command.type === 'settle') return command.settings.armies !== settings.armies;
+  if (command.type === 'settle') {
+    return command.settings.armies !== settings.armies || command.settings.protocol !== settings.protocol;
+  }
   return ['sit', 'command', 'stand', 'leave', 'remove', 'linger'].includes(command.type);
 }
 
@@ -145,7 +147,7 @@ function freeSeat(room: RoomState, by: Member): Seat | null {
   if (kept !== null && kept !== 'red') return kept;
   const current = seatOf(room, by);
   if (current !== null) return current;
-  const open = seatsOf(room.settings.armies).filter((seat) => room.chairs.get(seat)?.member === null);
+  const open = [...room.chairs.keys()].filter((seat) => room.chairs.get(seat)?.member === null);
   return open.find((seat) => room.chairs.get(seat)?.bot === false) ?? open[0] ?? null;
 }
 

@@ -1,5 +1,5 @@
 /** The log of a room: who is in it and who sits where, from its opening on. Its games have logs of their own. */
-import type { PlayerCommand } from '../paxos/play/commands.ts';
+import type { Move } from '../game/commands.ts';
 import type { Seat } from '../game/seats.ts';
 import type { RoomSettings } from './settings.ts';
 
@@ -17,7 +17,7 @@ export interface Reply {
 /** What a player's page reports, because it leaves no trace in the game's record. */
 export type Aid =
   /** The referee objected to this move before it was sent. */
-  | { readonly type: 'stopped'; readonly command: PlayerCommand }
+  | { readonly type: 'stopped'; readonly command: Move }
   /** The player asked for help with the answer to letter `re`, or with their next move if that is null. */
   | { readonly type: 'helped'; readonly re: string | null };
 

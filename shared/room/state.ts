@@ -1,5 +1,6 @@
 /** The state of a room, computed by folding its event log. */
-import { seatsOf, type Seat } from '../game/seats.ts';
+import type { Seat } from '../game/seats.ts';
+import { outlineOf } from '../protocols.ts';
 import type { Aided, Member, Reply, RoomEvent } from './events.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
 
@@ -170,7 +171,7 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
         settings: event.settings,
         intermission: null,
         chairs: chairsFor(event.settings, room.chairs),
-        partners: new Map([...room.partners].filter(([, seat]) => seatsOf(event.settings.armies).includes(seat))),
+        partners: new Map([...room.partners].filter(([, seat]) => seatsIn(event.settings).includes(seat))),
       };
     case 'frozen':
       return { ...room, frozen: { still: event.still } };
@@ -210,9 +211,11 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
   }
 }
 
-/** Drops the seats of removed armies. Their players no longer have a seat. */
-function chairsFor({ armies }: RoomSettings, before: ReadonlyMap<Seat, Chair>): Map<Seat, Chair> {
-  return new Map(seatsOf(armies).map((seat) => [seat, before.get(seat) ?? FREE]));
+const seatsIn = (settings: RoomSettings): readonly Seat[] => outlineOf(settings).seats(settings.armies);
+
+/** Drops the seats that the settings no longer have. Their players no longer have a seat. */
+function chairsFor(settings: RoomSettings, before: ReadonlyMap<Seat, Chair>): Map<Seat, Chair> {
+  return new Map(seatsIn(settings).map((seat) => [seat, before.get(seat) ?? FREE]));
 }
 
 /** The room with this member removed from any seat, as player or partner. */

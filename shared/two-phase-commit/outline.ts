@@ -35,6 +35,8 @@ export const outline = {
   armies: { least: 2, most: 5 },
   seats: (armies: number): readonly Seat[] => [OFFICER, ...acceptorsOf(armies)],
   officerCampsAlone: true,
+  // Three or four people are the officer and the generals. A fifth commands the red army, and the next ones add generals.
+  seating: (people: number) => ({ armies: Math.min(5, Math.max(2, people - (people < 5 ? 1 : 2))), red: people >= 5 }),
   rules: RULES,
   concepts: CONCEPTS,
   topics: CONCEPTS,

@@ -3,4 +3,6 @@ export { outline } from './outline.ts';
 
 export const parts = {
   protocol: () => import('./protocol.ts'),
+  hosting: () => import('./hosting.ts'),
+  settingsSchema: () => import('./settings-schema.ts'),
 };

@@ -101,6 +101,7 @@ export interface GameView {
 export interface RoomCard {
   readonly code: string;
   readonly phase: Phase;
+  readonly protocol: string;
   readonly armies: number;
   readonly free: number;
 }
@@ -112,6 +113,8 @@ export interface RoomView {
   /** The number of the assignment of that class that somebody plays alone here; null in other rooms. */
   readonly attempt: number | null;
   readonly phase: Phase;
+  /** The protocol of the room's settings. A finished game may have played another, which its header names. */
+  readonly protocol: string;
   readonly armies: number;
   /** Only the host gets the settings, because they reveal what will happen to messengers. */
   readonly settings: RoomSettings | null;

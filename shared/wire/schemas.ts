@@ -3,22 +3,13 @@
  * compiler checks that they match the types of the core.
  */
 import * as v from 'valibot';
-import { HELP_LEVELS } from '../game/header.ts';
-import type { Command, PlayerCommand } from '../paxos/play/commands.ts';
-import { acceptor, armies, letterId, milliseconds, number, numberOrNone, some, span, seat } from '../game/schemas.ts';
-import { entry, reply, time, valley } from '../paxos/play/command-schemas.ts';
+import { isEngineCommand, type Move } from '../game/commands.ts';
+import { isKnown, OUTLINES, partOf, type Named } from '../protocols.ts';
+import { letterId, milliseconds, number, numberOrNone, some, seat } from '../game/schemas.ts';
+import { time } from '../paxos/play/command-schemas.ts';
 import { checkLesson } from '../paxos/lessons/files/check.ts';
-import { isSoundInRoom } from '../paxos/lessons/files/in-room.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import {
-  LESSON,
-  LESSON_IN_ROOM,
-  lessonId,
-  LONGEST_TITLE,
-  MOST_QUESTIONS,
-  SCENE,
-  STAGE,
-} from '../paxos/lessons/files/schema.ts';
+import { LESSON, lessonId, LONGEST_TITLE, MOST_QUESTIONS } from '../paxos/lessons/files/schema.ts';
 import { RULES } from '../paxos/rules.ts';
 import { MAX_ARMIES } from '../game/seats.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';
@@ -51,24 +42,7 @@ export const rawName = v.pipe(v.string(), v.maxLength(200));
 
 const messenger = { letter: letterId, copy: number };
 
-const MOVES = [
-  v.strictObject({ type: v.literal('prepare'), to: some(acceptor), n: number }),
-  v.strictObject({ type: v.literal('accept'), to: some(acceptor), n: number, value: time }),
-  v.strictObject({ type: v.literal('answer'), re: letterId, entry, reply: v.nullable(reply) }),
-  v.strictObject({ type: v.literal('write'), entry }),
-  v.strictObject({
-    type: v.literal('claim'),
-    n: number,
-    value: time,
-    evidence: v.pipe(v.array(letterId), v.maxLength(100)),
-  }),
-  v.strictObject({ type: v.literal('announce'), to: some(seat), value: time }),
-  v.strictObject({ type: v.literal('order'), value: v.nullable(time) }),
-] as const;
-const move: v.GenericSchema<unknown, PlayerCommand> = v.variant('type', MOVES);
-
-export const GAME_COMMANDS = v.variant('type', [
-  ...MOVES,
+export const ENGINE_COMMANDS = v.variant('type', [
   v.strictObject({ type: v.literal('choose'), step: numberOrNone, option: v.pipe(v.string(), v.maxLength(40)) }),
   v.strictObject({ type: v.picklist(['capture', 'hold', 'release', 'copy']), ...messenger }),
   v.strictObject({ type: v.literal('delay'), ...messenger, by: milliseconds }),
@@ -77,44 +51,25 @@ export const GAME_COMMANDS = v.variant('type', [
   v.strictObject({ type: v.literal('dawn'), within: milliseconds }),
 ]);
 
-/**
- * A variant tries its options in turn and builds an error for each failure. Every letter is validated here, so the
- * schema is looked up by type instead.
- */
-const BY_TYPE = new Map<unknown, v.GenericSchema<unknown, WireCommand>>(
-  GAME_COMMANDS.options.flatMap((one) => ('literal' in one.entries.type ? [[one.entries.type.literal, one]] : [])),
-);
-const gameCommand: v.GenericSchema<unknown, WireCommand> = v.lazy(
-  (input) => BY_TYPE.get((input as { readonly type?: unknown } | null)?.type) ?? GAME_COMMANDS,
+/** Only the room knows its protocol, so the room validates the rest of a move. */
+const move = v.custom<Move>((input) => typeof (input as Partial<Move> | null | undefined)?.type === 'string');
+
+const gameCommand: v.GenericSchema<unknown, WireCommand> = v.lazy((input) =>
+  move.check(input) && !isEngineCommand(input as Move) ? move : ENGINE_COMMANDS,
 );
 
 /** The game commands that players, hosts and the red army may send. The clock, the room and the director do not use the wire. */
-export type WireCommand = Exclude<Command, { type: 'arrive' | 'seat' | 'step' | 'cue' }>;
+export type WireCommand = Move | v.InferOutput<typeof ENGINE_COMMANDS>;
 
-/** Every setting of a room. */
-export const SETTINGS = {
-  armies,
-  acceptRule: v.picklist(['textbook', 'seed']),
-  tent: v.picklist(['separate', 'shared']),
-  letters: v.exactOptional(v.literal('announcements')),
-  level: v.picklist(HELP_LEVELS),
-  valley,
-  wishes: v.pipe(v.array(time), v.minLength(1), v.maxLength(MAX_ARMIES)),
-  pace: span,
-  dawn: milliseconds,
-  night: v.exactOptional(milliseconds),
-  mission: v.exactOptional(v.pipe(number, v.maxValue(1_000_000))),
-  lesson: v.exactOptional(
-    v.pipe(
-      LESSON_IN_ROOM,
-      v.transform((lesson) => ({ ...lesson })),
-    ),
-  ),
-  scene: v.exactOptional(SCENE),
-  stage: v.exactOptional(STAGE),
-} satisfies Readonly<Record<keyof RoomSettings, unknown>>;
-const settingsShape: v.GenericSchema<unknown, RoomSettings> = v.strictObject(SETTINGS);
-const settings = v.pipe(settingsShape, v.check(isSoundInRoom));
+const knownProtocol = v.pipe(
+  v.looseObject({ protocol: v.picklist(OUTLINES.map(({ id }) => id)) }),
+  v.transform((input) => input as unknown as RoomSettings),
+);
+
+const settings: v.GenericSchema<unknown, RoomSettings> = v.lazy((input) => {
+  const named = (input ?? {}) as Named;
+  return isKnown(named) ? partOf(named, 'settingsSchema') : knownProtocol;
+});
 
 const roomCommand: v.GenericSchema<unknown, RoomCommand> = v.variant('type', [
   v.strictObject({
@@ -288,6 +243,16 @@ const roster = v.pipe(
   }),
   v.check(({ students, names }) => (students === undefined) !== (names === undefined)),
 );
+
+/** The request to fork a game: its record up to the moment from which the new game continues. */
+export const FORK = v.strictObject({
+  name: rawName,
+  /** The host's seat in the new game. Null: the host watches. */
+  seat: seatOrNone,
+  /** The host's token. A retry with the same token after a lost response returns the same room. */
+  token,
+  text: v.string(),
+});
 
 /** Stops at the first fault, because only one is reported. */
 export const FIRST_FAULT = { abortEarly: true } as const;

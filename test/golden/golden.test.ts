@@ -17,7 +17,7 @@ import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import type { RoomEvent } from '../../shared/room/events.ts';
 import { evolveRoom, NO_ROOM } from '../../shared/room/state.ts';
-import { SETTINGS } from '../../shared/wire/schemas.ts';
+import { SETTINGS } from '../../shared/paxos/room/settings-schema.ts';
 
 const fileOf = (name: string): string => path.join(import.meta.dirname, name);
 const textOf = (name: string): string => readFileSync(fileOf(`${name}.jsonl`), 'utf8');

@@ -4,6 +4,8 @@ import { newParts } from '../../shared/paxos/play/script-progress.ts';
 import { playerHeader } from '../../shared/paxos/play/header.ts';
 import type { Stage } from '../../shared/paxos/play/script.ts';
 import { gameHeader } from '../../shared/room/settings.ts';
+import { newView, viewEvent } from '../../shared/paxos/play/view.ts';
+import { botPolicy } from '../../shared/paxos/room/bot-policy.ts';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { settingsWith } from '../support/live-table.ts';
 
@@ -13,24 +15,25 @@ function writingTimes(stage: Stage, used: number[] = [], company = false): reado
   const clock = fakeClock();
   const times: number[] = [];
   let now = 0;
+  const view = newView(playerHeader(gameHeader(settings, 'game', 'seed'), 'P1'), 'P1');
+  const table = { settings, company: () => company, soloView: () => null };
   const bot = new Bot({
-    seat: 'P1',
-    header: playerHeader(gameHeader(settings, 'game', 'seed'), 'P1'),
-    settings,
-    part: newParts(stage).get('P1') ?? null,
+    view,
+    policy: botPolicy(view, table, newParts(stage).get('P1') ?? null),
+    pace: settings.pace,
     after: (milliseconds, ring) => clock.after(milliseconds, ring),
     chance: () => 0,
     now: () => now,
-    company: () => company,
-    soloView: () => null,
     running: () => true,
-    act: (_, command) => {
+    act: (command) => {
       if (command.type !== 'prepare') return false;
       times.push(now);
       used.push(command.n);
-      bot.take([
-        { at: now, type: 'sent', letter: { id: `l${now}`, from: 'P1', to: 'A1', kind: 'prepare', n: command.n } },
-      ]);
+      viewEvent(view, {
+        at: now,
+        type: 'sent',
+        letter: { id: `l${now}`, from: 'P1', to: 'A1', kind: 'prepare', n: command.n },
+      });
       return true;
     },
   });

@@ -6,7 +6,7 @@ import { playerHeader, type PlayerHeader } from '../../shared/paxos/play/header.
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { gameHeader, ROOM_DEFAULTS } from '../../shared/room/settings.ts';
-import { SETTINGS } from '../../shared/wire/schemas.ts';
+import { SETTINGS } from '../../shared/paxos/room/settings-schema.ts';
 import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 
 const textOf = (file: string): string => readFileSync(path.join(import.meta.dirname, '../..', file), 'utf8');

@@ -1,5 +1,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
+import { isEngineCommand } from '../../shared/game/commands.ts';
+import { faultInMove } from '../../shared/host/room/authorize.ts';
 import { forPlayers } from '../../shared/lessons/for-players.ts';
 import { LESSONS } from '../../shared/lessons/built-in.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
@@ -11,7 +13,14 @@ import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import { FIRST_FAULT, REQUESTS, type RequestName } from '../../shared/wire/schemas.ts';
 import { ALIEN_KEYS, BARE, extended, WELL_FORMED, withEach } from '../support/hostile.ts';
 
-const accepts = (name: RequestName, request: unknown): boolean => v.safeParse(REQUESTS[name], request).success;
+/** The wire's schema and then, for a move, the check that a room of Paxos makes. */
+function accepts(name: RequestName, request: unknown): boolean {
+  const parsed = v.safeParse(REQUESTS[name], request);
+  if (!parsed.success) return false;
+  const { command } = parsed.output;
+  if (name === 'act') return isEngineCommand(command) || faultInMove({}, command, name) === null;
+  return name !== 'arrange' || command.type !== 'stopped' || faultInMove({}, command.command, name) === null;
+}
 
 const without = (object: object, key: string): object =>
   Object.fromEntries(Object.entries(object).filter(([name]) => name !== key));

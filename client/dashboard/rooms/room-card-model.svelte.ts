@@ -54,7 +54,7 @@ export class RoomCardModel implements SortableRoom {
     const view: RoomView = past ? { ...held, phase: 'lobby', game: null } : held;
     const watched = past ? null : (this.model.watch?.game ?? null);
     // The game changed, or the same game is read again from its beginning.
-    if (watched !== this.#watched) this.#trace = newTrace(view.settings ?? {});
+    if (watched !== this.#watched) this.#trace = newTrace((view.settings ?? {}) as never);
     this.#watched = watched;
     if (watched !== null) follow(this.#trace, watched);
     this.now = past ? 0 : this.model.now();

@@ -11,7 +11,7 @@ import type { Letter } from '../../../shared/paxos/letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../../../shared/paxos/notebook.ts';
 import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
 import type { RuleSettings } from '../../../shared/paxos/settings.ts';
-import type { RoomSettings } from '../../../shared/room/settings.ts';
+import type { RoomSettings } from '../../../shared/paxos/room/settings.ts';
 
 /** What a lesson asks of its seats: a scene, or the scripts of a version-1 lesson. */
 export type Plot = Pick<RoomSettings, 'scene' | 'stage'>;

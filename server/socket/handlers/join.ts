@@ -2,6 +2,7 @@
 import { isTaken, joinRoom } from '../../../shared/host/requests/join-room.ts';
 import type { Room } from '../../../shared/host/room/room.ts';
 import { newToken } from '../../system/random-ids.ts';
+import { protocolIdOf } from '../../../shared/protocols.ts';
 import { numbered, tidyName } from '../../../shared/room/names.ts';
 import type { ClassCard } from '../../../shared/wire/class-view.ts';
 import { nameTaken, refused } from '../../../shared/wire/refusal.ts';
@@ -62,7 +63,10 @@ async function roomCard(
   if (room === null) return null;
   const { phase, settings, chairs } = room.state;
   const free = [...chairs.values()].filter(({ member }) => member === null).length;
-  return { room: { code, phase, armies: settings.armies, free }, home: room.state.class ?? code };
+  return {
+    room: { code, phase, protocol: protocolIdOf(settings), armies: settings.armies, free },
+    home: room.state.class ?? code,
+  };
 }
 
 async function classCard(

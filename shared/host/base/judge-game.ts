@@ -1,8 +1,7 @@
 /** Judges the record of a game for a host. The host does not depend on where this runs. */
 import { ruleBreaksOf, type RuleBreak } from '../../class/violations-by-person.ts';
 import { activityIn, type GameActivity } from '../../class/activity-by-person.ts';
-import { readRecord } from '../../paxos/play/record.ts';
-import { judge, type Judged } from '../../paxos/judge/judge.ts';
+import { judge, readRecord, type Judged } from '../../judge/judge.ts';
 
 /** The facts about a game that are requested for whole classes. */
 export interface GameSummary {
@@ -19,6 +18,7 @@ export interface JudgedGame {
 /** Judges a record without blocking other requests. Resolves to null if judging failed. */
 export type JudgeGame = (text: string) => Promise<JudgedGame | null>;
 
+/** The record's protocol must have been loaded. */
 export function judgeGame(text: string): JudgedGame {
   const read = readRecord(text);
   const judged = judge(read);
@@ -26,6 +26,9 @@ export function judgeGame(text: string): JudgedGame {
   const { violations } = judged.verdict;
   return {
     judged,
-    summary: { ruleBreaks: ruleBreaksOf(read.record, violations), activity: activityIn(read.record, violations) },
+    summary: {
+      ruleBreaks: ruleBreaksOf(read.record as never, violations as never),
+      activity: activityIn(read.record as never, violations as never),
+    },
   };
 }

@@ -1,10 +1,22 @@
-/** Derives a command's actor from the member's role in the room, never from the request. */
-import type { Actor } from '../../game/commands.ts';
+/** Checks a member's game command. Its actor follows from the member's role in the room, never from the request. */
+import * as v from 'valibot';
+import type { Actor, Move } from '../../game/commands.ts';
 import type { Refusal } from '../../game/refusal.ts';
+import { partOf, type Named } from '../../protocols.ts';
 import type { Member } from '../../room/events.ts';
 import { seatOf, type RoomState } from '../../room/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { WireCommand } from '../../wire/schemas.ts';
+
+/** Null if this is a move of the protocol. The wire's schema has checked only that it has a type. */
+export function faultInMove(named: Named, move: Move, request: 'act' | 'arrange'): Refused | null {
+  const { issues } = v.safeParse(partOf(named, 'hosting').move, move, FIRST_FAULT);
+  if (issues === undefined) return null;
+  const path = [request === 'act' ? 'command' : 'command.command', v.getDotPath(issues[0]) ?? []].flat().join('.');
+  return refused('bad-request', { request, at: path.slice(0, 60) });
+}
+
+const FIRST_FAULT = { abortEarly: true };
 
 export function actorFor(room: RoomState, member: Member, command: WireCommand): Actor | Refused {
   const seat = seatOf(room, member);
@@ -30,14 +42,7 @@ export function actorFor(room: RoomState, member: Member, command: WireCommand):
       if (member === room.red) return { role: 'red' };
       // A host who plays must not see or touch the messengers in the valley.
       return member === room.host && seat === null ? { role: 'host' } : notYours(command);
-    case 'prepare':
-    case 'accept':
-    case 'answer':
-    case 'write':
-    case 'claim':
-    case 'announce':
-    case 'order':
-    case 'choose':
+    default:
       if (seat === null) return refused(room.partners.has(member) ? 'partner-writes' : 'no-seat');
       return room.chairs.get(seat)?.bot === true ? refused('bot-plays') : { role: 'player', seat };
   }

@@ -2,9 +2,9 @@
  * The bots of a room, one for each bot seat. A bot acts once it has read the seat's log. It stops as soon as a person
  * takes the seat.
  */
-import type { PlayerCommand } from '../../paxos/play/commands.ts';
-import type { PlayerEvent } from '../../paxos/play/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../paxos/play/view.ts';
+import type { Move } from '../../game/commands.ts';
+import type { PlayerEvent } from '../../game/redact.ts';
+import type { PlayerView } from '../../game/view.ts';
 import { isAcceptor, type Seat } from '../../game/seats.ts';
 import type { RoomState } from '../../room/state.ts';
 import type { HostDeps } from '../base/deps.ts';
@@ -19,14 +19,14 @@ export interface BotsOwner {
   /** No bot may act at the moment. */
   readonly waiting: boolean;
   /** Returns false if the command is refused. */
-  readonly actForBot: (game: Game, seat: Seat, command: PlayerCommand) => boolean;
+  readonly actForBot: (game: Game, seat: Seat, move: Move) => boolean;
 }
 
 export class Bots {
   readonly #owner: BotsOwner;
   readonly #all = new Map<Seat, Bot>();
   /** The bots that have read their log. */
-  readonly #ready = new Map<Seat, Bot>();
+  readonly #ready = new Map<Seat, { readonly bot: Bot; readonly view: PlayerView }>();
   /** Several people play here. */
   #company = false;
   /** The recent letters of a general who plays alone. Null in a lesson, which sets its own timing. */
@@ -41,7 +41,7 @@ export class Bots {
     const people = [...chairs].filter(([, { member, bot }]) => member !== null && !bot).map(([seat]) => seat);
     this.#company = people.length > 1;
     const solo = this.#company || settings.lesson !== undefined ? undefined : people.find(isAcceptor);
-    if (solo !== this.#solo?.seat) this.#solo = solo === undefined ? null : newView(game.view(solo).header, solo);
+    if (solo !== this.#solo?.seat) this.#solo = solo === undefined ? null : game.newView(solo);
     for (const [seat, { bot }] of chairs) {
       // The director of a scene plays its bots.
       if (!bot || game.header.scene !== undefined) this.#stop(seat);
@@ -55,15 +55,14 @@ export class Bots {
   }
 
   /** Passes a seat's new events to its bot, if it has one. */
-  tell(seat: Seat, news: readonly Seen[]): void {
-    const events = news as readonly PlayerEvent[];
-    this.#ready.get(seat)?.take(events);
-    if (seat === this.#solo?.seat) for (const event of events) viewEvent(this.#solo, event);
+  tell({ protocol }: Game, seat: Seat, news: readonly Seen[]): void {
+    const view = this.#ready.get(seat)?.view ?? (seat === this.#solo?.seat ? this.#solo : null);
+    if (view !== null) for (const event of news) protocol.viewEvent(view, event as PlayerEvent);
   }
 
   /** Lets each bot reconsider its next move after a possible change. */
   wake(): void {
-    for (const bot of this.#ready.values()) bot.wake();
+    for (const { bot } of this.#ready.values()) bot.wake();
   }
 
   #stop(seat: Seat): void {
@@ -77,25 +76,23 @@ export class Bots {
     const { clock, chance, log } = owner.deps;
     const stream = game.viewers.get(seat);
     if (stream === undefined) return;
+    const view = game.newView(seat);
     const bot = new Bot({
-      seat,
-      header: game.view(seat).header,
-      settings,
-      part: game.parts.get(seat) ?? null,
+      view,
+      policy: game.hosted.newBot(view, { settings, company: () => this.#company, soloView: () => this.#solo }),
+      pace: settings.pace,
       after: (milliseconds, ring) => clock.after(milliseconds / game.speed, ring),
       chance,
-      company: () => this.#company,
-      soloView: () => this.#solo,
       now: () => game.now(),
       running: () => !owner.waiting && !game.still,
-      act: (own, command) => owner.actForBot(game, own, command),
+      act: (move) => owner.actForBot(game, seat, move),
     });
     this.#all.set(seat, bot);
     withLog(game, stream, 0, owner.deps, (texts) => {
       // Meanwhile somebody may have taken the seat.
       if (this.#all.get(seat) !== bot) return;
-      this.#ready.set(seat, bot);
-      bot.take(eventsIn(texts) as readonly PlayerEvent[]);
+      this.#ready.set(seat, { bot, view });
+      this.tell(game, seat, eventsIn(texts));
       bot.wake();
     }).catch((error: unknown) => {
       log.error({ error, room: owner.code, seat }, 'a bot failed to read its log');

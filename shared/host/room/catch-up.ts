@@ -1,10 +1,10 @@
 /** Reads a viewer's log as JSON. The tail comes from memory, and the rest from the store. */
 import { sessionStream } from '../base/stream-names.ts';
-import type { GameEvent } from '../../paxos/play/events.ts';
-import type { GameHeader } from '../../paxos/play/header.ts';
-import { redact, redactionContext } from '../../paxos/play/redact.ts';
+import type { GameEvent } from '../../game/events.ts';
+import { evolve, newGame, newRedactor } from '../../game/evolve.ts';
+import type { GameHeader } from '../../game/header.ts';
+import { protocolOf } from '../../protocols.ts';
 import type { Viewer } from '../../game/redact.ts';
-import { evolve, newGame } from '../../paxos/play/game.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Stretch } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';
@@ -38,15 +38,17 @@ export async function replayFor(
   viewer: Viewer,
   clock: Pick<HostDeps['clock'], 'soon'>,
 ): Promise<readonly string[]> {
-  const [header = '', ...lines] = stretches.flatMap((stretch) => stretch.lines);
-  const state = newGame(JSON.parse(header) as GameHeader);
-  const context = redactionContext(state.referee);
+  const [first = '', ...lines] = stretches.flatMap((stretch) => stretch.lines);
+  const header = JSON.parse(first) as GameHeader;
+  const protocol = protocolOf(header);
+  const state = newGame(protocol, header);
+  const redact = newRedactor(protocol, state.referee);
   const log: string[] = [];
   await inSteps(lines, clock, (line) => {
     const event = JSON.parse(line) as GameEvent;
-    const seen = redact(event, viewer, context);
+    const seen = redact(event, viewer);
     if (seen !== null) log.push(JSON.stringify(seen));
-    evolve(state, event);
+    evolve(protocol, state, event);
   });
   return log;
 }

@@ -3,15 +3,15 @@
  * together. The room is loaded from the store on first entry, as after a restart.
  */
 import { roomStream, sessionStream } from '../base/stream-names.ts';
-import type { GameEvent, UnstampedEvent } from '../../paxos/play/events.ts';
-import type { GameHeader } from '../../paxos/play/header.ts';
-import { readRecord } from '../../paxos/play/record.ts';
-import { seatsOf, type Seat } from '../../game/seats.ts';
+import type { GameEvent, UnstampedEvent } from '../../game/events.ts';
+import type { GameHeader } from '../../game/header.ts';
+import { openRecord } from '../../judge/judge.ts';
+import { loadPart, outlineOf } from '../../protocols.ts';
+import type { Seat } from '../../game/seats.ts';
 import { beginningOf } from '../../replay/fork.ts';
 import { replayable } from '../../replay/tolerant-reader.ts';
 import type { RoomEvent } from '../../room/events.ts';
 import { gameHeader } from '../../room/settings.ts';
-import { playableEvent, settingsOf } from '../../paxos/room/forks.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
 import { inSteps } from '../base/time-slicing.ts';
@@ -86,37 +86,38 @@ async function logsOf(
 ): Promise<Refused | readonly [game: Append, room: Append]> {
   // Parsing the whole text counts as one time slice.
   await inSteps([text], clock, () => undefined);
-  const read = readRecord(text);
+  const read = await openRecord(text);
   if (!read.ok) return refused('not-a-record', { line: read.flaw.line, reason: read.flaw.code });
   const { header: before, events } = read.record;
   const { armies } = before;
-  if (seat !== null && !seatsOf(armies).includes(seat)) return refused('unknown-seat', { seat, armies });
-  if (before.id.length > LONGEST_ID) return refused('not-playable', { line: 1 });
+  const seats = outlineOf(before).seats(armies);
+  const forking = await loadPart(before, 'forking');
+  if (seat !== null && !seats.includes(seat)) return refused('unknown-seat', { seat, armies });
+  if (forking === undefined || before.id.length > LONGEST_ID) return refused('not-playable', { line: 1 });
   const past: GameEvent[] = [];
   const unplayable: number[] = [];
   await inSteps(replayable(events, armies), clock, (event) => {
-    const plain = playableEvent(event);
+    const plain = forking.playableEvent(event);
     if (plain !== null) past.push(plain);
     // An invalid messenger event is skipped, and a new messenger sets out.
     else if (event.type !== 'departed' && event.type !== 'diverted') unplayable.push(event.seq + 1);
   });
   const [line] = unplayable;
   if (line !== undefined) return refused('not-playable', { line });
-  const settings = settingsOf(before);
+  const settings = forking.settingsOf(before);
   const session = ids.session();
   // The fork gets a new seed. The old seed is in the record and would predict every messenger's fate.
   const header: GameHeader = {
     ...gameHeader(settings, session, ids.seed()),
     parent: { session: before.id, seq: events.length },
   };
-  const seats = seatsOf(armies);
   const taken = seats.map((one): UnstampedEvent => ({
     type: 'seated',
     seat: one,
     player: one === seat ? HOST : null,
     bot: one !== seat,
   }));
-  const beginning = beginningOf(past, settings.valley, [...taken, { type: 'paused' }]);
+  const beginning = beginningOf(past as never, settings.valley, [...taken, { type: 'paused' }] as never);
   const room: readonly RoomEvent[] = [
     { type: 'opened', code, settings },
     { type: 'joined', member: HOST, token: ids.tokenHash(token) },

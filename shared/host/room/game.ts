@@ -3,22 +3,21 @@ import { sessionStream } from '../base/stream-names.ts';
 import { groundTruthOf } from '../../paxos/class/ground-truth.ts';
 import type { GroundTruth } from '../../class/events.ts';
 import type { Sha256 } from '../../game/chance.ts';
-import type { Actor } from '../../game/commands.ts';
-import type { Command } from '../../paxos/play/commands.ts';
-import { decide, direct, playPrologue, evolve, newGame } from '../../paxos/play/game.ts';
+import type { Actor, Command } from '../../game/commands.ts';
+import { decide } from '../../game/decide.ts';
 import { nextDeadline } from '../../game/delivery.ts';
-import type { GameEvent } from '../../paxos/play/events.ts';
-import { playerHeader, type GameHeader } from '../../paxos/play/header.ts';
-import { RECORD_FORMAT } from '../../game/header.ts';
-import { isMoveDue } from '../../paxos/play/mission.ts';
-import { redact, redactionContext, type RedactionContext } from '../../paxos/play/redact.ts';
+import type { GameEvent } from '../../game/events.ts';
+import { evolve, newGame, newRedactor } from '../../game/evolve.ts';
+import { PROTOCOL_RECORD_FORMAT, RECORD_FORMAT, type GameHeader } from '../../game/header.ts';
+import type { Protocol } from '../../game/protocol.ts';
 import type { Viewer } from '../../game/redact.ts';
 import type { Refusal } from '../../game/refusal.ts';
-import { followEvent, newParts, type Parts } from '../../paxos/play/script-progress.ts';
-import { NO_STAGE } from '../../paxos/play/script.ts';
-import { hasEnded } from '../../game/state.ts';
-import type { GameState } from '../../paxos/play/state.ts';
-import { seatsOf, type Seat } from '../../game/seats.ts';
+import { direct, playPrologue } from '../../game/scene/director.ts';
+import type { Seat } from '../../game/seats.ts';
+import { hasEnded, type GameState } from '../../game/state.ts';
+import type { PlayerView } from '../../game/view.ts';
+import { isKnown, loadPart, outlineOf, partOf, protocolOf, type Named } from '../../protocols.ts';
+import type { HostedGame, PartViews } from '../../room/hosting.ts';
 import type { Chair, Sight } from '../../room/state.ts';
 import type { GameView } from '../../wire/room-view.ts';
 import type { Clock } from '../base/clock.ts';
@@ -26,7 +25,6 @@ import { DamagedStream } from '../base/damaged-stream.ts';
 import type { Append, Stretch } from '../base/store.ts';
 import { EventStream, type HeldStream } from '../base/event-stream.ts';
 import { inSteps } from '../base/time-slicing.ts';
-import { NO_PARTS, partViews, type PartViews } from './lesson-part-views.ts';
 import { ViewerStream } from './viewer-stream.ts';
 
 export type ViewerKey = Sight | 'spectator' | 'instructor';
@@ -50,16 +48,23 @@ export interface GameOptions {
   readonly red: boolean;
 }
 
+const NO_PARTS: PartViews = new Map();
+
+/** Loads what a game of this protocol needs. A server has loaded it already. */
+export async function loadForGame(named: Named): Promise<void> {
+  await Promise.all([loadPart(named, 'protocol'), loadPart(named, 'hosting')]);
+}
+
 export class Game {
   readonly header: GameHeader;
   readonly viewers: ReadonlyMap<ViewerKey, ViewerStream>;
-  /** How far each seat's part in the lesson has come. */
-  readonly parts: Parts;
+  readonly protocol: Protocol;
+  readonly hosted: HostedGame;
   readonly #clock: Clock;
   readonly #state: GameState;
   readonly #stream: EventStream<GameState, GameEvent, Shown>;
   /** Always reads the current state. */
-  readonly #context: RedactionContext;
+  readonly #redact: ReturnType<typeof newRedactor>;
   /** Game time was `#base` when the clock showed `#since`. While running, it advances from there at `#speed`. */
   #base = 0;
   #since: number;
@@ -72,9 +77,10 @@ export class Game {
   private constructor({ header, clock, sha256, keep, speed, red }: GameOptions, length: number) {
     this.header = header;
     this.#clock = clock;
-    this.#state = newGame(header, sha256);
-    this.#context = redactionContext(this.#state.referee);
-    this.parts = newParts(header.stage ?? NO_STAGE);
+    this.protocol = protocolOf(header);
+    this.#state = newGame(this.protocol, header, sha256);
+    this.#redact = newRedactor(this.protocol, this.#state.referee);
+    this.hosted = partOf(header, 'hosting').forGame(this.#state);
     this.#stream = new EventStream({
       name: sessionStream(header.id),
       state: this.#state,
@@ -86,8 +92,7 @@ export class Game {
       show: (_state, before) => ({
         running: !this.still,
         over: this.ended,
-        // A part that has not advanced keeps the same view object, so its player needs no update.
-        parts: partViews(this.parts, before?.parts ?? NO_PARTS),
+        parts: this.hosted.script?.views(before?.parts ?? NO_PARTS) ?? NO_PARTS,
       }),
     });
     this.#since = clock.now();
@@ -99,12 +104,12 @@ export class Game {
   static begin(options: GameOptions, chairs: ReadonlyMap<Seat, Chair>): Game {
     const game = new Game(options, 0);
     game.#stream.begin(options.header);
-    playPrologue(game.#state, game.#add);
+    playPrologue(game.protocol, game.#state, game.#add);
     game.#setTime(game.#state.at);
     for (const [seat, { member, ...playedBy }] of chairs) {
       game.#decide({ type: 'seat', seat, player: member, ...playedBy }, { role: 'room' }, game.now());
     }
-    direct(game.#state, game.now(), game.#add);
+    direct(game.protocol, game.#state, game.now(), game.#add);
     return game;
   }
 
@@ -113,13 +118,16 @@ export class Game {
     const [first = '', ...lines] = stretches.flatMap((stretch) => stretch.lines);
     const header = JSON.parse(first) as GameHeader;
     const format: string = header.format;
-    if (format !== RECORD_FORMAT) throw new DamagedStream(sessionStream(header.id), `unknown format: ${format}`);
+    if (format !== (header.protocol === undefined ? RECORD_FORMAT : PROTOCOL_RECORD_FORMAT) || !isKnown(header)) {
+      throw new DamagedStream(sessionStream(header.id), `unknown format: ${header.protocol ?? format}`);
+    }
+    await loadForGame(header);
     const game = new Game({ header, ...options }, lines.length + 1);
     const logs = new Map<ViewerKey, string[]>([...game.viewers.keys()].map((key) => [key, []]));
     await inSteps(lines, options.clock, (line) => {
       const event = JSON.parse(line) as GameEvent;
       for (const [key, { viewer }] of game.viewers) {
-        const seen = redact(event, viewer, game.#context);
+        const seen = game.#redact(event, viewer);
         if (seen !== null) logs.get(key)?.push(JSON.stringify(seen));
       }
       game.#follow(event);
@@ -197,12 +205,13 @@ export class Game {
   /** The current ground truth, whether or not any player knows it. */
   get truth(): GroundTruth {
     const { seq, referee } = this.#state;
-    if (this.#truth?.seq !== seq) this.#truth = { seq, truth: groundTruthOf(referee, this.header) };
+    if (this.#truth?.seq !== seq) this.#truth = { seq, truth: groundTruthOf(referee as never, this.header as never) };
     return this.#truth.truth;
   }
 
-  isMoveDue(seat: Seat): boolean {
-    return isMoveDue(this.#state, seat);
+  /** A seat's view before its first event. */
+  newView(seat: Seat): PlayerView {
+    return this.protocol.newView(this.protocol.playerHeader(this.header, seat), seat);
   }
 
   /** How long until a messenger arrives, in milliseconds of game time; null while nobody is due. */
@@ -224,7 +233,7 @@ export class Game {
     if (refusal !== null) return refusal;
     if (id !== null) this.#stream.note(id);
     if (command.type === 'resume') this.#setTime(this.#state.at);
-    direct(this.#state, this.#state.at, this.#add);
+    direct(this.protocol, this.#state, this.#state.at, this.#add);
     this.arrive();
     return null;
   }
@@ -235,7 +244,7 @@ export class Game {
     for (let due = this.untilArrival(); due !== null && due <= 0; due = this.untilArrival()) {
       // Uses the due time, not the current time. The later time would leak what else happened in between.
       if (this.#decide({ type: 'arrive' }, { role: 'clock' }, this.now() + due) !== null) break;
-      direct(this.#state, this.#state.at, this.#add);
+      direct(this.protocol, this.#state, this.#state.at, this.#add);
       somebody = true;
     }
     return somebody;
@@ -264,7 +273,7 @@ export class Game {
   view(seat: Seat | null): GameView {
     return {
       session: this.session,
-      header: playerHeader(this.header, seat),
+      header: this.protocol.playerHeader(this.header, seat) as GameView['header'],
       now: this.now(),
       running: this.running,
       speed: this.#speed,
@@ -272,7 +281,7 @@ export class Game {
   }
 
   #decide(command: Command, actor: Actor, now: number): Refusal | null {
-    const decision = decide(this.#state, command, actor, now);
+    const decision = decide(this.protocol, this.#state, command, actor, now);
     if (decision.ok) decision.events.forEach(this.#add);
     return decision.ok ? null : decision.refusal;
   }
@@ -281,7 +290,7 @@ export class Game {
     const line = JSON.stringify(event);
     // Redacts before the event is applied, so redaction uses the state before the event.
     for (const viewer of this.viewers.values()) {
-      const seen = redact(event, viewer.viewer, this.#context);
+      const seen = this.#redact(event, viewer.viewer);
       // A viewer who sees everything gets the record's line itself.
       if (seen !== null) viewer.add(seen === event ? line : seen);
     }
@@ -289,8 +298,8 @@ export class Game {
   };
 
   #follow(event: GameEvent): void {
-    evolve(this.#state, event);
-    followEvent(this.parts, event, this.#context.find);
+    evolve(this.protocol, this.#state, event);
+    this.hosted.script?.follow(event);
   }
 
   #setTime(base: number): void {
@@ -299,9 +308,11 @@ export class Game {
   }
 }
 
-function viewersOf({ armies }: GameHeader, red: boolean): readonly (readonly [ViewerKey, Viewer])[] {
+function viewersOf(header: GameHeader, red: boolean): readonly (readonly [ViewerKey, Viewer])[] {
   return [
-    ...seatsOf(armies).map((seat) => [seat, { role: 'player', seat }] as const),
+    ...outlineOf(header)
+      .seats(header.armies)
+      .map((seat) => [seat, { role: 'player', seat }] as const),
     ...(red ? [['red', { role: 'red' }] as const] : []),
     ['spectator', { role: 'spectator' }],
     ['instructor', { role: 'instructor' }],

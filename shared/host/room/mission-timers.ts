@@ -85,7 +85,7 @@ export class MissionTimers {
     const { game, state } = this.#pending;
     if (game !== null && !game.still && !this.#room.waiting) {
       for (const [seat, { member, bot }] of state.chairs) {
-        if (member === null || bot || !game.isMoveDue(seat)) {
+        if (member === null || bot || game.hosted.isMoveDue?.(seat) !== true) {
           this.#dueSince.delete(seat);
           continue;
         }

@@ -1,7 +1,8 @@
 /** Builds one member's view of the room. It is an allowlist: a new room field stays hidden until listed here. */
-import { NO_STAGE } from '../../paxos/play/script.ts';
+import { protocolIdOf } from '../../protocols.ts';
 import type { LessonForPlayers } from '../../lessons/for-players.ts';
 import type { Seat } from '../../game/seats.ts';
+import type { RuleId } from '../../paxos/rules.ts';
 import type { Member } from '../../room/events.ts';
 import type { LessonView, MissionView, PartView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
 import type { Room } from './room.ts';
@@ -47,6 +48,7 @@ export function viewFor(room: Room, { member, atServer }: RoomViewer): RoomView 
     class: state.class,
     attempt: state.attempt,
     phase,
+    protocol: protocolIdOf(settings),
     armies: settings.armies,
     settings: isHost ? settings : null,
     lan: isHost && atServer ? room.deps.lan() : null,
@@ -78,7 +80,7 @@ export function viewFor(room: Room, { member, atServer }: RoomViewer): RoomView 
 /** A partner sees what the seat has read, but not the seat's secret lesson part. */
 export function partOf(room: Room, member: Member): PartView | null {
   const own = room.seatOf(member);
-  return own === null ? null : (room.game?.shownParts.get(own) ?? null);
+  return own === null ? null : ((room.game?.shownParts.get(own) as PartView | undefined) ?? null);
 }
 
 /**
@@ -88,8 +90,8 @@ export function partOf(room: Room, member: Member): PartView | null {
 function lessonOf({ state: { settings, phase }, game }: Room): LessonView | null {
   const { lesson } = settings;
   if (lesson === undefined) return null;
-  const told = Object.entries(game?.header.stage ?? NO_STAGE).flatMap(([seat, { breaks }]) =>
-    breaks === undefined ? [] : [{ seat: seat as Seat, rule: breaks }],
+  const told = [...(game?.shownParts ?? [])].flatMap(([seat, { breaks }]) =>
+    breaks === null ? [] : [{ seat, rule: breaks as RuleId }],
   );
   const own = 'title' in lesson ? (lesson as unknown as LessonForPlayers) : null;
   return { id: lesson.id, own, played: game?.header.lesson ?? null, saboteurs: phase === 'over' ? told : [] };

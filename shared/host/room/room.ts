@@ -1,7 +1,8 @@
 /** A room. It decides each command, but answers and shows the result only once that is durable. */
 import { roomStream } from '../base/stream-names.ts';
-import type { PlayerCommand } from '../../paxos/play/commands.ts';
+import { isEngineCommand, type Move } from '../../game/commands.ts';
 import type { Seat } from '../../game/seats.ts';
+import type { Named } from '../../protocols.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import { decideRoomInternal, decideRoom } from '../../room/decide.ts';
 import type { Member } from '../../room/events.ts';
@@ -15,7 +16,7 @@ import { LogBudget } from '../base/log-budget.ts';
 import type { Running } from '../base/registry.ts';
 import type { Append } from '../base/store.ts';
 import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
-import { actorFor, toThePlayer } from './authorize.ts';
+import { actorFor, faultInMove, toThePlayer } from './authorize.ts';
 import { ClassControl } from './class-control.ts';
 import { MissionTimers } from './mission-timers.ts';
 import { RoomAdmission } from './room-admission-requests.ts';
@@ -192,6 +193,8 @@ export class Room implements Running, StreamOwner, PendingOwner {
   arrange(member: Member, id: string, command: RoomCommand, answer: Answer): void {
     const own = ownId(member, id);
     const decide = (): boolean | Refused => {
+      const fault = command.type === 'stopped' ? faultInMove(this.#played, command.command, 'arrange') : null;
+      if (fault !== null) return fault;
       const session = this.deps.ids.session();
       const before = this.#pending.state;
       const decision = decideRoom(before, command, member, session, this.#pending.game?.seq);
@@ -211,6 +214,8 @@ export class Room implements Running, StreamOwner, PendingOwner {
   act(member: Member, id: string, command: WireCommand, answer: Answer): void {
     const own = ownId(member, id);
     const decide = (): boolean | Refused => {
+      const fault = isEngineCommand(command) ? null : faultInMove(this.#played, command, 'act');
+      if (fault !== null) return fault;
       this.missions.noteActivity(member);
       const { state, game } = this.#pending;
       const actor = actorFor(state, member, command);
@@ -227,8 +232,13 @@ export class Room implements Running, StreamOwner, PendingOwner {
     this.#writer.run(own, command.type === 'end' ? null : { who: member }, decide, answer);
   }
 
+  /** Names the protocol that moves must belong to. After a game, the settings may already name another. */
+  get #played(): Named {
+    return this.#pending.game?.header ?? this.#pending.state.settings;
+  }
+
   /** Handles a bot's command. A bot has a seat but no membership. Returns false if the command is refused. */
-  actForBot(game: Game, seat: Seat, command: PlayerCommand): boolean {
+  actForBot(game: Game, seat: Seat, command: Move): boolean {
     if (game !== this.#pending.game) return false;
     this.#pending.arrive();
     const refusal = game.act(command, { role: 'player', seat }, null);

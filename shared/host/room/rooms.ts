@@ -8,7 +8,7 @@ import { sizeOf } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';
 import type { RoomDeps } from './deps.ts';
-import { Game } from './game.ts';
+import { Game, loadForGame } from './game.ts';
 import { NO_PAST } from './uncommitted-room.ts';
 import { Room, type OfClass } from './room.ts';
 
@@ -38,6 +38,7 @@ export class Rooms extends Registry<Room> {
 
   /** A new room under a code of its own. */
   async open(settings: RoomSettings = ROOM_DEFAULTS, ofClass: OfClass | null = null): Promise<Room> {
+    await loadForGame(settings);
     const code = await this.#deps.freeCode();
     const room = this.add(new Room(code, this.#deps, NO_PAST));
     room.open(settings, ofClass);
@@ -62,6 +63,7 @@ export class Rooms extends Registry<Room> {
       if (event.type === 'begun') sessions.push(event.session);
       state = evolveRoom(state, event);
     });
+    await loadForGame(state.settings);
     let game: Game | null = null;
     let size = sizeOf(stretches);
     for (const session of sessions) {

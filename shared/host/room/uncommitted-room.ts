@@ -160,7 +160,7 @@ export class UncommittedRoom {
     game.publish();
     for (const stream of game.viewers.values()) {
       const news = stream.publish();
-      if (news.length > 0 && stream.viewer.role === 'player') this.bots.tell(stream.viewer.seat, news);
+      if (news.length > 0 && stream.viewer.role === 'player') this.bots.tell(game, stream.viewer.seat, news);
     }
   }
 }

@@ -74,7 +74,7 @@ export class VerdictCache {
     const { verdict, extent } = found.judged;
     this.#summaries.set(session, found.summary);
     keepOnly(SUMMARIES_KEPT, this.#summaries);
-    return { session, verdict, extent };
+    return { session, verdict, extent } as VerdictFrame;
   }
 }
 

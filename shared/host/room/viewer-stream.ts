@@ -1,6 +1,5 @@
 /** One viewer's redacted log, with its own numbering. The tail of the log stays in memory. */
-import type { ViewEvent } from '../../paxos/play/redact.ts';
-import type { Viewer } from '../../game/redact.ts';
+import type { Viewer, ViewEvent } from '../../game/redact.ts';
 
 /** An instructor sees everything and gets the lines of the record. Other viewers get events. */
 export type Seen = ViewEvent | string;

@@ -6,7 +6,7 @@ import type { HelpLevel } from '../../game/header.ts';
 import { CALM_VALLEY, type LetterMatch, type ScriptLine } from '../../game/network.ts';
 import type { Cue, Stage } from '../play/script.ts';
 import { acceptorsOf, type Acceptor, type Proposer } from '../../game/seats.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../../room/settings.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
 
 export const DIFFICULTIES = ['easy', 'medium', 'hard'] as const;
 export type Difficulty = (typeof DIFFICULTIES)[number];

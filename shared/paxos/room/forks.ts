@@ -8,18 +8,8 @@ import { number, numberOrNone, letterId, seat } from '../../game/schemas.ts';
 import { time, until } from '../play/command-schemas.ts';
 import type { Header } from '../play/header.ts';
 import { proposersOf } from '../../game/seats.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../../room/settings.ts';
-import { rawName, SETTINGS, token } from '../../wire/schemas.ts';
-
-/** The request to fork a game: its record up to the moment from which the new game continues. */
-export const FORK = v.strictObject({
-  name: rawName,
-  /** The host's seat in the new game. Null: the host watches. */
-  seat: v.nullable(seat),
-  /** The host's token. A retry with the same token after a lost response returns the same room. */
-  token,
-  text: v.string(),
-});
+import { SETTINGS } from './settings-schema.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
 
 /** Game time in milliseconds, limited to about thirty years. */
 const moment = v.pipe(v.number(), v.minValue(0), v.maxValue(1e12), v.transform(Math.round));
@@ -89,3 +79,5 @@ export function settingsOf(header: Header): RoomSettings {
     }),
   };
 }
+
+export const forking = { settingsOf, playableEvent };

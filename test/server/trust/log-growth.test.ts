@@ -7,9 +7,10 @@ import { systemClock } from '../../../server/system/system-clock.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { sizeOf, type Store } from '../../../shared/host/base/store.ts';
 import { oneOfficer } from '../../../shared/paxos/lessons/ladder/one-officer.ts';
+import { MOVES } from '../../../shared/paxos/room/hosting.ts';
 import type { RoomCommand } from '../../../shared/room/commands.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
-import { GAME_COMMANDS, REQUESTS, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
+import { ENGINE_COMMANDS, REQUESTS, type RequestName, type WireCommand } from '../../../shared/wire/schemas.ts';
 import { instructorAt, QUICK, studentsAt, type LiveInstructor, type LiveStudent } from '../../support/live-class.ts';
 import { LivePlayer } from '../../support/live-player.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
@@ -138,7 +139,7 @@ describe('in a game', () => {
       dawn: () => host.act({ type: 'dawn', within: HOUR }),
       end: () => host.act({ type: 'end' }),
     };
-    await expectBounded(commands, GAME_COMMANDS, AT_ONCE);
+    await expectBounded(commands, { options: [...MOVES, ...ENGINE_COMMANDS.options] }, AT_ONCE);
   });
 });
 

@@ -8,7 +8,7 @@ import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.t
 import { SCRIPT_FORMAT } from '../../../../shared/lessons/lesson.ts';
 import { rehearse } from '../../../../shared/paxos/lessons/files/rehearsal.ts';
 import { MAX_ARMIES, proposersOf } from '../../../../shared/game/seats.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../../../../shared/room/settings.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../../../../shared/paxos/room/settings.ts';
 import type { EditableSettings } from '../../../room/settings-editor.svelte.ts';
 import { faultWords } from './fault-words.ts';
 import { offsetOf, placeOf, valueAt, withAt, type TextRange } from '../../../lessons/json-text.ts';

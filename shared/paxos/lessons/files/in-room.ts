@@ -4,7 +4,7 @@
  */
 import { NO_STAGE, type SeatScript } from '../../play/script.ts';
 import type { Seat } from '../../../game/seats.ts';
-import type { RoomSettings } from '../../../room/settings.ts';
+import type { RoomSettings } from '../../room/settings.ts';
 import { isTooBig } from './check.ts';
 import { sceneFaults } from './scene-faults.ts';
 import { scriptFaults } from './script-faults.ts';

@@ -15,7 +15,7 @@ import { hasEnded } from '../../../game/state.ts';
 import { judgeRecord } from '../../judge/judge.ts';
 import type { Verdict } from '../../judge/verdict.ts';
 import { seatsOf } from '../../../game/seats.ts';
-import { gameHeader } from '../../../room/settings.ts';
+import { gameHeader } from '../../room/settings.ts';
 import { isAsExpected } from '../../../lessons/expectation.ts';
 import type { LessonFault } from './fault.ts';
 import type { SceneLesson } from '../../../lessons/lesson.ts';

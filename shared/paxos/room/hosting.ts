@@ -1,0 +1,64 @@
+/** Paxos in a room: the moves that clients may send, the bots, and the scripts of version-1 lessons. */
+import * as v from 'valibot';
+import { letterOf } from '../../game/message-log.ts';
+import { acceptor, letterId, number, seat, some } from '../../game/schemas.ts';
+import type { Hosting, PartView, Script } from '../../room/hosting.ts';
+import { entry, reply, time } from '../play/command-schemas.ts';
+import type { PlayerCommand } from '../play/commands.ts';
+import type { GameEvent } from '../play/events.ts';
+import { isMoveDue } from '../play/mission.ts';
+import { dueCue, followEvent, newParts, type Part, type Parts } from '../play/script-progress.ts';
+import { NO_STAGE } from '../play/script.ts';
+import type { GameState } from '../play/state.ts';
+import type { PlayerView } from '../play/view.ts';
+import { botPolicy } from './bot-policy.ts';
+
+export const MOVES = [
+  v.strictObject({ type: v.literal('prepare'), to: some(acceptor), n: number }),
+  v.strictObject({ type: v.literal('accept'), to: some(acceptor), n: number, value: time }),
+  v.strictObject({ type: v.literal('answer'), re: letterId, entry, reply: v.nullable(reply) }),
+  v.strictObject({ type: v.literal('write'), entry }),
+  v.strictObject({
+    type: v.literal('claim'),
+    n: number,
+    value: time,
+    evidence: v.pipe(v.array(letterId), v.maxLength(100)),
+  }),
+  v.strictObject({ type: v.literal('announce'), to: some(seat), value: time }),
+  v.strictObject({ type: v.literal('order'), value: v.nullable(time) }),
+] as const;
+const anyMove = v.variant('type', MOVES);
+
+/**
+ * A variant tries its options in turn and builds an error for each failure. Every letter is validated here, so the
+ * schema is looked up by type instead.
+ */
+const BY_TYPE = new Map<unknown, v.GenericSchema<unknown, PlayerCommand>>(
+  MOVES.map((one) => [one.entries.type.literal, one]),
+);
+
+export const hosting: Hosting<{ move: PlayerCommand; event: GameEvent; view: PlayerView; state: GameState }> = {
+  move: v.lazy((input) => BY_TYPE.get((input as Partial<PlayerCommand> | null)?.type) ?? anyMove),
+  forGame(state) {
+    const parts = newParts(state.header.stage ?? NO_STAGE);
+    return {
+      newBot: (view, table) => botPolicy(view, table, parts.get(view.seat) ?? null),
+      isMoveDue: (one) => isMoveDue(state, one),
+      ...(parts.size > 0 && { script: scriptOf(parts, state) }),
+    };
+  },
+};
+
+function scriptOf(parts: Parts, { referee }: GameState): Script<GameEvent> {
+  return {
+    follow: (event) => followEvent(parts, event, (id) => letterOf(referee.messages, id)),
+    views: (before) => new Map([...parts].map(([one, part]) => [one, viewOf(part, before.get(one))])),
+  };
+}
+
+function viewOf(part: Part, before: PartView | undefined): PartView {
+  const { plan, cues, done } = part;
+  const due = dueCue(part) !== null;
+  if (before?.done === done && before.due === due) return before;
+  return { cues, done, due, rests: plan.then === 'rest', breaks: plan.breaks ?? null };
+}

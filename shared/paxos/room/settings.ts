@@ -1,0 +1,20 @@
+/** The settings of a room that plays Paxos. */
+import type * as Room from '../../room/settings.ts';
+import { gameHeader as anyHeader, ROOM_DEFAULTS as ANY_DEFAULTS } from '../../room/settings.ts';
+import type { GameHeader } from '../play/header.ts';
+import type { Scene } from '../play/scene/scene.ts';
+import type { Stage } from '../play/script.ts';
+import type { RuleSettings } from '../settings.ts';
+
+export interface RoomSettings extends Room.RoomSettings, RuleSettings {
+  /** The time that each officer wishes for, army 1 first. */
+  readonly wishes: readonly string[];
+  readonly scene?: Scene;
+  /** Scripts and secret orders for the seats. Version-1 lessons have them in place of a scene. */
+  readonly stage?: Stage;
+}
+
+export const ROOM_DEFAULTS = ANY_DEFAULTS as RoomSettings;
+
+export const gameHeader = (settings: RoomSettings, id: string, seed: string): GameHeader =>
+  anyHeader(settings, id, seed) as GameHeader;

@@ -1,0 +1,72 @@
+/** What a room needs from a protocol, besides what the engine does. */
+import type { GenericSchema } from 'valibot';
+import type { Move } from '../game/commands.ts';
+import type { GameEvent } from '../game/events.ts';
+import type { Header } from '../game/header.ts';
+import type { ErasedTypes } from '../game/protocol.ts';
+import type { Seat } from '../game/seats.ts';
+import type { RoomSettings } from './settings.ts';
+
+type Types = Readonly<Record<'move' | 'event' | 'view' | 'state', unknown>>;
+
+export interface Hosting<T extends Types = ErasedTypes> {
+  /** Validates a move that a client sends. */
+  readonly move: GenericSchema<unknown, T['move']>;
+  /** Gets the new state of a game, which the engine then updates in place. */
+  readonly forGame: (state: T['state']) => HostedGame<T>;
+}
+
+export interface HostedGame<T extends Types = ErasedTypes> {
+  /** `view` is the bot's own, and is kept up to date for it. */
+  readonly newBot: (view: T['view'], table: BotTable<T['view']>) => BotPolicy<T['move']>;
+  /** Whether this seat is holding up a mission. */
+  readonly isMoveDue?: (seat: Seat) => boolean;
+  /** Only the game of a version-1 lesson has one. */
+  readonly script?: Script<T['event']>;
+}
+
+/** What a bot knows besides its view. It affects only the bot's timing. */
+export interface BotTable<View> {
+  readonly settings: Pick<RoomSettings, 'valley' | 'pace'>;
+  /** Whether several people play in this game. */
+  readonly company: () => boolean;
+  /** The view of a general who plays alone, if the bots wait for that person's answers. */
+  readonly soloView: () => View | null;
+}
+
+export interface BotPolicy<M = Move> {
+  /** The next move, or null while there is nothing to do. `now` is game time. */
+  readonly next: (now: number) => M | null;
+  /** Whether a move can become due although no event has happened. */
+  readonly hasTimeouts: boolean;
+  /** Called when a move is refused. Returns true if the bot has changed its plan, and has something else to try. */
+  readonly replan?: () => boolean;
+}
+
+/** The scripts of a lesson's seats, and how far each has come. */
+export interface Script<Event = GameEvent> {
+  /** Gets every event, after the engine. */
+  readonly follow: (event: Event) => void;
+  /** A part that has not advanced keeps the same view object, so its player needs no update. */
+  readonly views: (before: PartViews) => PartViews;
+}
+
+/** A seat's script in a lesson: all of its moves, how many are done, and whether the next one is due. */
+export interface PartView<Cue = unknown, Rule extends string = string> {
+  readonly cues: readonly Cue[];
+  readonly done: number;
+  readonly due: boolean;
+  /** After the last scripted move it does nothing more. */
+  readonly rests: boolean;
+  /** The rule that this seat's player is told to break. The other players do not know it. */
+  readonly breaks: Rule | null;
+}
+
+export type PartViews = ReadonlyMap<Seat, PartView>;
+
+/** How a new game continues from a record, which may come from anywhere. */
+export interface Forking {
+  readonly settingsOf: (header: Header) => RoomSettings;
+  /** Returns the event without unknown fields, or null if no player could have caused it. */
+  readonly playableEvent: (event: unknown) => GameEvent | null;
+}
