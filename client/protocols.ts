@@ -1,24 +1,50 @@
 /** The page's registry of protocols. Every part loads on demand, so that a page downloads only the protocol that it shows. */
 import type { Component } from 'svelte';
 import { protocolIdOf, type Named } from '../shared/protocols.ts';
-import { parts as paxos } from './paxos/parts.ts';
+import * as paxos from './paxos/parts.ts';
 import type { Presenter } from './questions/presenter.ts';
+import type { LetterProps, PlayerFold, StateProps, TableProps, VerdictProps } from './table/protocol-parts.ts';
+import type { Cast, Words } from './words/protocol-words.ts';
 
 /** What a protocol supplies to the page, with its types erased. */
-interface Parts {
+export interface Parts {
   readonly questions: Presenter;
-  readonly table: Component;
+  readonly player: PlayerFold;
+  readonly table: Component<TableProps>;
+  readonly letter: Component<LetterProps>;
+  readonly words: Words;
+  readonly state: Component<StateProps>;
+  readonly verdict: Component<VerdictProps>;
 }
 
-type Loaders = { readonly [Name in keyof Parts]: () => Promise<{ readonly default: unknown }> };
+interface Entry {
+  readonly cast: Cast;
+  readonly parts: { readonly [Name in keyof Parts]: () => Promise<{ readonly default: unknown }> };
+}
 
-const REGISTRY: Readonly<Record<string, Loaders>> = {
+const REGISTRY: Readonly<Record<string, Entry>> = {
   paxos,
 };
 
-/** Fits `Later`'s `part`. */
-export function pagePart<Name extends keyof Parts>(named: Named, name: Name): Promise<{ default: Parts[Name] }> {
-  const loaders = REGISTRY[protocolIdOf(named)];
-  if (loaders === undefined) return Promise.reject(new RangeError(`unknown protocol: ${protocolIdOf(named)}`));
-  return loaders[name]() as Promise<{ default: Parts[Name] }>;
+function entryOf(named: Named): Entry {
+  const entry = REGISTRY[protocolIdOf(named)];
+  if (entry === undefined) throw new RangeError(`unknown protocol: ${protocolIdOf(named)}`);
+  return entry;
+}
+
+export const castOf = (named: Named): Cast => entryOf(named).cast;
+
+const loaded = new Map<string, unknown>();
+
+/** Fits `Later`'s `part`. In markup, use `parts/Part.svelte`. The default is undefined for a missing optional part. */
+export async function pagePart<Name extends keyof Parts>(named: Named, name: Name): Promise<{ default: Parts[Name] }> {
+  const load = (entryOf(named).parts as Partial<Entry['parts']>)[name];
+  const part = (await load?.())?.default as Parts[Name];
+  loaded.set(`${protocolIdOf(named)} ${name}`, part);
+  return { default: part };
+}
+
+/** Undefined until `pagePart` has loaded it. */
+export function loadedPart<Name extends keyof Parts>(named: Named, name: Name): Parts[Name] | undefined {
+  return loaded.get(`${protocolIdOf(named)} ${name}`) as Parts[Name] | undefined;
 }

@@ -7,7 +7,7 @@ import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { ROOT } from './command.ts';
 
 const HOME = 'pages/HomePage.svelte';
-const GAME = ['pages/RoomPage', 'pages/RoomPages', 'table/PlayerTable'];
+const GAME = ['pages/RoomPage', 'pages/RoomPages', 'paxos/table/PlayerTable'];
 const REPLAY = ['pages/ReplayPage', 'pages/OpenSession'];
 
 type Graph = Rolldown.ChunkingContext;

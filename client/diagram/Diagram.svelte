@@ -30,6 +30,7 @@
   import { pictureWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
   import { summaryWords } from './summary.ts';
+  import paxosWords from '../paxos/words/words.ts';
 
   interface Props {
     armies: number;
@@ -136,7 +137,7 @@
     const find = (letter: string) => posted.get(letter)?.letter ?? null;
     const seating = seatingTime(seen);
     return seen.slice(Math.max(from, to - LISTED), to).flatMap(({ event }) => {
-      const words = eventWords(event, find, seating);
+      const words = eventWords(paxosWords, event, find, seating);
       return words === null ? [] : [{ seq: event.seq, words: `${formatGameTime(event.at)} ${words}` }];
     });
   });

@@ -8,6 +8,7 @@ import { m } from '../i18n/generated/messages.js';
 import { mishapWords } from '../words/events.ts';
 import { seatLabel } from '../words/judge.ts';
 import { ballotLabel, kindWords, letterLabel, pairLabel } from '../paxos/words/letters.ts';
+import paxosWords from '../paxos/words/words.ts';
 
 /** A short label. The letter's title has the rest. */
 function labelLines(letter: Letter): readonly string[] {
@@ -56,7 +57,7 @@ export function markTitle(mark: Mark): string {
     case 'violation':
       return m.diagram_mark_violation({ who, rules: mark.rules.join(m.list_comma()) });
     case 'mishap':
-      return mishapWords(mark);
+      return mishapWords(mark, paxosWords.cast);
     case 'chosen':
       return m.watch_chosen_pair({ n: mark.n, value: mark.value });
     case 'knows':

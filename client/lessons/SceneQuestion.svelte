@@ -5,7 +5,6 @@
   import type { Question } from '../../shared/paxos/questions/question.ts';
   import type { Refused } from '../../shared/wire/refusal.ts';
   import { m } from '../i18n/generated/messages.js';
-  import type { PlayerGame } from '../play/player-game.svelte.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import AskSheet from '../parts/AskSheet.svelte';
@@ -13,6 +12,7 @@
   import { refusalWords } from '../words/refusals.ts';
   import { sceneAnswers } from './answers.ts';
   import { progress } from './progress.svelte.ts';
+  import type { PlayerGame } from '../paxos/table/player-game.ts';
 
   /** Asks the question that the scene is waiting on, and shows the explanation until the player has read it. */
   interface Props {

@@ -1,13 +1,15 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Letter } from '../../shared/paxos/letters.ts';
+  import type { Letter } from '../../shared/game/message-log.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { seatLabel } from '../words/judge.ts';
-  import type { PlayerGame } from '../play/player-game.svelte.ts';
-  import { unopenedWords } from '../paxos/words/letters.ts';
+  import type { PlayerGame } from '../play/player-game.ts';
+  import { unopenedWords } from '../words/letters.ts';
+  import { castHere } from '../parts/cast.ts';
 
   /** Announces each arriving messenger to screen readers. */
-  let { play, unopened }: { play: PlayerGame; unopened: number } = $props();
+  let { play, unopened }: { play: Pick<PlayerGame, 'view'>; unopened: number } = $props();
+
+  const cast = castHere();
 
   /** Each letter's arrival count at the last check. Only later arrivals are announced. */
   let known = untrack(arrivals);
@@ -32,7 +34,7 @@
     if (first === undefined) return '';
     const count = untrack(() => unopenedWords(unopened));
     if (news.length > 1) return m.letter_arrived_many({ messengers: news.length, unopened: count });
-    const who = seatLabel(first.letter.from);
+    const who = cast.label(first.letter.from);
     return first.again ? m.letter_arrived_again({ who, unopened: count }) : m.letter_arrived({ who, unopened: count });
   });
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Hint } from '../../shared/paxos/play/hint.ts';
+  import type { Hint } from './submission.svelte.ts';
   import { hintWords } from '../words/hints.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';

@@ -1,21 +1,22 @@
-<script lang="ts">
+<script lang="ts" generics="View extends PlayerView, Command extends Move">
   import { onDestroy, tick } from 'svelte';
-  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
   import { m } from '../i18n/generated/messages.js';
   import { refusalWords } from '../words/refusals.ts';
   import Hint from './Hint.svelte';
   import SealButton from './SealButton.svelte';
   import type { Submission } from './submission.svelte.ts';
+  import type { Move } from '../../shared/game/commands.ts';
+  import type { PlayerView } from '../../shared/game/view.ts';
 
   interface Props {
-    submission: Submission;
+    submission: Submission<View, Command>;
     army: number;
     connected: boolean;
     paused: boolean;
     /** Returns the player to the form. */
     onchange: () => void;
     /** Called when a command that was sent despite a warning is in the log. */
-    onsent: (command: PlayerCommand) => void;
+    onsent: (command: Command) => void;
   }
   let { submission, army, connected, paused, onchange, onsent }: Props = $props();
 

@@ -1,30 +1,32 @@
 <script lang="ts">
-  import { armyOf } from '../../shared/game/seats.ts';
-  import type { Letter } from '../../shared/paxos/letters.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Term from '../parts/Term.svelte';
-  import { letterWords, wayWords } from '../paxos/words/letters.ts';
+  import { castHere } from '../parts/cast.ts';
   import Seal from '../parts/Seal.svelte';
+  import Term from '../parts/Term.svelte';
+  import type { LetterProps } from '../table/protocol-parts.ts';
+  import { wayWords } from '../words/letters.ts';
+  import type { TermId } from '../words/terms.ts';
 
-  interface Props {
-    letter: Letter;
-    /** The number of messengers that delivered this letter. */
-    arrivals?: number;
-    /** The heading that gets the focus when the letter is opened. */
-    heading?: HTMLElement | undefined;
+  /** The paper of an opened letter. The protocol supplies its text. */
+  interface Props extends LetterProps {
+    words: string;
+    /** Explains the letter. */
+    means?: string;
+    term?: TermId | undefined;
   }
-  let { letter, arrivals = 1, heading = $bindable() }: Props = $props();
+  let { letter, words, means = '', term, arrivals = 1, heading = $bindable() }: Props = $props();
+
+  const cast = castHere();
 </script>
 
 <article class="slip">
   <p class="eyebrow capital">
-    {wayWords(letter)}{#if letter.kind !== 'reject' && letter.kind !== 'announce'}<Term of={letter.kind} />{/if}
+    {wayWords(letter, cast)}{#if term !== undefined}<Term of={term} />{/if}
   </p>
-  <h2 class="no-outline" tabindex="-1" bind:this={heading}>{letterWords(letter)}</h2>
-  {#if letter.kind === 'prepare'}<p class="muted">{m.letter_prepare_means()}</p>{/if}
-  {#if letter.kind === 'accept'}<p class="muted">{m.letter_accept_means()}</p>{/if}
+  <h2 class="no-outline" tabindex="-1" bind:this={heading}>{words}</h2>
+  {#if means !== ''}<p class="muted">{means}</p>{/if}
   {#if arrivals > 1}<p class="muted">{m.letter_copies({ count: arrivals })}</p>{/if}
-  <Seal army={armyOf(letter.from)} />
+  <Seal army={cast.army(letter.from)} />
 </article>
 
 <style>

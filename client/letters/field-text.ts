@@ -19,3 +19,13 @@ export function timeIn(text: string): string | null {
   if (hour === '' || Number(hour) > 23 || Number(minute) > 59) return null;
   return `${hour.padStart(2, '0')}:${minute}`;
 }
+
+export function listIn(text: string): readonly string[] {
+  return text.split(' ').filter((item) => item !== '');
+}
+
+/** Adds the item to the list, or removes it if it is present. */
+export function toggled(text: string, item: string): string {
+  const items = listIn(text);
+  return (items.includes(item) ? items.filter((other) => other !== item) : [...items, item].sort()).join(' ');
+}

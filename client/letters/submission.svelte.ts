@@ -2,35 +2,52 @@
  * Submits one command. The level of help decides how the command is checked first. Guided blocks a command that is
  * certainly wrong. Coached warns and lets the player continue. Exam gives no hints.
  */
-import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import { hintsOn } from '../../shared/paxos/play/help.ts';
-import type { Hint } from '../../shared/paxos/play/hint.ts';
+import type { Move } from '../../shared/game/commands.ts';
+import type { Severity } from '../../shared/game/verdict.ts';
+import type { PlayerView } from '../../shared/game/view.ts';
+import type { RuleId } from '../../shared/protocols.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
-import type { SendCommand, PlayerGame } from '../play/player-game.svelte.ts';
+import type { PlayerGame, SendCommand } from '../play/player-game.ts';
+import type { Aid } from '../../shared/room/events.ts';
 
-export interface Objection {
-  readonly command: PlayerCommand;
+/** What the referee would find in a move before it is made. */
+export interface Hint {
+  readonly rule: RuleId;
+  readonly severity: Severity;
+  /** False if the finding depends on something that the player can't know. */
+  readonly certain: boolean;
+  /** Names the message `remark_…`, which `facts` fill. */
+  readonly sentence: string;
+  readonly facts: Readonly<Record<string, string | number>>;
+}
+
+type HintsOn<View, Command> = (view: View, command: Command) => readonly Hint[];
+
+interface Objection<Command> {
+  readonly command: Command;
   readonly hints: readonly Hint[];
   readonly blocks: boolean;
 }
 
-export class Submission {
+export class Submission<View extends PlayerView = PlayerView, Command extends Move = Move> {
   /** The hints on a command that waits to be changed, or sent anyway. */
-  objection = $state.raw<Objection | null>(null);
+  objection = $state.raw<Objection<Command> | null>(null);
   /** Sealed, and not in the log yet. */
   pending = $state(false);
   /** Why the last command was refused. */
   refused = $state.raw<Refused | null>(null);
-  readonly #play: PlayerGame;
-  readonly #act: SendCommand;
+  readonly #play: PlayerGame<View, Command>;
+  readonly #act: SendCommand<Command>;
+  readonly #hintsOn: HintsOn<View, Command>;
 
-  constructor(play: PlayerGame, act: SendCommand) {
+  constructor(play: PlayerGame<View, Command>, act: SendCommand<Command>, hintsOn: HintsOn<View, Command>) {
+    this.#hintsOn = hintsOn;
     this.#play = play;
     this.#act = act;
   }
 
   /** Resolves to true once the command is in the log. */
-  seal(command: PlayerCommand): Promise<boolean> {
+  seal(command: Command): Promise<boolean> {
     if (this.pending) return Promise.resolve(false);
     this.refused = null;
     this.#play.tried?.(command);
@@ -38,7 +55,7 @@ export class Submission {
     const [first] = this.objection?.hints ?? [];
     if (first === undefined) return this.#sendRight(command);
     this.#play.objected?.(first.rule);
-    this.#play.aided?.({ type: 'stopped', command });
+    this.#play.aided?.({ type: 'stopped', command } as Aid);
     return Promise.resolve(false);
   }
 
@@ -55,13 +72,13 @@ export class Submission {
     this.refused = null;
   }
 
-  async #sendRight(command: PlayerCommand): Promise<boolean> {
+  async #sendRight(command: Command): Promise<boolean> {
     const sent = await this.#send(command);
     if (sent) this.#play.objected?.(null);
     return sent;
   }
 
-  async #send(command: PlayerCommand): Promise<boolean> {
+  async #send(command: Command): Promise<boolean> {
     this.pending = true;
     this.refused = await this.#act(command);
     this.pending = false;
@@ -69,10 +86,20 @@ export class Submission {
     return this.refused === null;
   }
 
-  #objectionTo(command: PlayerCommand): Objection | null {
+  #objectionTo(command: Command): Objection<Command> | null {
     const { level } = this.#play.header;
-    const hints = level === 'exam' ? [] : hintsOn(this.#play.view, command);
+    const hints = level === 'exam' ? [] : this.#hintsOn(this.#play.view, command);
     if (hints.length === 0) return null;
     return { command, hints, blocks: level === 'guided' && hints.some(({ certain }) => certain) };
   }
+}
+
+/** One Submission for each form name, so that a command stays pending while the table shows another form. */
+export function submissionsFor<View extends PlayerView, Command extends Move>(
+  play: PlayerGame<View, Command>,
+  act: SendCommand<Command>,
+  hintsOn: HintsOn<View, Command>,
+): (name: string) => Submission<View, Command> {
+  const made: Record<string, Submission<View, Command>> = {};
+  return (name) => (made[name] ??= new Submission(play, act, hintsOn));
 }

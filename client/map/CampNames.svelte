@@ -1,20 +1,22 @@
 <script lang="ts">
-  import { armyOf, isAcceptor, type Seat } from '../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { type Seat } from '../../shared/game/seats.ts';
   import type { Camp } from './outlook.ts';
+  import { castHere } from '../parts/cast.ts';
 
   /** Writes the names of an army's players under its camp, but above the picture's `bottom` edge. */
   let { camp, names, bottom }: { camp: Camp; bottom: number; names: ReadonlyMap<Seat, string> } = $props();
 
+  const cast = castHere();
+
   /** A longer name would run into the next camp. */
   const LONGEST = 9;
 
-  const own = $derived([...names].filter(([seat]) => armyOf(seat) === camp.army));
+  const own = $derived([...names].filter(([seat]) => cast.army(seat) === camp.army));
 
   function label(seat: Seat, full: string): string {
     const letters = [...full];
     const name = letters.length > LONGEST ? `${letters.slice(0, LONGEST - 1).join('')}…` : full;
-    return isAcceptor(seat) ? m.valley_general({ name }) : m.valley_officer({ name });
+    return cast.titled(seat, name);
   }
 </script>
 

@@ -1,11 +1,11 @@
 /** The letters that one player knows about in the valley: those it sent and those it received. */
-import type { PlayerView } from '../../shared/paxos/play/view.ts';
-import type { Letter } from '../../shared/paxos/letters.ts';
+import type { PlayerView } from '../../shared/game/view.ts';
+import type { Letter } from '../../shared/game/message-log.ts';
 import { armyOf, type Seat } from '../../shared/game/seats.ts';
 
 /** Ids of the sent letters that got a reply. A reply is all that a player ever learns about a sent letter. */
-export function answeredIds({ received }: Pick<PlayerView, 'received'>): ReadonlySet<string> {
-  return new Set([...received.values()].flatMap(({ letter }) => ('re' in letter ? [letter.re] : [])));
+function answeredIds({ received }: Pick<PlayerView, 'received'>): ReadonlySet<string> {
+  return new Set([...received.values()].flatMap(({ letter }) => ('re' in letter ? [letter.re as string] : [])));
 }
 
 /** The last letter to each recipient across the valley, unless it was answered. */

@@ -78,7 +78,7 @@
   let mended = $state(0);
   const erred = $derived(mended >= 0 ? (slipsIn(decisions, session)[0] ?? null) : null);
   const own = $derived.by((): OwnPart => {
-    const acted = model.play === null ? role === 'red' : hasPlayed(model.play.view);
+    const acted = model.play === null ? role === 'red' : hasPlayed(model.play.view as Parameters<typeof hasPlayed>[0]);
     const asked = mended >= 0 ? sceneAnswers.of(session) : [];
     const answered = asked.length > 0 ? asked.every(({ right }) => right) : answers.at(-1)?.right;
     return {

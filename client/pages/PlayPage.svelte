@@ -7,6 +7,8 @@
   import { makeReadOnly } from '../letters/read-only.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SpectatorPage from './SpectatorPage.svelte';
+  import Part from '../parts/Part.svelte';
+  import type { SendCommand } from '../play/player-game.ts';
 
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
@@ -17,10 +19,8 @@
   const live = $derived(!isAlone(view) && view.game?.running === true);
   $effect(() => (live ? keepAwake() : undefined));
 
-  /** A scene or a mission ends by itself. */
-  const ends = $derived(
-    isAlone(view) && view.you.role === 'player' && view.game?.header.officers === undefined && view.mission === null,
-  );
+  /** A mission ends by itself. */
+  const ends = $derived(isAlone(view) && view.you.role === 'player' && view.mission === null);
   const names = $derived(
     new Map(
       view.seats.flatMap(({ seat, name, program }) =>
@@ -29,16 +29,16 @@
     ),
   );
 
-  /** The longest wait for dawn after the player's own order, in milliseconds of game time. */
+  /** The longest wait for dawn after the player's last move, in milliseconds of game time. */
   const SOON = 8000;
 
-  /** Once the player has given an order, dawn waits only for an announcement to arrive and for the bots to obey it. */
-  function dawn(): void {
+  /** Once the player is done, dawn waits only for their last letters to arrive and for the bots to obey them. */
+  function dawn(done: boolean): void {
     const { settings } = view;
     const obeyed = settings === null ? SOON : Math.min(SOON, settings.valley.walk[1] + settings.pace[1] + 100);
     void model.rule({
       type: 'dawn',
-      within: model.play?.view.order === undefined ? (settings?.dawn ?? 30_000) : obeyed,
+      within: done ? obeyed : (settings?.dawn ?? 30_000),
     });
   }
 </script>
@@ -46,12 +46,12 @@
 {#if model.play !== null}
   {@const { play } = model}
   {#key play}
-    <Later part={() => import('../paxos/table/PlayerTable.svelte')}>
+    <Part of={play.header} name="table">
       {#snippet children(PlayerTable)}
         <PlayerTable
           {play}
           {names}
-          act={model.act}
+          act={model.act as SendCommand}
           now={model.now}
           connected={model.status.state === 'online'}
           paused={view.game?.running === false || beside}
@@ -59,8 +59,10 @@
           ondawn={ends && model.ends === null ? dawn : null}
         />
       {/snippet}
-    </Later>
+    </Part>
   {/key}
+{:else if view.you.seat !== null}
+  <Later part={async () => ({ default: await model.load() })}>{#snippet children()}{/snippet}</Later>
 {:else if model.watch !== null}
   {@const { watch } = model}
   <Later part={() => import('../room/WatchRoom.svelte')}>

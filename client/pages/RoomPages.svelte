@@ -12,6 +12,7 @@
   import RoomNotices from './RoomNotices.svelte';
   import PlayPage from './PlayPage.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import type { PlayerGame } from '../paxos/table/player-game.ts';
 
   /** The pages of a joined room: before, during and after a game. A different room creates a new component. */
   interface Props {
@@ -50,9 +51,10 @@
   provideLesson(here);
 
   $effect(() => {
-    const { play } = model;
+    const play = model.play;
     if (play === null) return;
-    play.tried = (command) => noteChoice(here.decisions, play.header.id, play.view, command);
+    play.tried = (command) =>
+      noteChoice(here.decisions, play.header.id, play.view as PlayerGame['view'], command as never);
     play.aided = model.report;
   });
 
@@ -100,8 +102,8 @@
 {:else if model.view.phase === 'playing' || asking}
   {#if model.play === null}<LessonBar view={model.view} />{/if}
   <div style:--notices="{height}px"><PlayPage {model} view={model.view} /></div>
-  {#if model.play?.header.officers !== undefined}
-    {@const { play } = model}
+  {@const play = model.play as PlayerGame | null}
+  {#if play?.header.officers !== undefined}
     {#if model.view.you.role === 'player'}
       {#key play}
         <Later part={() => import('../lessons/SceneQuestion.svelte')}>

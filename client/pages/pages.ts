@@ -1,10 +1,11 @@
 /** Which page each address shows. */
 import { comes } from '../browser/late-page.svelte.ts';
 import type { Pages } from '../browser/navigation.ts';
+import { pagePart } from '../protocols.ts';
 
 /** On its way while a room is asked, or a class waits. Where it is shown, the page says what has not come. */
 function table(): void {
-  void Promise.allSettled([import('./RoomPages.svelte'), import('../paxos/table/PlayerTable.svelte')]);
+  void Promise.allSettled([import('./RoomPages.svelte'), pagePart({}, 'player'), pagePart({}, 'table')]);
 }
 
 export const PAGES: Pages = {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RuleId } from '../../shared/paxos/rules.ts';
+  import type { RuleId } from '../../shared/protocols.ts';
   import type { Severity } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
 

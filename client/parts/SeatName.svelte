@@ -1,15 +1,17 @@
 <script lang="ts">
-  import { armyOf, type Seat } from '../../shared/game/seats.ts';
-  import { seatLabel } from '../words/judge.ts';
+  import { type Seat } from '../../shared/game/seats.ts';
   import Emblem from './Emblem.svelte';
+  import { castHere } from './cast.ts';
 
   /** A seat as the game shows it, or a whole army. */
   let { who }: { who: Seat | `army ${number}` } = $props();
 
-  const army = $derived(who.startsWith('army ') ? Number(who.slice(5)) : armyOf(who as Seat));
+  const cast = castHere();
+
+  const army = $derived(who.startsWith('army ') ? Number(who.slice(5)) : cast.army(who as Seat));
 </script>
 
-<span class="seat"><Emblem {army} /><b class="bold">{seatLabel(who)}</b></span>
+<span class="seat"><Emblem {army} /><b class="bold">{cast.label(who)}</b></span>
 
 <style>
   .seat {

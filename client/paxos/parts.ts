@@ -1,5 +1,30 @@
-/** What the registry loads on demand. Each module's default export is its part. */
+/** Paxos's names, and what the registry loads on demand. Each module's default export is its part. */
+import { armyOf, isAcceptor } from '../../shared/game/seats.ts';
+import { m } from '../i18n/generated/messages.js';
+import { seatLabel, seatSign } from '../words/judge.ts';
+import type { Cast } from '../words/protocol-words.ts';
+import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
+
+export const cast: Cast = {
+  title: m.protocol_paxos,
+  label: seatLabel,
+  sign: seatSign,
+  role: (seat) => (isAcceptor(seat) ? m.lobby_general() : m.lobby_officer()),
+  titled: (seat, name) => (isAcceptor(seat) ? m.valley_general({ name }) : m.valley_officer({ name })),
+  term: (seat) => (isAcceptor(seat) ? 'acceptor' : 'proposer'),
+  army: armyOf,
+  secret(header) {
+    const { wish } = header as PlayerHeader;
+    return wish === null ? '' : m.officer_wish({ time: wish });
+  },
+};
+
 export const parts = {
   questions: () => import('./questions/presenter.ts'),
+  player: () => import('./table/player-game.ts'),
   table: () => import('./table/PlayerTable.svelte'),
+  letter: () => import('./table/LetterSlip.svelte'),
+  words: () => import('./words/words.ts'),
+  state: () => import('./boards/StatePanel.svelte'),
+  verdict: () => import('../judge/VerdictSheet.svelte'),
 };

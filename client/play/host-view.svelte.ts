@@ -4,11 +4,13 @@ import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
 import { newWatchedGame, watchEvent, type WatchedGame } from '../../shared/diagram/watched-game.ts';
 
 export class HostView {
+  readonly header: PlayerHeader;
   readonly #game: WatchedGame;
   /** Makes reads reactive. The fold changes in place, so always read it through the getter and keep no reference. */
   #step = $state(0);
 
   constructor(header: PlayerHeader) {
+    this.header = header;
     this.#game = newWatchedGame(header);
   }
 

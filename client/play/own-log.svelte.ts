@@ -1,43 +1,67 @@
 /** This member's own log of one game, folded as far as received. Each seat, role and game has its own log. */
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
-import type { RedEvent } from '../../shared/game/redact.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { GameView, You } from '../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';
-import { LivePlayerGame } from './player-game.svelte.ts';
 import { RedGame } from './red-army-game.svelte.ts';
 import { HostView } from './host-view.svelte.ts';
+import { LivePlayerGame } from './live-player-game.svelte.ts';
+import type { RedEvent } from '../../shared/game/redact.ts';
+import { loadedPart, pagePart } from '../protocols.ts';
+import type { PlayerHeader } from '../../shared/game/header.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import type { PlayerFold } from '../table/protocol-parts.ts';
 
 export class OwnLog {
   readonly session: string;
   readonly #place: string;
-  readonly play: LivePlayerGame | null;
+  readonly #header: PlayerHeader;
+  readonly #seat: Seat | null;
+  readonly #isPlayer: boolean;
+  readonly #events: LogFrame['events'][number][] = [];
+  /** Null without a seat, and until the protocol's code has loaded. */
+  play = $state.raw<LivePlayerGame | null>(null);
   readonly watch: HostView | null;
   readonly red: RedGame | null;
   /** Game time at which the last orders close; null until they are called for. */
   ends = $state.raw<number | null>(null);
-  /**
-   * All events sent to a player's page, to be saved when the game is over. Null for a partner: the log is the player's.
-   */
-  readonly kept: PlayerEvent[] | null;
-  /** How many events are held. */
-  have = 0;
   ended = false;
 
   constructor({ session, header }: GameView, you: You) {
     this.session = session;
     this.#place = placeOf(you);
-    this.kept = you.role === 'player' ? [] : null;
-    this.play = you.seat === null ? null : new LivePlayerGame(header, you.seat);
+    this.#header = header;
+    this.#seat = you.seat;
+    this.#isPlayer = you.role === 'player';
     this.watch = you.role === 'instructor' ? new HostView(header) : null;
     this.red = you.role === 'red' ? new RedGame() : null;
+    const fold = loadedPart(header, 'player');
+    if (fold !== undefined) this.#sit(fold);
+    // The page asks again, and reports a failure.
+    else this.load().catch(() => undefined);
+  }
+
+  /** How many events are held. */
+  get have(): number {
+    return this.#events.length;
+  }
+
+  /** Loads the protocol's code that this member's fold needs, and catches up with the log. */
+  async load(): Promise<void> {
+    if (this.#seat !== null) this.#sit((await pagePart(this.#header, 'player')).default);
+  }
+
+  #sit(fold: PlayerFold): void {
+    if (this.#seat === null || this.play !== null) return;
+    const play = new LivePlayerGame(this.#header, this.#seat, fold);
+    play.take(this.#events);
+    this.play = play;
   }
 
   /** The complete log of a finished game. Null before the end, and for a member who did not play. */
   get finished(): PlayerLog | null {
-    const { play, kept, ended } = this;
-    return ended && play !== null && kept !== null ? { header: play.header, seat: play.seat, events: kept } : null;
+    if (!this.ended || !this.#isPlayer || this.#seat === null) return null;
+    return { header: this.#header, seat: this.#seat, events: this.#events } as unknown as PlayerLog;
   }
 
   /** A member who changes seats for the next game still sees the last game from the old seat. */
@@ -50,13 +74,12 @@ export class OwnLog {
     if (this.ended) return true;
     if (session !== this.session || from > this.have) return false;
     const news = events.slice(this.have - from);
-    this.have += news.length;
     for (const event of news) {
+      this.#events.push(event);
       if (event.type === 'dawn') this.ends = event.ends;
       if (event.type === 'ended') this.ended = true;
     }
-    for (const event of news) this.kept?.push(event as PlayerEvent);
-    this.play?.take(news as readonly PlayerEvent[]);
+    this.play?.take(news);
     this.watch?.take(news as readonly GameEvent[]);
     this.red?.take(news as readonly RedEvent[]);
     return true;

@@ -18,11 +18,11 @@ import type { QueuedCommand } from '../net/queued-command.ts';
 import type { Credential } from '../net/credentials.ts';
 import type { Reply } from '../net/response.ts';
 import { outboxStorage } from '../net/outbox-storage.ts';
-import type { LivePlayerGame } from './player-game.svelte.ts';
 import type { RedGame } from './red-army-game.svelte.ts';
 import { DebriefFollow } from '../net/debrief-follow.svelte.ts';
 import { OwnLog } from './own-log.svelte.ts';
 import type { HostView } from './host-view.svelte.ts';
+import type { LivePlayerGame } from './live-player-game.svelte.ts';
 
 /** Why this browser has no access to the room, or has lost it. */
 export type Trouble = 'removed' | Refused;
@@ -98,6 +98,11 @@ export class RoomModel {
 
   get status(): Status {
     return this.#connection.status;
+  }
+
+  /** Resolves once the protocol's code for this member's view of the game has loaded. */
+  async load(): Promise<void> {
+    await this.#log?.load();
   }
 
   /** The game state for a member with a seat. */

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { RedCommand } from '../../shared/game/commands.ts';
-  import { armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { wayWords } from '../paxos/words/letters.ts';
   import Seal from '../parts/Seal.svelte';
   import type { Walker } from '../play/red-army-view.ts';
+  import { wayWords } from '../words/letters.ts';
+  import { castHere } from '../parts/cast.ts';
 
   interface Props {
     walkers: readonly Walker[];
@@ -13,6 +13,8 @@
     command: (command: RedCommand) => void;
   }
   let { walkers, now, command }: Props = $props();
+
+  const cast = castHere();
 
   const DELAY_MS = 10_000;
 
@@ -41,7 +43,7 @@
   }
 
   function label(what: string, walker: Walker): string {
-    const way = wayWords(walker);
+    const way = wayWords(walker, cast);
     return walker.copy > 1 ? m.red_of_copy({ what, way, copy: walker.copy }) : m.red_of({ what, way });
   }
 </script>
@@ -58,9 +60,9 @@
     {#each walkers as walker (walker.key)}
       {@const one = { letter: walker.letter, copy: walker.copy }}
       <li class="ruled" class:held={walker.held}>
-        <Seal army={armyOf(walker.from)} />
+        <Seal army={cast.army(walker.from)} />
         <p>
-          <b class="item-title">{wayWords(walker)}</b>
+          <b class="item-title">{wayWords(walker, cast)}</b>
           {#if walker.copy > 1}<span class="small">{m.watch_copy({ copy: walker.copy })}</span>{/if}
         </p>
         <span class="state small">{stateWords(walker)}</span>

@@ -2,9 +2,7 @@
   import type { RedCommand } from '../../shared/game/commands.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { seatLabel } from '../words/judge.ts';
   import { listed } from '../words/text.ts';
-  import { wayWords } from '../paxos/words/letters.ts';
   import Icon from '../parts/Icon.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
@@ -14,9 +12,13 @@
   import { redGoalOf } from './red-goal.ts';
   import RedBar from './RedBar.svelte';
   import RedMessengers from './RedMessengers.svelte';
+  import { wayWords } from '../words/letters.ts';
+  import { castHere } from '../parts/cast.ts';
 
   /** The table of a student who commands the red army. */
   let { model, view }: { model: Pick<RoomModel, 'red' | 'rule' | 'now' | 'ends'>; view: RoomView } = $props();
+
+  const cast = castHere();
 
   const clock = new Ticking(() => model.now());
 
@@ -30,7 +32,7 @@
   const stopped = (before: number): number => (model.red === null ? 0 : stopsBefore(model.red.march, before));
 
   function newsWords({ what, walker }: News): string {
-    const way = wayWords(walker);
+    const way = wayWords(walker, cast);
     switch (what) {
       case 'departed':
         return m.red_says_departed({ way });
@@ -64,7 +66,7 @@
     <p class="row-2 bold">
       <Icon name="close" />{m.red_count({ captured: seen.captured, arrived: seen.arrived })}
     </p>
-    {#if seen.raided.length > 0}<p>{m.red_raided({ who: listed(seen.raided.map(seatLabel)) })}</p>{/if}
+    {#if seen.raided.length > 0}<p>{m.red_raided({ who: listed(seen.raided.map(cast.label)) })}</p>{/if}
     <p class="news muted" role="status">{seen.news === null ? '' : newsWords(seen.news)}</p>
   </div>
   <RedMessengers walkers={seen.walkers} now={clock.now} command={(command: RedCommand) => void model.rule(command)} />

@@ -7,12 +7,13 @@ import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from '../words/judge.ts';
 import { letterLabel } from '../paxos/words/letters.ts';
 import { eventWords } from '../words/events.ts';
+import paxosWords from '../paxos/words/words.ts';
 
 type Find = (id: string) => Letter | null;
 
 /** Describes every event for stepping, including minor events that lists leave out. */
 export function wordsOf(event: GameEvent, find: Find, seating?: number): string {
-  const words = eventWords(event, find, seating);
+  const words = eventWords(paxosWords, event, find, seating);
   if (words !== null) return words;
   if (event.type === 'seated') return m.replay_event_seated({ who: seatLabel(event.seat) });
   const letter = 'letter' in event && typeof event.letter === 'string' ? find(event.letter) : null;

@@ -8,8 +8,8 @@ import type { Notebook } from '../../shared/paxos/notebook.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import { CheckpointedFold } from '../../shared/replay/checkpointed-fold.ts';
-import { turnPage } from '../paxos/boards/past-notebook-entries.ts';
-import type { PlayerGame } from '../play/player-game.svelte.ts';
+import type { PlayerGame } from '../play/player-game.ts';
+import { turnPage } from '../play/player-game.ts';
 
 interface Held {
   readonly view: PlayerView;

@@ -5,6 +5,7 @@
   import RuleMark from '../parts/RuleMark.svelte';
   import { formatGameTime, eventWords, seatingTime } from '../words/events.ts';
   import type { HostView } from '../play/host-view.svelte.ts';
+  import paxosWords from '../paxos/words/words.ts';
 
   let { watch }: { watch: HostView } = $props();
 
@@ -15,7 +16,7 @@
   const seating = $derived(seatingTime(watch.game.seen));
   const worded = $derived(
     watch.game.seen.slice(-shown).flatMap(({ event, broken, chosen }) => {
-      const words = eventWords(event, (id) => letterOf(watch.game.referee.messages, id), seating);
+      const words = eventWords(paxosWords, event, (id) => letterOf(watch.game.referee.messages, id), seating);
       return words === null ? [] : [{ seq: event.seq, at: event.at, words, broken, chosen }];
     }),
   );

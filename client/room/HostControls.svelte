@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { seatLabel } from '../words/judge.ts';
   import Icon from '../parts/Icon.svelte';
   import SureButton from '../parts/SureButton.svelte';
   import { HAS_SERVER } from '../browser/base.ts';
@@ -9,9 +8,12 @@
   import WithOthers from './WithOthers.svelte';
   import PersonName from './PersonName.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { castHere } from '../parts/cast.ts';
 
   /** The host's controls during a game. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
+
+  const cast = castHere();
 
   const uid = $props.id();
 
@@ -50,7 +52,7 @@
     <ul class="stack-2">
       {#each seats as { seat, name, bot } (seat)}
         <li class="spread">
-          <p class="line-1-2"><Icon name={bot ? 'bot' : 'away'} /><b>{seatLabel(seat)}</b> <PersonName {name} /></p>
+          <p class="line-1-2"><Icon name={bot ? 'bot' : 'away'} /><b>{cast.label(seat)}</b> <PersonName {name} /></p>
           <button class="button" onclick={() => void model.arrange({ type: 'bot', seat, on: !bot })}>
             {bot ? m.host_bot_off() : m.host_bot_on()}
           </button>

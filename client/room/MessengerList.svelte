@@ -1,11 +1,12 @@
 <script lang="ts">
-  import { armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { letterLabel, wayWords } from '../paxos/words/letters.ts';
+  import { letterLabel } from '../paxos/words/letters.ts';
   import Board from '../parts/Board.svelte';
   import Seal from '../parts/Seal.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { isWaitingItsTurn, type MessengerProgress } from '../../shared/diagram/messenger-progress.ts';
+  import { wayWords } from '../words/letters.ts';
+  import { castHere } from '../parts/cast.ts';
 
   /** The messengers on the way, and what the host can do with them. */
   interface Props {
@@ -16,6 +17,8 @@
     over: boolean;
   }
   let { model, walkers, now, over }: Props = $props();
+
+  const cast = castHere();
 
   const DELAY_MS = 10_000;
 
@@ -35,11 +38,11 @@
       {@const { letter, messenger } = walker}
       {@const one = { letter: letter.id, copy: messenger.copy }}
       <li class="ruled">
-        <Seal army={armyOf(letter.from)} />
+        <Seal army={cast.army(letter.from)} />
         <p>
           <b class="item-title">{letterLabel(letter)}</b>
           <span class="small">
-            {wayWords(letter)}{#if messenger.copy > 1}
+            {wayWords(letter, cast)}{#if messenger.copy > 1}
               · {m.watch_copy({ copy: messenger.copy })}{/if}
           </span>
         </p>

@@ -5,11 +5,13 @@
   import Icon from '../parts/Icon.svelte';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { seatLabel } from '../words/judge.ts';
   import { missionBriefing, missionTitle } from '../words/missions.ts';
+  import { castHere } from '../parts/cast.ts';
 
   /** Shown with a mission's result: what comes next, in which seat, and when. */
   let { model, view, mission }: { model: RoomModel; view: RoomView; mission: MissionView } = $props();
+
+  const cast = castHere();
 
   const clock = new Ticking(() => performance.now());
   const startsAt = $derived(mission.nextIn === null ? null : performance.now() + mission.nextIn);
@@ -25,7 +27,7 @@
   <p>
     {missionBriefing(mission.number + 1)}
     {#if own?.partners.length === 0}
-      <b>{m.mission_next_seat({ who: seatLabel(rotatedSeat(own.seat, view.armies, programs)) })}</b>
+      <b>{m.mission_next_seat({ who: cast.label(rotatedSeat(own.seat, view.armies, programs)) })}</b>
     {/if}
   </p>
   {#if leads}

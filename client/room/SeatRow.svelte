@@ -1,18 +1,19 @@
 <script lang="ts">
-  import { isAcceptor } from '../../shared/game/seats.ts';
   import type { RoomView, SeatView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Term from '../parts/Term.svelte';
-  import { seatLabel } from '../words/judge.ts';
   import Icon from '../parts/Icon.svelte';
   import PersonName from './PersonName.svelte';
   import RemoveButton from './RemoveButton.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { castHere } from '../parts/cast.ts';
 
   let { model, view, seat: one }: { model: RoomModel; view: RoomView; seat: SeatView } = $props();
 
+  const cast = castHere();
+
   const seat = $derived(one.seat);
-  const who = $derived(seatLabel(seat));
+  const who = $derived(cast.label(seat));
   const playing = $derived(view.phase === 'playing');
   const yours = $derived(one.member === view.you.member);
   /** In a class, students cannot choose their seats. */
@@ -24,7 +25,7 @@
 <li class="ruled line-1-2" class:yours>
   <div class="who">
     <p class="role muted">
-      {isAcceptor(seat) ? m.lobby_general() : m.lobby_officer()}<Term of={isAcceptor(seat) ? 'acceptor' : 'proposer'} />
+      {cast.role(seat)}<Term of={cast.term(seat)} />
     </p>
     <p class="sitter line-1-2">
       {#if one.member !== null}

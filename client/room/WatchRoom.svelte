@@ -1,8 +1,5 @@
 <script lang="ts">
   import { stoppedBefore } from '../../shared/paxos/lessons/score.ts';
-  import { seatsOf } from '../../shared/game/seats.ts';
-  import { firstKnownAt } from '../../shared/paxos/knowledge.ts';
-  import { knowledgeOf } from '../../shared/paxos/referee.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import WayMap from '../map/WayMap.svelte';
@@ -11,19 +8,15 @@
   import Fold from '../parts/Fold.svelte';
   import { redGoalOf } from '../red/red-goal.ts';
   import RedBar from '../red/RedBar.svelte';
-  import Icon from '../parts/Icon.svelte';
-  import SeatName from '../parts/SeatName.svelte';
   import Diagram from '../diagram/Diagram.svelte';
   import EventList from './EventList.svelte';
-  import { gaugeNow, notebooksNow } from '../paxos/boards/game-boards.ts';
-  import GaugeCard from '../paxos/boards/GaugeCard.svelte';
   import HostControls from './HostControls.svelte';
   import MessengerList from './MessengerList.svelte';
-  import NotebookBoard from '../paxos/boards/NotebookBoard.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SeatStrip from './SeatStrip.svelte';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import type { HostView } from '../play/host-view.svelte.ts';
+  import Part from '../parts/Part.svelte';
 
   /** The view of a host without a seat. It shows the whole game. */
   interface Props {
@@ -44,12 +37,6 @@
   const events = $derived(watch.game.seen.map(({ event }) => event));
   const walkers = $derived([...watch.game.walkers.values()]);
   const ways = $derived(waysOf(walkers, clock.now));
-  const knowing = $derived(
-    seatsOf(view.armies).flatMap((seat) => {
-      const known = firstKnownAt(knowledgeOf(watch.game.referee, seat).known);
-      return known === null ? [] : [{ seat, value: known.value }];
-    }),
-  );
 </script>
 
 {#snippet diagram()}
@@ -66,20 +53,9 @@
     label={m.watch_map({ count: ways.length })}
   />{/snippet}
 {#snippet boards()}
-  <section class="card facts stack-1" aria-label={m.watch_facts()}>
-    <p class="line-1-2">
-      {#each watch.game.referee.chosen as { n, value, seq } (seq)}
-        <b class="chip chosen">
-          <svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>{m.watch_chosen_pair({ n, value })}
-        </b>
-      {:else}<span class="chip">{m.watch_undecided()}</span>{/each}
-    </p>
-    {#each knowing as { seat, value } (seat)}
-      <p class="knows line-1-2"><Icon name="eye" /><SeatName who={seat} /><span>{m.watch_knows({ value })}</span></p>
-    {/each}
-  </section>
-  <GaugeCard reading={gaugeNow(watch.game.referee)} chosen={[...watch.game.referee.chosenValues]} />
-  <NotebookBoard rows={notebooksNow(watch.game.referee)} />
+  <Part of={watch.header} name="state">
+    {#snippet children(State)}<State referee={() => watch.game.referee} />{/snippet}
+  </Part>
   <EventList {watch} />
 {/snippet}
 {#snippet controls()}
@@ -126,15 +102,6 @@
     grid-column: 1 / -1;
     min-width: 0;
     padding: var(--s-3) var(--s-4);
-  }
-  .facts {
-    padding: var(--s-3) var(--s-4);
-  }
-  .chosen {
-    background: var(--chosen-soft);
-  }
-  .knows {
-    color: var(--known);
   }
   @media (max-width: 1100px) {
     .watch {

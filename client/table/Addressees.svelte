@@ -1,20 +1,22 @@
 <script lang="ts">
-  import { acceptorsOf, armyOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
-  import { seatLabel } from '../words/judge.ts';
-  import { listIn, toggled } from '../paxos/table/compose-sheet.ts';
   import Pick from './Pick.svelte';
+  import { castHere } from '../parts/cast.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
+  import { listIn, toggled } from '../letters/field-text.ts';
 
   interface Props {
-    armies: number;
+    seats: readonly Seat[];
     /** Seats, separated by spaces. */
     to: string;
     /** The player tried to send a letter with no recipient. */
     missing: boolean;
     onchange: (to: string) => void;
   }
-  let { armies, to, missing, onchange }: Props = $props();
+  let { seats, to, missing, onchange }: Props = $props();
+
+  const cast = castHere();
 
   const uid = $props.id();
 
@@ -23,15 +25,11 @@
 
 <fieldset aria-describedby={missing ? `${uid}-missing` : undefined}>
   <legend class="hidden">{m.compose_to()}</legend>
-  <div class="who line-2" class:many={armies > 3}>
+  <div class="who line-2" class:many={seats.length > 3}>
     <span class="muted" aria-hidden="true">{m.compose_to()}</span>
-    {#each acceptorsOf(armies) as general (general)}
-      <Pick
-        checked={chosen.includes(general)}
-        label={seatLabel(general)}
-        onchange={() => onchange(toggled(to, general))}
-      >
-        <Emblem army={armyOf(general)} />
+    {#each seats as seat (seat)}
+      <Pick checked={chosen.includes(seat)} label={cast.label(seat)} onchange={() => onchange(toggled(to, seat))}>
+        <Emblem army={cast.army(seat)} />
       </Pick>
     {/each}
   </div>

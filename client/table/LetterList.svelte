@@ -1,43 +1,40 @@
-<script lang="ts">
-  import { armyOf } from '../../shared/game/seats.ts';
-  import type { PlayerView } from '../../shared/paxos/play/view.ts';
+<script lang="ts" generics="L extends Letter">
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
-  import { seatLabel } from '../words/judge.ts';
-  import { letterLabel } from '../paxos/words/letters.ts';
   import { stateWords, type InLetter } from './inbox.ts';
-  import { isReply } from '../paxos/table/rounds.ts';
+  import type { Words } from '../words/protocol-words.ts';
+  import type { Letter } from '../../shared/game/message-log.ts';
 
-  /** Lists received letters for rereading, and this player's claims and announcements. */
+  /** Lists received letters for rereading. */
   interface Props {
-    view: PlayerView;
-    letters: readonly InLetter[];
+    letters: readonly InLetter<L>[];
+    words: Words;
+    /** Whether a letter calls for an answer. */
+    isDue: (letter: L) => boolean;
+    /** What the player has said, listed after the letters. */
+    said: readonly string[];
     onopen: (id: string) => void;
   }
-  let { view, letters, onopen }: Props = $props();
+  let { letters, words, isDue, said, onopen }: Props = $props();
 
-  const shown = $derived(letters.filter(({ letter, opened }) => !opened || !isReply(letter)));
-  const announced = $derived([
-    ...new Set(view.sent.flatMap((letter) => (letter.kind === 'announce' ? [letterLabel(letter)] : []))),
-  ]);
+  const { cast } = $derived(words);
 </script>
 
 <ul>
-  {#each shown as entry (entry.letter.id)}
+  {#each letters as entry (entry.letter.id)}
     {@const { letter, opened, arrivals } = entry}
-    {@const who = seatLabel(letter.from)}
+    {@const who = cast.label(letter.from)}
     <li>
       <button class="bare-button row-2" type="button" onclick={() => onopen(letter.id)}>
-        <Emblem army={armyOf(letter.from)} />
-        <b>{opened ? m.general_read_again({ letter: letterLabel(letter), who }) : m.general_open({ who })}</b>
+        <Emblem army={cast.army(letter.from)} />
+        <b>{opened ? m.general_read_again({ letter: words.letter(letter), who }) : m.general_open({ who })}</b>
         <span class="muted">
-          {stateWords(entry)}{#if arrivals > 1}, {m.general_copies({ count: arrivals })}{/if}
+          {stateWords(entry, isDue(letter), words)}{#if arrivals > 1}, {m.general_copies({ count: arrivals })}{/if}
         </span>
       </button>
     </li>
   {/each}
-  {#each view.claims as { n, value }, i (i)}<li class="said">{m.officer_claimed({ n, time: value })}</li>{/each}
-  {#each announced as words (words)}<li class="said">{m.table_announced({ words })}</li>{/each}
+  {#each said as line, i (i)}<li class="said">{line}</li>{/each}
 </ul>
 
 <style>

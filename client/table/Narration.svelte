@@ -1,13 +1,15 @@
 <script lang="ts">
-  import type { PlayerView } from '../../shared/paxos/play/view.ts';
+  import type { PlayerView } from '../../shared/game/view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { againWords } from '../paxos/lessons/next-step.ts';
   import Said from '../lessons/Said.svelte';
 
   /** What the world has just done to this seat, and what the lesson has to say at this point. */
-  let { view }: { view: PlayerView } = $props();
-
-  const again = $derived(againWords(view));
+  interface Props {
+    view: PlayerView;
+    /** Why the player's last move wasn't enough. */
+    again?: string;
+  }
+  let { view, again = '' }: Props = $props();
 </script>
 
 <div class="no-gap" role="status">

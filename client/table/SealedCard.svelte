@@ -1,23 +1,24 @@
 <script lang="ts">
-  import { armyOf } from '../../shared/game/seats.ts';
-  import type { Letter } from '../../shared/paxos/letters.ts';
+  import type { Letter } from '../../shared/game/message-log.ts';
   import { m } from '../i18n/generated/messages.js';
   import Seal from '../parts/Seal.svelte';
-  import { seatLabel } from '../words/judge.ts';
+  import { castHere } from '../parts/cast.ts';
 
   /** Shows an unopened letter. */
   let { letter, onopen }: { letter: Letter; onopen: () => void } = $props();
+
+  const cast = castHere();
 </script>
 
 <!-- A second click target. Keyboards and screen readers use the labelled button below. -->
 <button class="envelope bare-button" type="button" tabindex="-1" aria-hidden="true" onclick={onopen}>
   <svg viewBox="0 0 200 120" preserveAspectRatio="none"><path d="M0 0l100 64L200 0M0 120l72-72M200 120l-72-72" /></svg>
-  <Seal army={armyOf(letter.from)} />
+  <Seal army={cast.army(letter.from)} />
 </button>
 <button
   class="button primary main-button"
   type="button"
-  aria-label={m.general_open({ who: seatLabel(letter.from) })}
+  aria-label={m.general_open({ who: cast.label(letter.from) })}
   onclick={onopen}
 >
   {m.lesson_open()}

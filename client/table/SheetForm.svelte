@@ -1,28 +1,28 @@
-<script lang="ts">
+<script lang="ts" generics="View extends PlayerView, Command extends Move">
   import { tick, untrack, type Snippet } from 'svelte';
-  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
   import { m } from '../i18n/generated/messages.js';
   import RefereeSays from '../letters/RefereeSays.svelte';
   import SealButton from '../letters/SealButton.svelte';
   import type { Submission } from '../letters/submission.svelte.ts';
-  import type { Meant } from '../paxos/table/answer-sheet.ts';
+  import type { Move } from '../../shared/game/commands.ts';
+  import type { PlayerView } from '../../shared/game/view.ts';
 
   /** A form that sends one command when the player seals it. */
   interface Props {
     label: string;
-    submission: Submission;
+    submission: Submission<View, Command>;
     army: number;
     connected: boolean;
     paused: boolean;
     /** The label of the submit button. */
     seal: string;
-    /** Returns the command that the form currently describes. */
-    meant: () => Meant;
+    /** Returns the command that the form currently describes, or why it describes none. */
+    meant: () => Command | 'wrong' | 'idle';
     /** The message shown if the command would do nothing. */
     idle?: string;
     /** The player has tried to submit the form. */
     tried: boolean;
-    onsent: (command: PlayerCommand) => void;
+    onsent: (command: Command) => void;
     children: Snippet;
   }
   let {
@@ -61,7 +61,7 @@
     else await send(command);
   }
 
-  async function send(command: PlayerCommand): Promise<void> {
+  async function send(command: Command): Promise<void> {
     fault = null;
     // The form may be unmounted after the await.
     const tell = onsent;

@@ -1,10 +1,9 @@
 <script lang="ts">
-  import type { Letter } from '../../shared/paxos/letters.ts';
-  import { armyOf } from '../../shared/game/seats.ts';
+  import type { Letter } from '../../shared/game/message-log.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Point } from '../map/hill.ts';
   import Seal from '../parts/Seal.svelte';
-  import { seatLabel } from '../words/judge.ts';
+  import { castHere } from '../parts/cast.ts';
 
   /** An unopened letter at the player's camp. A click opens it. */
   interface Props {
@@ -18,13 +17,15 @@
     onopen: () => void;
   }
   let { letter, place, from, moves, onopen }: Props = $props();
+
+  const cast = castHere();
 </script>
 
 <button
   class="bare-button"
   class:new={moves}
   type="button"
-  aria-label={m.general_open({ who: seatLabel(letter.from) })}
+  aria-label={m.general_open({ who: cast.label(letter.from) })}
   style:left="{place.x}px"
   style:top="{place.y}px"
   style:--x="{from.x}px"
@@ -32,7 +33,7 @@
   onclick={onopen}
 >
   <svg viewBox="0 0 48 32" aria-hidden="true"><path d="M0 0L24 18L48 0M0 32L17 13M48 32L31 13" /></svg>
-  <Seal army={armyOf(letter.from)} />
+  <Seal army={cast.army(letter.from)} />
 </button>
 
 <style>

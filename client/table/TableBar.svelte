@@ -1,21 +1,22 @@
 <script lang="ts">
-  import { armyOf, isAcceptor } from '../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
   import Seal from '../parts/Seal.svelte';
   import Term from '../parts/Term.svelte';
-  import type { PlayerGame } from '../play/player-game.svelte.ts';
-  import { seatLabel } from '../words/judge.ts';
+  import type { PlayerGame } from '../play/player-game.ts';
+  import { castOf } from '../protocols.ts';
 
-  /** Shows the seat and its wished time. A wish earns no reward. */
-  let { play }: { play: PlayerGame } = $props();
+  /** Shows the seat, and what it has been dealt in secret. */
+  let { play }: { play: Pick<PlayerGame, 'header' | 'seat'> } = $props();
+
+  const cast = $derived(castOf(play.header));
+  const secret = $derived(cast.secret(play.header));
 </script>
 
-<Seal army={armyOf(play.seat)} />
+<Seal army={cast.army(play.seat)} />
 <div>
-  <h1 class="capital">{seatLabel(play.seat)}</h1>
-  <Term of={isAcceptor(play.seat) ? 'acceptor' : 'proposer'} below />
+  <h1 class="capital">{cast.label(play.seat)}</h1>
+  <Term of={cast.term(play.seat)} below />
 </div>
-{#if play.header.wish !== null}<p class="muted">{m.officer_wish({ time: play.header.wish })}</p>{/if}
+{#if secret !== ''}<p class="muted">{secret}</p>{/if}
 
 <style>
   h1 {

@@ -1,17 +1,17 @@
 <script lang="ts">
-  import type { PlayerView } from '../../shared/paxos/play/view.ts';
-  import type { Letter } from '../../shared/paxos/letters.ts';
-  import { armyOf, type Seat } from '../../shared/game/seats.ts';
+  import type { PlayerView } from '../../shared/game/view.ts';
+  import type { Letter } from '../../shared/game/message-log.ts';
+  import { type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import { wayIntoTheDark } from '../map/camps.ts';
   import { lastArrival, lettersOut } from '../map/own-letters.ts';
-  import { seatLabel } from '../words/judge.ts';
   import CampNames from '../map/CampNames.svelte';
   import Ground from '../map/Ground.svelte';
   import LetterOut from './LetterOut.svelte';
   import { outlookOf } from '../map/outlook.ts';
   import SlopeLetter from './SlopeLetter.svelte';
   import { listed } from '../words/text.ts';
+  import { castHere } from '../parts/cast.ts';
 
   /**
    * Draws the valley as one player knows it. Sent letters fade into the dark, and received letters come out of it. The
@@ -28,6 +28,8 @@
     onopen: (id: string) => void;
   }
   let { view, wide, names, sealed, onopen }: Props = $props();
+
+  const cast = castHere();
 
   /** A phone's width, in the units of the drawing. */
   const PHONE = 390;
@@ -48,7 +50,7 @@
   const frame = $derived({ width: (width || PHONE) / unit, height: drawn / unit });
   // Separate derived values, so that a new letter does not redraw the hills.
   const armies = $derived(view.header.armies);
-  const army = $derived(armyOf(view.seat));
+  const army = $derived(cast.army(view.seat));
   const outlook = $derived(outlookOf(armies, army, frame, wide));
   const { own, others, gate } = $derived(outlook);
   const out = $derived(lettersOut(view));
@@ -61,7 +63,7 @@
     return new Set([...view.sent.map(({ id }) => id), ...view.received.keys()]);
   }
 
-  const campOf = (seat: Seat) => others.find((camp) => camp.army === armyOf(seat)) ?? own;
+  const campOf = (seat: Seat) => others.find((camp) => camp.army === cast.army(seat)) ?? own;
 
   function fromTheDark(letter: Letter, place: number) {
     const [camp, slope] = [campOf(letter.from), outlook.slope(place)];
@@ -76,10 +78,10 @@
 
   const label = $derived(
     [
-      m.valley_label({ seat: seatLabel(view.seat) }),
-      ...[...names].map(([seat, name]) => m.valley_player({ name, seat: seatLabel(seat) })),
-      out.length === 0 ? m.valley_none_out() : m.valley_out({ seats: listed(out.map(({ to }) => seatLabel(to))) }),
-      arrival === null ? m.valley_none_in() : m.valley_in({ seat: seatLabel(arrival.from) }),
+      m.valley_label({ seat: cast.label(view.seat) }),
+      ...[...names].map(([seat, name]) => m.valley_player({ name, seat: cast.label(seat) })),
+      out.length === 0 ? m.valley_none_out() : m.valley_out({ seats: listed(out.map(({ to }) => cast.label(to))) }),
+      arrival === null ? m.valley_none_in() : m.valley_in({ seat: cast.label(arrival.from) }),
     ].join(m.valley_stop()),
   );
 </script>

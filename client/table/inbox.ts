@@ -1,20 +1,23 @@
-/** A general's received letters, newest first, with the state of each. */
-import type { PlayerView } from '../../shared/paxos/play/view.ts';
-import type { Letter } from '../../shared/paxos/letters.ts';
+/** A player's received letters, newest first, with the state of each. */
+import type { PlayerView } from '../../shared/game/view.ts';
+import type { Letter } from '../../shared/game/message-log.ts';
 import { m } from '../i18n/generated/messages.js';
-import { kindWords } from '../paxos/words/letters.ts';
+import type { Words } from '../words/protocol-words.ts';
 
-export interface InLetter {
-  readonly letter: Letter;
+export interface InLetter<L = Letter> {
+  readonly letter: L;
   readonly arrivals: number;
   readonly opened: boolean;
   /** The player has answered it, with a reply or with only a notebook entry. */
   readonly answered: boolean;
   /** The last reply to it. */
-  readonly reply: Letter | null;
+  readonly reply: L | null;
 }
 
-export function inboxOf({ received, sent }: PlayerView, isOpened: (id: string) => boolean): readonly InLetter[] {
+export function inboxOf<L extends Letter>(
+  { received, sent }: PlayerView<L>,
+  isOpened: (id: string) => boolean,
+): readonly InLetter<L>[] {
   const replies = new Map(sent.flatMap((reply) => ('re' in reply ? [[reply.re, reply]] : [])));
   return [...received.values()]
     .map(({ letter, arrivals, answered }) => ({
@@ -28,9 +31,10 @@ export function inboxOf({ received, sent }: PlayerView, isOpened: (id: string) =
     .reverse();
 }
 
-export function stateWords({ letter, opened, answered, reply }: InLetter): string {
+/** `due`: the letter calls for an answer. */
+export function stateWords({ opened, answered, reply }: InLetter, due: boolean, words: Words): string {
   if (!opened) return m.general_state_sealed();
-  if (reply !== null) return m.general_state_replied({ reply: kindWords(reply.kind) });
+  if (reply !== null) return m.general_state_replied({ reply: words.kind(reply) });
   if (answered) return m.general_state_silent();
-  return letter.kind === 'announce' ? m.general_state_read() : m.general_state_waiting();
+  return due ? m.general_state_waiting() : m.general_state_read();
 }

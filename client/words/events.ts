@@ -1,25 +1,29 @@
 /** Event texts for a host who watches the whole game. Null for an event that needs no line of its own. */
 import type { Mishap } from '../../shared/diagram/space-time.ts';
-import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import type { Letter } from '../../shared/paxos/letters.ts';
-import type { Notebook } from '../../shared/paxos/notebook.ts';
+import type { GameEvent } from '../../shared/game/events.ts';
+import type { Letter } from '../../shared/game/message-log.ts';
 import { m } from '../i18n/generated/messages.js';
-import { seatLabel } from './judge.ts';
-import { letterLabel } from '../paxos/words/letters.ts';
+import type { Cast, Words } from './protocol-words.ts';
 
+/** One of the engine's events, or of a protocol's own. */
+type AnyEvent = { readonly type: string; readonly at: number };
 type Find = (id: string) => Letter | null;
 
 /** The game time at which the players sat down. A prologue comes before it. */
-export function seatingTime(seen: readonly { readonly event: GameEvent }[]): number {
+export function seatingTime(seen: readonly { readonly event: AnyEvent }[]): number {
   return seen.find(({ event }) => event.type === 'seated')?.event.at ?? 0;
 }
 
 /** `seating`: the game's `seatingTime`. */
-export function eventWords(event: GameEvent, find: Find, seating = 0): string | null {
+export function eventWords(words: Words, any: AnyEvent, find: Find, seating = 0): string | null {
+  const event = any as GameEvent;
+  const { cast } = words;
+  const ofLetter = (letter: Letter | null, say: OfLetter): string | null =>
+    letter && say({ letter: words.letter(letter), from: cast.label(letter.from), to: cast.label(letter.to) });
   switch (event.type) {
     case 'sent': {
       const { from, to } = event.letter;
-      return m.watch_sent({ who: seatLabel(from), letter: letterLabel(event.letter), to: seatLabel(to) });
+      return m.watch_sent({ who: cast.label(from), letter: words.letter(event.letter), to: cast.label(to) });
     }
     case 'delivered':
       return ofLetter(find(event.letter), m.watch_delivered);
@@ -32,29 +36,23 @@ export function eventWords(event: GameEvent, find: Find, seating = 0): string | 
       return ofLetter(find(event.letter), divertedWords(event));
     case 'answered': {
       const asked = find(event.re);
-      const letter = asked === null ? event.re : letterLabel(asked);
-      const who = seatLabel(event.by);
+      const letter = asked === null ? event.re : words.letter(asked);
+      const who = cast.label(event.by);
       return event.reply === null
         ? m.watch_kept_silent({ who, letter })
-        : m.watch_answered({ who, letter, reply: letterLabel(event.reply) });
+        : m.watch_answered({ who, letter, reply: words.letter(event.reply) });
     }
     case 'wrote':
-      if (event.world === true) return mishapWords({ seat: event.by, what: 'rain' });
-      return m.watch_wrote({ who: seatLabel(event.by), notebook: notebookWords(event.notebook) });
-    case 'claimed':
-      return m.watch_claimed({ who: seatLabel(event.by), n: event.n, value: event.value });
-    case 'ordered': {
-      const who = seatLabel(event.by);
-      return event.value === null ? m.watch_ordered_hold({ who }) : m.watch_ordered({ who, value: event.value });
-    }
+      if (event.world === true) return mishapWords({ seat: event.by, what: 'rain' }, cast);
+      return m.watch_wrote({ who: cast.label(event.by), notebook: words.notebook(event.notebook) });
     case 'seated':
-      if (event.program === true && !event.bot) return m.watch_program({ who: seatLabel(event.seat) });
+      if (event.program === true && !event.bot) return m.watch_program({ who: cast.label(event.seat) });
       // The initial players are already shown beside the list.
-      return event.bot && event.at > seating ? m.watch_bot({ who: seatLabel(event.seat) }) : null;
+      return event.bot && event.at > seating ? m.watch_bot({ who: cast.label(event.seat) }) : null;
     case 'crashed':
-      return mishapWords({ seat: event.seat, what: 'raid' });
+      return mishapWords({ seat: event.seat, what: 'raid' }, cast);
     case 'recovered':
-      return mishapWords({ seat: event.seat, what: 'recovery' });
+      return mishapWords({ seat: event.seat, what: 'recovery' }, cast);
     case 'stepped':
     case 'cued':
     case 'chose':
@@ -67,29 +65,20 @@ export function eventWords(event: GameEvent, find: Find, seating = 0): string | 
       return m.watch_dawn();
     case 'ended':
       return m.watch_ended();
+    default:
+      return words.move?.(any) ?? null;
   }
 }
 
-export function mishapWords({ seat, what }: Mishap): string {
-  return { rain: m.watch_rain, raid: m.watch_raided, recovery: m.watch_recovered }[what]({ who: seatLabel(seat) });
+export function mishapWords({ seat, what }: Mishap, cast: Cast): string {
+  return { rain: m.watch_rain, raid: m.watch_raided, recovery: m.watch_recovered }[what]({ who: cast.label(seat) });
 }
 
 type OfLetter = (params: { readonly letter: string; readonly from: string; readonly to: string }) => string;
 
-function ofLetter(letter: Letter | null, words: OfLetter): string | null {
-  if (letter === null) return null;
-  return words({ letter: letterLabel(letter), from: seatLabel(letter.from), to: seatLabel(letter.to) });
-}
-
 function divertedWords({ due, fate }: Extract<GameEvent, { type: 'diverted' }>): OfLetter {
   if (fate === 'capture') return m.watch_doomed;
   return due === null ? m.watch_held : m.watch_sent_on;
-}
-
-export function notebookWords({ promised, accepted }: Notebook): string {
-  return accepted === null
-    ? m.watch_notebook_nothing({ promised })
-    : m.watch_notebook({ promised, n: accepted.n, value: accepted.value });
 }
 
 /** Game time as minutes and seconds. */

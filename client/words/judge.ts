@@ -1,7 +1,7 @@
 /** The judge's texts, in the reader's language. Each call reads the current language, so callers redraw. */
 import type { RecordError } from '../../shared/game/record-error.ts';
 import { armyOf, isAcceptor, type Seat } from '../../shared/game/seats.ts';
-import type { Violation } from '../../shared/paxos/finding.ts';
+import type { Violation } from '../../shared/game/verdict.ts';
 import { m } from '../i18n/generated/messages.js';
 
 type Sentence = (params: Readonly<Record<string, string | number>>) => string;

@@ -1,5 +1,4 @@
-import type { Severity, Quadrant } from '../../shared/game/verdict.ts';
-import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
+import type { Quadrant, Severity, Verdict } from '../../shared/game/verdict.ts';
 import { m } from '../i18n/generated/messages.js';
 
 type Word = () => string;

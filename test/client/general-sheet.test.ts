@@ -4,6 +4,9 @@ import { inboxOf, stateWords } from '../../client/table/inbox.ts';
 import { adviceOn } from '../../shared/paxos/play/help.ts';
 import { answerIn, BLANK_ANSWER, BLANK_ENTRY, sheetOf, writingIn } from '../../client/paxos/table/answer-sheet.ts';
 import { GeneralSeat } from './support/general-seat.ts';
+import words from '../../client/paxos/words/words.ts';
+
+const stateOf = (entry) => stateWords(entry, entry.letter.kind !== 'announce', words);
 
 const sheet = (texts: Partial<typeof BLANK_ANSWER>) => answerIn('letter', { ...BLANK_ANSWER, ...texts });
 
@@ -153,13 +156,13 @@ describe('the inbox', () => {
     await seat.act({ type: 'answer', re: second, entry: { promised: 2 }, reply: null });
     const inbox = inboxOf(seat.play.view, (id) => id !== second);
     expect(inbox.map(({ letter }) => letter.kind)).toEqual(['announce', 'prepare', 'prepare']);
-    expect(inbox.map(stateWords)).toEqual(['read', 'no reply sent', 'replied “ok”']);
+    expect(inbox.map(stateOf)).toEqual(['read', 'no reply sent', 'replied “ok”']);
   });
 
   test('what was answered has been opened, on whatever device', async () => {
     const seat = new GeneralSeat();
     const first = seat.prepare(1);
-    const states = () => inboxOf(seat.play.view, () => false).map(stateWords);
+    const states = () => inboxOf(seat.play.view, () => false).map(stateOf);
     expect(states()).toEqual(['unopened']);
     await seat.act({ type: 'answer', re: first, entry: {}, reply: { kind: 'reject', promised: 0 } });
     expect(states()).toEqual(['replied “rejected”']);

@@ -33,10 +33,14 @@ interface Tried {
 async function tryAt(level: HelpLevel, view: PlayerView, command: PlayerCommand): Promise<Tried> {
   const sent: PlayerCommand[] = [];
   const play = { header: { ...view.header, level }, seat: view.seat, view, notebooks: [] };
-  const submission = new Submission(play, (given) => {
-    sent.push(given);
-    return Promise.resolve(null);
-  });
+  const submission = new Submission(
+    play,
+    (given) => {
+      sent.push(given);
+      return Promise.resolve(null);
+    },
+    hintsOn,
+  );
   await submission.seal(command);
   const nothing = () => undefined;
   const army = armyOf(view.seat);

@@ -2,8 +2,10 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { FormDrafts } from '../../client/letters/form-drafts.svelte.ts';
 import { isBlank, numberIn, timeIn } from '../../client/letters/field-text.ts';
-import { letterLabel, letterWords, unopenedWords, wayWords } from '../../client/paxos/words/letters.ts';
+import { letterLabel, letterWords } from '../../client/paxos/words/letters.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
+import { unopenedWords, wayWords } from '../../client/words/letters.ts';
+import { cast } from '../../client/paxos/parts.ts';
 
 afterEach(() => {
   language.choose('en');
@@ -63,8 +65,8 @@ describe('a letter in words', () => {
   test('says whom it is from, to whom, and what it answers', () => {
     const [prepare, promise] = LETTERS;
     if (prepare === undefined || promise === undefined) throw new Error('there are letters');
-    expect(wayWords(prepare)).toBe('officer 1 to general 2');
-    expect(wayWords(promise)).toBe('general 2 to officer 1');
+    expect(wayWords(prepare, cast)).toBe('officer 1 to general 2');
+    expect(wayWords(promise, cast)).toBe('general 2 to officer 1');
   });
 
   test('one letter is not "1 letters"', () => {

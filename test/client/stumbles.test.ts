@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { stumbles } from '../../client/class/stumbles.ts';
 import { Submission } from '../../client/letters/submission.svelte.ts';
-import type { PlayerGame } from '../../client/play/player-game.svelte.ts';
 import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
 import { newView } from '../../shared/paxos/play/view.ts';
 import type { StuckOn } from '../../shared/wire/class-view.ts';
+import type { PlayerGame } from '../../client/paxos/table/player-game.ts';
+import { hintsOn } from '../../shared/paxos/play/help.ts';
 
 const HEADER: PlayerHeader = {
   ...{ format: 'three-armies.record/1', id: 'g', armies: 3, acceptRule: 'textbook', tent: 'separate' },
@@ -22,7 +23,7 @@ test('the desk is told of the third objection in a row, and of the right act tha
       (on) => told.push(on),
     ),
   };
-  const submission = new Submission(play, () => Promise.resolve(null));
+  const submission = new Submission(play, () => Promise.resolve(null), hintsOn);
   const tries = async (type: 'accept' | 'prepare') =>
     submission.seal(type === 'prepare' ? { type, to: ['A1'], n: 1 } : { type, to: ['A1'], n: 1, value: '06:00' });
   await tries('prepare');

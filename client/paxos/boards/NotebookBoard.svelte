@@ -6,7 +6,7 @@
   import Icon from '../../parts/Icon.svelte';
   import SeatName from '../../parts/SeatName.svelte';
   import type { NotebookRow } from './game-boards.ts';
-  import { notebookWords } from '../../words/events.ts';
+  import { notebookWords } from '../words/letters.ts';
 
   /** Each general's notebook, with struck-out entries. It also shows the required state if the notebook differs. */
   let { rows }: { rows: readonly NotebookRow[] } = $props();

@@ -1,5 +1,4 @@
 /** A notebook's current and earlier entries. A changed entry is struck out, never replaced. */
-import type { PlayerEvent } from '../../../shared/paxos/play/redact.ts';
 import type { Notebook } from '../../../shared/paxos/notebook.ts';
 import { ballotLabel, pairLabel } from '../words/letters.ts';
 
@@ -20,12 +19,6 @@ export const BLANK_NOTEBOOK_HISTORY: NotebookHistory = { promised: BLANK, accept
 
 /** How many struck-out entries there is room for. */
 const SHOWN = 2;
-
-/** Adds the notebook of an event to a general's successive notebooks. Rain leaves none of the earlier ones to read. */
-export function turnPage(notebooks: Notebook[], event: PlayerEvent): void {
-  if (event.type === 'wrote' && event.world === true) notebooks.length = 0;
-  if ('notebook' in event) notebooks.push(event.notebook);
-}
 
 /** `notebooks` are the successive states of one notebook. */
 export function notebookHistory(notebooks: readonly Notebook[]): NotebookHistory {

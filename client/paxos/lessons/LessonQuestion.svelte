@@ -14,6 +14,7 @@
   import { lessonContext } from './lesson-context.svelte.ts';
   import { askWords } from '../../words/lessons.ts';
   import WhatIRead from './WhatIRead.svelte';
+  import type { PlayerGame } from '../table/player-game.ts';
 
   /** Asks a solo player the lesson's questions at their set moments. The game pauses for each question. */
   let { model, view, session }: { model: RoomModel; view: RoomView; session: string } = $props();
@@ -24,10 +25,12 @@
   let graded = $state.raw<Answered | null>(null);
   const here = lessonContext();
 
+  /** The view changes in place, so it is read through the game each time. */
+  const game = $derived(model.play as PlayerGame | null);
   const questions = $derived(view.lesson === null || !isAlone(view) ? [] : (lessonAt(view.lesson)?.questions ?? []));
   /** The index of the due, unanswered question; -1 for none. No question is asked while letters are unopened. */
   const index = $derived.by(() => {
-    const play = model.play?.view;
+    const play = game?.view;
     if (play === undefined || play.ended) return -1;
     if (graded !== null) return graded.index;
     if ((model.play?.unopened ?? 0) > 0) return -1;
@@ -64,8 +67,8 @@
   }
 
   function answer(given: Answer): void {
-    if (question === null || model.play === null) return;
-    const right = isRight(model.play.view, question.ask, given);
+    if (question === null || game === null) return;
+    const right = isRight(game.view, question.ask, given);
     const one: Answered = { index, ask: question.ask, answer: given, right };
     answers.keep(session, one);
     // Also reports the answer to the person who assigned the lesson.
@@ -84,15 +87,15 @@
 {#if question !== null}
   {#key index}
     <AskSheet heading={askWords(question.ask)}>
-      {#if model.play !== null}
-        <WhatIRead view={model.play.view} />
+      {#if game !== null}
+        <WhatIRead view={game.view} />
         {#if graded === null}
           {#if question.ask !== 'sure'}<p class="quiet">{m.lesson_ask_means()}</p>{/if}
           <AskForm ask={question.ask} armies={view.armies} onanswer={answer} />
         {/if}
         <!-- Screen readers announce a status only if its element exists before its text appears. -->
         <div class="no-gap" role="status">
-          {#if graded !== null}<AnswerGrade view={model.play.view} answered={graded} />{/if}
+          {#if graded !== null}<AnswerGrade view={game.view} answered={graded} />{/if}
         </div>
         {#if graded !== null}
           <button class="button primary" onclick={goOn}>{m.lesson_ask_go_on()}</button>

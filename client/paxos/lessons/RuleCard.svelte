@@ -7,10 +7,10 @@
   import Dialog from '../../parts/Dialog.svelte';
   import Fold from '../../parts/Fold.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import type { PlayerGame } from '../../play/player-game.svelte.ts';
   import GlossaryTable from '../../lessons/GlossaryTable.svelte';
   import { progress } from '../../lessons/progress.svelte.ts';
   import { rulesOf } from './rule-cards.ts';
+  import type { PlayerGame } from '../table/player-game.ts';
 
   /** The rule card of this seat. It shows only the rules that the player has met so far. */
   let { play }: { play: PlayerGame } = $props();

@@ -3,15 +3,14 @@
   import { m } from '../../i18n/generated/messages.js';
   import { timeIn } from '../../letters/field-text.ts';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
-  import type { Submission } from '../../letters/submission.svelte.ts';
   import TimeField from './TimeField.svelte';
   import Emblem from '../../parts/Emblem.svelte';
-  import type { PlayerGame } from '../../play/player-game.svelte.ts';
   import { seatLabel } from '../../words/judge.ts';
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import type { Meant } from './answer-sheet.ts';
   import SheetForm from '../../table/SheetForm.svelte';
   import TimeChips from './TimeChips.svelte';
+  import type { PlayerGame, Submission } from './player-game.ts';
 
   /** The form for an announcement ("We attack at …") and its recipients. */
   interface Props {

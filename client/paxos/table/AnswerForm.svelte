@@ -6,14 +6,14 @@
   import { m } from '../../i18n/generated/messages.js';
   import type { Practice } from '../lessons/practice.svelte.ts';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
-  import type { Submission } from '../../letters/submission.svelte.ts';
   import type { NotebookHistory } from '../boards/past-notebook-entries.ts';
-  import type { PlayerGame } from '../../play/player-game.svelte.ts';
-  import { wayWords } from '../words/letters.ts';
   import { answerIn, BLANK_ANSWER, SILENCE, type AnswerTexts } from './answer-sheet.ts';
   import Notebook from './Notebook.svelte';
   import ReplyChoice from './ReplyChoice.svelte';
   import SheetForm from '../../table/SheetForm.svelte';
+  import type { PlayerGame, Submission } from './player-game.ts';
+  import { wayWords } from '../../words/letters.ts';
+  import { cast } from '../parts.ts';
 
   /** The form in which a general answers a letter. The notebook entry and the reply are one command. */
   interface Props {
@@ -52,7 +52,7 @@
 </script>
 
 <SheetForm
-  label={wayWords(letter)}
+  label={wayWords(letter, cast)}
   {submission}
   army={armyOf(play.seat)}
   {connected}

@@ -1,14 +1,13 @@
 <script lang="ts">
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import type { Practice } from '../lessons/practice.svelte.ts';
-  import type { Submission } from '../../letters/submission.svelte.ts';
-  import type { PlayerGame } from '../../play/player-game.svelte.ts';
   import AnnounceForm from './AnnounceForm.svelte';
   import { blankFor, kindIn, kindOf, likelyKinds, type ComposeTexts, type Kind } from './compose-sheet.ts';
   import ComposeForm from './ComposeForm.svelte';
   import type { Correspondence } from './correspondence.svelte.ts';
   import KindChoice from './KindChoice.svelte';
   import { timesIn } from './rounds.ts';
+  import type { PlayerGame, Submission } from './player-game.ts';
 
   /** The card on which an officer writes. Its defaults come from the latest replies. */
   interface Props {

@@ -10,17 +10,18 @@
   import type { Practice } from '../lessons/practice.svelte.ts';
   import { isBlank, numberIn } from '../../letters/field-text.ts';
   import NumberField from './NumberField.svelte';
-  import type { Submission } from '../../letters/submission.svelte.ts';
   import TimeField from './TimeField.svelte';
   import Term from '../../parts/Term.svelte';
-  import type { PlayerGame } from '../../play/player-game.svelte.ts';
   import { ballotLabel } from '../words/letters.ts';
   import { ownNumbersWords } from '../words/own-numbers.ts';
   import Addressees from '../../table/Addressees.svelte';
-  import { commandIn, listIn, type ComposeTexts, type Kind } from './compose-sheet.ts';
+  import { commandIn, type ComposeTexts, type Kind } from './compose-sheet.ts';
   import Evidence from './Evidence.svelte';
   import SheetForm from '../../table/SheetForm.svelte';
   import TimeChips from './TimeChips.svelte';
+  import type { PlayerGame, Submission } from './player-game.ts';
+  import { listIn } from '../../letters/field-text.ts';
+  import { acceptorsOf } from '../../../shared/game/seats.ts';
 
   /** The form for a prepare, an accept or a claim. */
   interface Props {
@@ -104,7 +105,7 @@
     <legend class="hidden">{m.compose_heading()}</legend>
     {#if kind !== 'claim'}
       <Addressees
-        armies={play.header.armies}
+        seats={acceptorsOf(play.header.armies)}
         to={texts.to}
         missing={tried && count === 0}
         onchange={(to: string) => onwrite({ to })}

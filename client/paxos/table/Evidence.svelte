@@ -6,8 +6,8 @@
   import Emblem from '../../parts/Emblem.svelte';
   import { seatLabel } from '../../words/judge.ts';
   import { letterLabel } from '../words/letters.ts';
-  import { listIn, toggled } from './compose-sheet.ts';
   import Pick from '../../table/Pick.svelte';
+  import { listIn, toggled } from '../../letters/field-text.ts';
 
   /** Selects the letters to attach to a claim. Only opened letters can be evidence. */
   interface Props {

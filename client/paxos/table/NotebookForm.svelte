@@ -3,12 +3,11 @@
   import { armyOf } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
-  import type { Submission } from '../../letters/submission.svelte.ts';
   import type { NotebookHistory } from '../boards/past-notebook-entries.ts';
-  import type { PlayerGame } from '../../play/player-game.svelte.ts';
   import { BLANK_ENTRY, writingIn, type EntryTexts } from './answer-sheet.ts';
   import Notebook from './Notebook.svelte';
   import SheetForm from '../../table/SheetForm.svelte';
+  import type { PlayerGame, Submission } from './player-game.ts';
 
   /** The form for writing in the notebook without answering a letter. */
   interface Props {

@@ -5,15 +5,14 @@
   import { m } from '../../i18n/generated/messages.js';
   import { lessonContext } from '../lessons/lesson-context.svelte.ts';
   import type { Practice } from '../lessons/practice.svelte.ts';
-  import Slip from '../../letters/Slip.svelte';
-  import type { Submission } from '../../letters/submission.svelte.ts';
-  import type { PlayerGame } from '../../play/player-game.svelte.ts';
+  import Slip from './LetterSlip.svelte';
   import { letterWords } from '../words/letters.ts';
   import { BLANK_ENTRY, sheetOf, type Answering } from './answer-sheet.ts';
   import AnswerForm from './AnswerForm.svelte';
   import type { Correspondence } from './correspondence.svelte.ts';
-  import type { InLetter } from '../../table/inbox.ts';
   import Notebook from './Notebook.svelte';
+  import type { PlayerGame, Submission } from './player-game.ts';
+  import type { InLetter } from './player-game.ts';
 
   /** Shows the open letter, with an answer form if the letter needs an answer. */
   interface Props {

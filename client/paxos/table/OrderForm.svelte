@@ -4,14 +4,13 @@
   import { m } from '../../i18n/generated/messages.js';
   import { timeIn } from '../../letters/field-text.ts';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
-  import type { Submission } from '../../letters/submission.svelte.ts';
   import TimeField from './TimeField.svelte';
-  import type { PlayerGame } from '../../play/player-game.svelte.ts';
   import type { Meant } from './answer-sheet.ts';
   import Countdown from '../../table/Countdown.svelte';
   import OrderStanding from './OrderStanding.svelte';
   import SheetForm from '../../table/SheetForm.svelte';
   import TimeChips from './TimeChips.svelte';
+  import type { PlayerGame, Submission } from './player-game.ts';
 
   /** The form for the army's order: attack at a time, or hold. Either of the army's two players may give it. */
   interface Props {

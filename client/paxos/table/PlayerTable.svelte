@@ -1,9 +1,8 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
-  import type { LessonForPlayers } from '../../../shared/lessons/for-players.ts';
   import { isRequest } from '../../../shared/paxos/letters.ts';
-  import { armyOf, type Seat } from '../../../shared/game/seats.ts';
+  import { armyOf } from '../../../shared/game/seats.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import { pseudocode } from '../../browser/pseudocode.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -15,10 +14,9 @@
   import { isClosing, opensLetters } from '../lessons/routine.ts';
   import SecretOrder from '../lessons/SecretOrder.svelte';
   import Arrivals from '../../letters/Arrivals.svelte';
-  import { submissionsFor } from '../../letters/submissions.ts';
+  import { submissionsFor } from '../../letters/submission.svelte.ts';
   import Icon from '../../parts/Icon.svelte';
   import Later from '../../parts/Later.svelte';
-  import type { Past, PlayerGame, SendCommand } from '../../play/player-game.svelte.ts';
   import { rightWords } from '../lessons/decision-words.ts';
   import { nextLetter } from './card.ts';
   import { Correspondence } from './correspondence.svelte.ts';
@@ -37,22 +35,12 @@
   import { partingWords } from './voice-words.ts';
   import { whileWaiting } from '../../table/while-waiting.ts';
   import { draftOf, writeOut } from './write-out.ts';
+  import type { TableProps } from '../../table/protocol-parts.ts';
+  import type { PlayerView } from '../../../shared/paxos/play/view.ts';
+  import { hintsOn } from '../../../shared/paxos/play/help.ts';
+  import { againWords } from '../lessons/next-step.ts';
 
   /** The table of a general or an officer: the valley, one card, and drawers at the bottom. */
-  interface Props {
-    play: PlayerGame;
-    act: SendCommand;
-    /** Game time. */
-    now: () => number;
-    connected: boolean;
-    paused: boolean;
-    /** The names of the other players. */
-    names?: ReadonlyMap<Seat, string>;
-    past?: Past | null;
-    lesson?: LessonForPlayers | null;
-    /** Ends the night. Given only if no other player has to agree. */
-    ondawn?: (() => void) | null;
-  }
   let {
     play,
     act,
@@ -63,7 +51,7 @@
     past = null,
     lesson = null,
     ondawn = null,
-  }: Props = $props();
+  }: TableProps<PlayerView, PlayerCommand> = $props();
 
   /** From this width in pixels, the player's hill is on the left. */
   const WIDE = 992;
@@ -73,6 +61,11 @@
   const army = $derived(armyOf(play.seat));
   /** The player can no longer write. */
   const over = $derived(play.view.ended || (past !== null && past.retried !== true));
+
+  /** A scene ends by itself. */
+  const dawnCall = $derived(
+    ondawn === null || play.header.officers !== undefined ? null : () => ondawn(play.view.order !== undefined),
+  );
 
   /** An exam offers no help, and a game of announcements isn't Paxos. */
   const showsLine = $derived(
@@ -85,7 +78,7 @@
   const mail = new Correspondence(play, () => past, past === null && opensLetters(here, play.view));
   const { drafts } = mail;
   // svelte-ignore state_referenced_locally
-  const submissionOf = submissionsFor(play, act);
+  const submissionOf = submissionsFor(play, act, hintsOn);
   const practice = new Practice();
   // svelte-ignore state_referenced_locally
   const turn = new Turn(play, mail, practice, past === null ? here : null);
@@ -215,7 +208,7 @@
     turn.sending = null;
     if (refusal !== null) return refusal;
     said = moves.map((move) => partingWords(move, mail.letters)).join(' ');
-    if (moves.some(({ type }) => type === 'order')) ondawn?.();
+    if (moves.some(({ type }) => type === 'order')) dawnCall?.();
     void close();
     return null;
   }
@@ -241,7 +234,7 @@
       {#if card !== 'letter' && (over || card !== 'order')}
         <Places view={play.view} rounds={turn.rounds} reading={opened} bind:heading={letterHeading} />
       {/if}
-      {#if !over}<Narration view={play.view} />{/if}
+      {#if !over}<Narration view={play.view} again={againWords(play.view)} />{/if}
       <div class="no-gap" role="status">
         {#if words !== ''}
           <h2
@@ -293,12 +286,12 @@
           {#if play.view.ends !== null && !over}<Countdown ends={play.view.ends} {now} />{/if}
         </p>
       {/if}
-      {#if ondawn !== null && step?.free === true && (card === 'wait' || card === 'write')}
+      {#if dawnCall !== null && step?.free === true && (card === 'wait' || card === 'write')}
         <button
           class="button"
           class:primary={step.kind === 'wait' && play.view.order !== undefined}
           type="button"
-          onclick={ondawn}
+          onclick={dawnCall}
         >
           <Icon name="dawn" />{m.lesson_dawn()}
         </button>

@@ -5,8 +5,6 @@
   import { isAcceptor } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import type { Practice } from '../lessons/practice.svelte.ts';
-  import type { Submission } from '../../letters/submission.svelte.ts';
-  import type { PlayerGame } from '../../play/player-game.svelte.ts';
   import { seatLabel } from '../../words/judge.ts';
   import { letterWords } from '../words/letters.ts';
   import AnnounceForm from './AnnounceForm.svelte';
@@ -21,6 +19,7 @@
   import { hasReply, isReply, type Round } from './rounds.ts';
   import SealedCard from '../../table/SealedCard.svelte';
   import WaitCard from './WaitCard.svelte';
+  import type { PlayerGame, Submission } from './player-game.ts';
 
   /** Shows the table's current card. */
   interface Props {

@@ -5,9 +5,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import RuleCard from '../lessons/RuleCard.svelte';
   import type { FormDrafts } from '../../letters/form-drafts.svelte.ts';
-  import type { Submission } from '../../letters/submission.svelte.ts';
   import Fold from '../../parts/Fold.svelte';
-  import type { PlayerGame } from '../../play/player-game.svelte.ts';
   import AnnounceForm from './AnnounceForm.svelte';
   import type { Correspondence } from './correspondence.svelte.ts';
   import Drawers, { type Drawer } from '../../table/Drawers.svelte';
@@ -17,6 +15,9 @@
   import NotebookForm from './NotebookForm.svelte';
   import OrderForm from './OrderForm.svelte';
   import OwnNotes from '../../table/OwnNotes.svelte';
+  import type { PlayerGame, Submission } from './player-game.ts';
+  import words from '../words/words.ts';
+  import { isReply } from './rounds.ts';
 
   /** Drawers for things that the player needs only sometimes. A lesson hides them until the first letter. */
   interface Props {
@@ -49,6 +50,16 @@
   const began = $derived(play.view.sent.length + play.view.received.size > 0);
   const form = $derived({ play, drafts, connected, paused });
 
+  /** This player's claims and announcements. */
+  const said = $derived([
+    ...play.view.claims.map(({ n, value }) => m.officer_claimed({ n, time: value })),
+    ...new Set(
+      play.view.sent.flatMap((letter) =>
+        letter.kind === 'announce' ? [m.table_announced({ words: words.letter(letter) })] : [],
+      ),
+    ),
+  ]);
+
   const drawers = $derived.by((): readonly Drawer[] => [
     ...(began || past ? [{ name: m.table_letters(), icon: 'letters', content: letters } as const] : []),
     ...(past ? [] : [{ name: m.table_notes(), icon: 'notes', content: notes } as const]),
@@ -69,7 +80,13 @@
 
 {#snippet letters()}
   {#if !general}<LetterTable rounds={mail.rounds} armies={play.header.armies} />{/if}
-  <LetterList view={play.view} letters={mail.letters} onopen={read} />
+  <LetterList
+    letters={mail.letters.filter(({ letter, opened }) => !opened || !isReply(letter))}
+    {words}
+    isDue={({ kind }) => kind !== 'announce'}
+    {said}
+    onopen={read}
+  />
 {/snippet}
 {#snippet notes()}
   {#if general && !over}

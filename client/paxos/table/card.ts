@@ -4,8 +4,8 @@ import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import { isRequest } from '../../../shared/paxos/letters.ts';
 import { isAcceptor, quorumOf } from '../../../shared/game/seats.ts';
 import { isConfirmed } from '../lessons/next-step.ts';
-import type { InLetter } from '../../table/inbox.ts';
 import { hasReply, isReply, type Round } from './rounds.ts';
+import type { InLetter } from './player-game.ts';
 
 export type Card = 'letter' | 'paperwork' | 'order' | 'announce' | 'notebook' | 'sealed' | 'write' | 'wait';
 

@@ -3,6 +3,7 @@ import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { acceptorsOf, type Acceptor } from '../../../shared/game/seats.ts';
 import { numberIn, timeIn } from '../../letters/field-text.ts';
 import { hasFailed, type Round } from './rounds.ts';
+import { listIn } from '../../letters/field-text.ts';
 
 export const KINDS = ['prepare', 'accept', 'claim', 'announce'] as const;
 export type Kind = (typeof KINDS)[number];
@@ -42,16 +43,6 @@ export function blankFor(kind: Kind | null, round: Round | null, armies: number)
   if (kind !== 'claim' || round?.letter.kind !== 'accept') return blank;
   const accepted = round.places.flatMap(({ reply }) => (reply?.kind === 'accepted' ? [reply.id] : []));
   return { ...blank, n: String(round.letter.n), time: round.letter.value, evidence: accepted.join(' ') };
-}
-
-export function listIn(text: string): readonly string[] {
-  return text.split(' ').filter((item) => item !== '');
-}
-
-/** Adds the item to the list, or removes it if it is present. */
-export function toggled(text: string, item: string): string {
-  const items = listIn(text);
-  return (items.includes(item) ? items.filter((other) => other !== item) : [...items, item].sort()).join(' ');
 }
 
 /** Null if a field is missing or invalid. Announcements have their own form. */

@@ -8,10 +8,11 @@ import { isRequest } from '../../../shared/paxos/letters.ts';
 import { browserMemory, newMemory } from '../../browser/storage.ts';
 import { FormDrafts } from '../../letters/form-drafts.svelte.ts';
 import { notebookHistory } from '../boards/past-notebook-entries.ts';
-import type { Past, PlayerGame } from '../../play/player-game.svelte.ts';
 import { YES } from './answer-sheet.ts';
 import { inboxOf } from '../../table/inbox.ts';
 import { roundsOf } from './rounds.ts';
+import type { PlayerGame } from './player-game.ts';
+import type { Past } from '../../play/player-game.ts';
 
 /** Names under which this state is stored with the drafts. */
 const OPENED = 'opened';

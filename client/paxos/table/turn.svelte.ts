@@ -7,12 +7,12 @@ import type { LessonContext } from '../lessons/lesson-context.svelte.ts';
 import { nextStepFor } from '../lessons/next-step.ts';
 import type { Practice } from '../lessons/practice.svelte.ts';
 import { closingMoves } from '../lessons/routine.ts';
-import type { PlayerGame } from '../../play/player-game.svelte.ts';
 import { cardOn, isBusy } from './card.ts';
 import { likelyKinds } from './compose-sheet.ts';
 import type { Correspondence } from './correspondence.svelte.ts';
 import { hasReply } from './rounds.ts';
 import { voiceWords } from './voice-words.ts';
+import type { PlayerGame } from './player-game.ts';
 
 /** Create it during component initialisation. */
 export class Turn {

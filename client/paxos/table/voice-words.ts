@@ -9,8 +9,8 @@ import type { NextStep } from '../lessons/next-step.ts';
 import { seatLabel } from '../../words/judge.ts';
 import { letterWords } from '../words/letters.ts';
 import type { Card } from './card.ts';
-import type { InLetter } from '../../table/inbox.ts';
 import { hasFailed, type Round } from './rounds.ts';
+import type { InLetter } from './player-game.ts';
 
 interface Moment {
   readonly card: Card;

@@ -1,7 +1,7 @@
 /** A letter's text, in the reader's language. Each call reads the current language, so callers redraw. */
 import type { Letter, LetterKind, Pair } from '../../../shared/paxos/letters.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
+import type { Notebook } from '../../../shared/paxos/notebook.ts';
 
 /** A ballot number. The sign tells it apart from an army's number, in every language. */
 export function ballotLabel(n: number): string {
@@ -74,12 +74,8 @@ export function kindWords(kind: LetterKind): string {
   }
 }
 
-/** "general 2 to officer 1". */
-export function wayWords({ from, to }: Pick<Letter, 'from' | 'to'>): string {
-  return m.letter_way({ from: seatLabel(from), to: seatLabel(to) });
-}
-
-export function unopenedWords(count: number): string {
-  if (count === 0) return m.letter_unopened_none();
-  return m.letter_unopened({ count });
+export function notebookWords({ promised, accepted }: Notebook): string {
+  return accepted === null
+    ? m.watch_notebook_nothing({ promised })
+    : m.watch_notebook({ promised, n: accepted.n, value: accepted.value });
 }

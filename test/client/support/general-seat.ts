@@ -1,5 +1,4 @@
 /** A general's game without a server: letters are handed in, and acts get into the log as the server would have them. */
-import { LivePlayerGame, type SendCommand } from '../../../client/play/player-game.svelte.ts';
 import { type PlayerCommand, enter } from '../../../shared/paxos/play/commands.ts';
 import type { HelpLevel } from '../../../shared/game/header.ts';
 import type { PlayerHeader } from '../../../shared/paxos/play/header.ts';
@@ -7,6 +6,9 @@ import type { PlayerEvent } from '../../../shared/paxos/play/redact.ts';
 import { toReply } from '../../../shared/paxos/answer.ts';
 import { isRequest, type Letter } from '../../../shared/paxos/letters.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import type { SendCommand } from '../../../client/paxos/table/player-game.ts';
+import { LivePlayerGame } from '../../../client/play/live-player-game.svelte.ts';
+import fold from '../../../client/paxos/table/player-game.ts';
 
 let games = 0;
 
@@ -31,7 +33,7 @@ export class GeneralSeat {
       level,
       wish: null,
     };
-    this.play = new LivePlayerGame(header, 'A2');
+    this.play = new LivePlayerGame(header, 'A2', fold);
   }
 
   readonly act: SendCommand = async (command) => {

@@ -9,8 +9,11 @@ import { roomCredentials } from '../../../client/net/credentials.ts';
 import { classCredentials } from '../../../client/net/student-credentials.ts';
 import { loadPresenter } from '../../../client/questions/load.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
+import { loadPageParts } from './page-parts.ts';
 
 await loadPresenter({});
+
+await loadPageParts('player', 'words');
 
 configure({ asyncUtilTimeout: PATIENCE_MS });
 

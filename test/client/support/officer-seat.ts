@@ -1,5 +1,4 @@
 /** An officer at its table in a game without a server: every act goes through the one door, and others act by request. */
-import { LivePlayerGame, type SendCommand } from '../../../client/play/player-game.svelte.ts';
 import type { Actor } from '../../../shared/game/commands.ts';
 import type { Command, PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { adviceOn } from '../../../shared/paxos/play/help.ts';
@@ -7,6 +6,9 @@ import { playerHeader, type GameHeader } from '../../../shared/paxos/play/header
 import type { Acceptor, Proposer, Seat } from '../../../shared/game/seats.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { act, headerFor, newPlay, viewOf, type Play as Game } from '../../support/play.ts';
+import type { SendCommand } from '../../../client/paxos/table/player-game.ts';
+import { LivePlayerGame } from '../../../client/play/live-player-game.svelte.ts';
+import fold from '../../../client/paxos/table/player-game.ts';
 
 let games = 0;
 
@@ -23,7 +25,7 @@ export class OfficerSeat {
   constructor(further: Partial<GameHeader> = {}, seat: Proposer = 'P1') {
     games += 1;
     this.game = newPlay(headerFor(`officer ${games}`, {}, { level: 'exam', ...further }));
-    this.play = new LivePlayerGame(playerHeader(this.game.header, seat), seat);
+    this.play = new LivePlayerGame(playerHeader(this.game.header, seat), seat, fold);
   }
 
   readonly now = (): number => this.game.state.at;

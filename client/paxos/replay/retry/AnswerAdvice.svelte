@@ -5,8 +5,8 @@
   import { m } from '../../../i18n/generated/messages.js';
   import { letterWords } from '../../words/letters.ts';
   import AdviceNote from '../../../parts/AdviceNote.svelte';
-  import type { PlayerGame } from '../../../play/player-game.svelte.ts';
   import { sheetOf, YES } from '../../table/answer-sheet.ts';
+  import type { PlayerGame } from '../../table/player-game.ts';
 
   interface Props {
     play: PlayerGame;

@@ -8,8 +8,10 @@ import {
   type Mistake,
   type Trial,
 } from '../../../../shared/paxos/replay/retry.ts';
-import { LivePlayerGame, type PlayerGame } from '../../../play/player-game.svelte.ts';
 import { recall, remember } from '../../../browser/storage.ts';
+import type { PlayerGame } from '../../table/player-game.ts';
+import { LivePlayerGame } from '../../../play/live-player-game.svelte.ts';
+import fold from '../../table/player-game.ts';
 
 export interface Task {
   /** The session's id in the library. */
@@ -77,9 +79,9 @@ export class RetrySession {
 
 /** The player's table right before the mistake. It shows no help, regardless of the original level. */
 export function playBefore({ log, mistake }: Task): PlayerGame {
-  const play = new LivePlayerGame({ ...log.header, level: 'exam' }, log.seat);
+  const play = new LivePlayerGame({ ...log.header, level: 'exam' }, log.seat, fold);
   play.take(log.events.slice(0, mistake.count));
-  return play;
+  return play as PlayerGame;
 }
 
 const keyOf = ({ session, mistake }: Task): string => `${session} ${mistake.count}`;

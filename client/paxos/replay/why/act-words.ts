@@ -3,6 +3,7 @@ import type { GameEvent } from '../../../../shared/paxos/play/events.ts';
 import type { SessionIndex } from '../../../../shared/replay/session-index.ts';
 import { countUpTo } from '../../../../shared/replay/value-timeline.ts';
 import { eventWords } from '../../../words/events.ts';
+import paxosWords from '../../words/words.ts';
 
 function eventAt({ events, seqs }: SessionIndex, seq: number): GameEvent | null {
   // Added events come after the original event, and share its seq.
@@ -15,5 +16,5 @@ function eventAt({ events, seqs }: SessionIndex, seq: number): GameEvent | null 
 export function actWordsAt(index: SessionIndex, seq: number): string {
   const event = eventAt(index, seq);
   if (event === null) return '';
-  return eventWords(event, (id) => index.drawing.posted.get(id)?.letter ?? null) ?? '';
+  return eventWords(paxosWords, event, (id) => index.drawing.posted.get(id)?.letter ?? null) ?? '';
 }

@@ -1,0 +1,32 @@
+/** Paxos's short texts, as the registry takes them. */
+import type { Letter } from '../../../shared/paxos/letters.ts';
+import type { Notebook } from '../../../shared/paxos/notebook.ts';
+import type { GameEvent } from '../../../shared/paxos/play/events.ts';
+import { m } from '../../i18n/generated/messages.js';
+import { seatLabel } from '../../words/judge.ts';
+import type { Words } from '../../words/protocol-words.ts';
+import { meaningWords } from '../../words/quadrants.ts';
+import { cast } from '../parts.ts';
+import { kindWords, letterLabel, notebookWords } from './letters.ts';
+
+function moveWords(event: GameEvent): string | null {
+  if (event.type === 'claimed') return m.watch_claimed({ who: seatLabel(event.by), n: event.n, value: event.value });
+  if (event.type !== 'ordered') return null;
+  const who = seatLabel(event.by);
+  return event.value === null ? m.watch_ordered_hold({ who }) : m.watch_ordered({ who, value: event.value });
+}
+
+function outcomeWords(outcome: string): string {
+  if (outcome === 'consensus') return m.outcome_short_consensus();
+  return outcome === 'broken' ? m.outcome_short_broken() : m.outcome_short_undecided();
+}
+
+export default {
+  cast,
+  letter: (letter) => letterLabel(letter as Letter),
+  kind: (letter) => kindWords((letter as Letter).kind),
+  notebook: (notebook) => notebookWords(notebook as Notebook),
+  move: (event) => moveWords(event as GameEvent),
+  outcome: outcomeWords,
+  meaning: meaningWords,
+} satisfies Words;
