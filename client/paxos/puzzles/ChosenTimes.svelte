@@ -1,6 +1,6 @@
 <script lang="ts">
   import { timesChosen, type Position } from '../../../shared/paxos/puzzles/position.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
 
   let { position }: { position: Position } = $props();
 </script>

@@ -3,7 +3,7 @@
   import { acceptorOf } from '../../../shared/game/seats.ts';
   import { hasPromises } from '../../../shared/paxos/puzzles/plan.ts';
   import { generalIn, opening, type Position, type Setup } from '../../../shared/paxos/puzzles/position.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
   import Term from '../../parts/Term.svelte';
   import { seatLabel } from '../../words/judge.ts';

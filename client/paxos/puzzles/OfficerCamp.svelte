@@ -8,7 +8,7 @@
     type Position,
     type Setup,
   } from '../../../shared/paxos/puzzles/position.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
   import Term from '../../parts/Term.svelte';
   import { seatLabel } from '../../words/judge.ts';

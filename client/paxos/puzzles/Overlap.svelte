@@ -1,6 +1,6 @@
 <script lang="ts">
   import { acceptorOf, armiesOf, quorumOf } from '../../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
   import { seatLabel } from '../../words/judge.ts';
   import { capitalised, listed } from '../../words/text.ts';

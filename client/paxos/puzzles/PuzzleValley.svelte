@@ -1,7 +1,7 @@
 <script lang="ts">
   import { acceptorOf, proposerOf } from '../../../shared/game/seats.ts';
   import { officerIn, opening, type Position, type Setup } from '../../../shared/paxos/puzzles/position.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { seatLabel } from '../../words/judge.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { PUZZLE_IDS } from '../../../shared/paxos/puzzles/puzzles.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import { puzzleWords } from './texts.ts';
 
   /** The six repairs that add up to Paxos, each beside the failure that it prevents. */

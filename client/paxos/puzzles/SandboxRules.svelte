@@ -1,6 +1,6 @@
 <script lang="ts">
   import { GENERALS, OFFICERS, type Rule, type Sandbox } from '../../../shared/paxos/puzzles/sandbox.ts';
-  import { m } from '../i18n/generated/messages.js';
+  import { m } from '../../i18n/generated/messages.js';
   import Choice from '../../parts/Choice.svelte';
 
   let { sandbox, onchange }: { sandbox: Sandbox; onchange: (sandbox: Sandbox) => void } = $props();

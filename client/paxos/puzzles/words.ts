@@ -16,7 +16,7 @@ import {
   type Setup,
   type Turn,
 } from '../../../shared/paxos/puzzles/position.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
 import { planLines } from '../words/plan.ts';

@@ -1,6 +1,6 @@
 /** A plan as pseudocode, in the reader's language. */
 import { hasNumbers, hasPhaseOne, hasPromises, type LineId, type Plan } from '../../../shared/paxos/puzzles/plan.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 
 export type PlanRole = 'proposer' | 'acceptor' | 'learner';
 

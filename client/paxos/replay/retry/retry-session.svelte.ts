@@ -81,7 +81,7 @@ export class RetrySession {
 export function playBefore({ log, mistake }: Task): PlayerGame {
   const play = new LivePlayerGame({ ...log.header, level: 'exam' }, log.seat, fold);
   play.take(log.events.slice(0, mistake.count));
-  return play as PlayerGame;
+  return play as unknown as PlayerGame;
 }
 
 const keyOf = ({ session, mistake }: Task): string => `${session} ${mistake.count}`;
