@@ -2,6 +2,7 @@
 export { outline } from './outline.ts';
 
 export const parts = {
+  questions: () => import('./questions/generate.ts'),
   protocol: () => import('./protocol.ts'),
   hosting: () => import('./hosting.ts'),
   settingsSchema: () => import('./settings-schema.ts'),

@@ -6,7 +6,8 @@ import { castVote, grant, newAcceptorState } from '../../shared/paxos/acceptor-s
 import { choosable } from '../../shared/paxos/choosable.ts';
 import type { Pair } from '../../shared/paxos/letters.ts';
 import { armyOf, isAcceptor } from '../../shared/game/seats.ts';
-import type { Position, Verdict } from '../../shared/paxos/questions/question.ts';
+import type { Position } from '../../shared/paxos/questions/question.ts';
+import type { Verdict } from '../../shared/questions/candidates.ts';
 
 const ARMIES = [1, 2, 3];
 const QUORUMS = [

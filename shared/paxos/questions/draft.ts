@@ -1,17 +1,14 @@
 /** A question as a form drafts it: candidate options, each already judged. This file checks a draft and completes it. */
+import { offerOf, usable, verdicts, type Candidate as AnyCandidate } from '../../questions/candidates.ts';
 import type { Pair } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import type { Concept, Misconception } from './concepts.ts';
 import type { Conclusion } from './knowledge.ts';
-import type { Choice, Position, Prompt, Question, Reason, Verdict, Witnesses } from './question.ts';
+import type { Choice, Position, Prompt, Question, Reason, Witnesses } from './question.ts';
+import type { Verdict } from '../../questions/candidates.ts';
 import type { Dice } from '../../game/dice.ts';
 
-export interface Candidate {
-  readonly choice: Choice;
-  readonly right: boolean;
-  /** What picking this option would show, if it is wrong. A wrong candidate without one is left out. */
-  readonly misconception: Misconception | null;
-}
+export type Candidate = AnyCandidate<Choice, Misconception>;
 
 export interface Draft {
   readonly prompt: Prompt;
@@ -24,16 +21,6 @@ export interface Draft {
 
 export type Form = (dice: Dice) => Draft;
 
-const MAX_WRONG = 3;
-
-/** Has `isRight` judge each choice. A form never says which of its choices is the key. */
-export function judged<C extends Choice>(
-  choices: readonly (readonly [C, Misconception | null])[],
-  isRight: (choice: C) => boolean,
-): readonly Candidate[] {
-  return choices.map(([choice, misconception]) => ({ choice, misconception, right: isRight(choice) }));
-}
-
 /** A question with the options yes, no and "I can't tell". */
 export function verdictDraft(
   prompt: Prompt,
@@ -41,43 +28,18 @@ export function verdictDraft(
   { verdict: key, reason, witnesses }: Conclusion,
   misconceptions: Readonly<Record<Verdict, Misconception>>,
 ): Draft {
-  const choices = (['yes', 'no', 'unknown'] as const).map(
-    (verdict) => [{ kind: 'verdict', verdict }, misconceptions[verdict]] as const,
-  );
-  return { prompt, position, candidates: judged(choices, ({ verdict }) => verdict === key), reason, witnesses };
-}
-
-function usableIn({ candidates }: Draft): readonly (Candidate & { readonly id: string })[] {
-  return candidates
-    .filter(({ right, misconception }) => right || misconception !== null)
-    .map((candidate) => ({ ...candidate, id: idOf(candidate.choice) }))
-    .filter(({ id }, index, all) => all.findIndex((other) => other.id === id) === index);
+  return { prompt, position, candidates: verdicts(key, misconceptions), reason, witnesses };
 }
 
 /** A position from a real game may allow several answers, or none. */
-export function hasOneKey(draft: Draft): boolean {
-  return usableIn(draft).filter(({ right }) => right).length === 1;
+export function hasOneKey({ candidates }: Draft): boolean {
+  return usable(candidates, idOf).filter(({ right }) => right).length === 1;
 }
 
 export function questionOf(concept: Concept, draft: Draft, dice: Dice): Question {
-  const { prompt, position, reason, witnesses = null } = draft;
-  const usable = usableIn(draft);
-  const [key, ...alsoRight] = usable.filter(({ right }) => right);
-  if (key === undefined || alsoRight.length > 0) throw new Error(`${prompt.form} must have exactly one right option`);
-
-  const wrong = usable.filter(({ right }) => !right).slice(0, MAX_WRONG);
-  const offered = key.choice.kind === 'verdict' ? usable : dice.shuffled([key, ...wrong]);
-  const misconceptions = Object.fromEntries(
-    wrong.flatMap(({ id, misconception }) => (misconception === null ? [] : [[id, misconception]])),
-  );
-  return {
-    concept,
-    prompt,
-    position,
-    options: offered.map(({ id, choice }) => ({ id, ...choice })),
-    key: key.id,
-    explanation: { reason, misconceptions, witnesses },
-  };
+  const { prompt, position, candidates, reason, witnesses = null } = draft;
+  const { options, key, misconceptions } = offerOf(candidates, idOf, dice);
+  return { concept, prompt, position, options, key, explanation: { reason, misconceptions, witnesses } };
 }
 
 const pairId = (pair: Pair | null): string => (pair === null ? 'nothing' : `${pair.n}-${pair.value}`);

@@ -10,7 +10,8 @@ import { findings, generalIn, knowledgeOf, officerIn, type Referee } from '../re
 import type { RuleId } from '../rules.ts';
 import { acceptorOf, isProposer, type Proposer, type Seat } from '../../game/seats.ts';
 import { conceptOfRule, type Concept, type Misconception } from './concepts.ts';
-import { hasOneKey, judged, questionOf, type Draft } from './draft.ts';
+import { hasOneKey, questionOf, type Draft } from './draft.ts';
+import { judged } from '../../questions/candidates.ts';
 import { acceptDraft, prepareDraft, raiseDraft, reportDraft } from './general-forms.ts';
 import { isChosenDraft } from './knowledge-forms.ts';
 import { positionFrom, votesSeen } from './knowledge.ts';

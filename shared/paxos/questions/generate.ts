@@ -2,7 +2,8 @@
 import type { Questions } from '../../questions/part.ts';
 import type { PlayerView } from '../play/view.ts';
 import type { Concept, Topic } from './concepts.ts';
-import { judged, questionOf, type Draft, type Form } from './draft.ts';
+import { judged } from '../../questions/candidates.ts';
+import { questionOf, type Draft, type Form } from './draft.ts';
 import {
   answerAccept,
   answerPrepare,

@@ -19,7 +19,8 @@ import {
   quorumAmong,
   type Outline,
 } from './possible-games.ts';
-import { TIMES, type Position, type Reason, type Verdict, type Witness, type Witnesses } from './question.ts';
+import { TIMES, type Position, type Reason, type Witness, type Witnesses } from './question.ts';
+import type { Verdict } from '../../questions/candidates.ts';
 
 export interface Conclusion {
   readonly verdict: Verdict;

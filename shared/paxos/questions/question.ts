@@ -2,6 +2,7 @@
 import type { Letter, Pair, Reply } from '../letters.ts';
 import type { Notebook } from '../notebook.ts';
 import type { Seat } from '../../game/seats.ts';
+import type { Verdict } from '../../questions/candidates.ts';
 import type { Concept, Misconception } from './concepts.ts';
 
 /** What one seat sees. */
@@ -15,8 +16,6 @@ export interface Position {
   /** A general's notebook, if the question shows it. */
   readonly notebook: Notebook | null;
 }
-
-export type Verdict = 'yes' | 'no' | 'unknown';
 
 /** What is asked. */
 export type Prompt =

@@ -1,0 +1,53 @@
+/** Generates questions. The same arguments always give the same question. */
+import { Dice } from '../../game/dice.ts';
+import { offerOf } from '../../questions/candidates.ts';
+import type { Questions } from '../../questions/part.ts';
+import type { Concept } from '../concepts.ts';
+import {
+  allAgreed,
+  answerAsk,
+  answerPrepare,
+  burntVotes,
+  countVotes,
+  generalCommitted,
+  hearAnswers,
+  isBlocked,
+  officerCommitted,
+  raidedGeneral,
+  raidedOfficer,
+  timeOut,
+  whichProtocol,
+  type Form,
+} from './forms.ts';
+import type { Choice, Question } from './question.ts';
+
+/** A form that is listed twice is drawn twice as often. Classes store seeds, so a released list must not change. */
+const FORMS: Readonly<Record<Concept, readonly Form[]>> = {
+  unanimity: [countVotes, countVotes, allAgreed],
+  doubt: [timeOut, timeOut, answerPrepare, officerCommitted],
+  asking: [answerAsk, answerAsk, hearAnswers, generalCommitted],
+  recovery: [burntVotes, raidedOfficer, raidedGeneral],
+  blocking: [isBlocked, whichProtocol],
+};
+
+export function questionAbout(concept: Concept, seed: string): Question {
+  const dice = new Dice(`${concept} ${seed}`);
+  const { prompt, position, candidates, reason, witnesses = null } = dice.pick(FORMS[concept])(dice);
+  const { options, key, misconceptions } = offerOf(candidates, idOf, dice);
+  return { concept, prompt, position, options, key, explanation: { reason, misconceptions, witnesses } };
+}
+
+export const questions: Questions = { generate: (topic, seed) => questionAbout(topic as Concept, seed) };
+
+function idOf(choice: Choice): string {
+  switch (choice.kind) {
+    case 'verdict':
+      return choice.verdict;
+    case 'decisions':
+      return `may-${choice.decisions.join('-or-') || 'not-decide'}`;
+    case 'move':
+      return `${choice.state}-${choice.sends ?? 'nothing'}`;
+    case 'protocols':
+      return `commit-${choice.commit ? 'goes-on' : 'blocks'}-paxos-${choice.paxos ? 'goes-on' : 'blocks'}`;
+  }
+}
