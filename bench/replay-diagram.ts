@@ -7,20 +7,20 @@
 import { performance } from 'node:perf_hooks';
 import { pictureOf } from '../shared/diagram/picture.ts';
 import type { Words } from '../shared/diagram/picture-labels.ts';
-import { draw, newSpaceTime, type SpaceTime } from '../shared/diagram/space-time.ts';
+import { draw, newSpaceTime, numberIn, type SpaceTime } from '../shared/diagram/space-time.ts';
 import { IN_VIEW, wholeOf } from '../shared/diagram/viewport.ts';
-import { judgeEvent } from '../shared/paxos/judged-event.ts';
-import type { GameEvent } from '../shared/paxos/play/events.ts';
-import { newReferee } from '../shared/paxos/referee.ts';
+import { newWatchedGame, watchEvent } from '../shared/diagram/watched-game.ts';
+import type { GameEvent } from '../shared/game/events.ts';
+import { notation } from '../shared/paxos/notation.ts';
+import { loadProtocol } from '../shared/protocols.ts';
 import { longRecord } from './support/long-record.ts';
 
 const WORDS: Words = {
-  letter: (letter) => [`${letter.kind} ${'n' in letter ? letter.n : letter.value}`],
+  letter: (letter) => [`${letter.kind} ${numberIn(letter) ?? ''}`],
   captured: 'captured',
   mishap: () => 'mishap',
-  knows: (value) => `knows ${value}`,
-  chosen: ({ n, value }) => `chosen: ${value}, number ${n}`,
-  order: (value) => value ?? 'hold',
+  doubt: 'in doubt',
+  mark: ({ type, value }) => `${type} ${value ?? ''}`,
 };
 
 /** The median of several rounds after two warm ones, in milliseconds. */
@@ -35,12 +35,14 @@ function milliseconds(work: () => void): number {
   return Math.round((times[4] ?? Number.NaN) * 100) / 100;
 }
 
+await loadProtocol({});
+
 const rows = [500, 5000, 30_000].map((length) => {
   const { header, events } = longRecord(length);
-  const referee = newReferee(header);
-  const seen = events.map((event) => judgeEvent(referee, event as GameEvent, new Set()));
+  const game = newWatchedGame(header);
+  const seen = events.map((event) => watchEvent(game, event as GameEvent));
   const fold = (): SpaceTime => {
-    const state = newSpaceTime(header.armies);
+    const state = newSpaceTime(notation, header);
     for (const each of seen) draw(state, each);
     return state;
   };

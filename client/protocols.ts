@@ -1,13 +1,20 @@
 /** The page's registry of protocols. Every part loads on demand, so that a page downloads only the protocol that it shows. */
 import type { Component } from 'svelte';
 import { protocolIdOf, type Named } from '../shared/protocols.ts';
+import type { PlayerLog } from '../shared/replay/perspective.ts';
+import type { DiagramPart } from './diagram/diagram-part.ts';
 import * as paxos from './paxos/parts.ts';
 import type { Presenter } from './questions/presenter.ts';
+import type { ReplayPart } from './replay/replay-part.ts';
 import type { LetterProps, PlayerFold, StateProps, TableProps, VerdictProps } from './table/protocol-parts.ts';
 import type { Cast, Words } from './words/protocol-words.ts';
 
 /** What a protocol supplies to the page, with its types erased. */
 export interface Parts {
+  readonly diagram: DiagramPart;
+  readonly replay: ReplayPart;
+  /** The rules that a player broke, in mistakes that can be retried. */
+  readonly mistakes?: (log: PlayerLog) => readonly string[];
   readonly questions: Presenter;
   readonly player: PlayerFold;
   readonly table: Component<TableProps>;
@@ -47,4 +54,14 @@ export async function pagePart<Name extends keyof Parts>(named: Named, name: Nam
 /** Undefined until `pagePart` has loaded it. */
 export function loadedPart<Name extends keyof Parts>(named: Named, name: Name): Parts[Name] | undefined {
   return loaded.get(`${protocolIdOf(named)} ${name}`) as Parts[Name] | undefined;
+}
+
+export const hasPagePart = (named: Named, name: keyof Parts): boolean => name in entryOf(named).parts;
+
+/** For code that can't wait. Whoever starts that code loads the part first. */
+export function pagePartOf<Name extends keyof Parts>(named: Named, name: Name): Parts[Name] {
+  const part = loadedPart(named, name);
+  if (part === undefined && hasPagePart(named, name))
+    throw new Error(`${protocolIdOf(named)} has not loaded its ${name}`);
+  return part as Parts[Name];
 }

@@ -70,6 +70,8 @@ export async function loadAllProtocols(): Promise<void> {
   );
 }
 
+export const isLoaded = (named: Named, name: keyof Parts): boolean => name in (loaded.get(protocolIdOf(named)) ?? {});
+
 /** For code that can't wait. Whoever starts that code loads the part first. */
 export function partOf<Name extends keyof Parts>(named: Named, name: Name): Parts[Name] {
   const part = loaded.get(protocolIdOf(named))?.[name];

@@ -3,14 +3,17 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import path from 'node:path';
 import type { Component } from 'svelte';
 import type { render } from 'svelte/server';
+import { loadAllProtocols } from '../shared/protocols.ts';
 import { readRecord } from '../shared/paxos/play/record.ts';
 import { judgeRecord } from '../shared/paxos/judge/judge.ts';
 import type { Battle } from '../shared/paxos/judge/verdict.ts';
 import { filmOf, type Scene } from '../shared/paxos/replay/film.ts';
-import { sessionIndexOf } from '../shared/replay/session-index.ts';
+import { sessionIndexOf } from '../shared/paxos/replay/session-index.ts';
 import { ROOT } from './command.ts';
 import { flipBook } from './flip-book.ts';
 import { buildForNode, standInForBrowser, symbolsOf } from './page-in-node.ts';
+
+await loadAllProtocols();
 
 interface Page {
   readonly render: typeof render;

@@ -1,7 +1,10 @@
 /** Judges one file and says its own peak memory on stderr, in KiB: for bench/judge.ts. */
 import { readFileSync } from 'node:fs';
+import { loadAllProtocols } from '../../shared/protocols.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
+
+await loadAllProtocols();
 
 judge(readRecord(readFileSync(process.argv[2] ?? '', 'utf8')));
 process.stderr.write(String(process.resourceUsage().maxRSS));

@@ -16,24 +16,25 @@
     zoomed,
     type Viewport,
   } from '../../shared/diagram/viewport.ts';
-  import type { JudgedEvent } from '../../shared/paxos/judged-event.ts';
+  import type { Setting } from '../../shared/game/header.ts';
+  import type { JudgedEvent } from '../../shared/game/verdict.ts';
   import { keyOf } from '../browser/keyboard.ts';
   import { inOwnFrame } from '../browser/frame-queue.ts';
   import { m } from '../i18n/generated/messages.js';
   import Soon from '../parts/Soon.svelte';
-  import { formatGameTime, eventWords, seatingTime } from '../words/events.ts';
+  import { eventWords, formatGameTime, seatingTime } from '../words/events.ts';
+  import { pagePartOf } from '../protocols.ts';
   import { Drawing } from './drawing.ts';
   import { gestures } from './gestures.ts';
   import { itemNear, itemsOf } from './items.ts';
   import LaneHeads from './LaneHeads.svelte';
   import PictureShapes from './PictureShapes.svelte';
-  import { pictureWords } from './picture-words.ts';
+  import { pictureWords, summaryWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
-  import { summaryWords } from './summary.ts';
-  import paxosWords from '../paxos/words/words.ts';
 
   interface Props {
-    armies: number;
+    /** Its protocol's `diagram` part must have been loaded. */
+    setting: Setting;
     session: string;
     /** Append-only. */
     seen: readonly JudgedEvent[];
@@ -55,7 +56,7 @@
     onpick?: (seq: number) => void;
   }
   let {
-    armies,
+    setting,
     session,
     seen,
     now,
@@ -80,11 +81,12 @@
   /** The viewport's length while the diagram follows the game. */
   let followed = $state(IN_VIEW);
 
+  const part = $derived(pagePartOf(setting, 'diagram'));
   const turned = $derived(width > 0 && width < TURNED_BELOW);
   // The fold mutates its state, so Svelte sees no change. Values that depend on it must be read here.
   const drawn = $derived.by(() => {
-    const state = drawing.upTo(session, armies, seen);
-    return { state, total: timeOf(state, now), words: summaryWords(state) };
+    const state = drawing.upTo(session, setting, seen);
+    return { state, total: timeOf(state, now), words: summaryWords(part, state) };
   });
   const total = $derived(drawn.total);
   const live = $derived(cursor === null && seq === null);
@@ -93,10 +95,10 @@
   const size = $derived(turned ? { breadth: width } : { units: unitsFor(width, least) });
   const look = $derived({ moment: now, viewport: shown, turned, filter, steps, rough, ...size });
   const sheet = $derived(sheetOf(drawn.state, look));
-  const picture = $derived(pictureOf(drawn.state, look, pictureWords()));
+  const picture = $derived(pictureOf(drawn.state, look, pictureWords(part)));
   // It is laid out one frame before it is drawn.
   $effect.pre(() => inOwnFrame(() => void picture));
-  const items = $derived(itemsOf(picture));
+  const items = $derived(itemsOf(part, picture));
 
   const looked = $derived.by(() => {
     if (cursor === null && seq === null) return null;
@@ -137,7 +139,7 @@
     const find = (letter: string) => posted.get(letter)?.letter ?? null;
     const seating = seatingTime(seen);
     return seen.slice(Math.max(from, to - LISTED), to).flatMap(({ event }) => {
-      const words = eventWords(paxosWords, event, find, seating);
+      const words = eventWords(part.words, event, find, seating);
       return words === null ? [] : [{ seq: event.seq, words: `${formatGameTime(event.at)} ${words}` }];
     });
   });
@@ -282,7 +284,7 @@
         style:margin-bottom="{(-100 * sheet.edge) / sheet.width}%"
         aria-hidden="true"
       >
-        <Soon><LaneHeads {picture} /></Soon>
+        <Soon><LaneHeads cast={part.words.cast} {picture} /></Soon>
       </svg>
     {/if}
     <div class="sheet scrolls" class:turned>
@@ -297,7 +299,7 @@
         {@attach picks}
       >
         <desc id="{id}-words">{drawn.words}</desc>
-        <Soon><PictureShapes {picture} cursor={cursorAt} heads={!turned} gradual /></Soon>
+        <Soon><PictureShapes {part} {picture} cursor={cursorAt} heads={!turned} gradual /></Soon>
         {#if cursorLine !== null}<path class="cursor" d={cursorLine} />{/if}
         <Soon><Spots {items} from={looked?.seq ?? 0} {onpick} {turnpage} /></Soon>
       </svg>

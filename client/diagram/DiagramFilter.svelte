@@ -1,31 +1,33 @@
 <script lang="ts">
   import { EVERYTHING, type Filter } from '../../shared/diagram/filter.ts';
-  import { seatsOf, type Seat } from '../../shared/game/seats.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { seatLabel } from '../words/judge.ts';
+  import { castHere } from '../parts/cast.ts';
 
   interface Props {
-    armies: number;
-    /** The ballot numbers that occur in letters. */
+    seats: readonly Seat[];
+    /** The ballot numbers that occur in letters. A protocol may have none. */
     numbers: readonly number[];
     filter?: Filter;
   }
   /** Filters the diagram by ballot number and seat. Everything else turns pale. */
-  let { armies, numbers, filter = $bindable(EVERYTHING) }: Props = $props();
+  let { seats, numbers, filter = $bindable(EVERYTHING) }: Props = $props();
+
+  const cast = castHere();
 </script>
 
 <div class="wrap-2-4">
-  <label class="muted">
-    <span>{m.diagram_filter_n()}</span>
-    <select
-      class="select"
-      value={filter.n === null ? '' : String(filter.n)}
-      onchange={({ currentTarget: { value } }) => (filter = { ...filter, n: value === '' ? null : Number(value) })}
-    >
-      <option value="">{m.diagram_filter_n_all()}</option>
-      {#each numbers as n (n)}<option value={String(n)}>{n}</option>{/each}
-    </select>
-  </label>
+  {#if numbers.length > 0}<label class="muted">
+      <span>{m.diagram_filter_n()}</span>
+      <select
+        class="select"
+        value={filter.n === null ? '' : String(filter.n)}
+        onchange={({ currentTarget: { value } }) => (filter = { ...filter, n: value === '' ? null : Number(value) })}
+      >
+        <option value="">{m.diagram_filter_n_all()}</option>
+        {#each numbers as n (n)}<option value={String(n)}>{n}</option>{/each}
+      </select>
+    </label>{/if}
   <label class="muted">
     <span>{m.diagram_filter_seat()}</span>
     <select
@@ -34,7 +36,7 @@
       onchange={({ currentTarget: { value } }) => (filter = { ...filter, seat: value === '' ? null : (value as Seat) })}
     >
       <option value="">{m.diagram_filter_seat_all()}</option>
-      {#each seatsOf(armies) as seat (seat)}<option value={seat}>{seat} · {seatLabel(seat)}</option>{/each}
+      {#each seats as seat (seat)}<option value={seat}>{seat} · {cast.label(seat)}</option>{/each}
     </select>
   </label>
 </div>

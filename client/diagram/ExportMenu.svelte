@@ -6,19 +6,20 @@
   import type { Steps } from '../../shared/diagram/picture-labels.ts';
   import type { SpaceTime } from '../../shared/diagram/space-time.ts';
   import { wholeOf, type Viewport } from '../../shared/diagram/viewport.ts';
-  import type { JudgedEvent } from '../../shared/paxos/judged-event.ts';
+  import type { Setting } from '../../shared/game/header.ts';
+  import type { JudgedEvent } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
   import { language } from '../i18n/language.svelte.ts';
   import { saveFile } from '../browser/save-file.ts';
   import Icon from '../parts/Icon.svelte';
+  import { pagePartOf } from '../protocols.ts';
   import { Drawing } from './drawing.ts';
-  import { mermaidWords, pictureWords } from './picture-words.ts';
+  import { mermaidWords, pictureWords, summaryWords } from './picture-words.ts';
   import { pngOf } from './png.ts';
-  import { summaryWords } from './summary.ts';
   import { svgText } from './svg-text.ts';
 
   interface Props {
-    armies: number;
+    setting: Setting;
     session: string;
     seen: readonly JudgedEvent[];
     /** Game time: the end of what is drawn. */
@@ -31,26 +32,27 @@
     steps?: Steps;
   }
   /** Exports the diagram as SVG, PNG or Mermaid text. */
-  let { armies, session, seen, now, name, stretch = null, filter = EVERYTHING, steps }: Props = $props();
+  let { setting, session, seen, now, name, stretch = null, filter = EVERYTHING, steps }: Props = $props();
 
   /** The name without the record's file extension. */
   const stem = $derived(name.replace(/\.(jsonl|json|txt)$/i, ''));
 
+  const part = $derived(pagePartOf(setting, 'diagram'));
   const id = $props.id();
   let range = $state<'whole' | 'stretch'>('whole');
   let failed = $state(false);
 
   function gameDrawn(): SpaceTime {
-    return new Drawing().upTo(session, armies, seen);
+    return new Drawing().upTo(session, setting, seen);
   }
 
   function drawing(): { readonly picture: Picture; readonly svg: string } {
     const game = gameDrawn();
-    const part = range === 'stretch' && stretch !== null ? stretch : wholeOf(timeOf(game, now));
-    const look = { moment: now, viewport: part, turned: false, units: unitsOf(part), filter, steps };
-    const picture = pictureOf(game, look, pictureWords());
-    const caption = { title: `${m.diagram_title()}: ${name}`, words: summaryWords(game), lang: language.tag };
-    return { picture, svg: svgText(picture, caption) };
+    const viewport = range === 'stretch' && stretch !== null ? stretch : wholeOf(timeOf(game, now));
+    const look = { moment: now, viewport, turned: false, units: unitsOf(viewport), filter, steps };
+    const picture = pictureOf(game, look, pictureWords(part));
+    const caption = { title: `${m.diagram_title()}: ${name}`, words: summaryWords(part, game), lang: language.tag };
+    return { picture, svg: svgText(part, picture, caption) };
   }
 
   function saveSvg(): void {
@@ -65,7 +67,7 @@
   }
 
   function saveMermaid(): void {
-    saveFile(`${stem}.mmd`, `${mermaidText(gameDrawn(), mermaidWords())}\n`, 'text/plain');
+    saveFile(`${stem}.mmd`, `${mermaidText(gameDrawn(), mermaidWords(part))}\n`, 'text/plain');
   }
 </script>
 

@@ -1,11 +1,10 @@
 <script lang="ts">
   import type { Picture } from '../../shared/diagram/picture.ts';
-  import { armyOf, isAcceptor } from '../../shared/game/seats.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import { seatLabel, seatSign } from '../words/judge.ts';
+  import { isAcceptor } from '../../shared/game/seats.ts';
+  import type { Cast } from '../words/protocol-words.ts';
 
   /** The seat label of each lane: on its left, or above it when time runs down. */
-  let { picture }: { picture: Picture } = $props();
+  let { cast, picture }: { cast: Cast; picture: Picture } = $props();
 
   /** The room for a label, in pixels and in the Latin characters that fit it. The textbook's longer words are narrowed. */
   const ROOM = { role: [46, 7], near: [67, 9], afar: [82, 9] } as const;
@@ -22,16 +21,16 @@
 </script>
 
 {#each picture.lanes as lane (lane.seat)}
-  {@const { seat, at } = lane}
-  <g class="a{armyOf(seat)}">
+  {@const { seat, army, at } = lane}
+  <g class="a{army}">
     {#if picture.turned}
-      {@const role = isAcceptor(seat) ? m.diagram_general() : m.diagram_officer()}
-      <use href="#emblem-{armyOf(seat)}" x={at - 11} y="4" width="22" height="22" />
-      <text class="seat middle" x={at} y="42">{seatSign(seat)}</text>
+      {@const role = cast.role(seat)}
+      <use href="#emblem-{army}" x={at - 11} y="4" width="22" height="22" />
+      <text class="seat middle" x={at} y="42">{cast.sign(seat)}</text>
       {#if isNamed(lane)}<text class="role" x={at} y="57" {...fitted(role, ROOM.role)}>{role}</text>{/if}
     {:else}
-      {@const label = seatLabel(seat)}
-      <use href="#emblem-{armyOf(seat)}" x="4" y={at - 12} width="24" height="24" />
+      {@const label = cast.label(seat)}
+      <use href="#emblem-{army}" x="4" y={at - 12} width="24" height="24" />
       {#if picture.afar}
         <text class="seat" x="34" y={at + 6} {...fitted(label, ROOM.afar)}>{label}</text>
       {:else}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Picture } from '../../shared/diagram/picture.ts';
-  import { armyOf, type Seat } from '../../shared/game/seats.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
 
   interface Props {
@@ -22,26 +22,12 @@
   const solidFrom = (general: Seat) => picture.bound.find(({ seat }) => seat === general)?.since ?? length;
 </script>
 
-{#each picture.lanes as { seat, kind, at, silent } (seat)}
+{#each picture.lanes as { seat, kind, army, at, silent } (seat)}
   {#if kind === 'general'}
     {#if turned}
-      <rect
-        class="band a{armyOf(seat)}"
-        x={at - 14}
-        y={picture.edge}
-        width="28"
-        height={length - picture.edge}
-        rx="2"
-      />
+      <rect class="band a{army}" x={at - 14} y={picture.edge} width="28" height={length - picture.edge} rx="2" />
     {:else}
-      <rect
-        class="band a{armyOf(seat)}"
-        x={picture.edge}
-        y={at - 17}
-        width={length - picture.edge}
-        height="34"
-        rx="2"
-      />
+      <rect class="band a{army}" x={picture.edge} y={at - 17} width={length - picture.edge} height="34" rx="2" />
     {/if}
   {/if}
   <path class="lane" class:unbound={kind === 'general'} d={run(at, picture.edge, solidFrom(seat))} />
@@ -54,4 +40,8 @@
 {/each}
 {#each picture.knows as { seat, lane, since } (seat)}
   <path class="knowing" class:later={since > until} d="{run(lane - 3, since, length)}{run(lane + 3, since, length)}" />
+{/each}
+{#each picture.periods as { kind, seq, lane, from, to } (seq)}
+  {#if kind === 'down'}<path class="gap" d={run(lane, from, to)} />{/if}
+  <path class={kind} d={run(lane, from, to)} />
 {/each}

@@ -6,10 +6,10 @@
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import { countUpTo } from '../../shared/replay/value-timeline.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { pagePartOf } from '../protocols.ts';
   import { Drawing } from './drawing.ts';
   import PictureShapes from './PictureShapes.svelte';
-  import { pictureWords } from './picture-words.ts';
-  import { summaryWords } from './summary.ts';
+  import { pictureWords, summaryWords } from './picture-words.ts';
 
   /** A diagram of the events that led to a moment, sized to fill its container. It omits later events. */
   interface Props {
@@ -28,18 +28,19 @@
   let width = $state(0);
   let height = $state(0);
 
+  const part = $derived(pagePartOf(index.header, 'diagram'));
   const drawn = $derived.by(() => {
     const { header, seen, seqs } = index;
-    const state = drawing.upTo(header.id, header.armies, seen.slice(0, countUpTo(seqs, seq)));
+    const state = drawing.upTo(header.id, header, seen.slice(0, countUpTo(seqs, seq)));
     const turned = width > 0 && width < TURNED_BELOW;
     const units = unitsIn(height);
     const look = turned
       ? { turned, viewport: viewportBefore(state, moment, units), units, breadth: width }
       : { turned, viewport: viewportBefore(state, moment), afar: height > 0 ? width / height : USUAL };
-    const picture = pictureOf(state, { ...look, moment }, pictureWords());
+    const picture = pictureOf(state, { ...look, moment }, pictureWords(part));
     const place = along(picture.frame, timeOf(state, moment));
     const now = turned ? `M0 ${place}H${picture.width}` : `M${place} 0V${picture.height}`;
-    return { picture, cursor: { seq, place }, now, words: summaryWords(state) };
+    return { picture, cursor: { seq, place }, now, words: summaryWords(part, state) };
   });
 </script>
 
@@ -51,7 +52,7 @@
     aria-describedby="{id}-words"
   >
     <desc id="{id}-words">{drawn.words}</desc>
-    <PictureShapes picture={drawn.picture} cursor={drawn.cursor} />
+    <PictureShapes {part} picture={drawn.picture} cursor={drawn.cursor} />
     <path class="now" d={drawn.now} />
   </svg>
 </div>

@@ -7,6 +7,7 @@
   import Soon from '../parts/Soon.svelte';
   import { formatGameTime } from '../words/events.ts';
   import './diagram.css';
+  import type { DiagramPart } from './diagram-part.ts';
   import LaneHeads from './LaneHeads.svelte';
   import Lanes from './Lanes.svelte';
   import MarkShape from './MarkShape.svelte';
@@ -19,6 +20,7 @@
     readonly place: number;
   }
   interface Props {
+    part: DiagramPart;
     picture: Picture;
     /** Everything after the cursor is pale. Moving it changes only classes and one veil, and redraws nothing. */
     cursor?: Cursor | null;
@@ -27,7 +29,7 @@
     /** Draws marks and labels after the letters, in a separate frame. */
     gradual?: boolean;
   }
-  let { picture, cursor = null, heads = true, gradual = false }: Props = $props();
+  let { part, picture, cursor = null, heads = true, gradual = false }: Props = $props();
 
   const turned = $derived(picture.turned);
   const clip = $derived({
@@ -82,7 +84,7 @@
 {/snippet}
 
 <g class="space-time {picture.detail}" class:afar={picture.afar}>
-  {#if heads}<LaneHeads {picture} />{/if}
+  {#if heads}<LaneHeads cast={part.words.cast} {picture} />{/if}
   <!-- Clips earlier content at the edge where the time axis starts. -->
   <svg {...clip} viewBox="{clip.x} {clip.y} {clip.width} {clip.height}">
     <Lanes {picture} until={cursor?.place} />
@@ -96,7 +98,7 @@
     {#each picture.threads as { seq, points, rule, pale } (seq)}
       <g class:pale class:later={later(seq)}>
         <path class="rule" d={across(rule, [picture.across[0] - 48, picture.across[1]])} />
-        <path class="thread" d={chain(points)} />
+        {#if points.length > 0}<path class="thread" d={chain(points)} />{/if}
       </g>
     {/each}
     {#if picture.detail === 'least'}
@@ -114,7 +116,7 @@
           data-key="letter {letter.key}"
           data-seq={letter.sent}
         >
-          <title>{letterTitle(letter)}</title>
+          <title>{letterTitle(part, letter)}</title>
           <path class="shaft" d={letter.shaft} />
           {#if letter.fate === 'arrived'}
             <path class="head" d={letter.head} />
@@ -139,11 +141,14 @@
           data-key={placed.key}
           data-seq={seq}
         >
-          <title>{markTitle(placed.mark)}</title>
+          <title>{markTitle(part, placed.mark)}</title>
           <MarkShape
+            {part}
             {placed}
             less={picture.detail === 'less'}
-            golden={placed.mark.type === 'vote' && placed.mark.golden !== null && !later(placed.mark.golden)}
+            golden={placed.mark.shape === 'stamp' &&
+              typeof placed.mark.golden === 'number' &&
+              !later(placed.mark.golden)}
           />
         </g>
       {/each}

@@ -15,6 +15,7 @@
 <path class="promise" d={shapes.promises} />
 <path class="refusal" d={shapes.refusals} />
 <path class="vote" d={shapes.votes} />
+<path class="page" d={shapes.pages} />
 <path class="order" d={shapes.orders} />
 <path class="diamond" d={shapes.lozenges} />
 <path class="violation" d={shapes.violations} />

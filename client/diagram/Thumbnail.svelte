@@ -1,50 +1,61 @@
 <script lang="ts">
   import { THUMBNAIL, thumbnailOf } from '../../shared/diagram/thumbnail.ts';
-  import type { JudgedEvent } from '../../shared/paxos/judged-event.ts';
+  import type { Setting } from '../../shared/game/header.ts';
+  import type { JudgedEvent } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
   import './diagram.css';
+  import Part from '../parts/Part.svelte';
+  import type { DiagramPart } from './diagram-part.ts';
   import { Drawing } from './drawing.ts';
   import SmallShapes from './SmallShapes.svelte';
-  import { summaryWords } from './summary.ts';
+  import { summaryWords } from './picture-words.ts';
 
   interface Props {
-    armies: number;
+    setting: Setting;
     session: string;
     /** Append-only. */
     seen: readonly JudgedEvent[];
     /** Game time. */
     now: number;
   }
-  let { armies, session, seen, now }: Props = $props();
+  let { setting, session, seen, now }: Props = $props();
 
   const id = $props.id();
   const drawing = new Drawing();
 
   // Fold and draw in one step. The fold mutates its state, so Svelte would see no change.
-  const shown = $derived.by(() => {
-    const state = drawing.upTo(session, armies, seen);
-    return { ...thumbnailOf(state, now), words: summaryWords(state) };
-  });
+  function drawn(part: DiagramPart) {
+    const state = drawing.upTo(session, setting, seen);
+    return { ...thumbnailOf(state, now), words: summaryWords(part, state) };
+  }
 </script>
 
-<svg
-  class="mini in-small"
-  viewBox="0 0 {THUMBNAIL.width} {THUMBNAIL.height}"
-  role="img"
-  aria-labelledby="{id}-title"
-  aria-describedby="{id}-words"
->
-  <title id="{id}-title">{m.diagram_thumbnail()}</title>
-  <desc id="{id}-words">{shown.words}</desc>
-  {#each shown.bands as { army, y, height } (army)}
-    <rect class="band a{army}" x={THUMBNAIL.left} {y} width={THUMBNAIL.right - THUMBNAIL.left} {height} rx="2" />
-  {/each}
-  <path class="lane" d={shown.officers} />
-  <path class="lane unbound" d={shown.unbound} />
-  <path class="lane" d={shown.bound} />
-  <path class="knows" d={shown.knows} />
-  <SmallShapes shapes={shown} />
-</svg>
+<Part of={setting} name="diagram">
+  {#snippet children(part)}
+    {@const shown = drawn(part)}
+    <svg
+      class="mini in-small"
+      viewBox="0 0 {THUMBNAIL.width} {THUMBNAIL.height}"
+      role="img"
+      aria-labelledby="{id}-title"
+      aria-describedby="{id}-words"
+    >
+      <title id="{id}-title">{m.diagram_thumbnail()}</title>
+      <desc id="{id}-words">{shown.words}</desc>
+      {#each shown.bands as { army, y, height } (army)}
+        <rect class="band a{army}" x={THUMBNAIL.left} {y} width={THUMBNAIL.right - THUMBNAIL.left} {height} rx="2" />
+      {/each}
+      <path class="lane" d={shown.officers} />
+      <path class="lane unbound" d={shown.unbound} />
+      <path class="lane" d={shown.bound} />
+      <path class="knows" d={shown.knows} />
+      {#each shown.periods as { kind, seq, lane, from, to } (seq)}
+        <path class={kind} d="M{Math.max(THUMBNAIL.left, from)} {lane}H{to}" />
+      {/each}
+      <SmallShapes shapes={shown} />
+    </svg>
+  {/snippet}
+</Part>
 
 <style>
   .mini {

@@ -1,6 +1,7 @@
 /** The items that can be picked in a picture, in time order. Keys step through them; a click picks the nearest. */
 import type { Point } from '../../shared/diagram/geometry.ts';
 import type { Picture } from '../../shared/diagram/picture.ts';
+import type { DiagramPart } from './diagram-part.ts';
 import { letterTitle, markTitle } from './picture-words.ts';
 
 export interface Item {
@@ -14,19 +15,19 @@ export interface Item {
 }
 
 /** The items that pass the filter and begin within the picture. */
-export function itemsOf({ letters, marks, edge, turned }: Picture): readonly Item[] {
+export function itemsOf(part: DiagramPart, { letters, marks, edge, turned }: Picture): readonly Item[] {
   const inside = (point: Point) => (turned ? point.y : point.x) >= edge;
   const items = [
     ...letters
       .filter(({ pale, start }) => !pale && inside(start))
       .map((each): Item => {
         const { key, sent: seq, start, end } = each;
-        return { key: `letter ${key}`, seq, start, end, words: () => letterTitle(each) };
+        return { key: `letter ${key}`, seq, start, end, words: () => letterTitle(part, each) };
       }),
     ...marks
       .filter(({ pale, point }) => !pale && inside(point))
       .map(({ key, mark, centre }): Item => {
-        return { key, seq: mark.seq, start: centre, end: centre, words: () => markTitle(mark) };
+        return { key, seq: mark.seq, start: centre, end: centre, words: () => markTitle(part, mark) };
       }),
   ];
   return items.sort((a, b) => a.seq - b.seq);

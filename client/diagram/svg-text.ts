@@ -7,6 +7,7 @@ import type { Picture } from '../../shared/diagram/picture.ts';
 import { armiesOf, MAX_ARMIES } from '../../shared/game/seats.ts';
 import tokens from '../styles/tokens.css?raw';
 import rules from './diagram.css?raw';
+import type { DiagramPart } from './diagram-part.ts';
 import PictureShapes from './PictureShapes.svelte';
 
 export interface Caption {
@@ -17,14 +18,14 @@ export interface Caption {
 
 const SVG = 'http://www.w3.org/2000/svg';
 
-export function svgText(picture: Picture, { title, words, lang }: Caption): string {
+export function svgText(part: DiagramPart, picture: Picture, { title, words, lang }: Caption): string {
   const { width, height } = picture;
   const root = made('svg', { viewBox: `0 0 ${width} ${height}`, width, height, lang });
   root.setAttributeNS('http://www.w3.org/XML/1998/namespace', 'xml:lang', lang);
   root.append(made('title', {}, title), made('desc', {}, words), made('style', {}, plainRules()));
   const defs = made('defs', {});
   root.append(defs, made('rect', { width, height, fill: lightColours().get('raised') ?? 'white' }));
-  const shapes = mount(PictureShapes, { target: root, props: { picture } });
+  const shapes = mount(PictureShapes, { target: root, props: { part, picture } });
   flushSync();
   const symbols = [...root.querySelectorAll('use')].map((use) => (use.getAttribute('href') ?? '').slice(1));
   for (const symbol of new Set(symbols)) {
@@ -68,7 +69,7 @@ const FONTS = new Map([
 function plainRules(): string {
   const values = new Map([...lightColours(), ...FONTS]);
   values.set('ground', values.get('raised') ?? 'white');
-  const armies = armiesOf(MAX_ARMIES).map((army) => {
+  const armies = [0, ...armiesOf(MAX_ARMIES)].map((army) => {
     const colour = values.get(`army-${army}`) ?? values.get('ink-2') ?? 'black';
     return `.a${army}{color:${colour}}`;
   });

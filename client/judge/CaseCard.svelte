@@ -1,9 +1,9 @@
 <script lang="ts">
+  import Part from '../parts/Part.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import type { Case } from './judged-files.svelte.ts';
   import FlawNote from './FlawNote.svelte';
-  import VerdictSheet from './VerdictSheet.svelte';
 
   let { one, onclose, onreplay }: { one: Case; onclose: () => void; onreplay: () => void } = $props();
 
@@ -32,7 +32,9 @@
     <p class="eyebrow">{m.judging_short()}</p>
   {:else if finding.state === 'judged'}
     {#if !finding.extent.ended}<p class="quiet">{m.record_unended()}</p>{/if}
-    <VerdictSheet verdict={finding.verdict} under={3} />
+    <Part of={finding.verdict} name="verdict">
+      {#snippet children(VerdictSheet)}<VerdictSheet verdict={finding.verdict} under={3} />{/snippet}
+    </Part>
     <p>
       <button
         class="button primary"

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Violation } from '../../shared/paxos/finding.ts';
+  import type { Violation } from '../../shared/game/verdict.ts';
   import { armyOf, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import SeatName from '../parts/SeatName.svelte';

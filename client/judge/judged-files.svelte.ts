@@ -1,7 +1,7 @@
 /** The list of records that were submitted to the judge, newest first. */
 import type { RecordError } from '../../shared/game/record-error.ts';
-import type { Extent, Judged } from '../../shared/paxos/judge/judge.ts';
-import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
+import type { Extent, Judged } from '../../shared/judge/judge.ts';
+import type { Verdict } from '../../shared/game/verdict.ts';
 
 export type Finding =
   | { readonly state: 'judging' }

@@ -1,7 +1,6 @@
 /** Groups a verdict's violations by player. Repeated violations of one rule become one charge. */
-import type { RuleId } from '../../shared/paxos/rules.ts';
-import type { Severity } from '../../shared/game/verdict.ts';
-import type { Violation } from '../../shared/paxos/finding.ts';
+import type { RuleId } from '../../shared/protocols.ts';
+import type { Severity, Violation } from '../../shared/game/verdict.ts';
 
 export interface RepeatedViolation {
   readonly rule: RuleId;
@@ -31,7 +30,7 @@ export function violationsByPlayer(violations: readonly Violation[]): readonly P
     const key = `${rule} ${severity} ${root}`;
     const charge = charges.get(key);
     if (charge) charge.seqs.push(seq);
-    else charges.set(key, { rule, severity, root, seqs: [seq] });
+    else charges.set(key, { rule: rule as RuleId, severity, root, seqs: [seq] });
   }
   return [...players].map(([who, charges]) => ({
     who,

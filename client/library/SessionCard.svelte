@@ -5,6 +5,7 @@
   import { dateWords } from '../words/dates.ts';
   import QuadrantChip from '../parts/QuadrantChip.svelte';
   import Icon from '../parts/Icon.svelte';
+  import { hasPagePart } from '../protocols.ts';
   import ShareButton from './ShareButton.svelte';
   import type { SessionSummary } from './stored-session.ts';
   import { ORIGIN_WORDS, titleOf } from './words.ts';
@@ -49,7 +50,7 @@
     <a class="button primary" href="/replay/{encodeURIComponent(card.id)}" aria-label={named(m.library_replay())}>
       <Icon name="play" />{m.library_replay()}
     </a>
-    {#if card.seat !== null && rules.length > 0}
+    {#if card.seat !== null && rules.length > 0 && hasPagePart(card, 'mistakes')}
       <a class="button" href="/replay/{encodeURIComponent(card.id)}/retry" aria-label={named(m.retry_title())}>
         {m.retry_title()}
       </a>

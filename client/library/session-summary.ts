@@ -1,13 +1,11 @@
 /** Builds library entries: the summary that is listed for each session, and the id under which it is stored. */
-import type { Extent } from '../../shared/paxos/judge/judge.ts';
-import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
-import { ownViolations } from '../../shared/lessons/goals.ts';
-import type { Violation } from '../../shared/paxos/finding.ts';
-import type { RuleId } from '../../shared/paxos/rules.ts';
+import type { Extent } from '../../shared/judge/judge.ts';
+import type { Verdict } from '../../shared/game/verdict.ts';
+import { armyOf } from '../../shared/game/seats.ts';
+import type { Named } from '../../shared/protocols.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
-import { mistakesIn } from '../../shared/paxos/replay/retry.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
-import { timesIn } from './mentioned-times.ts';
+import { pagePartOf } from '../protocols.ts';
 import type { SessionSummary, StoredSession, Origin } from './stored-session.ts';
 
 /** The judge's result for a record. The server and this browser's judge use the same shape. */
@@ -26,23 +24,32 @@ export interface Source extends Pick<SessionSummary, 'lesson'> {
 
 export function keptRecord(id: string, text: string, { verdict, extent }: Judgement, source: Source): StoredSession {
   const { codes, ...from } = source;
-  const about = { codes, times: timesIn(text), rules: rulesOf(verdict.violations), size: text.length };
+  const about = {
+    codes,
+    times: timesIn(text),
+    rules: distinct(verdict.violations.map(({ rule }) => rule)),
+    size: text.length,
+  };
   const { outcome, quadrant } = verdict;
   return {
-    card: { id, ...from, seat: null, ...extent, outcome, quadrant, about },
+    card: { id, ...from, ...protocolIn(verdict), seat: null, ...extent, outcome, quadrant, about },
     body: { kind: 'record', text },
   };
 }
 
+/** The protocol's `mistakes` part must have been loaded. */
 export function keptOwn(log: PlayerLog, verdict: VerdictFrame | null, source: Source): StoredSession {
   const { codes, ...from } = source;
   const { header, seat, events } = log;
   const text = JSON.stringify(events);
-  const own = verdict === null ? [] : ownViolations(seat, verdict.verdict);
+  const own = (verdict?.verdict.violations ?? []).filter(
+    ({ by, world }) => world !== true && (by === seat || by === `army ${armyOf(seat)}`),
+  );
   return {
     card: {
       id: ownId(log),
       ...from,
+      ...protocolIn(header),
       seat,
       armies: header.armies,
       events: events.length,
@@ -52,7 +59,7 @@ export function keptOwn(log: PlayerLog, verdict: VerdictFrame | null, source: So
       about: {
         codes,
         times: timesIn(text),
-        rules: rulesOf([...mistakesIn(log).flatMap(({ remarks }) => remarks), ...own]),
+        rules: distinct([...(pagePartOf(header, 'mistakes')?.(log) ?? []), ...own.map(({ rule }) => rule)]),
         size: text.length,
       },
     },
@@ -77,6 +84,20 @@ export function sessionOf({ id, seat }: Pick<SessionSummary, 'id' | 'seat'>): st
   return name.replace(/~\d+$/, '');
 }
 
-function rulesOf(broken: readonly Pick<Violation, 'rule'>[]): readonly RuleId[] {
-  return [...new Set(broken.map(({ rule }) => rule))];
+const distinct = (rules: readonly string[]): readonly string[] => [...new Set(rules)];
+
+const protocolIn = ({ protocol }: Named): Named => (protocol === undefined ? {} : { protocol });
+
+const VALUE = /"value":\s*"((?:[^"\\]|\\.){1,40})"/g;
+const LOOKED_AT = 1 << 20;
+const TIMES = 12;
+
+/** The distinct times that a text of events mentions. A rare time late in a very long game may be missed. */
+export function timesIn(text: string): readonly string[] {
+  const times = new Set<string>();
+  for (const [, time = ''] of text.slice(0, LOOKED_AT).matchAll(VALUE)) {
+    times.add(time);
+    if (times.size === TIMES) break;
+  }
+  return [...times];
 }

@@ -3,6 +3,7 @@ import { readText } from '../browser/read-file.ts';
 import type { JudgedFile } from '../judge/judged-files.svelte.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
+import { pagePart } from '../protocols.ts';
 import { keptOwn, keptRecord, nameFor, ownId, type Judgement, type Source } from './session-summary.ts';
 import type { SessionSummary, StoredSession } from './stored-session.ts';
 import type { Library } from './library.ts';
@@ -37,6 +38,7 @@ export async function keepOwn(
   from: From,
 ): Promise<string> {
   const id = ownId(log);
+  await pagePart(log.header, 'mistakes');
   const before = await library.find(id);
   const held = before?.body.kind === 'own' ? before.body : null;
   const more = held === null || held.log.events.length < log.events.length;

@@ -1,8 +1,6 @@
 /** A session as this browser keeps it: a whole record, or what one player saw of a game. */
-import type { Outcome } from '../../shared/paxos/judge/verdict.ts';
 import type { Quadrant } from '../../shared/game/verdict.ts';
 import type { Text } from '../../shared/lessons/lesson.ts';
-import type { RuleId } from '../../shared/paxos/rules.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
@@ -18,7 +16,7 @@ export interface About {
   /** Times that were asked for, voted or ordered. */
   readonly times: readonly string[];
   /** Broken rules: by any player in a whole record, by this player in an own log. */
-  readonly rules: readonly RuleId[];
+  readonly rules: readonly string[];
   /** Characters of its text. */
   readonly size: number;
 }
@@ -27,6 +25,8 @@ export interface About {
 export interface SessionSummary {
   /** The session's id, plus the seat for one player's view: `ID` or `ID.A2`. */
   readonly id: string;
+  /** Left out for Paxos. */
+  readonly protocol?: string;
   readonly origin: Origin;
   /** A file's name, a room's code, an example's name. */
   readonly name: string;
@@ -40,7 +40,7 @@ export interface SessionSummary {
   readonly events: number;
   readonly ended: boolean;
   /** Null until it is judged. */
-  readonly outcome: Outcome | null;
+  readonly outcome: string | null;
   readonly quadrant: Quadrant | null;
   /** Absent if the session was stored without being read. */
   readonly about?: About;

@@ -1,5 +1,5 @@
 import { examples } from '../judge/examples.ts';
-import { seatLabel } from '../words/judge.ts';
+import { castOf } from '../protocols.ts';
 import { localized } from '../words/lesson-texts.ts';
 import { m } from '../i18n/generated/messages.js';
 import { formatCode } from '../net/credentials.ts';
@@ -15,11 +15,12 @@ export const ORIGIN_WORDS: Readonly<Record<Origin, () => string>> = {
   puzzle: m.library_origin_puzzle,
 };
 
-export function titleOf({ origin, name, lesson, seat, about }: SessionSummary): string {
+export function titleOf(card: SessionSummary): string {
+  const { origin, name, lesson, seat, about } = card;
   if (origin === 'example') return examples.find((one) => one.name === name)?.title() ?? name;
   const place = about?.codes.includes(name) === true ? m.room_title({ code: formatCode(name) }) : name;
   const played = lesson ? localized(lesson) : place;
-  return seat === null ? played : m.library_own_title({ room: played, who: seatLabel(seat) });
+  return seat === null ? played : m.library_own_title({ room: played, who: castOf(card).label(seat) });
 }
 
 /** Characters, as kilobytes or megabytes. */

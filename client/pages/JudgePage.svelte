@@ -6,6 +6,7 @@
   import Valley from '../map/Valley.svelte';
   import Page from '../parts/Page.svelte';
   import { goToReplay } from '../browser/navigation.ts';
+  import { pagePart } from '../protocols.ts';
   import CaseCard from '../judge/CaseCard.svelte';
   import { announcement } from '../judge/announcement.ts';
   import { JudgedFiles, type Case, type JudgedFile } from '../judge/judged-files.svelte.ts';
@@ -13,7 +14,13 @@
   import ExampleList from '../judge/ExampleList.svelte';
   import { judgeInWorker } from '../judge/judge-in-worker.ts';
 
-  const judgedFiles = new JudgedFiles(judgeInWorker());
+  const judge = judgeInWorker();
+  const judgedFiles = new JudgedFiles(async (content) => {
+    const judged = await judge(content);
+    // The verdict is shown and announced in its protocol's words.
+    if (judged.ok) await Promise.all([pagePart(judged.verdict, 'words'), pagePart(judged.verdict, 'verdict')]);
+    return judged;
+  });
   /** A function, so that the last announcement is translated again after a language switch. */
   let say = $state.raw<() => string>(() => '');
   let verdicts = $state<HTMLElement>();

@@ -8,7 +8,7 @@
   /** Only `three-armies check --open` serves this record (server/programs/show-replay.ts). */
   async function open() {
     const response = await fetch(`${BASE}/lab/record.jsonl`);
-    const opened = openBody({ kind: 'record', text: await response.text() });
+    const opened = await openBody({ kind: 'record', text: await response.text() });
     if (!opened.ok) throw new Error(opened.flaw.code);
     return opened.session;
   }

@@ -7,7 +7,7 @@
   import { clockOf, goalsReached, ownMistakes, type Clock, type OwnPart } from '../../shared/lessons/goals.ts';
   import { lessonWith } from '../../shared/lessons/built-in.ts';
   import { scoreOf } from '../../shared/paxos/lessons/score.ts';
-  import type { SessionIndex } from '../../shared/replay/session-index.ts';
+  import type { SessionIndex } from '../../shared/paxos/replay/session-index.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import NextInCourse from '../course/NextInCourse.svelte';

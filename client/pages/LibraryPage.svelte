@@ -15,6 +15,7 @@
   import { judgeInWorker } from '../judge/judge-in-worker.ts';
   import Page from '../parts/Page.svelte';
   import { goToReplay } from '../browser/navigation.ts';
+  import { hasPagePart } from '../protocols.ts';
   import IntakeList from '../library/IntakeList.svelte';
   import type { SessionSummary, Origin } from '../library/stored-session.ts';
   import { keeperOf, ownOf } from '../library/store-session.ts';
@@ -39,7 +40,9 @@
   let shown = $state(PAGE);
 
   const found = $derived(filterSessions(cards ?? [], filter, titleOf));
-  const mistaken = $derived(ownOf(cards ?? []).some(({ about }) => (about?.rules.length ?? 0) > 0));
+  const mistaken = $derived(
+    ownOf(cards ?? []).some((card) => (card.about?.rules.length ?? 0) > 0 && hasPagePart(card, 'mistakes')),
+  );
   const size = $derived((cards ?? []).reduce((sum, { about }) => sum + (about?.size ?? 0), 0));
 
   async function load(): Promise<void> {

@@ -1,22 +1,23 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import { addressOf, after } from '../../shared/course/course.ts';
-  import { PUZZLE_IDS } from '../../shared/paxos/puzzles/puzzles.ts';
+  import { ALL_PUZZLES } from '../../shared/puzzles/puzzles.ts';
   import { goBack } from '../browser/navigation.ts';
+  import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import { inOwnFrame } from '../browser/frame-queue.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import Page from '../parts/Page.svelte';
   import { MediaQuery } from 'svelte/reactivity';
+  import { pagePartOf } from '../protocols.ts';
   import { placeIn } from '../replay/address.ts';
   import { keepAddress } from '../replay/sync-address.svelte.ts';
   import Perspectives from '../replay/Perspectives.svelte';
   import { Playhead } from '../replay/playhead.svelte.ts';
   import ReplayDesk from '../replay/ReplayDesk.svelte';
-  import TryAgain from '../paxos/replay/retry/TryAgain.svelte';
   import { showCursor } from '../replay/show-event.ts';
-  import { stampsOf, type Session } from '../replay/open-session.ts';
+  import { seatsIn, settingOf, stampsOf, type Session } from '../replay/open-session.ts';
   import { TourState } from '../replay/tour/tour-state.svelte.ts';
   import TourStop from '../replay/tour/TourStop.svelte';
   import type { Viewpoint } from '../replay/track.ts';
@@ -49,17 +50,19 @@
   /** The boards are beside the diagram, so the tour's commentary goes above them. */
   const wide = new MediaQuery('min-width: 1100px');
 
+  const part = $derived(pagePartOf(settingOf(session), 'replay'));
   const lesson = $derived(session.kind === 'record' ? session.record.header['lesson'] : undefined);
   const next = $derived(typeof lesson === 'string' && !inClass ? after(lesson).next : null);
 
   const puzzle = $derived(
-    PUZZLE_IDS.find((one) => session.kind === 'record' && session.record.header.id === `puzzle-${one}`),
+    ALL_PUZZLES.find((one) => session.kind === 'record' && session.record.header.id === `puzzle-${one}`),
   );
 
   function choose(chosen: Viewpoint): void {
     as = chosen;
   }
 
+  provideCast(() => settingOf(session));
   obey();
   keepAddress(() => ({ seq: head.seq, as }));
 
@@ -95,7 +98,7 @@
   {#snippet bar()}
     <p class="name" class:quiet={name === ''}><b data-cuts>{name}</b> <span class="quiet">{m.replay_title()}</span></p>
     {#if roomy.current && session.kind === 'record'}
-      <Perspectives armies={session.record.header.armies} {as} onchoose={choose} />
+      <Perspectives seats={seatsIn(session)} {as} onchoose={choose} />
     {/if}
   {/snippet}
   <Soon>
@@ -104,7 +107,7 @@
       {#snippet bar()}
         {#if touring}{@render links(false)}{/if}
         {#if puzzle === undefined}
-          <TryAgain {session} {id} seq={head.seq} {as} />
+          {#if part.TryAgain !== undefined}<part.TryAgain {session} {id} seq={head.seq} {as} />{/if}
         {:else}
           <a class="button primary" href="/puzzles/{puzzle}"><Icon name="back" />{m.puzzle_back()}</a>
         {/if}
@@ -119,8 +122,8 @@
       {/snippet}
       {#snippet below()}
         {#if session.kind === 'record' && as === 'all'}
-          {#if session.record.header['parent'] !== undefined}
-            <Later part={() => import('../paxos/replay/retry/BesideParent.svelte')}>
+          {#if session.record.header['parent'] !== undefined && part.besideParent !== undefined}
+            <Later part={part.besideParent}>
               {#snippet children(BesideParent)}
                 <BesideParent {session} />
               {/snippet}
@@ -128,13 +131,9 @@
           {/if}
           {#if judged.verdict !== null}
             {@const { verdict } = judged}
-            {#if session.index.header.letters !== 'announcements'}
-              <Later part={() => import('../paxos/replay/why/WhyPanel.svelte')}>
-                {#snippet children(WhyPanel)}
-                  <WhyPanel {session} {verdict} {head} />
-                {/snippet}
-              </Later>
-            {/if}
+            <Later part={part.why}>
+              {#snippet children(Why)}<Why {session} {verdict} {head} />{/snippet}
+            </Later>
             <Later part={() => import('../replay/tour/Tour.svelte')}>
               {#snippet children(Tour)}
                 <Soon><Tour index={session.index} {verdict} {guide} /></Soon>

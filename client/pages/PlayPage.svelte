@@ -61,7 +61,7 @@
       {/snippet}
     </Part>
   {/key}
-{:else if view.you.seat !== null}
+{:else if view.you.seat !== null || (view.you.role === 'instructor' && view.game !== null && model.watch === null)}
   <Later part={async () => ({ default: await model.load() })}>{#snippet children()}{/snippet}</Later>
 {:else if model.watch !== null}
   {@const { watch } = model}

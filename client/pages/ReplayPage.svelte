@@ -16,7 +16,14 @@
 
   async function open(wanted: string) {
     const kept = await library.find(wanted);
-    return kept === null ? null : { card: await withLesson(library, kept.card), opened: openBody(kept.body) };
+    if (kept === null) return null;
+    // The page's own code comes at the same time as the protocol's.
+    const [card, opened] = await Promise.all([
+      withLesson(library, kept.card),
+      openBody(kept.body),
+      import('./OpenSession.svelte'),
+    ]);
+    return { card, opened };
   }
 </script>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
-  import { seatLabel } from '../words/judge.ts';
+  import { castOf } from '../protocols.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { openLink } from '../net/replay-links.ts';
   import ReplayNote from '../replay/ReplayNote.svelte';
@@ -16,11 +16,11 @@
     const reply = await openLink(location.hash.slice(1));
     if (!reply.ok) return { reply };
     const own = 'log' in reply;
-    const opened = openBody(
+    const opened = await openBody(
       own ? { kind: 'own', log: reply.log, verdict: null } : { kind: 'record', text: reply.text },
     );
     if (!opened.ok) throw new Error(opened.flaw.code);
-    const name = own ? m.shared_view({ who: seatLabel(reply.log.seat) }) : m.shared_title();
+    const name = own ? m.shared_view({ who: castOf(reply.log.header).label(reply.log.seat) }) : m.shared_title();
     return { name, session: opened.session, until: reply.until };
   }
 

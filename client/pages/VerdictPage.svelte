@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { readRecord } from '../../shared/paxos/play/record.ts';
-  import { sessionIndexOf, type SessionIndex } from '../../shared/replay/session-index.ts';
+  import { sessionIndexOf, type SessionIndex } from '../../shared/paxos/replay/session-index.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import AttemptOver from '../class/AttemptOver.svelte';

@@ -20,11 +20,14 @@ export const cast: Cast = {
 };
 
 export const parts = {
+  diagram: () => import('./diagram.ts'),
+  replay: () => import('./replay/replay.ts'),
+  mistakes: () => import('./replay/mistakes.ts'),
   questions: () => import('./questions/presenter.ts'),
   player: () => import('./table/player-game.ts'),
   table: () => import('./table/PlayerTable.svelte'),
   letter: () => import('./table/LetterSlip.svelte'),
   words: () => import('./words/words.ts'),
   state: () => import('./boards/StatePanel.svelte'),
-  verdict: () => import('../judge/VerdictSheet.svelte'),
+  verdict: () => import('./judge/VerdictSheet.svelte'),
 };

@@ -1,6 +1,6 @@
 /** The game view of a host without a seat. It shows everything. */
-import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
+import type { GameEvent } from '../../shared/game/events.ts';
+import type { PlayerHeader } from '../../shared/game/header.ts';
 import { newWatchedGame, watchEvent, type WatchedGame } from '../../shared/diagram/watched-game.ts';
 
 export class HostView {

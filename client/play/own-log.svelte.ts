@@ -1,5 +1,6 @@
 /** This member's own log of one game, folded as far as received. Each seat, role and game has its own log. */
-import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import type { GameEvent } from '../../shared/game/events.ts';
+import { isLoaded, loadProtocol } from '../../shared/protocols.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { GameView, You } from '../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';
@@ -18,10 +19,12 @@ export class OwnLog {
   readonly #header: PlayerHeader;
   readonly #seat: Seat | null;
   readonly #isPlayer: boolean;
+  readonly #isWatcher: boolean;
   readonly #events: LogFrame['events'][number][] = [];
   /** Null without a seat, and until the protocol's code has loaded. */
   play = $state.raw<LivePlayerGame | null>(null);
-  readonly watch: HostView | null;
+  /** Null for anyone but an instructor, and until the protocol's code has loaded. */
+  watch = $state.raw<HostView | null>(null);
   readonly red: RedGame | null;
   /** Game time at which the last orders close; null until they are called for. */
   ends = $state.raw<number | null>(null);
@@ -33,12 +36,13 @@ export class OwnLog {
     this.#header = header;
     this.#seat = you.seat;
     this.#isPlayer = you.role === 'player';
-    this.watch = you.role === 'instructor' ? new HostView(header) : null;
+    this.#isWatcher = you.role === 'instructor';
     this.red = you.role === 'red' ? new RedGame() : null;
     const fold = loadedPart(header, 'player');
     if (fold !== undefined) this.#sit(fold);
+    if (isLoaded(header, 'protocol')) this.#oversee();
     // The page asks again, and reports a failure.
-    else this.load().catch(() => undefined);
+    this.load().catch(() => undefined);
   }
 
   /** How many events are held. */
@@ -49,6 +53,15 @@ export class OwnLog {
   /** Loads the protocol's code that this member's fold needs, and catches up with the log. */
   async load(): Promise<void> {
     if (this.#seat !== null) this.#sit((await pagePart(this.#header, 'player')).default);
+    if (this.#isWatcher) await loadProtocol(this.#header);
+    this.#oversee();
+  }
+
+  #oversee(): void {
+    if (!this.#isWatcher || this.watch !== null) return;
+    const watch = new HostView(this.#header);
+    watch.take(this.#events as readonly GameEvent[]);
+    this.watch = watch;
   }
 
   #sit(fold: PlayerFold): void {

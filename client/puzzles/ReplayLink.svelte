@@ -11,15 +11,16 @@
 
   async function open(): Promise<void> {
     const record = recordOf(attempt.challenge, attempt.allMoves, id);
-    const [{ writeRecord }, { judge }, { keepRecord }, { library }] = await Promise.all([
+    const [{ writeRecord }, { judge, openRecord }, { keepRecord }, { library }] = await Promise.all([
       import('../../shared/game/record.ts'),
-      import('../../shared/paxos/judge/judge.ts'),
+      import('../../shared/judge/judge.ts'),
       import('../library/store-session.ts'),
       import('../library/library.ts'),
     ]);
-    const judged = judge({ ok: true, record });
+    const text = writeRecord(record);
+    const judged = judge(await openRecord(text));
     const from = { origin: 'puzzle', name: title, codes: [] } as const;
-    if (judged.ok) await goToReplay(await keepRecord(library, writeRecord(record), judged, from));
+    if (judged.ok) await goToReplay(await keepRecord(library, text, judged, from));
   }
 </script>
 

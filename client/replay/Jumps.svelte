@@ -6,12 +6,14 @@
   interface Props {
     jumps: readonly Jump[];
     seq: number;
+    /** The protocol's name for its decisions. */
+    decisionWords: () => string;
     onjump: (seq: number) => void;
   }
-  let { jumps, seq, onjump }: Props = $props();
+  let { jumps, seq, decisionWords, onjump }: Props = $props();
 
   const WORDS: Readonly<Record<JumpKind, () => string>> = {
-    chosen: m.replay_jump_chosen,
+    chosen: () => decisionWords(),
     violation: m.replay_jump_violation,
     knows: m.replay_jump_knows,
     mistake: m.replay_jump_mistake,

@@ -6,7 +6,11 @@
   import { waysOf } from '../map/messengers.ts';
 
   /** A map of the valley with the messengers under way. */
-  let { index, seq, moment }: { index: SessionIndex; seq: number; moment: number } = $props();
+  let {
+    index,
+    seq,
+    moment,
+  }: { index: Pick<SessionIndex, 'header' | 'walkers' | 'captured'>; seq: number; moment: number } = $props();
 
   /** More do not fit on a line. */
   const NAMED = 3;

@@ -1,30 +1,31 @@
 <script lang="ts">
-  import { armyOf, seatsOf, type Seat } from '../../shared/game/seats.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { seatLabel } from '../words/judge.ts';
+  import { castHere } from '../parts/cast.ts';
   import Emblem from '../parts/Emblem.svelte';
   import type { Viewpoint } from './track.ts';
 
   /** From whose perspective the session is shown. */
-  let { armies, as, onchoose }: { armies: number; as: Viewpoint; onchoose: (as: Viewpoint) => void } = $props();
+  let { seats, as, onchoose }: { seats: readonly Seat[]; as: Viewpoint; onchoose: (as: Viewpoint) => void } = $props();
+
+  const cast = castHere();
 
   const uid = $props.id();
-  const seats = $derived(seatsOf(armies));
   const isSeat = (text: string): text is Seat => seats.some((seat) => seat === text);
 </script>
 
-<fieldset class="row-2" class:many={armies > 3}>
+<fieldset class="row-2" class:many={seats.length > 6}>
   <legend class="eyebrow">{m.replay_as()}</legend>
   <div class="row framed">
     {#each ['all', ...seats] as const as each (each)}
       {#if each === 'P1' || each === 'A1'}
-        <span class="group" aria-hidden="true">{each === 'P1' ? m.lobby_officer() : m.lobby_general()}</span>
+        <span class="group" aria-hidden="true">{cast.role(each)}</span>
       {/if}
       <label>
         <input class="hidden" type="radio" name={uid} checked={as === each} onchange={() => onchoose(each)} />
         {#if each === 'all'}<span class="tap-line">{m.replay_as_all()}</span>
         {:else}<span class="tap-line">
-            <Emblem army={armyOf(each)} /><span class="hidden">{seatLabel(each)}</span>
+            <Emblem army={cast.army(each)} /><span class="hidden">{cast.label(each)}</span>
           </span>{/if}
       </label>
     {/each}
@@ -36,7 +37,7 @@
     onchange={({ currentTarget: { value } }) => onchoose(isSeat(value) ? value : 'all')}
   >
     <option value="all">{m.replay_as_all()}</option>
-    {#each seats as seat (seat)}<option value={seat}>{seatLabel(seat)}</option>{/each}
+    {#each seats as seat (seat)}<option value={seat}>{cast.label(seat)}</option>{/each}
   </select>
 </fieldset>
 

@@ -6,18 +6,14 @@
   import { wholeOf, type Viewport } from '../../shared/diagram/viewport.ts';
   import { timeAfter } from '../../shared/diagram/time-scale.ts';
   import { countUpTo } from '../../shared/replay/value-timeline.ts';
-  import { pseudocode } from '../browser/pseudocode.svelte.ts';
   import Diagram from '../diagram/Diagram.svelte';
   import MomentDiagram from '../diagram/MomentDiagram.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import Fold from '../parts/Fold.svelte';
+  import { provideCast } from '../parts/cast.ts';
   import Later from '../parts/Later.svelte';
   import Soon from '../parts/Soon.svelte';
-  import { seatLabel } from '../words/judge.ts';
-  import Boards from '../paxos/replay/Boards.svelte';
+  import { castOf, pagePartOf } from '../protocols.ts';
   import { replayPerspective } from './perspective.ts';
-  import { boardDataOf } from '../paxos/replay/board-data.ts';
-  import GaugeBars from '../paxos/replay/GaugeBars.svelte';
   import { Drag } from './drag.svelte.ts';
   import Jumps from './Jumps.svelte';
   import { jumpsOf } from './jumps.ts';
@@ -28,7 +24,7 @@
   import { scaleFor } from './scale.ts';
   import Scrubber from './Scrubber.svelte';
   import SeatTable from './SeatTable.svelte';
-  import { stampsOf, type Session } from './open-session.ts';
+  import { seatsIn, settingOf, stampsOf, type Session } from './open-session.ts';
   import type { Viewpoint } from './track.ts';
   import { STAGE } from './show-event.ts';
   import Transport from './Transport.svelte';
@@ -70,6 +66,8 @@
     below,
   }: Props = $props();
 
+  provideCast(() => settingOf(session));
+
   const TEN = 10;
   /** The pixels that the bars above and below the diagram need, and the least that the diagram itself gets. */
   const [BARS, LOWEST] = [300, 380];
@@ -81,7 +79,8 @@
   const perspectiveOf = $derived(replayPerspective(session));
   const seen = $derived(perspectiveOf(as));
   const track = $derived(seen.track);
-  const facts = $derived(session.kind === 'record' ? boardDataOf(session.index) : null);
+  const part = $derived(pagePartOf(settingOf(session), 'replay'));
+  const seats = $derived(seatsIn(session));
   const whole = $derived(session.kind === 'record' && seen.log === null ? session.index : null);
 
   /** A follower sees the same as the class: the events up to this moment, and no later ones. */
@@ -186,7 +185,7 @@
   {#if (onas !== undefined && session.kind === 'record') || bar !== undefined}
     <div class="top screen-only line-0">
       {#if onas !== undefined && session.kind === 'record'}
-        <Perspectives armies={session.record.header.armies} {as} onchoose={onas} />
+        <Perspectives {seats} {as} onchoose={onas} />
       {/if}
       {@render bar?.()}
     </div>
@@ -198,7 +197,7 @@
         <div class="moment"><MomentDiagram index={whole} seq={head.seq} moment={head.moment} /></div>
       {:else if whole !== null}
         <Diagram
-          armies={whole.header.armies}
+          setting={whole.header}
           session={whole.header.id}
           seen={whole.seen}
           now={head.ends}
@@ -211,29 +210,29 @@
           onpick={go}
         />
       {:else if seen.log !== null}
-        <p class="quiet">{m.replay_only_own({ who: seatLabel(seen.log.seat) })}</p>
+        <p class="quiet">{m.replay_only_own({ who: castOf(seen.log.header).label(seen.log.seat) })}</p>
       {/if}
       <div class="line" bind:clientWidth={width}>
-        {#if whole !== null && facts !== null && !follows && whole.header.letters !== 'announcements'}<Soon>
-            <GaugeBars {facts} {track} {scale} {place} />
+        {#if whole !== null && part.Bars !== undefined && !follows}<Soon>
+            <part.Bars index={whole} {track} {scale} {place} />
           </Soon>{/if}
       </div>
       <p class="event" aria-live={head.playing || hushed || follows ? 'off' : 'polite'}>{read.words}</p>
       <Pace {head} at={read.seq} moment={read.moment} of={last} bind:finely onorder={carryOut} />
-      {#if !follows}<Soon><Jumps {jumps} seq={read.seq} onjump={go} /></Soon>{/if}
+      {#if !follows}<Soon><Jumps {jumps} decisionWords={part.decisionWords} seq={read.seq} onjump={go} /></Soon>{/if}
       {#if whole !== null && !follows}
-        {@const { armies, id } = whole.header}
+        {@const { id } = whole.header}
         <Soon>
           <div class="tools screen-only wrap-2-4">
             <Later part={() => import('../diagram/DiagramFilter.svelte')}>
               {#snippet children(DiagramFilter)}
-                <DiagramFilter {armies} {numbers} bind:filter />
+                <DiagramFilter {seats} {numbers} bind:filter />
               {/snippet}
             </Later>
             <Later part={() => import('../diagram/ExportMenu.svelte')}>
               {#snippet children(ExportMenu)}
                 <ExportMenu
-                  {armies}
+                  setting={whole.header}
                   session={id}
                   seen={whole.seen}
                   now={head.ends}
@@ -247,19 +246,9 @@
         </Soon>
       {/if}
     </section>
-    {#if whole !== null && facts !== null}
+    {#if whole !== null}
       <div class="side stack-4">
-        {#if whole.header.letters !== 'announcements'}
-          <div class="screen-only">
-            <Fold level={2} heading={m.line_replay()} bind:open={pseudocode.shown}>
-              <Later part={() => import('../paxos/replay/EventLine.svelte')}>
-                {#snippet children(EventLine)}<EventLine index={whole} seq={read.seq} />{/snippet}
-              </Later>
-            </Fold>
-          </div>
-        {/if}
-        {@render aside?.()}
-        <Boards index={whole} {facts} seq={read.head} moment={read.moment} onseek={go} />
+        <part.Boards index={whole} seq={read.head} moment={read.moment} onseek={go} {aside} />
       </div>
     {:else if seen.log !== null}
       <div class="table">
@@ -275,6 +264,7 @@
     <Transport {head} at={seq} of={last} {finely} onorder={carryOut} />
     <div class="line" bind:clientWidth={reach}>
       <Scrubber
+        {part}
         track={marked}
         at={seq}
         of={last}

@@ -3,13 +3,15 @@
   import { cross, lozenge, triangle } from '../../shared/diagram/geometry.ts';
   import { timeOfSeq } from '../../shared/diagram/time-scale.ts';
   import { formatGameTime } from '../words/events.ts';
-  import { markWords } from './mark-words.ts';
+  import { castHere } from '../parts/cast.ts';
+  import type { ReplayPart } from './replay-part.ts';
   import { marksOn } from './scrubber-marks.ts';
   import { placeAtX, xOf, type Scale } from './scale.ts';
-  import { pointAt, type Track } from './track.ts';
+  import { pointAt, type Mark, type Track } from './track.ts';
 
   /** A slider over the whole session, with marks at notable moments. The thumb can go anywhere. */
   interface Props {
+    part: ReplayPart;
     track: Track;
     scale: Scale;
     /** The seqs of the current event and the last one, and the cursor's position in drawn time. */
@@ -22,7 +24,9 @@
     /** Seeks to an event, and optionally to a moment after it. */
     onseek: (seq: number, moment: number | null) => void;
   }
-  let { track, scale, at, of, place, words, presenterSeq = null, onseek }: Props = $props();
+  let { part, track, scale, at, of, place, words, presenterSeq = null, onseek }: Props = $props();
+
+  const cast = castHere();
 
   const HEIGHT = 76;
   const LINE = 50;
@@ -80,6 +84,24 @@
     reach(false);
   }
 
+  function markWords(mark: Mark): string {
+    const who = mark.seat === null ? '' : cast.label(mark.seat);
+    switch (mark.type) {
+      case 'violation':
+        return m.replay_mark_violation({ who, rules: mark.rules.join(m.list_comma()) });
+      case 'captured':
+        return m.replay_mark_captured();
+      case 'raid':
+        return m.watch_raided({ who });
+      case 'dawn':
+        return m.watch_dawn();
+      case 'act':
+        return m.replay_mark_act({ who });
+      default:
+        return part.markWords(mark);
+    }
+  }
+
   const placeX = (seq: number) => xOf(scale, timeOfSeq(track.drawn, seq));
 </script>
 
@@ -119,6 +141,8 @@
           <path d="M{point.x - 8} {point.y}q8 -10 16 0q-8 10 -16 0z" /><circle cx={point.x} cy={point.y} r="2.4" />
         {:else if mark.type === 'vote'}
           <rect x={point.x - 4} y={point.y - 4} width="8" height="8" />
+        {:else if mark.type === 'raid'}
+          <path d="M{point.x + 2} {point.y - 7}l-6 8h8l-6 7" />
         {:else if mark.type === 'dawn'}
           <path d="M{point.x - 7} {point.y + 4}h14M{point.x - 4.5} {point.y + 4}a4.5 4.5 0 0 1 9 0" />
         {:else}
@@ -194,7 +218,8 @@
   .stem {
     stroke-width: 1;
   }
-  .captured > path {
+  .captured > path,
+  .raid > path {
     stroke: var(--captured);
     stroke-width: 2.2;
   }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { countUpTo } from '../../shared/replay/value-timeline.ts';
-  import Later from '../parts/Later.svelte';
+  import Part from '../parts/Part.svelte';
   import type { Perspective } from '../../shared/replay/perspective.ts';
   import { PastPlayerGame } from './past-game.svelte.ts';
 
@@ -24,8 +24,8 @@
   const past = $derived({ letter });
 </script>
 
-<Later part={() => import('../paxos/table/PlayerTable.svelte')}>
+<Part of={log.header} name="table">
   {#snippet children(PlayerTable)}
     <PlayerTable {play} act={() => Promise.resolve(null)} now={() => play.view.at} connected paused {past} />
   {/snippet}
-</Later>
+</Part>

@@ -1,7 +1,6 @@
 /** Stores a replay's position in the URL, so that a link returns to it: `?at=46&as=P1`. */
-import { seatsOf } from '../../shared/game/seats.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
-import type { Session } from './open-session.ts';
+import { seatsIn, type Session } from './open-session.ts';
 import type { Viewpoint } from './track.ts';
 
 export interface ReplayPlace {
@@ -15,7 +14,7 @@ export function placeIn(search: string, session: Session): ReplayPlace {
   const at = Number(plainText(query.get('at') ?? ''));
   const seq = Number.isFinite(at) ? Math.min(lastOf(session), Math.max(0, Math.trunc(at))) : 0;
   if (session.kind === 'own') return { seq, as: session.log.seat };
-  const as = seatsOf(session.record.header.armies).find((seat) => seat === query.get('as'));
+  const as = seatsIn(session).find((seat) => seat === query.get('as'));
   return { seq, as: as ?? 'all' };
 }
 

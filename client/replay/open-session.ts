@@ -1,10 +1,15 @@
 /** The input of a replay: a whole session, or one player's view of it. */
-import { readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
+import type { Setting } from '../../shared/game/header.ts';
 import type { RecordError } from '../../shared/game/record-error.ts';
-import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
-import { sessionIndexOf, type SessionIndex } from '../../shared/replay/session-index.ts';
+import type { SessionRecord } from '../../shared/game/record.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import type { Verdict } from '../../shared/game/verdict.ts';
+import { protocolIn, readRecord } from '../../shared/judge/judge.ts';
+import { loadProtocol, outlineOf } from '../../shared/protocols.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
+import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import type { StoredBody } from '../library/stored-session.ts';
+import { pagePart, pagePartOf } from '../protocols.ts';
 
 export interface FullSession {
   readonly kind: 'record';
@@ -27,14 +32,29 @@ export type Opened =
   | { readonly ok: true; readonly session: Session }
   | { readonly ok: false; readonly flaw: RecordError };
 
-export function openBody(body: StoredBody): Opened {
+/** Loads what the session's protocol needs for a replay, all at once, and then reads the session. */
+export async function openBody(body: StoredBody): Promise<Opened> {
+  const named = body.kind === 'own' ? body.log.header : protocolIn(body.text);
+  if (named !== null) await Promise.all([loadProtocol(named), pagePart(named, 'diagram'), pagePart(named, 'replay')]);
+  return readBody(body);
+}
+
+export function readBody(body: StoredBody): Opened {
   if (body.kind === 'own') {
     return { ok: true, session: { kind: 'own', log: body.log, verdict: body.verdict?.verdict ?? null } };
   }
   const read = readRecord(body.text);
   if (!read.ok) return read;
   const { record } = read;
-  return { ok: true, session: { kind: 'record', text: body.text, record, index: sessionIndexOf(record) } };
+  const index = pagePartOf(record.header, 'replay').index(record);
+  return { ok: true, session: { kind: 'record', text: body.text, record, index } };
+}
+
+export const settingOf = (session: Session): Setting => (session.kind === 'own' ? session.log : session.record).header;
+
+export function seatsIn(session: Session): readonly Seat[] {
+  const setting = settingOf(session);
+  return outlineOf(setting).seats(setting.armies);
 }
 
 /** The seq and game time of each event, for the playhead. */

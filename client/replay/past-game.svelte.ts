@@ -1,19 +1,18 @@
 /**
  * A player's game as the player's browser held it at any moment. Folds the player's log up to the replay's position.
  */
-import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
-import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
-import type { Notebook } from '../../shared/paxos/notebook.ts';
+import type { PlayerHeader } from '../../shared/game/header.ts';
+import type { PlayerEvent } from '../../shared/game/redact.ts';
 import type { Seat } from '../../shared/game/seats.ts';
+import type { PlayerView } from '../../shared/game/view.ts';
+import { protocolOf } from '../../shared/protocols.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import { CheckpointedFold } from '../../shared/replay/checkpointed-fold.ts';
-import type { PlayerGame } from '../play/player-game.ts';
-import { turnPage } from '../play/player-game.ts';
+import { turnPage, type PlayerGame } from '../play/player-game.ts';
 
 interface Held {
   readonly view: PlayerView;
-  readonly notebooks: Notebook[];
+  readonly notebooks: object[];
 }
 
 export class PastPlayerGame implements PlayerGame {
@@ -24,6 +23,7 @@ export class PastPlayerGame implements PlayerGame {
 
   /** `count`: how many events of the log have happened. */
   constructor({ header, seat, events }: PlayerLog, count: () => number) {
+    const { newView, viewEvent } = protocolOf(header);
     this.header = header;
     this.seat = seat;
     this.#count = count;
@@ -41,7 +41,7 @@ export class PastPlayerGame implements PlayerGame {
     return this.#rewind.after(this.#count()).view;
   }
 
-  get notebooks(): readonly Notebook[] {
+  get notebooks(): readonly object[] {
     return this.#rewind.after(this.#count()).notebooks;
   }
 }

@@ -8,7 +8,7 @@ export type PlacedMark = Mark & { readonly x: number; readonly row: 0 | 1 };
 
 const ROWS: Readonly<Record<Mark['type'], 0 | 1>> = {
   ...{ chosen: 0, violation: 0, knows: 0, dawn: 0 },
-  ...{ captured: 1, vote: 1, act: 1 },
+  ...{ captured: 1, vote: 1, act: 1, raid: 1 },
 };
 
 /** In pixels of the page. */

@@ -2,28 +2,37 @@
  * The events of a replay, from the full record or from one player's perspective. Holds their positions, texts and
  * marks. It is built once for each session and seat; the cursor only reads it.
  */
+import type { Mark as DrawnMark } from '../../shared/diagram/space-time.ts';
 import { newTimeScale, passTime, type TimeScale } from '../../shared/diagram/time-scale.ts';
 import { binarySearch } from '../../shared/diagram/binary-search.ts';
-import { newView, viewEvent } from '../../shared/paxos/play/view.ts';
 import { isRain } from '../../shared/game/events.ts';
-import type { Letter } from '../../shared/paxos/letters.ts';
-import type { RuleId } from '../../shared/paxos/rules.ts';
+import type { Letter } from '../../shared/game/message-log.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import { countUpTo } from '../../shared/replay/value-timeline.ts';
 import type { Perspective } from '../../shared/replay/perspective.ts';
 import { stepsOf, type Steps } from '../../shared/replay/steps.ts';
+import { pagePartOf } from '../protocols.ts';
 import { seatingTime } from '../words/events.ts';
 import { isOwnEvent, ownWords, wordsOf } from './event-texts.ts';
 
 /** From whose perspective a session is shown. */
 export type Viewpoint = 'all' | Seat;
 
-export type Mark = { readonly seq: number; readonly seat: Seat | null } & (
-  | { readonly type: 'chosen' | 'knows' | 'vote'; readonly value: string }
-  | { readonly type: 'violation'; readonly rules: readonly RuleId[] }
-  | { readonly type: 'captured' | 'dawn' | 'act' }
-);
+/** A decision for the whole game, something that a seat has learned, or a seat's vote or notebook entry. */
+export interface ValueMark {
+  readonly type: 'chosen' | 'knows' | 'vote';
+  readonly seq: number;
+  readonly seat: Seat;
+  readonly value: string;
+}
+
+export type Mark =
+  | ValueMark
+  | ({ readonly seq: number; readonly seat: Seat | null } & (
+      | { readonly type: 'violation'; readonly rules: readonly string[] }
+      | { readonly type: 'captured' | 'dawn' | 'act' | 'raid' }
+    ));
 
 export interface Track {
   /** Ascending, each once. */
@@ -38,48 +47,54 @@ export interface Track {
   readonly words: (seq: number) => string;
 }
 
-export function trackOfAll({ events, seqs, drawing, seen, moments }: SessionIndex): Track {
+const VALUE_MARKS: Readonly<Partial<Record<DrawnMark['shape'], ValueMark['type']>>> = {
+  diamond: 'chosen',
+  eye: 'knows',
+  stamp: 'vote',
+  page: 'vote',
+};
+
+/** Only some of the diagram's marks are on the scrubber. */
+function onScrubber(mark: DrawnMark): readonly Mark[] {
+  const { seq, seat } = mark;
+  if (mark.shape === 'triangle') return [{ seq, seat, type: 'violation', rules: mark.rules }];
+  if (mark.shape === 'badge') return mark.what === 'raid' ? [{ seq, seat, type: 'raid' }] : [];
+  const type = VALUE_MARKS[mark.shape];
+  return type === undefined ? [] : [{ seq, seat, type, value: mark.value ?? '' }];
+}
+
+export function trackOfAll({ header, events, seqs, drawing, seen }: SessionIndex): Track {
+  const { words } = pagePartOf(header, 'diagram');
   const find = (id: string): Letter | null => drawing.posted.get(id)?.letter ?? null;
   const seating = seatingTime(seen);
-  const votes = seen.flatMap(({ event, vote, chosen }): Mark[] =>
-    vote === null || chosen || !('by' in event)
-      ? []
-      : [{ seq: event.seq, seat: event.by, type: 'vote', value: vote.value }],
-  );
-  const marks = moments.flatMap((moment): Mark[] => {
-    const { seq, type } = moment;
-    switch (type) {
-      case 'chosen':
-      case 'knows':
-        return [{ seq, type, seat: moment.seat, value: moment.value }];
-      case 'violation':
-        return [{ seq, type, seat: moment.seat, rules: moment.rules }];
-      case 'captured':
-      case 'dawn':
-        return [{ seq, type, seat: null }];
-      case 'ended':
-        return [];
-    }
-  });
+  const decisive = new Set(drawing.chosen.map(({ seq }) => seq));
+  const marks = [
+    ...drawing.marks.flatMap(onScrubber).filter(({ type, seq }) => type !== 'vote' || !decisive.has(seq)),
+    ...events.flatMap(({ seq, type }): Mark[] =>
+      type === 'captured' || type === 'dawn' ? [{ seq, type, seat: null }] : [],
+    ),
+  ];
   return {
     seqs: [...new Set(seqs)],
     drawn: drawing,
     total: drawing.time,
     steps: stepsOf(events),
-    marks: inOrder([...votes, ...marks]),
+    marks: inOrder(marks),
     words: (seq) => {
       // Events added to a record without messengers come after the original event with the same seq.
       const event = events[binarySearch(events, (each) => each.seq >= seq)];
-      return event === undefined ? '' : wordsOf(event, find, seating);
+      return event === undefined ? '' : wordsOf(words, event, find, seating);
     },
   };
 }
 
 /** `mistakes`: extra marks for this player, shown once the game is over. */
-export function trackOfOne({ header, seat, events, seqs }: Perspective, mistakes: Track['marks'] = []): Track {
+export function trackOfOne(log: Perspective, mistakes: Track['marks'] = []): Track {
+  const { header, seat, events, seqs } = log;
+  const [{ words }, replay] = [pagePartOf(header, 'diagram'), pagePartOf(header, 'replay')];
   const drawn = newTimeScale();
-  const view = events.reduce(viewEvent, newView(header, seat));
   const letters = new Map<string, Letter>();
+  const find = (id: string): Letter | null => letters.get(id) ?? null;
   const numbered = events.flatMap((event, i) => (isOwnEvent(event) ? [{ ...event, seq: seqs[i] ?? 0 }] : []));
   const shown = numbered.map(({ seq }) => seq);
   for (const event of numbered) {
@@ -89,7 +104,7 @@ export function trackOfOne({ header, seat, events, seqs }: Perspective, mistakes
   const steps = stepsOf(numbered);
   const mishaps = new Set(numbered.filter((event) => isRain(event) || event.type === 'crashed').map(({ seq }) => seq));
   const acts = steps.acts.filter((seq) => !mishaps.has(seq)).map((seq): Mark => ({ seq, seat, type: 'act' }));
-  const knows = [...view.knowledge.known].map(([value, count]): Mark => ({
+  const knows = [...(replay.learned?.(log) ?? [])].map(([value, count]): Mark => ({
     seq: seqs[count - 1] ?? 0,
     seat,
     type: 'knows',
@@ -103,7 +118,8 @@ export function trackOfOne({ header, seat, events, seqs }: Perspective, mistakes
     marks: inOrder([...acts, ...knows, ...mistakes]),
     words: (seq) => {
       const event = numbered[countUpTo(shown, seq) - 1];
-      return event === undefined ? '' : ownWords(event, seat, (id) => letters.get(id) ?? null);
+      if (event === undefined) return '';
+      return replay.ownWords?.(event) ?? ownWords(words, event, seat, find);
     },
   };
 }

@@ -1,5 +1,5 @@
 /** The verdict on a session, computed in a worker. Null until it arrives. */
-import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
+import type { Verdict } from '../../shared/game/verdict.ts';
 import { judgeInWorker } from '../judge/judge-in-worker.ts';
 import type { Session } from './open-session.ts';
 

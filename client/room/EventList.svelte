@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { severityOf } from '../../shared/paxos/rules.ts';
+  import { severityOf, type RuleId as PaxosRule } from '../../shared/paxos/rules.ts';
   import { letterOf } from '../../shared/game/message-log.ts';
   import { m } from '../i18n/generated/messages.js';
   import RuleMark from '../parts/RuleMark.svelte';
@@ -15,7 +15,9 @@
 
   const seating = $derived(seatingTime(watch.game.seen));
   const worded = $derived(
-    watch.game.seen.slice(-shown).flatMap(({ event, broken, chosen }) => {
+    watch.game.seen.slice(-shown).flatMap((judged) => {
+      const { event, broken } = judged;
+      const chosen = 'chosen' in judged && judged.chosen === true;
       const words = eventWords(paxosWords, event, (id) => letterOf(watch.game.referee.messages, id), seating);
       return words === null ? [] : [{ seq: event.seq, at: event.at, words, broken, chosen }];
     }),
@@ -36,7 +38,7 @@
           {/if}
           {#each broken as rule (rule)}
             <span class="mark">
-              <RuleMark {rule} severity={severityOf(rule)} />{m.rule_broken({
+              <RuleMark {rule} severity={severityOf(rule as PaxosRule)} />{m.rule_broken({
                 name: m[`rule_${rule}_name` as const](),
               })}
             </span>

@@ -3,7 +3,7 @@
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { goToReplay } from '../browser/navigation.ts';
   import { offerGoTo } from '../parts/event-target.ts';
-  import VerdictSheet from '../judge/VerdictSheet.svelte';
+  import VerdictSheet from '../paxos/judge/VerdictSheet.svelte';
   import { lessonPlayed } from '../lessons/lesson-at.ts';
   import { openReplay } from './open-replay.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';

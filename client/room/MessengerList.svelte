@@ -40,7 +40,7 @@
       <li class="ruled">
         <Seal army={cast.army(letter.from)} />
         <p>
-          <b class="item-title">{letterLabel(letter)}</b>
+          <b class="item-title">{letterLabel(letter as Parameters<typeof letterLabel>[0])}</b>
           <span class="small">
             {wayWords(letter, cast)}{#if messenger.copy > 1}
               · {m.watch_copy({ copy: messenger.copy })}{/if}

@@ -41,8 +41,11 @@
 
 {#snippet diagram()}
   {#if view.game !== null}
+    {@const { session } = view.game}
     <div class="card diagram">
-      <Diagram armies={view.armies} session={view.game.session} seen={watch.game.seen} now={clock.now} />
+      <Part of={watch.header} name="diagram">
+        <Diagram setting={watch.header} {session} seen={watch.game.seen} now={clock.now} />
+      </Part>
     </div>
   {/if}
 {/snippet}

@@ -4,7 +4,7 @@ import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { isRain } from '../../shared/game/events.ts';
 import type { LetterKind } from '../../shared/paxos/letters.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
-import type { SessionIndex } from '../../shared/replay/session-index.ts';
+import type { SessionIndex } from '../../shared/paxos/replay/session-index.ts';
 import { isSameAct } from '../../shared/replay/steps.ts';
 import type { LineId } from '../../shared/paxos/puzzles/plan.ts';
 

@@ -2,7 +2,7 @@
  * Letters and marks drawn small, without words: one path for each army and kind of line. The thumbnail uses it, and so
  * does a picture with too many letters.
  */
-import { armiesOf, armyOf } from '../game/seats.ts';
+import { armiesOf } from '../game/seats.ts';
 import {
   arrowOf,
   box,
@@ -11,16 +11,14 @@ import {
   closed,
   cross,
   disc,
-  LINE_STYLES,
   lineTo,
   lozenge,
   near,
   pennant,
   triangle,
-  type LineStyle,
   type Point,
 } from './geometry.ts';
-import type { Flight, Mark, Wait } from './space-time.ts';
+import type { Flight, LineStyle, Mark, Wait } from './space-time.ts';
 import { at, wayOf, type View } from './view.ts';
 
 export interface SmallLetters {
@@ -39,6 +37,7 @@ export interface SmallMarks {
   readonly promises: string;
   readonly refusals: string;
   readonly votes: string;
+  readonly pages: string;
   readonly orders: string;
   readonly glow: string;
   readonly thread: string;
@@ -72,10 +71,8 @@ export function smallLetters(
   };
   const crosses: string[] = [];
   for (const flight of flights) {
-    const { letter, fate, eye } = flight;
-    const army = armyOf(letter.from);
+    const { army, style, fate, eye } = flight;
     const line = wayOf(view, flight);
-    const style = LINE_STYLES[letter.kind];
     if (fate === 'arrived') {
       const arrow = arrowOf(line.start, line.end, view.frame.turned, scaled(size), eye);
       add(army, style, lineTo(arrow));
@@ -86,9 +83,9 @@ export function smallLetters(
     if (fate === 'captured') crosses.push(cross(line.end, near(3.6 * size)));
     else add(army, 'walker', disc(line.end, near(2.4 * size)));
   }
-  for (const { letter, start, end } of waits) {
+  for (const { letter, army, start, end } of waits) {
     const line = { start: at(view, start, letter.to), end: at(view, end ?? until, letter.to) };
-    add(armyOf(letter.from), 'waiting', lineTo(line));
+    add(army, 'waiting', lineTo(line));
   }
   return { strokes: inOrder(strokes, armies), crosses: crosses.join('') };
 }
@@ -103,7 +100,7 @@ const KINDS = ['waiting', 'dotted', 'thin', 'thick', 'dashed', 'head', 'open', '
 
 function inOrder(strokes: ReadonlyMap<string, readonly string[]>, armies: number): readonly Stroke[] {
   return KINDS.flatMap((kind) =>
-    armiesOf(armies).flatMap((army) => {
+    [0, ...armiesOf(armies)].flatMap((army) => {
       const drawn = strokes.get(`${kind} ${army}`);
       return drawn === undefined ? [] : [{ army, kind, d: drawn.join('') }];
     }),
@@ -115,7 +112,7 @@ type Drawn = { -readonly [Key in keyof SmallMarks]: string };
 export function smallMarks(view: SmallView, marks: Iterable<Mark>): SmallMarks {
   const drawn: Drawn = {
     ...{ promises: '', refusals: '', votes: '', orders: '', glow: '', thread: '', rule: '', lozenges: '' },
-    violations: '',
+    ...{ pages: '', violations: '' },
   };
   for (const mark of marks) drawMark(view, mark, drawn);
   return drawn;
@@ -124,38 +121,41 @@ export function smallMarks(view: SmallView, marks: Iterable<Mark>): SmallMarks {
 function drawMark(view: SmallView, mark: Mark, drawn: Drawn): void {
   const { size, frame } = view;
   const point = at(view, mark.time, mark.seat);
-  switch (mark.type) {
-    case 'promise':
+  switch (mark.shape) {
+    case 'bracket':
       drawn.promises += bracket(before(view, point, 2), near(4 * size), near(12 * size));
       return;
-    case 'refusal':
+    case 'ring':
       drawn.refusals += disc(before(view, point, 3 * size), near(3 * size));
       return;
-    case 'vote':
+    case 'stamp':
       drawn.votes += box(stampAt(view, point), 9 * size, 9 * size);
-      if (mark.golden !== null) drawn.glow += box(stampAt(view, point), 14 * size, 14 * size);
+      if (typeof mark.golden === 'number') drawn.glow += box(stampAt(view, point), 14 * size, 14 * size);
       return;
-    case 'order':
+    case 'page':
+      drawn.pages += box(stampAt(view, point), 9 * size, 9 * size);
+      return;
+    case 'pennant':
       drawn.orders += pennant(point, near(9 * size));
       return;
-    case 'violation': {
+    case 'triangle': {
       const y = Math.max(12, point.y - 3 * size);
       drawn.violations += triangle({ x: point.x, y }, near(6.5 * size), near(11 * size));
       return;
     }
-    case 'chosen': {
-      const stamps = mark.quorum.map((vote) => stampAt(view, at(view, vote.time, vote.seat)));
+    case 'diamond': {
+      const stamps = (mark.quorum ?? []).map((vote) => stampAt(view, at(view, vote.time, vote.seat)));
       const [from, to] = view.across;
-      drawn.thread += chain(stamps);
+      if (stamps.length > 0) drawn.thread += chain(stamps);
       drawn.rule += frame.turned ? `M${from} ${near(point.y)}H${to}` : `M${near(point.x)} ${from}V${to}`;
       drawn.lozenges += lozenge({ x: point.x + 2 * size, y: point.y }, 5.5 * size, 6.5 * size);
       return;
     }
-    case 'claim':
-    case 'announcement':
-    case 'knows':
-    case 'mishap':
-      // These marks would be too small to tell apart. A double line shows that a seat knows a time.
+    case 'lozenge':
+    case 'dot':
+    case 'eye':
+    case 'badge':
+      // These marks would be too small to tell apart. A double line shows that a seat knows something.
       return;
   }
 }

@@ -1,7 +1,7 @@
 /** The diagram's filter: one ballot number, one seat, or one ballot number at one seat. */
-import type { Letter } from '../paxos/letters.ts';
+import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
-import type { Mark, SpaceTime } from './space-time.ts';
+import { numberIn, type Mark, type SpaceTime } from './space-time.ts';
 
 export interface Filter {
   readonly n: number | null;
@@ -11,18 +11,15 @@ export interface Filter {
 export const EVERYTHING: Filter = { n: null, seat: null };
 
 export function wantsLetter({ n, seat }: Filter, letter: Letter): boolean {
-  return (
-    (n === null || ('n' in letter && letter.n === n)) && (seat === null || [letter.from, letter.to].includes(seat))
-  );
+  return (n === null || numberIn(letter) === n) && (seat === null || [letter.from, letter.to].includes(seat));
 }
 
 export function wantsMark({ n, seat }: Filter, mark: Mark): boolean {
-  return (n === null || ('n' in mark && mark.n === n)) && (seat === null || mark.seat === seat);
+  return (n === null || numberIn(mark) === n) && (seat === null || mark.seat === seat);
 }
 
 /** All ballot numbers in the letters, in ascending order. */
 export function numbersIn({ posted }: Pick<SpaceTime, 'posted'>): readonly number[] {
-  const numbers = new Set<number>();
-  for (const { letter } of posted.values()) if ('n' in letter) numbers.add(letter.n);
+  const numbers = new Set([...posted.values()].flatMap(({ letter }) => numberIn(letter) ?? []));
   return [...numbers].sort((a, b) => a - b);
 }

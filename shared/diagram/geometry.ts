@@ -1,5 +1,4 @@
 /** The points, lines and arrowheads that draw a letter, given the positions of lanes and time. */
-import type { LetterKind } from '../paxos/letters.ts';
 import { progressOf, CAPTURED_AT } from './messenger-progress.ts';
 import type { Flight } from './space-time.ts';
 
@@ -7,18 +6,6 @@ export interface Point {
   readonly x: number;
   readonly y: number;
 }
-
-/** How a letter is drawn. Phase 1 is thin, phase 2 thick, a refusal dashed, an announcement dotted. */
-export type LineStyle = 'thin' | 'thick' | 'dashed' | 'dotted';
-
-export const LINE_STYLES: Readonly<Record<LetterKind, LineStyle>> = {
-  prepare: 'thin',
-  promise: 'thin',
-  accept: 'thick',
-  accepted: 'thick',
-  reject: 'dashed',
-  announce: 'dotted',
-};
 
 export interface HeadSize {
   readonly length: number;

@@ -26,6 +26,8 @@ export interface Wanted {
   readonly opaque?: boolean;
   /** If no place is free, the label may cover letters. */
   readonly needed?: boolean;
+  /** The label may cover a lane. */
+  readonly inLane?: boolean;
   readonly places: readonly Place[];
 }
 
@@ -60,19 +62,21 @@ export interface Obstacles {
   readonly within: Box;
   readonly lines: readonly Line[];
   readonly boxes: readonly Box[];
+  readonly lanes?: readonly Box[];
 }
 
 /** `size` is the scale factor of the text. */
 export function placeLabels(
   wanted: readonly Wanted[],
-  { within, lines, boxes }: Obstacles,
+  { within, lines, boxes, lanes = [] }: Obstacles,
   size = 1,
 ): readonly Label[] {
   const inTheWay = new Squares<Line>(lines, ({ start, end }) => boxBetween(start, end), crosses);
   const taken = new Squares<Box>(boxes, (box) => box, overlap);
-  return wanted.flatMap(({ key, lines: words, width = 0, opaque = false, needed = false, places }) => {
+  return wanted.flatMap(({ key, lines: words, width = 0, opaque = false, needed = false, inLane = false, places }) => {
     const isFree = (onLetters: boolean) => (place: Place) => {
       const box = boxOf(words, width, place, size);
+      if (!inLane && lanes.some((lane) => overlap(lane, box))) return false;
       return contains(within, box) && !taken.meets(aired(box)) && (onLetters || !inTheWay.meets(box));
     };
     const place = places.find(isFree(opaque)) ?? (needed ? places.find(isFree(true)) : undefined);

@@ -1,11 +1,12 @@
 /**
  * The order and position of the lanes. The first officer to write is on top, then the generals, then other officers.
  */
-import { acceptorsOf, proposersOf, type Seat } from '../game/seats.ts';
-import type { SpaceTime } from './space-time.ts';
+import { isProposer, type Seat } from '../game/seats.ts';
+import { campOf, type SpaceTime } from './space-time.ts';
 
 export interface Lane {
   readonly seat: Seat;
+  readonly army: number;
   readonly kind: 'officer' | 'general';
   /** The seat has sent no letter and was sent none. Its lane is thin and close to its neighbour. */
   readonly silent: boolean;
@@ -13,19 +14,20 @@ export interface Lane {
   readonly at: number;
 }
 
-interface Row {
-  readonly seat: Seat;
-  readonly kind: Lane['kind'];
-  readonly silent: boolean;
-}
+type Row = Omit<Lane, 'at'>;
 
-function rowsOf({ armies, first, active }: SpaceTime): readonly Row[] {
-  const officers = proposersOf(armies).map((seat): Row => ({ seat, kind: 'officer', silent: !active.has(seat) }));
+function rowsOf(state: SpaceTime): readonly Row[] {
+  const { outline, armies, first, active } = state;
+  const rows = outline.seats(armies).map((seat): Row => {
+    const kind = isProposer(seat) ? 'officer' : 'general';
+    return { seat, army: campOf(state, seat), kind, silent: !active.has(seat) };
+  });
+  const officers = rows.filter(({ kind }) => kind === 'officer');
   const above = officers.find(({ seat }) => seat === first) ?? officers[0];
   const below = officers.filter((row) => row !== above);
   return [
     ...(above === undefined ? [] : [above]),
-    ...acceptorsOf(armies).map((seat): Row => ({ seat, kind: 'general', silent: !active.has(seat) })),
+    ...rows.filter(({ kind }) => kind === 'general'),
     ...below.filter(({ silent }) => !silent),
     ...below.filter(({ silent }) => silent),
   ];

@@ -2,7 +2,7 @@
  * A game as a sequence diagram in Mermaid's notation, for reports. Mermaid shows order, not time. A letter stands where
  * it arrived or was captured; letters under way come last.
  */
-import type { Letter } from '../paxos/letters.ts';
+import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
 import { lanesOf } from './lanes.ts';
 import type { Flight, Mark, SpaceTime } from './space-time.ts';
@@ -39,10 +39,10 @@ function letterLine({ letter, fate }: Flight, words: MermaidWords): string {
   return `  ${letter.from}${ARROWS[fate]}${letter.to}: ${escaped(more)}`;
 }
 
-/** The note for a chosen value spans all lanes. An announcement gets no note, because its letters show it. */
+/** The note for a diamond spans all lanes. A dot gets no note, because its letters show it. */
 function noteLines(mark: Mark, ends: readonly Seat[], words: MermaidWords): readonly string[] {
-  if (mark.type === 'announcement') return [];
-  const over = mark.type === 'chosen' ? ends.join(',') : mark.seat;
+  if (mark.shape === 'dot') return [];
+  const over = mark.shape === 'diamond' ? ends.join(',') : mark.seat;
   return [`  Note over ${over}: ${escaped(words.mark(mark))}`];
 }
 

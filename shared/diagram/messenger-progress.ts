@@ -1,7 +1,6 @@
 /** A messenger's progress. It moves at constant speed until it is due, unless it is held. */
 import type { Messenger } from '../game/network.ts';
-import type { Scene } from '../paxos/play/scene/scene.ts';
-import type { Letter } from '../paxos/letters.ts';
+import type { Letter } from '../game/message-log.ts';
 
 export interface MessengerProgress {
   readonly messenger: Messenger;
@@ -24,7 +23,7 @@ export function walkOn(
 /** A scene holds a letter back before it sets out. The red army and the host stop messengers on the way. */
 export function isWaitingItsTurn(
   { messenger, gone }: MessengerProgress,
-  { scene }: { readonly scene?: Scene },
+  { scene }: { readonly scene?: object },
 ): boolean {
   return scene !== undefined && messenger.due === null && gone === 0;
 }

@@ -1,13 +1,13 @@
 /** Lists the labels of a picture, and the candidate positions of each. */
-import type { Letter, Pair } from '../paxos/letters.ts';
-import { armyOf, isProposer, type Seat } from '../game/seats.ts';
+import type { Letter } from '../game/message-log.ts';
+import { isProposer, type Seat } from '../game/seats.ts';
 import { AFAR_WORDS } from './afar.ts';
 import type { Line, Point } from './geometry.ts';
 import { placeLabels, widthOf, type Box, type Label, type Place, type Wanted } from './labels.ts';
-import type { Mark, Mishap } from './space-time.ts';
-import { sizeOf, type Drawn, type View } from './view.ts';
+import type { Mark, Mishap, Period, ProtocolMark } from './space-time.ts';
+import { at, sizeOf, type Drawn, type View } from './view.ts';
 
-type LabelKind = 'letter' | 'captured' | 'knows' | 'order' | 'mishap' | 'chosen' | 'step';
+type LabelKind = 'letter' | 'captured' | 'knows' | 'order' | 'mishap' | 'chosen' | 'doubt' | 'step';
 
 export interface PictureLabel extends Label {
   readonly army: number | null;
@@ -20,9 +20,9 @@ export interface PictureLabel extends Label {
 export interface Words {
   readonly letter: (letter: Letter) => readonly string[];
   readonly captured: string;
-  readonly knows: (value: string) => string;
-  readonly chosen: (pair: Pair) => string;
-  readonly order: (value: string | null) => string;
+  readonly doubt: string;
+  /** The label of a diamond, an eye or a pennant, and the text on a page. */
+  readonly mark: (mark: ProtocolMark) => string;
   readonly mishap: (what: Mishap['what']) => string;
 }
 
@@ -50,6 +50,7 @@ export function labelsIn(
   view: View,
   flights: readonly (Drawn & { readonly pale: boolean })[],
   marks: readonly (PlacedMark & { readonly pale: boolean })[],
+  periods: readonly Period[],
   words: Words,
   steps: Steps,
 ): readonly PictureLabel[] {
@@ -58,6 +59,7 @@ export function labelsIn(
   const wishes = [
     ...newlyChosen(view, brightMarks).flatMap((each) => chosenWish(view, each, words)),
     ...brightMarks.flatMap((each) => mishapWish(each, words)),
+    ...(view.detail === 'least' ? [] : periods.flatMap((each) => doubtWish(view, each, words))),
     ...stepWishes(view, bright, brightMarks, steps),
     ...(view.detail === 'least' ? [] : bright.length === 0 ? [] : letterWishes(view, bright, words, steps)),
     ...brightMarks.flatMap((each) => markWish(each, words)),
@@ -68,9 +70,8 @@ export function labelsIn(
     within: view.within,
     // At the least detail, labels have a halo and may cover the marks.
     lines: least ? [] : flights.map(({ line }) => line),
-    boxes: least
-      ? []
-      : [...laneBoxes(view), ...marks.map((each) => boxAround(view, each)), ...flights.flatMap(slipBox)],
+    lanes: least ? [] : laneBoxes(view),
+    boxes: least ? [] : [...marks.map((each) => boxAround(view, each)), ...flights.flatMap(slipBox)],
   };
   return placeLabels(wishes, obstacles, view.afar ? AFAR_WORDS : 1).flatMap((label) => {
     const wish = byKey.get(label.key);
@@ -78,17 +79,17 @@ export function labelsIn(
   });
 }
 
-/** At the least detail, a time that is chosen repeatedly gets only one label. */
+/** At the least detail, a value that is chosen repeatedly gets only one label. */
 function newlyChosen<T extends PlacedMark>({ detail, state: { chosen } }: View, marks: readonly T[]): readonly T[] {
   if (detail !== 'least') return marks;
-  const firsts = new Map<string, number>();
+  const firsts = new Map<ProtocolMark['value'], number>();
   for (const { value, seq } of chosen) if (!firsts.has(value)) firsts.set(value, seq);
-  return marks.filter(({ mark }) => mark.type === 'chosen' && firsts.get(mark.value) === mark.seq);
+  return marks.filter(({ mark }) => mark.shape === 'diamond' && firsts.get(mark.value) === mark.seq);
 }
 
 function chosenWish(view: View, { key, mark, point }: PlacedMark, words: Words): readonly Wish[] {
-  if (mark.type !== 'chosen') return [];
-  const line = words.chosen(mark);
+  if (mark.shape !== 'diamond') return [];
+  const line = words.mark(mark);
   // This label has a larger font than the others.
   const width = widthOf(line) * 1.2;
   return [{ key, lines: [line], width, places: rulePlaces(view, point), kind: 'chosen', army: null, seq: mark.seq }];
@@ -96,7 +97,7 @@ function chosenWish(view: View, { key, mark, point }: PlacedMark, words: Words):
 
 /** The label clears the mark and a general's wide lane, and may cover letters. */
 function mishapWish({ key, mark, point: { x, y } }: PlacedMark, words: Words): readonly Wish[] {
-  if (mark.type !== 'mishap') return [];
+  if (mark.shape !== 'badge') return [];
   const places = [
     ...[32, -22].map((dy): Place => ({ at: { x: x - 12, y: y + dy }, anchor: 'start' })),
     ...[32, -22].map((dy): Place => ({ at: { x: x + 12, y: y + dy }, anchor: 'end' })),
@@ -104,11 +105,30 @@ function mishapWish({ key, mark, point: { x, y } }: PlacedMark, words: Words): r
   return [{ key, lines: [words.mishap(mark.what)], places, opaque: true, kind: 'mishap', army: null, seq: mark.seq }];
 }
 
+/** The label lies in the lane, at the first free place of the period. If time runs down, it is centred on the lane. */
+function doubtWish(view: View, { seat, kind, seq, start, end }: Period, words: Words): readonly Wish[] {
+  if (kind !== 'doubt') return [];
+  const [from, to] = [at(view, Math.max(start, view.from), seat), at(view, end ?? view.until, seat)];
+  const width = widthOf(words.doubt);
+  const { turned } = view.frame;
+  const room = turned ? to.y - from.y - 20 : to.x - from.x - width;
+  const places = Array.from({ length: Math.min(12, Math.max(0, Math.floor(room / 20))) }, (_, i): Place => {
+    const by = 8 + 20 * i;
+    return {
+      at: turned ? { x: from.x - width / 2, y: from.y + by + 12 } : { x: from.x + by, y: from.y + 5 },
+      anchor: 'start',
+    };
+  });
+  return [
+    { key: `doubt ${seq}`, lines: [words.doubt], places, needed: true, inLane: true, kind: 'doubt', army: null, seq },
+  ];
+}
+
 function markWish({ key, mark, point }: PlacedMark, words: Words): readonly Wish[] {
   const places = aroundPlaces(point);
   const shared = { key, places, army: null, seq: mark.seq };
-  if (mark.type === 'knows') return [{ ...shared, lines: [words.knows(mark.value)], kind: 'knows' }];
-  return mark.type === 'order' ? [{ ...shared, lines: [words.order(mark.value)], kind: 'order' }] : [];
+  if (mark.shape === 'eye') return [{ ...shared, lines: [words.mark(mark)], kind: 'knows' }];
+  return mark.shape === 'pennant' ? [{ ...shared, lines: [words.mark(mark)], kind: 'order' }] : [];
 }
 
 function letterWishes(view: View, flights: readonly Drawn[], words: Words, steps: Steps): readonly Wish[] {
@@ -129,11 +149,11 @@ function letterWishes(view: View, flights: readonly Drawn[], words: Words, steps
             },
           ]
         : [];
-    const shared = { key, lines, kind: 'letter', army: armyOf(letter.from), seq } as const;
+    const shared = { key, lines, kind: 'letter', army: flight.army, seq } as const;
     if (!isProposer(letter.from)) {
-      // A promise's report binds the officer. Only its first label may cover letters.
+      // Of equal crucial letters, only the first has a label that may cover letters.
       const report = `${letter.to} ${lines.join(' ')}`;
-      const needed = view.afar && letter.kind === 'promise' && letter.accepted !== null && !reports.has(report);
+      const needed = view.afar && view.state.notation.isCrucial?.(letter) === true && !reports.has(report);
       if (needed) reports.add(report);
       return [...taken, { ...shared, needed, places: besidePlaces(view, line) }];
     }
@@ -195,7 +215,7 @@ function stepWishes(
 }
 
 function besideMark(view: View, mark: Mark, { x, y }: Point, step: string, below: boolean): readonly Place[] {
-  const { width, height } = sizeOf(view, mark.type);
+  const { width, height } = sizeOf(view, mark.shape);
   const left = x - pillWidth(step) / 2;
   const over = { at: { x: left, y: y - height / 2 - 6 }, anchor: 'start' as const };
   const under = { at: { x: left, y: y + height / 2 + 15 }, anchor: 'start' as const };
@@ -211,7 +231,7 @@ function crossPlaces({ frame }: View, { start, end }: Line): readonly Place[] {
 }
 
 function boxAround(view: View, { mark, centre }: PlacedMark): Box {
-  const { width, height } = sizeOf(view, mark.type);
+  const { width, height } = sizeOf(view, mark.shape);
   return { x: centre.x - width / 2, y: centre.y - height / 2, width, height };
 }
 

@@ -1,17 +1,27 @@
 /** The space-time diagram as shapes: the place of every lane, letter, mark and label in view. */
-import type { Letter } from '../paxos/letters.ts';
-import { armyOf, type Seat } from '../game/seats.ts';
+import type { Letter } from '../game/message-log.ts';
+import type { Seat } from '../game/seats.ts';
 import { AFAR, AFAR_EDGE, lanesAfar } from './afar.ts';
 import { timeOf } from './time-scale.ts';
 import { wantsLetter, wantsMark, EVERYTHING, type Filter } from './filter.ts';
-import { along, closed, LINE_STYLES, lineTo, type Frame, type LineStyle, type Point } from './geometry.ts';
+import { along, closed, lineTo, type Frame, type Point } from './geometry.ts';
 import { lanesOf, type Lane, type Spacing } from './lanes.ts';
 import { labelsIn, type PictureLabel, type Steps, type Words } from './picture-labels.ts';
 import { binarySearch } from './binary-search.ts';
 import { smallLetters, smallMarks, type SmallLetters, type SmallMarks } from './compact.ts';
-import { marksIn, spansIn, type Flight, type Mark, type SpaceTime } from './space-time.ts';
+import { marksIn, spansIn, type Flight, type LineStyle, type Mark, type SpaceTime } from './space-time.ts';
 import { IN_VIEW, type Viewport } from './viewport.ts';
-import { at, centreOf, drawnOf, hasLane, laneOf, type Detail, type View } from './view.ts';
+import {
+  at,
+  centreOf,
+  drawnOf,
+  hasLane,
+  laneOf,
+  placePeriods,
+  type Detail,
+  type PlacedPeriod,
+  type View,
+} from './view.ts';
 
 /** Does not match the filter. */
 interface Paled {
@@ -62,6 +72,7 @@ export interface Picture {
   readonly across: readonly [number, number];
   readonly bound: readonly Since[];
   readonly knows: readonly Since[];
+  readonly periods: readonly PlacedPeriod[];
   readonly waits: readonly (Paled & { readonly key: string; readonly army: number; readonly d: string })[];
   readonly letters: readonly PictureLetter[];
   readonly marks: readonly PictureMark[];
@@ -223,7 +234,7 @@ function detailOf({ flights: { done, open }, time }: SpaceTime, { length }: View
   return crowd <= READABLE.less ? 'less' : 'least';
 }
 
-type Contents = Pick<Picture, 'letters' | 'marks' | 'waits' | 'threads' | 'small' | 'labels'>;
+type Contents = Pick<Picture, 'letters' | 'marks' | 'periods' | 'waits' | 'threads' | 'small' | 'labels'>;
 
 function contents(
   view: View,
@@ -247,11 +258,12 @@ function contents(
         key: `${mark.seq} ${mark.type} ${mark.seat}`,
         mark,
         point,
-        centre: centreOf(view, mark.type, point),
+        centre: centreOf(view, mark.shape, point),
         pale,
       };
     });
   const waits = spansIn(state.waits, from, to);
+  const periods = spansIn(state.periods, from, to).filter(({ seat }) => hasLane(view, seat));
   const least = detail === 'least';
   const small = (least ? [true, false] : []).map((pale) => {
     const smallView = { ...view, size: 1, across: [first - 48, last] as const };
@@ -268,32 +280,33 @@ function contents(
   });
   return {
     letters: flights.map(({ flight, line, arrow, pale }) => ({
-      ...{ key: flight.nth, letter: flight.letter, army: armyOf(flight.letter.from), pale },
-      ...{ style: LINE_STYLES[flight.letter.kind], fate: flight.fate, sent: flight.sent, ended: flight.ended },
+      ...{ key: flight.nth, letter: flight.letter, army: flight.army, pale },
+      ...{ style: flight.style, fate: flight.fate, sent: flight.sent, ended: flight.ended },
       // At the least detail, letters are drawn as merged paths. Only their positions are needed here.
       shaft: least ? '' : lineTo(arrow ?? line),
       head: least || arrow === null ? '' : closed(arrow.head),
       ...line,
     })),
     marks,
+    periods: placePeriods(view, periods),
     waits: least
       ? []
-      : waits.map(({ letter, start, end }) => {
+      : waits.map(({ letter, army, start, end }) => {
           const ends = { start: at(view, start, letter.to), end: at(view, end ?? until, letter.to) };
-          return { key: letter.id, army: armyOf(letter.from), d: lineTo(ends), pale: !wantsLetter(filter, letter) };
+          return { key: letter.id, army, d: lineTo(ends), pale: !wantsLetter(filter, letter) };
         }),
     threads: least
       ? []
       : state.chosen
-          .filter(({ time, quorum }) => time >= from && (quorum[0]?.time ?? time) <= to)
+          .filter(({ time, quorum }) => time >= from && (quorum?.[0]?.time ?? time) <= to)
           .map((mark) => ({
             seq: mark.seq,
             pale: !wantsMark(filter, mark),
-            points: mark.quorum.map((vote) => centreOf(view, 'vote', at(view, vote.time, vote.seat))),
+            points: (mark.quorum ?? []).map((vote) => centreOf(view, 'stamp', at(view, vote.time, vote.seat))),
             rule: along(frame, mark.time),
           })),
     small,
-    labels: labelsIn(view, flights, marks, words, steps),
+    labels: labelsIn(view, flights, marks, periods, words, steps),
   };
 }
 

@@ -2,22 +2,45 @@
  * The space-time diagram as a fold of judged events: letters, their fates, and the meaning of each act. It has no sizes
  * or colours. Each event costs the same, however long the game is.
  */
-import type { GameEvent } from '../paxos/play/events.ts';
+import { isRain, type GameEvent } from '../game/events.ts';
+import type { Setting } from '../game/header.ts';
+import type { Letter } from '../game/message-log.ts';
 import type { Messenger } from '../game/network.ts';
-import { isRain } from '../game/events.ts';
-import { isRequest, type Letter, type Pair } from '../paxos/letters.ts';
-import type { RuleId } from '../paxos/rules.ts';
-import { armyOf, isProposer, type Acceptor, type Proposer, type Seat } from '../game/seats.ts';
+import type { Outline } from '../game/protocol.ts';
+import { armyOf, isProposer, type Proposer, type Seat } from '../game/seats.ts';
+import type { JudgedEvent } from '../game/verdict.ts';
+import { outlineOf } from '../protocols.ts';
 import { LONGEST_WAIT, newTimeScale, passTime, type TimeScale } from './time-scale.ts';
 import { binarySearch } from './binary-search.ts';
 import { walkOn, type MessengerProgress } from './messenger-progress.ts';
-import type { JudgedEvent } from '../paxos/judged-event.ts';
+
+/** How a letter is drawn. Phase 1 is thin, phase 2 thick, a refusal dashed, and any other letter dotted. */
+export type LineStyle = 'thin' | 'thick' | 'dashed' | 'dotted';
+
+/** A protocol's part in the diagram. The engine draws the lanes, the letters, raids, rain and broken rules. */
+export interface Notation {
+  /** For each kind of letter. */
+  readonly lines: Readonly<Record<string, LineStyle>>;
+  /** Whether the letter lies on its addressee's lane until it is answered. */
+  awaitsAnswer(letter: Letter): boolean;
+  /** Whether the letter's label matters so much that it may cover other letters. */
+  isCrucial?(letter: Letter): boolean;
+  /** Adds the protocol's own fields to a new diagram. */
+  extend?(state: SpaceTime): SpaceTime;
+  /** The earliest drawn time that leaves room for the event's marks and labels. */
+  earliest(state: SpaceTime, judged: JudgedEvent): number;
+  /** Adds the event's marks. It is called after the engine has drawn the event's letters. */
+  draw(state: SpaceTime, judged: JudgedEvent): void;
+}
 
 /** One messenger with one copy of a letter: a line from its writer's lane to its addressee's. */
 export interface Flight {
   /** Its index among all flights, in order of departure. */
   readonly nth: number;
   readonly letter: Letter;
+  /** The sender's camp. */
+  readonly army: number;
+  readonly style: LineStyle;
   /** The sequence numbers of the events that sent the letter and ended the flight. */
   readonly sent: number;
   ended: number | null;
@@ -27,33 +50,49 @@ export interface Flight {
   fate: 'walking' | 'arrived' | 'captured';
   /** The messenger's progress. Null if the record does not have it. */
   walker: MessengerProgress | null;
-  /** True if the addressee learned a chosen time from this letter. */
+  /** True if the addressee learned something from this letter, so that it ends at an eye. */
   eye: boolean;
 }
 
-/** The period in which a general has received a letter but has not answered it. */
+/** The period in which a seat has received a letter but has not answered it. */
 export interface Wait {
   readonly letter: Letter;
+  readonly army: number;
   readonly start: number;
   end: number | null;
 }
 
-interface MarkAt {
+/** The time during which a seat is down after a raid, or is in doubt and can only wait. */
+export interface Period {
+  readonly seat: Seat;
+  readonly kind: 'down' | 'doubt';
+  /** The event that began it. */
+  readonly seq: number;
+  readonly start: number;
+  end: number | null;
+}
+
+export interface MarkAt {
   readonly seq: number;
   readonly seat: Seat;
   /** In drawn time. */
   readonly time: number;
 }
 
-export interface VoteMark extends MarkAt, Pair {
-  readonly type: 'vote';
-  /** The event since which this vote belongs to a quorum that chose its time. Null if it belongs to none. */
-  golden: number | null;
-}
-
-export interface ChosenMark extends MarkAt, Pair {
-  readonly type: 'chosen';
-  readonly quorum: readonly VoteMark[];
+/**
+ * A protocol's mark, in one of the engine's shapes. A bracket shows `n`, a stamp `n` and `value`, and a page the mark's
+ * label. A diamond is a decision for the whole game, with a line across all lanes. An eye shows what a seat has learned.
+ */
+export interface ProtocolMark extends MarkAt {
+  readonly type: string;
+  readonly shape: 'bracket' | 'stamp' | 'page' | 'ring' | 'lozenge' | 'dot' | 'pennant' | 'diamond' | 'eye';
+  /** The ballot number, in a protocol that has them. */
+  readonly n?: number;
+  readonly value?: string | null;
+  /** For a stamp: the event since which it belongs to a diamond's quorum. */
+  golden?: number | null;
+  /** For a diamond: the stamps that a thread joins. */
+  readonly quorum?: readonly MarkAt[];
 }
 
 /** Something that happens to a seat, and is nobody's move. */
@@ -63,16 +102,14 @@ export interface Mishap {
 }
 
 export type Mark =
-  | (MarkAt & Mishap & { readonly type: 'mishap' })
-  | (MarkAt & { readonly type: 'promise'; readonly n: number })
-  | VoteMark
-  | (MarkAt & { readonly type: 'refusal'; readonly n: number })
-  | (MarkAt & Pair & { readonly type: 'claim' })
-  | (MarkAt & { readonly type: 'announcement'; readonly value: string })
-  | (MarkAt & { readonly type: 'order'; readonly value: string | null })
-  | (MarkAt & { readonly type: 'violation'; readonly n: number | null; readonly rules: readonly RuleId[] })
-  | ChosenMark
-  | (MarkAt & { readonly type: 'knows'; readonly value: string });
+  | ProtocolMark
+  | (MarkAt & Mishap & { readonly type: 'mishap'; readonly shape: 'badge' })
+  | (MarkAt & {
+      readonly type: 'violation';
+      readonly shape: 'triangle';
+      readonly n: number | null;
+      readonly rules: readonly string[];
+    });
 
 /** Spans that are still open, and spans that have ended. `done` is sorted by end. */
 export interface Spans<T> {
@@ -80,7 +117,7 @@ export interface Spans<T> {
   readonly done: T[];
 }
 
-interface Posted {
+export interface Posted {
   readonly letter: Letter;
   readonly seq: number;
   readonly start: number;
@@ -92,39 +129,45 @@ interface Posted {
 
 /** Mutated in place by its single owner. */
 export interface SpaceTime extends TimeScale {
+  readonly notation: Notation;
+  readonly outline: Outline;
   readonly armies: number;
   /** The officer who wrote first has the lane above. */
   first: Proposer | null;
   /** The seats that are the sender or addressee of a letter. */
   readonly active: Set<Seat>;
-  /** The drawn time of each general's first promise or vote. */
-  readonly bound: Map<Acceptor, number>;
-  /** The drawn time at which each seat first knew a chosen time. */
+  /** The drawn time at which each general first bound itself. Its lane is dotted until then. */
+  readonly bound: Map<Seat, number>;
+  /** The drawn time of each seat's first eye. Its lane is doubled from then on. */
   readonly knowing: Map<Seat, number>;
   readonly flights: Spans<Flight>;
   readonly waits: Spans<Wait>;
+  readonly periods: Spans<Period>;
   /** In the order in which they were made. */
   readonly marks: Mark[];
-  readonly chosen: ChosenMark[];
+  /** The diamonds among the marks. */
+  readonly chosen: ProtocolMark[];
   readonly posted: Map<string, Posted>;
-  /** The first votes for each number and time. */
-  readonly votes: Map<string, VoteMark[]>;
-  readonly announced: Set<string>;
   /** For each seat: when a letter last arrived, and when the seat last answered one. */
   readonly arrived: Map<Seat, number>;
   readonly replied: Map<Seat, number>;
-  /** For each officer: when a promise last reported a time. */
-  readonly reported: Map<Seat, number>;
 }
 
-export function newSpaceTime(armies: number): SpaceTime {
-  return {
-    ...{ ...newTimeScale(), armies, first: null, active: new Set(), bound: new Map(), knowing: new Map() },
+export function newSpaceTime(notation: Notation, setting: Setting): SpaceTime {
+  const state: SpaceTime = {
+    ...{ ...newTimeScale(), notation, outline: outlineOf(setting), armies: setting.armies },
+    ...{ first: null, active: new Set(), bound: new Map(), knowing: new Map() },
     flights: { open: new Set(), done: [] },
     waits: { open: new Set(), done: [] },
-    ...{ marks: [], chosen: [], posted: new Map(), votes: new Map(), announced: new Set() },
-    ...{ arrived: new Map(), replied: new Map(), reported: new Map() },
+    periods: { open: new Set(), done: [] },
+    ...{ marks: [], chosen: [], posted: new Map(), arrived: new Map(), replied: new Map() },
   };
+  return notation.extend?.(state) ?? state;
+}
+
+/** The army whose colour a seat has. It is 0 for an officer who camps alone. */
+export function campOf({ outline }: SpaceTime, seat: Seat): number {
+  return outline.officerCampsAlone === true && isProposer(seat) ? 0 : armyOf(seat);
 }
 
 /** The minimum distance between an event and its cause, in drawn milliseconds. */
@@ -135,10 +178,6 @@ const ROOM = {
   /** From a letter's arrival to its reader's act, and from one answer to the next. */
   act: 500,
   answers: 900,
-  /** From an answer to the general's next acceptance, whose stamp is wide. */
-  stamp: 5500,
-  /** From a promise that reports a time to the officer's next letter. The report's label goes between them. */
-  report: 8000,
   /** Before a mishap, which would otherwise cover the act that ended the step before. */
   mishap: 1500,
 };
@@ -158,37 +197,37 @@ function earliest(state: SpaceTime, event: GameEvent): number {
     if (posted === undefined) return 0;
     const { from, to } = posted.letter;
     const start = underWay(posted, event.copy)?.[1].start ?? posted.start;
-    return start + (armyOf(from) === armyOf(to) ? ROOM.camp : ROOM.walk);
+    return start + (campOf(state, from) === campOf(state, to) ? ROOM.camp : ROOM.walk);
   }
   if (mishapOf(event) !== null) return state.time + ROOM.mishap;
   const by = actorOf(event);
   if (by === null) return 0;
-  const after = (times: ReadonlyMap<Seat, number>, room: number) => (times.get(by) ?? -room) + room;
-  const read = after(state.arrived, ROOM.act);
-  // A label is no reason to distort a game that has been drawn to scale so far.
-  if (event.type === 'sent' && state.folds.length > 0) return Math.max(read, after(state.reported, ROOM.report));
-  if (event.type !== 'answered') return read;
-  return Math.max(read, after(state.replied, event.reply?.kind === 'accepted' ? ROOM.stamp : ROOM.answers));
+  const read = roomAfter(state.arrived.get(by), ROOM.act);
+  return event.type === 'answered' ? Math.max(read, roomAfter(state.replied.get(by), ROOM.answers)) : read;
 }
 
-export function draw(state: SpaceTime, { event, broken, chosen, vote, learned }: JudgedEvent): void {
-  passTime(state, event.seq, event.at, earliest(state, event));
+/** The drawn time that leaves this much room after an earlier one, if there is any. */
+export const roomAfter = (time: number | undefined, room: number): number => (time === undefined ? 0 : time + room);
+
+export function draw(state: SpaceTime, judged: JudgedEvent): void {
+  const { event, broken } = judged;
+  const { notation, marks } = state;
+  passTime(state, event.seq, event.at, Math.max(earliest(state, event), notation.earliest(state, judged)));
   happen(state, event);
   state.longest = isLull(state) ? LONGEST_LULL : LONGEST_WAIT;
   const mishap = mishapOf(event);
-  if (mishap !== null) mark(state, { ...here(state, event.seq, mishap.seat), ...mishap, type: 'mishap' });
+  if (mishap !== null)
+    marks.push({ ...here(state, event.seq, mishap.seat), ...mishap, type: 'mishap', shape: 'badge' });
+  notation.draw(state, judged);
   const by = actorOf(event);
-  if (by !== null && isActor(by) && vote !== null) castVote(state, event.seq, by, vote, chosen);
-  if (by !== null && broken.length > 0)
-    mark(state, { ...here(state, event.seq, by), type: 'violation', n: numberOf(event), rules: broken });
-  for (const { seat, value } of learned) {
-    mark(state, { ...here(state, event.seq, seat), type: 'knows', value });
-    if (!state.knowing.has(seat)) state.knowing.set(seat, state.time);
-    if (event.type === 'delivered') {
-      const landed = state.flights.done.at(-1);
-      if (landed !== undefined) landed.eye = true;
-    }
-  }
+  if (by === null || broken.length === 0) return;
+  marks.push({
+    ...here(state, event.seq, by),
+    type: 'violation',
+    shape: 'triangle',
+    n: numberOf(event),
+    rules: broken,
+  });
 }
 
 function happen(state: SpaceTime, event: GameEvent): void {
@@ -207,41 +246,43 @@ function happen(state: SpaceTime, event: GameEvent): void {
       endWait(state, event.re);
       const { reply, seq, by } = event;
       state.replied.set(by, state.time);
-      if (reply === null) return;
-      post(state, seq, reply);
-      if (reply.kind === 'promise') {
-        bind(state, by);
-        mark(state, { ...here(state, seq, by), type: 'promise', n: reply.n });
-      }
-      if (reply.kind === 'reject') mark(state, { ...here(state, seq, by), type: 'refusal', n: reply.n });
+      if (reply !== null) post(state, seq, reply);
       return;
     }
-    case 'claimed': {
-      const { seq, by, n, value } = event;
-      return mark(state, { ...here(state, seq, by), type: 'claim', n, value });
-    }
-    case 'ordered':
-      return mark(state, { ...here(state, event.seq, event.by), type: 'order', value: event.value });
     case 'crashed':
       // The letters that the seat hadn't answered are burnt.
       for (const { letter } of state.waits.open) if (letter.to === event.seat) endWait(state, letter.id);
-      return;
+      return setPeriod(state, event.seq, event.seat, 'down', true);
+    case 'recovered':
+      return setPeriod(state, event.seq, event.seat, 'down', false);
     default:
       // Other events are not drawn.
       return;
   }
 }
 
-function here({ time }: SpaceTime, seq: number, seat: Seat): MarkAt {
+export function here({ time }: SpaceTime, seq: number, seat: Seat): MarkAt {
   return { seq, seat, time };
 }
 
-function mark({ marks }: SpaceTime, made: Mark): void {
-  marks.push(made);
+export function addMark(state: SpaceTime, mark: ProtocolMark): void {
+  state.marks.push(mark);
+  if (mark.shape === 'diamond') state.chosen.push(mark);
+  if (mark.shape === 'eye' && !state.knowing.has(mark.seat)) state.knowing.set(mark.seat, mark.time);
 }
 
-function bind({ bound, time }: SpaceTime, general: Acceptor): void {
+export function bind({ bound, time }: SpaceTime, general: Seat): void {
   if (!bound.has(general)) bound.set(general, time);
+}
+
+/** Begins or ends a seat's period of this kind, unless that has already happened. */
+export function setPeriod(state: SpaceTime, seq: number, seat: Seat, kind: Period['kind'], holds: boolean): void {
+  const { periods, time } = state;
+  const current = [...periods.open].find((period) => period.seat === seat && period.kind === kind);
+  if (holds && current === undefined) periods.open.add({ seat, kind, seq, start: time, end: null });
+  if (holds || current === undefined) return;
+  current.end = time;
+  close(periods, current);
 }
 
 function post(state: SpaceTime, seq: number, letter: Letter): void {
@@ -251,20 +292,14 @@ function post(state: SpaceTime, seq: number, letter: Letter): void {
   const posted: Posted = { letter, seq, start: state.time, flights: new Map(), wait: null, answered: false };
   state.posted.set(id, posted);
   fly(state, posted, 0, state.time);
-  if (letter.kind !== 'announce') return;
-  // One announcement, though each addressee gets a letter of its own.
-  const key = `${from} ${letter.value}`;
-  if (state.announced.has(key)) return;
-  state.announced.add(key);
-  mark(state, { ...here(state, seq, from), type: 'announcement', value: letter.value });
 }
 
 function fly(state: SpaceTime, posted: Posted, copy: number, start: number): Flight {
   const { letter, seq: sent, flights } = posted;
   const nth = state.flights.done.length + state.flights.open.size;
   const flight: Flight = {
-    ...{ nth, letter, sent, start, end: null, ended: null },
-    ...{ fate: 'walking', walker: null, eye: false },
+    ...{ nth, letter, army: campOf(state, letter.from), sent, start, end: null, ended: null },
+    ...{ style: state.notation.lines[letter.kind] ?? 'dotted', fate: 'walking', walker: null, eye: false },
   };
   flights.set(copy, flight);
   state.flights.open.add(flight);
@@ -309,11 +344,10 @@ function land(state: SpaceTime, { seq, letter, copy }: Landing, fate: 'arrived' 
 
 function arrive(state: SpaceTime, event: Landing): void {
   const posted = land(state, event, 'arrived');
-  if (posted !== null) state.arrived.set(posted.letter.to, state.time);
-  if (posted?.letter.kind === 'promise' && posted.letter.accepted !== null)
-    state.reported.set(posted.letter.to, state.time);
-  if (posted === null || posted.answered || posted.wait !== null || !isRequest(posted.letter)) return;
-  posted.wait = { letter: posted.letter, start: state.time, end: null };
+  if (posted === null) return;
+  state.arrived.set(posted.letter.to, state.time);
+  if (posted.answered || posted.wait !== null || !state.notation.awaitsAnswer(posted.letter)) return;
+  posted.wait = { letter: posted.letter, army: campOf(state, posted.letter.from), start: state.time, end: null };
   state.waits.open.add(posted.wait);
 }
 
@@ -331,21 +365,6 @@ function close<T>({ open, done }: Spans<T>, ended: T): void {
   done.push(ended);
 }
 
-function castVote(state: SpaceTime, seq: number, by: Acceptor, { n, value }: Pair, chosen: boolean): void {
-  bind(state, by);
-  const vote: VoteMark = { ...here(state, seq, by), type: 'vote', n, value, golden: null };
-  mark(state, vote);
-  const key = `${n} ${value}`;
-  const votes = state.votes.get(key) ?? [];
-  if (votes.length === 0) state.votes.set(key, votes);
-  if (!votes.some(({ seat }) => seat === by)) votes.push(vote);
-  if (!chosen) return;
-  for (const each of votes) each.golden ??= seq;
-  const made: ChosenMark = { ...here(state, seq, by), type: 'chosen', n, value, quorum: [...votes] };
-  state.chosen.push(made);
-  mark(state, made);
-}
-
 export function actorOf(event: GameEvent): Seat | null {
   if (event.type === 'sent') return event.letter.from;
   return 'by' in event && !isRain(event) ? event.by : null;
@@ -357,14 +376,15 @@ export function mishapOf(event: GameEvent): Mishap | null {
   return event.type === 'recovered' ? { seat: event.seat, what: 'recovery' } : null;
 }
 
-/** The number that an act was about. */
-function numberOf(event: GameEvent): number | null {
-  if (event.type === 'claimed') return event.n;
-  const letter = event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : null;
-  return letter !== null && 'n' in letter ? letter.n : null;
+/** The ballot number of a letter, a move or a mark. Null if it has none. */
+export function numberIn(any: object | null): number | null {
+  return any !== null && 'n' in any && typeof any.n === 'number' ? any.n : null;
 }
 
-const isActor = (seat: Seat): seat is Acceptor => !isProposer(seat);
+/** The number that a move was about. A move without a letter may have one of its own. */
+function numberOf(event: GameEvent): number | null {
+  return numberIn(event.type === 'sent' ? event.letter : event.type === 'answered' ? event.reply : event);
+}
 
 interface Span {
   readonly start: number;

@@ -1,13 +1,13 @@
 /**
  * The space-time diagram as a thumbnail without words: one path for each army and kind of line. The right edge is now.
  */
-import { armyOf, type Seat } from '../game/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import { timeOf } from './time-scale.ts';
 import { near, pointAt, type Frame } from './geometry.ts';
 import { fewLanesOf, type Lane } from './lanes.ts';
 import { smallLetters, smallMarks, type SmallLetters, type SmallMarks, type SmallView } from './compact.ts';
 import { marksIn, spansIn, type SpaceTime } from './space-time.ts';
-import { at } from './view.ts';
+import { at, hasLane, placePeriods, type PlacedPeriod } from './view.ts';
 
 export interface Thumbnail extends SmallLetters, SmallMarks {
   readonly bands: readonly { readonly army: number; readonly y: number; readonly height: number }[];
@@ -16,6 +16,7 @@ export interface Thumbnail extends SmallLetters, SmallMarks {
   readonly unbound: string;
   readonly bound: string;
   readonly knows: string;
+  readonly periods: readonly PlacedPeriod[];
 }
 
 export const THUMBNAIL = { width: 208, height: 160, left: -2, right: 203 } as const;
@@ -47,6 +48,10 @@ export function thumbnailOf(state: SpaceTime, moment: number): Thumbnail {
     ...smallLetters(view, state.armies, flights, waits),
     ...smallMarks(view, marksIn(state, from, until)),
     knows: knownIn(state, view),
+    periods: placePeriods(
+      view,
+      spansIn(state.periods, from, until).filter(({ seat }) => hasLane(view, seat)),
+    ),
   };
 }
 
@@ -64,7 +69,7 @@ function lanesIn({ bound }: SpaceTime, view: SmallView): Pick<Thumbnail, 'bands'
   const whole = ({ at: y }: Lane) => `M${left} ${near(y)}H${right}`;
   const since = new Map<Seat, number>(bound);
   return {
-    bands: generals.map(({ seat, at: y }) => ({ army: armyOf(seat), y: near(y - height / 2), height })),
+    bands: generals.map(({ army, at: y }) => ({ army, y: near(y - height / 2), height })),
     officers: paths(view.lanes.filter(({ kind }) => kind === 'officer').map(whole)),
     unbound: paths(generals.map(whole)),
     bound: paths(

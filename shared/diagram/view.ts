@@ -1,9 +1,9 @@
 /** A view of a game: the visible part, the scale, and the position of a moment on a lane. */
 import type { Seat } from '../game/seats.ts';
-import { arrowOf, pointAt, reachOf, type Frame, type HeadSize, type Line, type Point } from './geometry.ts';
+import { along, arrowOf, pointAt, reachOf, type Frame, type HeadSize, type Line, type Point } from './geometry.ts';
 import type { Box } from './labels.ts';
 import type { Lane } from './lanes.ts';
-import type { Flight, Mark, SpaceTime } from './space-time.ts';
+import type { Flight, Mark, Period, SpaceTime } from './space-time.ts';
 
 /** The level of detail: readable stamps, small stamps, or squares as in the thumbnail. */
 export type Detail = 'full' | 'less' | 'least';
@@ -60,6 +60,23 @@ export function drawnOf(view: Ways, flight: Flight, head: HeadSize): Drawn {
   return { flight, line, arrow };
 }
 
+export interface PlacedPeriod extends Pick<Period, 'kind' | 'seq' | 'seat'> {
+  /** The lane's position, and the period's ends along the time axis. */
+  readonly lane: number;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** In drawing order: a raid covers a doubt. */
+export function placePeriods(view: Ways, periods: readonly Period[]): readonly PlacedPeriod[] {
+  return [...periods]
+    .sort((a, b) => Number(a.kind === 'down') - Number(b.kind === 'down'))
+    .map(({ kind, seq, seat, start, end }) => ({
+      ...{ kind, seq, seat, lane: laneOf(view, seat) },
+      ...{ from: along(view.frame, start), to: along(view.frame, end ?? view.until) },
+    }));
+}
+
 export interface MarkSize {
   /** The distance from the mark's centre to its act. */
   readonly before: number;
@@ -67,35 +84,37 @@ export interface MarkSize {
   readonly height: number;
 }
 
-const FULL: Readonly<Record<Mark['type'], MarkSize>> = {
-  promise: { before: 14, width: 24, height: 30 },
-  vote: { before: 29, width: 50, height: 36 },
-  refusal: { before: 9, width: 18, height: 18 },
-  claim: { before: 0, width: 14, height: 16 },
-  announcement: { before: 0, width: 8, height: 8 },
-  order: { before: 0, width: 16, height: 44 },
-  violation: { before: 0, width: 30, height: 26 },
-  chosen: { before: 0, width: 18, height: 20 },
-  knows: { before: 0, width: 24, height: 24 },
-  mishap: { before: 0, width: 26, height: 26 },
+const FULL: Readonly<Record<Mark['shape'], MarkSize>> = {
+  bracket: { before: 14, width: 24, height: 30 },
+  page: { before: 43, width: 70, height: 22 },
+  stamp: { before: 29, width: 50, height: 36 },
+  ring: { before: 9, width: 18, height: 18 },
+  lozenge: { before: 0, width: 14, height: 16 },
+  dot: { before: 0, width: 8, height: 8 },
+  pennant: { before: 0, width: 16, height: 44 },
+  triangle: { before: 0, width: 30, height: 26 },
+  diamond: { before: 0, width: 18, height: 20 },
+  eye: { before: 0, width: 24, height: 24 },
+  badge: { before: 0, width: 26, height: 26 },
 };
 
-const LESS: Readonly<Record<Mark['type'], MarkSize>> = {
+const LESS: Readonly<Record<Mark['shape'], MarkSize>> = {
   ...FULL,
-  promise: { before: 10, width: 16, height: 20 },
-  vote: { before: 13, width: 24, height: 20 },
-  refusal: { before: 6, width: 12, height: 12 },
-  order: { before: 0, width: 12, height: 30 },
-  knows: { before: 0, width: 16, height: 16 },
+  bracket: { before: 10, width: 16, height: 20 },
+  page: { before: 32, width: 52, height: 18 },
+  stamp: { before: 13, width: 24, height: 20 },
+  ring: { before: 6, width: 12, height: 12 },
+  pennant: { before: 0, width: 12, height: 30 },
+  eye: { before: 0, width: 16, height: 16 },
 };
 
-export function sizeOf({ detail }: Pick<View, 'detail'>, type: Mark['type']): MarkSize {
-  return detail === 'full' ? FULL[type] : LESS[type];
+export function sizeOf({ detail }: Pick<View, 'detail'>, shape: Mark['shape']): MarkSize {
+  return detail === 'full' ? FULL[shape] : LESS[shape];
 }
 
 /** The centre of a mark. The mark ends at its act. */
-export function centreOf(view: Pick<View, 'frame' | 'detail'>, type: Mark['type'], { x, y }: Point): Point {
-  const { before, width, height } = sizeOf(view, type);
+export function centreOf(view: Pick<View, 'frame' | 'detail'>, shape: Mark['shape'], { x, y }: Point): Point {
+  const { before, width, height } = sizeOf(view, shape);
   if (!view.frame.turned) return { x: x - before, y };
   return { x, y: y - (before > 0 ? before - width / 2 + height / 2 : 0) };
 }

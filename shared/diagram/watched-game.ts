@@ -1,30 +1,34 @@
 /** The fold of a game's whole log for a watching host: events, violations and messengers. */
-import { walkOn, type MessengerProgress } from './messenger-progress.ts';
-import { judgeEvent, type JudgedEvent } from '../paxos/judged-event.ts';
-import type { GameEvent } from '../paxos/play/events.ts';
-import { messengerKey } from '../game/state.ts';
-import { newReferee, type Referee } from '../paxos/referee.ts';
-import type { Seat } from '../game/seats.ts';
-import type { RuleSettings } from '../paxos/settings.ts';
+import type { GameEvent } from '../game/events.ts';
+import type { GameHeader, Setting } from '../game/header.ts';
 import { letterOf } from '../game/message-log.ts';
+import { messengerKey, type Referee } from '../game/state.ts';
+import type { JudgedEvent } from '../game/verdict.ts';
+import { protocolOf, type RuleId } from '../protocols.ts';
+import { walkOn, type MessengerProgress } from './messenger-progress.ts';
 
-/** Mutated in place by its single owner. */
+/** Mutated in place by its single owner. A protocol's own code may narrow `referee` and `seen`. */
 export interface WatchedGame {
+  readonly setting: Setting;
   readonly referee: Referee;
+  readonly judge: (event: GameEvent) => JudgedEvent;
   /** In order, oldest first. */
-  readonly seen: JudgedEvent[];
+  readonly seen: JudgedEvent<RuleId>[];
   readonly walkers: Map<string, MessengerProgress>;
-  /** The generals whose notebooks the rain has erased. */
-  readonly ruined: Set<Seat>;
 }
 
-export function newWatchedGame(settings: RuleSettings): WatchedGame {
-  return { referee: newReferee(settings), seen: [], walkers: new Map(), ruined: new Set() };
+/** Any header will do, because a referee reads only its public settings. The protocol must have been loaded. */
+export function newWatchedGame(setting: Setting): WatchedGame {
+  const { newReferee, watcher } = protocolOf(setting);
+  const referee = newReferee(setting as GameHeader);
+  return { setting, referee, judge: watcher(referee), seen: [], walkers: new Map() };
 }
 
-export function watchEvent(state: WatchedGame, event: GameEvent): void {
+export function watchEvent(state: WatchedGame, event: GameEvent): JudgedEvent {
   walk(state, event);
-  state.seen.push(judgeEvent(state.referee, event, state.ruined));
+  const judged = state.judge(event) as JudgedEvent<RuleId>;
+  state.seen.push(judged);
+  return judged;
 }
 
 function walk({ referee, walkers }: WatchedGame, event: GameEvent): void {

@@ -12,7 +12,7 @@ import type { Refusal } from './refusal.ts';
 import type { LetterRule, Step, Turn } from './scene/scene.ts';
 import type { Seat } from './seats.ts';
 import type { GameState, Referee, SceneState } from './state.ts';
-import type { Severity, Verdict } from './verdict.ts';
+import type { JudgedEvent, Severity, Verdict } from './verdict.ts';
 import type { PlayerView } from './view.ts';
 
 /** The little that rooms, classes and lists need to know of a protocol. It is always loaded, so keep it to data. */
@@ -44,6 +44,7 @@ export interface ErasedTypes {
   readonly event: GameEvent;
   readonly seen: PlayerEvent;
   readonly view: PlayerView;
+  readonly judged: JudgedEvent;
   readonly referee: Referee;
   readonly state: GameState;
   readonly scene: SceneState;
@@ -63,6 +64,8 @@ export interface Protocol<T extends Types = ErasedTypes> {
 
   readonly blankNotebook: object;
   readonly newReferee: (header: T['header']) => T['referee'];
+  /** For someone who watches the whole game: returns a function that advances this referee and reports its findings. */
+  readonly watcher: (referee: T['referee']) => (event: T['event']) => T['judged'];
   /** Adds the protocol's own fields to a new state. */
   readonly extendState?: (state: GameState) => T['state'];
   /** Gets every event, after the engine. It advances the referee, and with it the message log. */

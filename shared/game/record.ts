@@ -27,6 +27,8 @@ export interface RecordFormat {
   /** The values of the header's optional fields. */
   readonly defaults: JsonObject;
   readonly header: Shape;
+  /** Whether the format knows this type of event, and so has checked it. */
+  readonly knows: (event: RecordEvent) => boolean;
   /**
    * Returns a function that is given each event in turn, and says why it is malformed or impossible. It ignores
    * events of unknown types.

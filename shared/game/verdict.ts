@@ -1,4 +1,5 @@
 /** What every protocol's verdict has (SPEC.md, "The judge"). */
+import type { GameEvent } from './events.ts';
 import type { Seat } from './seats.ts';
 
 /**
@@ -23,6 +24,13 @@ export interface Violation<Rule extends string = string> extends Finding<Rule> {
   readonly by: Seat | `army ${number}`;
   /** The world erased a notebook, or this move follows from that. It is not held against the player. */
   readonly world?: true;
+}
+
+/** An event with the referee's findings, to which a protocol adds its own. Diagrams and replays are folds of these. */
+export interface JudgedEvent<Rule extends string = string> {
+  readonly event: GameEvent;
+  /** The ids of the rules that the player broke. What the rain caused is left out. */
+  readonly broken: readonly Rule[];
 }
 
 /** sound: decided, no unsafe move. stuck: undecided, no unsafe move. lucky: unsafe, not broken. fatal: unsafe, broken. */

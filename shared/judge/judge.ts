@@ -30,16 +30,21 @@ export function readRecord(text: string): ReadResult {
   });
 }
 
-/** Loads the record's protocol, and then reads it. */
-export async function openRecord(text: string): Promise<ReadResult> {
-  const needed: Named[] = [];
+/** The protocol that a record's header names. Null if the text is no record of a known protocol. */
+export function protocolIn(text: string): Named | null {
+  let named: Named | null = null;
   // Without a format, the reader stops after the header.
   readWith(text, (protocol) => {
-    const named = namedBy(protocol);
-    if (named !== null) needed.push(named);
+    named = namedBy(protocol);
     return null;
   });
-  await Promise.all(needed.map(loadProtocol));
+  return named;
+}
+
+/** Loads the record's protocol, and then reads it. */
+export async function openRecord(text: string): Promise<ReadResult> {
+  const named = protocolIn(text);
+  if (named !== null) await loadProtocol(named);
   return readRecord(text);
 }
 

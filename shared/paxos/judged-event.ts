@@ -1,4 +1,4 @@
-/** An event together with the referee's findings. The diagram and the replay are folds of these. */
+/** An event together with the referee's findings: broken rules, votes, chosen pairs and who learned of them. */
 import type { GameEvent } from './play/events.ts';
 import { isProtocolType } from './play/record-validation.ts';
 import { isRain } from '../game/events.ts';
@@ -30,8 +30,13 @@ export interface Learned {
 
 const NOTHING = { broken: [], chosen: false, vote: null, learned: [] } as const;
 
+export function watcher(referee: Referee): (event: GameEvent) => JudgedEvent {
+  const ruined = new Set<Seat>();
+  return (event) => judgeEvent(referee, event, ruined);
+}
+
 /** Applies an event to the referee, and returns it with the findings. `ruined` collects the rain's victims. */
-export function judgeEvent(referee: Referee, event: GameEvent, ruined: Set<Seat>): JudgedEvent {
+function judgeEvent(referee: Referee, event: GameEvent, ruined: Set<Seat>): JudgedEvent {
   if (!isOfProtocol(event)) return { event, ...NOTHING };
   if (isRain(event)) ruined.add(event.by);
   const broken = findings(referee, event).flatMap((one) => (isExcused(one, event, ruined) ? [] : [one.rule]));

@@ -3,6 +3,7 @@ import { addToLog } from '../game/message-log.ts';
 import type { Protocol } from '../game/protocol.ts';
 import { judgeRecord } from './judge/judge.ts';
 import { timeline } from './judge/timeline.ts';
+import { watcher, type JudgedEvent } from './judged-event.ts';
 import type { Letter } from './letters.ts';
 import { EMPTY_NOTEBOOK } from './notebook.ts';
 import { outline } from './outline.ts';
@@ -31,6 +32,7 @@ interface Types {
   readonly event: GameEvent;
   readonly seen: PlayerEvent;
   readonly view: PlayerView;
+  readonly judged: JudgedEvent;
   readonly referee: Referee;
   readonly state: GameState;
   readonly scene: SceneState;
@@ -45,6 +47,7 @@ export const protocol: Protocol<Types> = {
   timeline,
   blankNotebook: EMPTY_NOTEBOOK,
   newReferee,
+  watcher,
   extendState: (state) => ({ ...state, known: new Map(), answered: new Set() }) as GameState,
   evolve(state, event) {
     noteNumbers(state, event);

@@ -2,11 +2,10 @@
  * Takes the events of a game up to a moment as the beginning of a new game. Pauses, dawn and seats are left out,
  * because they belong to the new room. So are raids, because no scene would be there to end them. Every letter under way gets a messenger.
  */
-import { letterSentBy } from '../paxos/play/events.ts';
-import type { GameEvent, UnstampedEvent } from '../paxos/play/events.ts';
+import { letterSentBy, type GameEvent, type UnstampedEvent } from '../game/events.ts';
 import { messengerKey } from '../game/state.ts';
 import { staysInCamp, type Messenger, type NetworkSettings } from '../game/network.ts';
-import type { Letter } from '../paxos/letters.ts';
+import type { Letter } from '../game/message-log.ts';
 
 /** `events` are those of the record up to the moment. `seats` are the events that seat the players of the new room. */
 export function beginningOf(

@@ -1,6 +1,7 @@
 /** Where a replay stops when it moves by a step: at each act of a player, or at each movement of a letter. */
-import type { GameEvent } from '../paxos/play/events.ts';
-import type { PlayerEvent } from '../paxos/play/redact.ts';
+import type { GameEvent } from '../game/events.ts';
+import type { Letter } from '../game/message-log.ts';
+import type { PlayerEvent } from '../game/redact.ts';
 import { countUpTo } from './value-timeline.ts';
 
 export interface Steps {
@@ -42,10 +43,14 @@ function isMovement(event: Steppable): boolean {
   }
 }
 
-const ACTS: ReadonlySet<Steppable['type']> = new Set(['sent', 'answered', 'wrote', 'claimed', 'ordered', 'crashed']);
+/** Any other event is an act, so a protocol's own events count too. */
+const NO_ACTS: ReadonlySet<string> = new Set([
+  ...['departed', 'diverted', 'delivered', 'captured', 'recovered', 'paused', 'resumed', 'dawn', 'ended'],
+  ...['seated', 'stepped', 'narrated', 'cued', 'chose'],
+]);
 
 function isAct({ type }: Steppable): boolean {
-  return ACTS.has(type);
+  return !NO_ACTS.has(type);
 }
 
 /** One command's letters leave with their messengers one after another, with no other act between them. */
@@ -58,17 +63,16 @@ function nextAct(events: readonly Steppable[], from: number): Steppable | null {
   return null;
 }
 
-export function isSameAct(event: Steppable, next: Steppable | null): boolean {
+/** Accepts any protocol's events. */
+export function isSameAct(first: { readonly type: string }, second: { readonly type: string } | null): boolean {
+  const [event, next] = [first as Steppable, second as Steppable | null];
   if (event.type !== 'sent' || next?.type !== 'sent') return false;
   const [one, other] = [event.letter, next.letter];
   const same = one.from === other.from && one.kind === other.kind && one.to !== other.to;
-  return same && contentOf(event) === contentOf(next);
+  return same && contentOf(one) === contentOf(other);
 }
 
-function contentOf({ letter }: Extract<Steppable, { type: 'sent' }>): string {
-  return letter.kind === 'announce'
-    ? letter.value
-    : letter.kind === 'accept'
-      ? `${letter.n} ${letter.value}`
-      : `${letter.n}`;
+/** A letter without its envelope. */
+function contentOf(letter: Letter): string {
+  return JSON.stringify({ ...letter, id: undefined, to: undefined });
 }

@@ -1,13 +1,13 @@
 /** What the presenter of a replay says at each position. It reveals no later events. */
-import type { Stop } from '../paxos/replay/tour.ts';
+
+interface Stop {
+  readonly seq: number;
+}
 
 /** The latest stops so far, which all belong to one moment. `stops`: all stops of the game, in order. */
-export function remarksAt(stops: readonly Stop[], seq: number): readonly Stop[] {
+export function remarksAt<T extends Stop>(stops: readonly T[], seq: number): readonly T[] {
   const last = stops.findLast((stop) => stop.seq <= seq)?.seq;
-  // The count would include later captures.
-  return stops
-    .filter((stop) => stop.seq === last)
-    .map((stop) => (stop.type === 'captured' ? { ...stop, count: 1 } : stop));
+  return stops.filter((stop) => stop.seq === last);
 }
 
 /** The seqs at which the presenter pauses, ascending. */

@@ -2,10 +2,11 @@
  * Reads the events around the protocol, which may come from other programs. The judge ignores them. A replay skips
  * those with the wrong shape, and refuses nothing.
  */
-import { letterSentBy, type GameEvent } from '../paxos/play/events.ts';
-import { isProtocolEvent } from '../paxos/play/record.ts';
+import { letterSentBy, type GameEvent } from '../game/events.ts';
+import type { Setting } from '../game/header.ts';
 import type { RecordEvent } from '../game/record.ts';
-import { seatsOf } from '../game/seats.ts';
+import type { Seat } from '../game/seats.ts';
+import { protocolOf } from '../protocols.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -18,28 +19,30 @@ function isMessenger({ letter, copy, due, fate }: Fields): boolean {
   return isText(letter) && isCount(copy) && isTimeOrNull(due) && (fate === 'arrive' || fate === 'capture');
 }
 
-function namesSeat({ seat }: Fields, armies: number): boolean {
-  return seatsOf(armies).some((each) => each === seat);
+function namesSeat({ seat }: Fields, seats: readonly Seat[]): boolean {
+  return seats.some((each) => each === seat);
 }
 
 /** A scene's steps, cues and answers are left out, because a replay has nothing to show for them. */
-const SHAPES: Readonly<Record<string, (fields: Fields, armies: number) => boolean>> = {
+const SHAPES: Readonly<Record<string, (fields: Fields, seats: readonly Seat[]) => boolean>> = {
   departed: isMessenger,
   diverted: isMessenger,
   paused: () => true,
   resumed: () => true,
   dawn: ({ ends }) => isTime(ends),
-  seated: ({ seat, player, bot }, armies) =>
-    namesSeat({ seat }, armies) && (player === null || isText(player)) && typeof bot === 'boolean',
+  seated: ({ seat, player, bot }, seats) =>
+    namesSeat({ seat }, seats) && (player === null || isText(player)) && typeof bot === 'boolean',
   crashed: namesSeat,
   recovered: namesSeat,
 };
 
 /** The events that can be replayed, in order. Each keeps its seq, which added events share. */
-export function replayable(events: readonly RecordEvent[], armies: number): readonly GameEvent[] {
+export function replayable(events: readonly RecordEvent[], setting: Setting): readonly GameEvent[] {
+  const { record, outline } = protocolOf(setting);
+  const seats = outline.seats(setting.armies);
   const known = events.filter((event): event is GameEvent & RecordEvent => {
-    if (isProtocolEvent(event)) return true;
-    return Object.hasOwn(SHAPES, event.type) && SHAPES[event.type]?.(event as unknown as Fields, armies) === true;
+    if (record.knows(event)) return true;
+    return Object.hasOwn(SHAPES, event.type) && SHAPES[event.type]?.(event as unknown as Fields, seats) === true;
   });
   return known.some(({ type }) => type === 'departed') ? known : withMessengers(known);
 }

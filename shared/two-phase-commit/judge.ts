@@ -2,6 +2,8 @@
 import type { SessionRecord } from '../game/record.ts';
 import type { Seat } from '../game/seats.ts';
 import { quadrantOf, type Verdict as EngineVerdict } from '../game/verdict.ts';
+import { moverOf, type GameEvent } from './events.ts';
+import type { Decision, NotebookState } from './letters.ts';
 import { outline, type RuleId, type Violation } from './outline.ts';
 import { isProtocolEvent } from './record.ts';
 import {
@@ -9,12 +11,13 @@ import {
   inDoubt,
   newReferee,
   outcomeOf,
+  seatIn,
   type Decided,
   type Outcome,
   type Referee,
   type RefereedSeat,
 } from './referee.ts';
-import type { Duty } from './rules.ts';
+import { isInDoubt, type Duty } from './rules.ts';
 
 export interface Verdict extends EngineVerdict<RuleId> {
   readonly protocol: typeof outline.id;
@@ -33,6 +36,26 @@ export interface Moment {
   readonly inDoubt: readonly Seat[];
   readonly outcome: Outcome;
   readonly violations: readonly RuleId[];
+}
+
+/** An event with the referee's findings, for someone who watches the whole game. */
+export interface JudgedEvent {
+  readonly event: GameEvent;
+  readonly broken: readonly RuleId[];
+  /** Null unless the event is a move. */
+  readonly move: JudgedMove | null;
+  /** The outcome if the game ended here. */
+  readonly outcome: Outcome;
+}
+
+export interface JudgedMove {
+  readonly seat: Seat;
+  /** The notebook's new state, if the move changed it. */
+  readonly written: NotebookState | null;
+  /** The seat's first decision, if this move made it. */
+  readonly decided: Decision | null;
+  /** Whether the seat is in doubt afterwards. */
+  readonly inDoubt: boolean;
 }
 
 const RESULTS = {
@@ -73,6 +96,23 @@ export function* timeline({ header, events }: SessionRecord): Generator<Moment> 
       violations: violation === null ? [] : [violation.rule],
     };
   }
+}
+
+export function watcher(referee: Referee): (event: GameEvent) => JudgedEvent {
+  return (event) => {
+    const isMove = event.type === 'sent' || event.type === 'answered' || event.type === 'wrote';
+    const player = isMove ? seatIn(referee, moverOf(event)) : null;
+    const before = player?.notebook.state;
+    const violation = isProtocolEvent(event) ? advance(referee, event) : null;
+    const move = player && {
+      seat: player.seat,
+      written: player.notebook.state === before ? null : player.notebook.state,
+      decided: player.decided?.seq === event.seq ? player.decided.value : null,
+      inDoubt: isInDoubt(player.duty),
+    };
+    const broken = violation === null || violation.world === true ? [] : [violation.rule];
+    return { event, broken, move, outcome: outcomeOf(referee) };
+  };
 }
 
 function bySeat<T>({ seats }: Referee, of: (player: RefereedSeat) => T): Record<Seat, T> {

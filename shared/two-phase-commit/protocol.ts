@@ -2,7 +2,7 @@
 import type { ErasedTypes, Protocol } from '../game/protocol.ts';
 import type { Act, GameEvent, PlayerCommand, PlayerEvent } from './events.ts';
 import { playerHeader, type GameHeader, type PlayerHeader } from './header.ts';
-import { judgeRecord, timeline } from './judge.ts';
+import { judgeRecord, timeline, watcher, type JudgedEvent } from './judge.ts';
 import { EMPTY_NOTEBOOK, type Letter } from './letters.ts';
 import { dawnAfter, decideMove, type GameState } from './moves.ts';
 import { outline } from './outline.ts';
@@ -20,6 +20,7 @@ interface Types extends Pick<ErasedTypes, 'recordHeader'> {
   readonly event: GameEvent;
   readonly seen: PlayerEvent;
   readonly view: PlayerView;
+  readonly judged: JudgedEvent;
   readonly referee: Referee;
   readonly state: GameState;
   readonly scene: SceneState;
@@ -34,6 +35,7 @@ export const protocol: Protocol<Types> = {
   timeline,
   blankNotebook: EMPTY_NOTEBOOK,
   newReferee,
+  watcher,
   evolve({ referee }, event) {
     if (isProtocolEvent(event)) advance(referee, event);
   },

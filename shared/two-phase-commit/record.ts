@@ -66,6 +66,7 @@ const { least, most } = outline.armies;
 export const RECORD: RecordFormat = {
   defaults: { armies: 3 },
   header: shape({ id: text, armies: expect((n) => isPositive(n) && n >= least && n <= most, 'generals') }),
+  knows: isProtocolEvent,
   newChecker(armies) {
     const messages = newMessageLog(armies);
     return (event) => {

@@ -4,8 +4,8 @@
  */
 import * as v from 'valibot';
 import { seat } from '../game/schemas.ts';
-import type { PlayerHeader } from '../paxos/play/header.ts';
-import type { PlayerEvent } from '../paxos/play/redact.ts';
+import type { PlayerHeader } from '../game/header.ts';
+import type { PlayerEvent } from '../game/redact.ts';
 import type { Seat } from '../game/seats.ts';
 import { code, session, token } from './schemas.ts';
 

@@ -8,7 +8,7 @@ import type { RuleBreak } from '../class/violations-by-person.ts';
 import type { StudentActivity } from '../class/activity-by-person.ts';
 import type { Student } from '../class/events.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import type { Extent } from '../paxos/judge/judge.ts';
+import type { Extent } from '../judge/judge.ts';
 import type { Verdict } from '../paxos/judge/verdict.ts';
 import type { DiscussionNotes } from '../class/discussion.ts';
 import type { SheetView } from '../class/progress-sheets.ts';

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/sve
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import type { DeskView, StudentOfClass } from '../../shared/wire/class-view.ts';
 import { refused } from '../../shared/wire/refusal.ts';

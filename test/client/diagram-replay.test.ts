@@ -1,6 +1,8 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { flushSync, tick } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import paxos from '../../client/paxos/diagram.ts';
+import { seatsOf } from '../../shared/game/seats.ts';
 import Diagram from '../../client/diagram/Diagram.svelte';
 import DiagramFilter from '../../client/diagram/DiagramFilter.svelte';
 import ExportMenu from '../../client/diagram/ExportMenu.svelte';
@@ -13,7 +15,7 @@ import { wholeOf } from '../../shared/diagram/viewport.ts';
 import { drawn, exampleGame } from '../support/witnessed-game.ts';
 
 const { armies, seen } = exampleGame('story-crossing');
-const game = { armies, session: 'game-1', seen, now: 57_000 };
+const game = { setting: { armies }, session: 'game-1', seen, now: 57_000 };
 
 afterEach(cleanup);
 
@@ -137,7 +139,7 @@ test('a filter pales what it does not ask for, and is chosen from two lists', as
   render(Diagram, { ...game, filter: { n: 2, seat: null } });
   expect([all('g.letter:not(.pale)').length, all('g.letter').length]).toEqual([9, 27]);
   cleanup();
-  render(DiagramFilter, { armies, numbers: [1, 2, 3] });
+  render(DiagramFilter, { seats: seatsOf(armies), numbers: [1, 2, 3] });
   const seat = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Seat' });
   await fireEvent.change(seat, { target: { value: 'A2' } });
   expect(seat.value).toBe('A2');
@@ -145,12 +147,16 @@ test('a filter pales what it does not ask for, and is chosen from two lists', as
 
 describe('a picture to keep', () => {
   const state = drawn({ armies, seen });
-  const picture = pictureOf(state, { moment: state.at, viewport: wholeOf(state.time), turned: false }, pictureWords());
+  const picture = pictureOf(
+    state,
+    { moment: state.at, viewport: wholeOf(state.time), turned: false },
+    pictureWords(paxos),
+  );
   const caption = { title: 'Story', words: 'Two officers', lang: 'en' };
 
   test('is a drawing that needs nothing but itself', () => {
     document.body.insertAdjacentHTML('beforeend', SYMBOLS);
-    const svg = svgText(picture, caption);
+    const svg = svgText(paxos, picture, caption);
     const parsed = new DOMParser().parseFromString(svg, 'image/svg+xml');
     expect(parsed.querySelector('title')?.textContent).toBe('Story');
     expect(svg).toContain('xmlns="http://www.w3.org/2000/svg"');
@@ -160,7 +166,7 @@ describe('a picture to keep', () => {
   });
 
   test('has the light theme’s colours', () => {
-    expect(svgText(picture, caption)).toContain('.a1{color:#145ba5}');
+    expect(svgText(paxos, picture, caption)).toContain('.a1{color:#145ba5}');
   });
 
   test('as an image it is twice as fine, unless that is more than browsers make', () => {

@@ -1,5 +1,6 @@
 /** The story's two scenes at their size, step for step, in the words that readers see. */
 import { afterEach, describe, expect, test } from 'vitest';
+import paxos from '../../client/paxos/diagram.ts';
 import { pictureWords } from '../../client/diagram/picture-words.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { crosses, overlap, type Box } from '../../shared/diagram/labels.ts';
@@ -37,7 +38,7 @@ type Scene = keyof typeof STEPS;
 function pictureIn(scene: Scene, turned: boolean, steps = false): Picture {
   const state = drawn(exampleGame(scene));
   const look = { moment: state.at, viewport: wholeSoFar(state.time), turned, breadth: 336 };
-  return pictureOf(state, steps ? { ...look, steps: STEPS[scene] } : look, pictureWords());
+  return pictureOf(state, steps ? { ...look, steps: STEPS[scene] } : look, pictureWords(paxos));
 }
 
 afterEach(() => language.choose('en'));

@@ -29,22 +29,22 @@ describe('the drawing of a list that grows', () => {
     });
     for (const each of seen) {
       growing.push(each);
-      drawing.upTo('game-1', armies, counted);
+      drawing.upTo('game-1', { armies }, counted);
     }
     expect(reads).toBe(seen.length);
-    expect(drawing.upTo('game-1', armies, counted)).toEqual(drawn({ armies, seen }));
+    expect(drawing.upTo('game-1', { armies }, counted)).toEqual(drawn({ armies, seen }));
   });
 
   test('starts anew with another session', () => {
     const drawing = new Drawing();
-    drawing.upTo('game-1', armies, seen);
-    expect(drawing.upTo('game-2', armies, seen.slice(0, 3))).toEqual(drawn({ armies, seen }, 3));
+    drawing.upTo('game-1', { armies }, seen);
+    expect(drawing.upTo('game-2', { armies }, seen.slice(0, 3))).toEqual(drawn({ armies, seen }, 3));
   });
 });
 
 describe('the thumbnail', () => {
   test('says in words what it shows, and carries none itself', () => {
-    render(Thumbnail, { armies, session: 'game-1', seen, now: END });
+    render(Thumbnail, { setting: { armies }, session: 'game-1', seen, now: END });
     const picture = screen.getByRole('img', { name: 'Space-time diagram thumbnail' });
     expect(picture.querySelector('desc')?.textContent).toBe(
       '27 letters sent so far, with none on the way. Chosen: 07:00.',
@@ -53,7 +53,7 @@ describe('the thumbnail', () => {
   });
 
   test('needs no style attribute, and few nodes', () => {
-    render(Thumbnail, { armies, session: 'game-1', seen, now: END });
+    render(Thumbnail, { setting: { armies }, session: 'game-1', seen, now: END });
     const nodes = [...document.querySelectorAll('svg.mini *')];
     expect(nodes.filter((node) => node.hasAttribute('style'))).toEqual([]);
     expect(nodes.length).toBeLessThan(45);
@@ -61,7 +61,7 @@ describe('the thumbnail', () => {
 
   test('follows the game, and begins again with the next one', async () => {
     const growing = seen.slice(0, 10);
-    const { rerender } = render(Thumbnail, { armies, session: 'game-1', seen: growing, now: 10_000 });
+    const { rerender } = render(Thumbnail, { setting: { armies }, session: 'game-1', seen: growing, now: 10_000 });
     expect(path('diamond')).toBe('');
     growing.push(...seen.slice(10));
     await rerender({ now: END });
@@ -74,7 +74,7 @@ describe('the thumbnail', () => {
 
 describe('the diagram', () => {
   test('names its lanes, and every letter has a title', () => {
-    render(Diagram, { armies, session: 'game-1', seen, now: END });
+    render(Diagram, { setting: { armies }, session: 'game-1', seen, now: END });
     for (const seat of ['officer 1', 'general 1', 'general 2', 'general 3', 'officer 2', 'officer 3'])
       expect(screen.getAllByText(seat).length).toBe(1);
     const titles = [...document.querySelectorAll('.letter title')].map(({ textContent }) => textContent);
@@ -83,13 +83,13 @@ describe('the diagram', () => {
   });
 
   test('has the events as a list beside it', () => {
-    render(Diagram, { armies, session: 'game-1', seen, now: END });
+    render(Diagram, { setting: { armies }, session: 'game-1', seen, now: END });
     expect(screen.getByRole('region', { name: 'Events in this diagram' }).querySelectorAll('li').length).toBe(57);
   });
 
   test('speaks Chinese', () => {
     language.choose('zh');
-    render(Diagram, { armies, session: 'game-1', seen, now: END });
+    render(Diagram, { setting: { armies }, session: 'game-1', seen, now: END });
     expect(screen.getByRole('heading', { name: '时空图' })).toBeTruthy();
     language.choose('en');
   });

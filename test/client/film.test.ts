@@ -7,7 +7,7 @@ import { language } from '../../client/i18n/language.svelte.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { filmOf } from '../../shared/paxos/replay/film.ts';
-import { sessionIndexOf } from '../../shared/replay/session-index.ts';
+import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
 import { exampleText } from '../support/example-text.ts';
 import { fakeMotion } from './support/stand-ins.ts';
 

@@ -6,10 +6,10 @@ import { library } from '../../client/library/library.ts';
 import * as alone from '../../client/net/alone-worker-socket.ts';
 import { openFork } from '../../client/net/fork-game.ts';
 import { recallPlace } from '../../client/net/credentials.ts';
-import { openBody, type FullSession } from '../../client/replay/open-session.ts';
+import { readBody, type FullSession } from '../../client/replay/open-session.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { writeRecord } from '../../shared/game/record.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import { exampleText } from '../support/example-text.ts';
 import TryAgain from '../../client/paxos/replay/retry/TryAgain.svelte';
 import BesideParent from '../../client/paxos/replay/retry/BesideParent.svelte';
@@ -33,7 +33,7 @@ afterEach(async () => {
 });
 
 function session(text: string): FullSession {
-  const opened = openBody({ kind: 'record', text });
+  const opened = readBody({ kind: 'record', text });
   if (!opened.ok || opened.session.kind !== 'record') throw new Error('no record');
   return opened.session;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Judged } from '../../shared/paxos/judge/judge.ts';
+import type { Judged } from '../../shared/judge/judge.ts';
 import { JudgedFiles } from '../../client/judge/judged-files.svelte.ts';
 
 const flawed: Judged = { ok: false, flaw: { line: 1, code: 'empty-file', params: {} } };

@@ -4,7 +4,7 @@ import { language } from '../../client/i18n/language.svelte.ts';
 import { lessonHeadline, type Played } from '../../client/words/lesson-result.ts';
 import { attackWords, redHeadline, unconfirmedWords } from '../../client/words/outcome.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import type { Battle, Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
 import { exampleText } from '../support/example-text.ts';

@@ -8,7 +8,7 @@ import { progress } from '../../client/lessons/progress.svelte.ts';
 import RoomPages from '../../client/pages/RoomPages.svelte';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';

@@ -1,7 +1,7 @@
 import { render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import { JudgedFiles } from '../../client/judge/judged-files.svelte.ts';

@@ -4,7 +4,7 @@ import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import type { You } from '../../shared/wire/room-view.ts';
 import type { LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import { library } from '../../client/library/library.ts';
 import { Connection } from '../../client/net/connection.svelte.ts';
 import { RoomModel } from '../../client/play/room-model.svelte.ts';

@@ -17,7 +17,7 @@ const PLAYED = playWithBots(newPlay(headerFor('track 1', { capture: 0.2, delay: 
 const played = sessionOf(writeRecord({ header: PLAYED.header, events: PLAYED.events }));
 const crossing = exampleSession('story-crossing');
 
-const WORDS = { letter: () => [], captured: '', knows: () => '', chosen: () => '', order: () => '' };
+const WORDS = { letter: () => [], captured: '', mark: () => '' };
 
 describe('a track', () => {
   test.each(['all', ...seatsOf(3)] as const)('%s: every event is where its place leads back to', (as) => {

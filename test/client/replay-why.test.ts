@@ -3,7 +3,7 @@ import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { Playhead } from '../../client/replay/playhead.svelte.ts';
-import { openBody, type FullSession } from '../../client/replay/open-session.ts';
+import { readBody, type FullSession } from '../../client/replay/open-session.ts';
 import { TourState } from '../../client/replay/tour/tour-state.svelte.ts';
 import Tour from '../../client/replay/tour/Tour.svelte';
 import TourStop from '../../client/replay/tour/TourStop.svelte';
@@ -20,7 +20,7 @@ afterEach(() => {
 });
 
 function opened(name: string) {
-  const result = openBody({ kind: 'record', text: exampleText(name) });
+  const result = readBody({ kind: 'record', text: exampleText(name) });
   if (!result.ok || result.session.kind !== 'record') throw new Error(`${name} is no record`);
   const session: FullSession = result.session;
   return { session, verdict: judgeRecord(session.record), head: new Playhead(session.index.events) };

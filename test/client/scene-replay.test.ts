@@ -2,11 +2,13 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { createRawSnippet } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import paxos from '../../client/paxos/diagram.ts';
+import { loadPageParts } from './support/page-parts.ts';
 import { markTitle } from '../../client/diagram/picture-words.ts';
 import Ending from '../../client/paxos/film/Ending.svelte';
 import { factsOf } from '../../client/dashboard/sessions/game-facts.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
-import VerdictSheet from '../../client/judge/VerdictSheet.svelte';
+import VerdictSheet from '../../client/paxos/judge/VerdictSheet.svelte';
 import ReplayDesk from '../../client/replay/ReplayDesk.svelte';
 import { stopWords } from '../../client/paxos/replay/stop-words.ts';
 import { trackOfAll, trackOfOne, type Track } from '../../client/replay/track.ts';
@@ -20,7 +22,7 @@ import { perspectiveOf } from '../../shared/replay/perspective.ts';
 import { insightOf, reasonOf } from '../../shared/paxos/replay/reasons.ts';
 import { repairedGame } from '../../shared/paxos/replay/repaired-game.ts';
 import { mistakesIn } from '../../shared/paxos/replay/retry.ts';
-import { sessionIndexOf } from '../../shared/replay/session-index.ts';
+import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
 import { takeawaysOf } from '../../shared/paxos/replay/takeaways.ts';
 import { replayable } from '../../shared/replay/tolerant-reader.ts';
 import { tourOf } from '../../shared/paxos/replay/tour.ts';
@@ -28,6 +30,8 @@ import { playableEvent } from '../../shared/paxos/room/forks.ts';
 import { playLesson } from '../support/lesson-play.ts';
 import { viewOf } from '../support/play.ts';
 import { builtIn } from './support/lessons.ts';
+
+await loadPageParts('replay');
 
 beforeEach(() => language.choose('en'));
 afterEach(cleanup);
@@ -90,9 +94,11 @@ describe('rain', () => {
   const RAIN = 'Rain erases general 2’s notebook';
 
   test('has its own mark and its own stops, in place of violations', () => {
-    expect(index.drawing.marks.filter(({ type }) => type === 'mishap' || type === 'violation').map(markTitle)).toEqual([
-      RAIN,
-    ]);
+    expect(
+      index.drawing.marks
+        .filter(({ type }) => type === 'mishap' || type === 'violation')
+        .map((mark) => markTitle(paxos, mark)),
+    ).toEqual([RAIN]);
     const stops = tourOf(index, verdict);
     expect(stops.filter(({ type }) => ['mishap', 'forgot', 'violation'].includes(type)).map(stopWords)).toEqual([
       `${RAIN}.`,
@@ -150,7 +156,7 @@ describe('a raid', () => {
   const RAID = 'The red army raids officer 1';
 
   test('is in the diagram, the events, the tour and the raided seat’s perspective alone', () => {
-    expect(index.drawing.marks.map(markTitle)).toContain(RAID);
+    expect(index.drawing.marks.map((mark) => markTitle(paxos, mark))).toContain(RAID);
     expect(rowsOf(trackOfAll(index))).toContain(RAID);
     expect(tourOf(index, verdict).map(stopWords).join()).toContain(RAID);
     expect(rowsOf(trackOfOne(perspectiveOf(index, 'P1')))).toContain(RAID);
@@ -164,7 +170,7 @@ describe('a raid', () => {
       type: 'crashed',
       ...fields,
     }));
-    expect(replayable(events as readonly RecordEvent[], 3).map(({ seq }) => seq)).toEqual([4]);
+    expect(replayable(events as readonly RecordEvent[], { armies: 3 }).map(({ seq }) => seq)).toEqual([4]);
   });
 
   test('doesn’t stop a fork, in which the seat plays again', () => {

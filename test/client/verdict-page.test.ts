@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import { Connection } from '../../client/net/connection.svelte.ts';
 import { RoomModel } from '../../client/play/room-model.svelte.ts';

@@ -12,9 +12,8 @@ const WORDS: Words = {
     ...(letter.kind === 'promise' && letter.accepted !== null ? [`reports ${letter.accepted.value}`] : []),
   ],
   captured: 'captured',
-  knows: (value) => `knows ${value}`,
-  chosen: ({ n, value }) => `chosen: ${n}, ${value}`,
-  order: (value) => value ?? 'hold',
+  mark: ({ type, n, value }) =>
+    type === 'chosen' ? `chosen: ${n}, ${value}` : type === 'knows' ? `knows ${value}` : (value ?? 'hold'),
 };
 
 /** As much as there is below the words of a wall: 1920 × 1080, 1280 × 720 and 1024 × 768. */

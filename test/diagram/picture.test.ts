@@ -10,9 +10,8 @@ import { drawn, exampleGame, witnessed, type WitnessedGame } from '../support/wi
 const WORDS: Words = {
   letter: (letter) => [`${letter.kind} ${'n' in letter ? letter.n : letter.value}`],
   captured: 'captured',
-  knows: (value) => `knows ${value}`,
-  chosen: ({ n, value }) => `chosen: ${n}, ${value}`,
-  order: (value) => value ?? 'hold',
+  mark: ({ type, n, value }) =>
+    type === 'chosen' ? `chosen: ${n}, ${value}` : type === 'knows' ? `knows ${value}` : (value ?? 'hold'),
 };
 
 function pictureAt(game: WitnessedGame, turned = false): Picture {

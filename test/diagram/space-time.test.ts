@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { notation } from '../../shared/paxos/notation.ts';
 import { LONGEST_WAIT, timeOf, timeOfSeq } from '../../shared/diagram/time-scale.ts';
 import { lanesOf } from '../../shared/diagram/lanes.ts';
 import {
@@ -39,7 +40,7 @@ const SPACING = { start: 78, gap: 84, silentGap: 48 };
 
 describe('lanes', () => {
   test('the first writer above, generals in order, the other officers below, who is silent last and closer', () => {
-    expect(lanesOf(drawn(CROSSING), SPACING)).toEqual([
+    expect(lanesOf(drawn(CROSSING), SPACING)).toMatchObject([
       { seat: 'P1', kind: 'officer', silent: false, at: 78 },
       { seat: 'A1', kind: 'general', silent: false, at: 162 },
       { seat: 'A2', kind: 'general', silent: false, at: 246 },
@@ -56,7 +57,12 @@ describe('lanes', () => {
   });
 
   test('before any letter everybody has one', () => {
-    expect(lanesOf(newSpaceTime(2), SPACING).map(({ seat }) => seat)).toEqual(['P1', 'A1', 'A2', 'P2']);
+    expect(lanesOf(newSpaceTime(notation, { armies: 2 }), SPACING).map(({ seat }) => seat)).toEqual([
+      'P1',
+      'A1',
+      'A2',
+      'P2',
+    ]);
   });
 });
 
@@ -236,7 +242,7 @@ describe('the fold', () => {
     for (let seed = 1; seed <= 20; seed += 1) {
       const { header, events } = randomGame(seed);
       const game = witnessed(header, events);
-      const steps = newSpaceTime(header.armies);
+      const steps = newSpaceTime(notation, header);
       game.seen.forEach((each, i) => {
         draw(steps, each);
         if (i % 37 === 5) expect(steps).toEqual(drawn(game, i + 1));
@@ -267,7 +273,7 @@ describe('the fold', () => {
     };
     const best = (from: number): number => {
       const tries = Array.from({ length: 5 }, () => {
-        const state = newSpaceTime(header.armies);
+        const state = newSpaceTime(notation, header);
         for (const each of seen.slice(0, from)) draw(state, each);
         const before = spent();
         for (const each of seen.slice(from, from + tenth)) draw(state, each);

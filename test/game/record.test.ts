@@ -4,8 +4,7 @@ import { decodeFile } from '../../shared/files/text-file.ts';
 import type { RecordErrorCode } from '../../shared/game/record-error.ts';
 import { MAX_LINE, writeRecord } from '../../shared/game/record.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { readRecordFile } from '../../shared/paxos/play/record-file.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge, openRecordFile } from '../../shared/judge/judge.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 import { isLong } from '../support/seeds.ts';
 
@@ -87,11 +86,11 @@ describe('a record is read', () => {
 });
 
 describe('bytes', () => {
-  const readBytes = (bytes: Uint8Array) => readRecordFile(decodeFile(bytes));
+  const readBytes = (bytes: Uint8Array) => openRecordFile(decodeFile(bytes));
   const noted = text({ type: 'noted', words: '\uFFFD 三军' }, { type: 'ended' });
 
-  test('of UTF-8 are read, whatever characters they hold', () => {
-    expect(readBytes(Buffer.from(noted))).toMatchObject({ ok: true });
+  test('of UTF-8 are read, whatever characters they hold', async () => {
+    expect(await readBytes(Buffer.from(noted))).toMatchObject({ ok: true });
   });
 
   test.each([
@@ -101,26 +100,28 @@ describe('bytes', () => {
     ['UTF-16 BE', Buffer.from(`\uFEFF${noted}`, 'utf16le').swap16()],
     ['UTF-16 LE without a mark', Buffer.from(noted, 'utf16le')],
     ['UTF-16 BE without a mark', Buffer.from(noted, 'utf16le').swap16()],
-  ])('of %s give the same record', (_, bytes) => {
-    expect(readBytes(bytes)).toMatchObject({ record: { events: [{ words: '\uFFFD 三军' }, { type: 'ended' }] } });
+  ])('of %s give the same record', async (_, bytes) => {
+    expect(await readBytes(bytes)).toMatchObject({ record: { events: [{ words: '\uFFFD 三军' }, { type: 'ended' }] } });
   });
 
-  test('not-utf8: UTF-32 is not mistaken for UTF-16', () => {
-    expect(readBytes(Buffer.from([0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0]))).toMatchObject({ flaw: { code: 'not-utf8' } });
+  test('not-utf8: UTF-32 is not mistaken for UTF-16', async () => {
+    expect(await readBytes(Buffer.from([0xff, 0xfe, 0, 0, 0x7b, 0, 0, 0]))).toMatchObject({
+      flaw: { code: 'not-utf8' },
+    });
   });
 
-  test('too-many-objects: a small file that would fill the memory is refused', () => {
-    expect(readBytes(Buffer.from(`${HEADER}\n${'[{},{},{}]\n'.repeat(250_000)}`))).toEqual({
+  test('too-many-objects: a small file that would fill the memory is refused', async () => {
+    expect(await readBytes(Buffer.from(`${HEADER}\n${'[{},{},{}]\n'.repeat(250_000)}`))).toEqual({
       ok: false,
       flaw: { line: 0, code: 'too-many-objects', params: { limit: 1_000_000 } },
     });
   });
 
-  test('not-utf8: others are refused with their line', () => {
+  test('not-utf8: others are refused with their line', async () => {
     const bytes = Buffer.from(noted);
     bytes[bytes.length - 5] = 0xe9;
-    expect(readBytes(bytes)).toEqual({ ok: false, flaw: { line: 3, code: 'not-utf8', params: {} } });
-    expect(readBytes(Buffer.from([0xff]))).toMatchObject({ flaw: { line: 1 } });
+    expect(await readBytes(bytes)).toEqual({ ok: false, flaw: { line: 3, code: 'not-utf8', params: {} } });
+    expect(await readBytes(Buffer.from([0xff]))).toMatchObject({ flaw: { line: 1 } });
   });
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { exampleText } from '../support/example-text.ts';

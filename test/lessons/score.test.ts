@@ -4,7 +4,7 @@ import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { scoreOf } from '../../shared/paxos/lessons/score.ts';
-import { sessionIndexOf } from '../../shared/replay/session-index.ts';
+import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
 import { exampleText } from '../support/example-text.ts';
 import { playLesson } from '../support/lesson-play.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { filmOf, type Film } from '../../shared/paxos/replay/film.ts';
-import { sessionIndexOf, type SessionIndex } from '../../shared/replay/session-index.ts';
+import { sessionIndexOf, type SessionIndex } from '../../shared/paxos/replay/session-index.ts';
 import { exampleText } from '../support/example-text.ts';
 import { randomGame } from '../support/random-game.ts';
 

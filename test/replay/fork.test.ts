@@ -26,7 +26,7 @@ function recordOf(text: string): SessionRecord {
 
 function forked({ header, events }: SessionRecord, seq: number): { header: GameHeader; events: readonly GameEvent[] } {
   const settings = settingsOf(header);
-  const past = replayable(events.slice(0, seq), header.armies);
+  const past = replayable(events.slice(0, seq), header);
   return {
     header: gameHeader(settings, `fork-of-${header.id}-${seq}`, 'another seed'),
     events: beginningOf(past, settings.valley, [{ type: 'paused' }]),

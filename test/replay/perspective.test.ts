@@ -6,7 +6,7 @@ import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
-import { sessionIndexOf, type SessionIndex } from '../../shared/replay/session-index.ts';
+import { sessionIndexOf, type SessionIndex } from '../../shared/paxos/replay/session-index.ts';
 import { countUpTo } from '../../shared/replay/value-timeline.ts';
 import { perspectiveOf } from '../../shared/replay/perspective.ts';
 import { CheckpointedFold } from '../../shared/replay/checkpointed-fold.ts';

@@ -3,7 +3,7 @@ import { readRecord, type SessionRecord } from '../../shared/paxos/play/record.t
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { insightOf, reasonOf } from '../../shared/paxos/replay/reasons.ts';
-import { sessionIndexOf } from '../../shared/replay/session-index.ts';
+import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
 import { exampleText } from '../support/example-text.ts';
 
 function example(name: string): SessionRecord {

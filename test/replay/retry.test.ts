@@ -4,7 +4,7 @@ import { RECORD_FORMAT } from '../../shared/game/header.ts';
 import type { SessionRecord } from '../../shared/paxos/play/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { armyOf, seatsOf } from '../../shared/game/seats.ts';
-import { sessionIndexOf } from '../../shared/replay/session-index.ts';
+import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
 import { perspectiveOf, type Perspective, type PlayerLog } from '../../shared/replay/perspective.ts';
 import { mistakesIn, solutionFor, tryAgain, viewBefore, type Mistake } from '../../shared/paxos/replay/retry.ts';
 import { randomGame } from '../support/random-game.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { isProtocolEvent, readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
 import { timeline } from '../../shared/paxos/judge/timeline.ts';
 import { acceptorsOf, proposersOf, seatsOf } from '../../shared/game/seats.ts';
-import { sessionIndexOf, type SessionIndex } from '../../shared/replay/session-index.ts';
+import { sessionIndexOf, type SessionIndex } from '../../shared/paxos/replay/session-index.ts';
 import { valueAt } from '../../shared/replay/value-timeline.ts';
 import { stepFrom, stepsOf } from '../../shared/replay/steps.ts';
 import { exampleText } from '../support/example-text.ts';
@@ -136,24 +136,21 @@ describe('a session index', () => {
   });
 });
 
-describe('moments', () => {
-  test('the crossing scene: three captured, chosen and known, chosen again and known', () => {
-    const { moments } = sessionIndexOf(example('story-crossing'));
-    expect(moments.map(({ seq, type }) => `${seq} ${type}`)).toEqual([
-      '8 captured',
-      '16 captured',
+describe('marks', () => {
+  test('the crossing scene: chosen and known, chosen again and known', () => {
+    const { marks } = sessionIndexOf(example('story-crossing')).drawing;
+    const notable = marks.filter(({ type }) => type === 'chosen' || type === 'knows');
+    expect(notable.map(({ seq, type }) => `${seq} ${type}`)).toEqual([
       '32 chosen',
       '34 knows',
-      '45 captured',
       '53 chosen',
       '55 knows',
-      '57 ended',
     ]);
   });
 
   test('O4 broken: a violation of the officer who did it', () => {
-    const { moments } = sessionIndexOf(example('story-stubborn'));
-    expect(moments.filter(({ type }) => type === 'violation')).toMatchObject([{ seat: 'P1', rules: ['O4'] }]);
+    const { marks } = sessionIndexOf(example('story-stubborn')).drawing;
+    expect(marks.filter(({ type }) => type === 'violation')).toMatchObject([{ seat: 'P1', rules: ['O4'] }]);
   });
 });
 

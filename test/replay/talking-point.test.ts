@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
-import { sessionIndexOf } from '../../shared/replay/session-index.ts';
+import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
 import { haltsOf, remarksAt } from '../../shared/replay/talking-point.ts';
-import { stopsOf, tourOf } from '../../shared/paxos/replay/tour.ts';
+import { remarksOf, stopsOf, tourOf } from '../../shared/paxos/replay/tour.ts';
 import { exampleText } from '../support/example-text.ts';
 
 function opened(name: string) {
@@ -25,7 +25,7 @@ describe('what a class talks about', () => {
   test('nothing of what comes later is told: not even how many letters will be captured', () => {
     const { index, stops } = opened('five-armies');
     for (const seq of index.seqs) {
-      for (const stop of remarksAt(stops, seq)) {
+      for (const stop of remarksAt(remarksOf(stops), seq)) {
         expect(stop.seq).toBeLessThanOrEqual(seq);
         if (stop.type === 'captured') expect(stop.count).toBe(1);
       }

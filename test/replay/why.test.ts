@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { isProtocolEvent, readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { chainsOf } from '../../shared/paxos/replay/causes.ts';
-import { sessionIndexOf } from '../../shared/replay/session-index.ts';
+import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
 import { repairedGame } from '../../shared/paxos/replay/repaired-game.ts';
 import { TAKEAWAYS, takeawaysOf } from '../../shared/paxos/replay/takeaways.ts';
 import { tourOf, type Stop } from '../../shared/paxos/replay/tour.ts';

@@ -3,7 +3,7 @@ import { newToken } from '../../server/system/random-ids.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { sessionIndexOf } from '../../shared/replay/session-index.ts';
+import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
 import { perspectiveOf } from '../../shared/replay/perspective.ts';
 import { seatsOf } from '../../shared/game/seats.ts';
 import { exampleText } from '../support/example-text.ts';

@@ -3,7 +3,7 @@ import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { chanceOfNext } from '../../shared/game/state.ts';
 import { newGame } from '../../shared/paxos/play/game.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import { acceptorsOf, seatsOf, type Acceptor, type Proposer } from '../../shared/game/seats.ts';
 import { startServer, type LiveServer } from '../support/live-server.ts';
 import { seatTable, settingsWith, type LiveTable } from '../support/live-table.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import { BusyTable } from '../support/busy-table.ts';
 import { expectEachOnce } from '../support/each-once.ts';
 import { endAndRead } from '../support/live-record.ts';

@@ -6,7 +6,7 @@ import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { playerHeader } from '../../shared/paxos/play/header.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { endAndRead, type LiveRecord } from '../support/live-record.ts';
 import { playRound } from '../support/live-round.ts';

@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
 import { generalBot } from '../../shared/paxos/play/bots/general-bot.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
-import { judge } from '../../shared/paxos/judge/judge.ts';
+import { judge } from '../../shared/judge/judge.ts';
 import { acceptorsOf, armyOf, isAcceptor, type Seat } from '../../shared/game/seats.ts';
 import { expectEachOnce } from './each-once.ts';
 import { LiveInstructor, studentsAt } from './live-class.ts';

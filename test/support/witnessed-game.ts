@@ -1,10 +1,10 @@
 /** What a watcher makes of a game: its events as the referee saw them, and the space-time diagram folded from them. */
 import { draw, newSpaceTime, type SpaceTime } from '../../shared/diagram/space-time.ts';
-import { judgeEvent, type JudgedEvent } from '../../shared/paxos/judged-event.ts';
+import { watcher, type JudgedEvent } from '../../shared/paxos/judged-event.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { newReferee } from '../../shared/paxos/referee.ts';
-import type { Seat } from '../../shared/game/seats.ts';
+import { notation } from '../../shared/paxos/notation.ts';
 import type { RuleSettings } from '../../shared/paxos/settings.ts';
 import { exampleText } from './example-text.ts';
 
@@ -15,9 +15,8 @@ export interface WitnessedGame {
 
 /** Events of a record that names no messengers will do as well. */
 export function witnessed(settings: RuleSettings, events: Iterable<unknown>): WitnessedGame {
-  const referee = newReferee(settings);
-  const ruined = new Set<Seat>();
-  const seen = Array.from(events, (event) => judgeEvent(referee, event as GameEvent, ruined));
+  const judge = watcher(newReferee(settings));
+  const seen = Array.from(events, (event) => judge(event as GameEvent));
   return { armies: settings.armies, seen };
 }
 
@@ -28,7 +27,7 @@ export function exampleGame(name: string): WitnessedGame {
 }
 
 export function drawn({ armies, seen }: WitnessedGame, upTo = seen.length): SpaceTime {
-  const state = newSpaceTime(armies);
+  const state = newSpaceTime(notation, { armies });
   for (const each of seen.slice(0, upTo)) draw(state, each);
   return state;
 }

@@ -80,7 +80,7 @@
   {#if view !== null && summary !== null}
     {#if card.drawn !== null && !secret}
       {@const { session, seen, now } = card.drawn}
-      <Thumbnail armies={view.armies} {session} {seen} {now} />
+      <Thumbnail setting={view} {session} {seen} {now} />
     {/if}
     <SeatChips {view} />
     {#if !secret}<p class="line muted">{lineWords(summary, view.armies, card.now)}</p>{/if}

@@ -7,6 +7,7 @@ import type { Seat } from '../../../shared/game/seats.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
+import type { WatchedGame as PaxosGame } from '../../../shared/paxos/notation.ts';
 import { awayNow, goneSince, type Away, type GoneSince, type SortableRoom } from './sort-rooms.ts';
 import { summaryOf, follow, newTrace, type RoomSummary, type SummaryFold } from './room-summary.ts';
 
@@ -56,10 +57,10 @@ export class RoomCardModel implements SortableRoom {
     // The game changed, or the same game is read again from its beginning.
     if (watched !== this.#watched) this.#trace = newTrace((view.settings ?? {}) as never);
     this.#watched = watched;
-    if (watched !== null) follow(this.#trace, watched);
+    if (watched !== null) follow(this.#trace, watched as unknown as PaxosGame);
     this.now = past ? 0 : this.model.now();
     this.drawn = this.#draw(watched, at);
-    const summary = kept(this.summary, summaryOf(view, watched, this.#trace, this.now));
+    const summary = kept(this.summary, summaryOf(view, watched as PaxosGame | null, this.#trace, this.now));
     this.summary = summary;
     this.#gone = goneSince(this.#gone, summary.away, (seat) => at - awayFor(seat) * 1000);
     this.away = kept(this.away, awayNow(this.#gone, at));

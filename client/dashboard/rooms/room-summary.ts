@@ -10,7 +10,7 @@ import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { lessonAt, lessonPlayed } from '../../lessons/lesson-at.ts';
 import { battleOf } from '../../../shared/paxos/judge/battle.ts';
 import { goalIn, type GoalState } from '../../paxos/class/room-goal.ts';
-import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
+import type { WatchedGame } from '../../../shared/paxos/notation.ts';
 import { isWaitingItsTurn } from '../../../shared/diagram/messenger-progress.ts';
 import { rests, taskOf, type Task } from '../../paxos/class/seat-task.ts';
 import { followSeats, newSeatViews, type Plot, type SeatViews } from '../../paxos/class/seat-views.ts';

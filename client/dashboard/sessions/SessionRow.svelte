@@ -5,7 +5,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import QuadrantChip from '../../parts/QuadrantChip.svelte';
   import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
-  import VerdictSheet from '../../judge/VerdictSheet.svelte';
+  import VerdictSheet from '../../paxos/judge/VerdictSheet.svelte';
   import LevelChip from '../../parts/LevelChip.svelte';
   import { keepRecord } from '../../library/store-session.ts';
   import { library } from '../../library/library.ts';

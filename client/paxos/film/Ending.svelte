@@ -4,7 +4,7 @@
   import type { Seat } from '../../../shared/game/seats.ts';
   import { filmOf } from '../../../shared/paxos/replay/film.ts';
   import { endsOnChoice, insightOf, reasonOf } from '../../../shared/paxos/replay/reasons.ts';
-  import type { SessionIndex } from '../../../shared/replay/session-index.ts';
+  import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import { attackWords, insightWords, reasonWords, unconfirmedWords, type Headline } from '../../words/outcome.ts';

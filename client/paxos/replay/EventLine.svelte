@@ -1,7 +1,7 @@
 <script lang="ts">
   import { linesAt } from '../../words/plan-steps.ts';
   import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
-  import type { SessionIndex } from '../../../shared/replay/session-index.ts';
+  import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
   import Pseudocode from '../Pseudocode.svelte';
 
   /** The lines of pseudocode that the event at the playhead carries out, or breaks. */

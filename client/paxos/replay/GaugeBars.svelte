@@ -1,21 +1,23 @@
 <script lang="ts">
+  import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
   import { lozenge } from '../../../shared/diagram/geometry.ts';
   import { timeOfSeq } from '../../../shared/diagram/time-scale.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import type { Bar, BoardData } from './board-data.ts';
+  import { boardDataOf, type Bar } from './board-data.ts';
   import { xOf, type Scale } from '../../replay/scale.ts';
   import type { Track } from '../../replay/track.ts';
 
   /** Shows how long each time could be chosen. A bar ends only once. The chosen time's bar turns gold. */
   interface Props {
-    facts: BoardData;
+    index: SessionIndex;
     track: Track;
     scale: Scale;
     /** Where the cursor is drawn. */
     place: number;
   }
-  let { facts, track, scale, place }: Props = $props();
+  let { index, track, scale, place }: Props = $props();
 
+  const facts = $derived(boardDataOf(index));
   const uid = $props.id();
   /** If there is no room beside a bar, its name goes above it. */
   const beside = $derived(scale.start > 80);
@@ -46,30 +48,33 @@
   }
 </script>
 
-<section aria-labelledby="{uid}-heading">
-  <h3 id="{uid}-heading" class="eyebrow">{m.replay_can_be_chosen()}</h3>
-  <svg viewBox="0 0 {scale.width} {height}" width={scale.width} {height} aria-hidden="true">
-    {#each rows as { value, y, ends, turns, until, chosen } (value)}
-      <text class:end={beside} x={beside ? scale.start - 8 : scale.start} y={beside ? y + 4.5 : y - 8}>
-        {nameOf({ value, until, chosen })}
-      </text>
-      <path class="way" d="M{scale.start} {y}H{end}" />
-      <path class="bar" d="M{scale.start} {y}H{turns ?? ends}" />
-      {#if turns !== null}
-        <path class="gold edge" d="M{turns} {y}H{end}" /><path class="gold" d="M{turns} {y}H{end}" />
-        <path class="chosen" d={lozenge({ x: turns, y }, 6.5, 8)} />
-      {:else if until !== null}
-        <path class="stop" d="M{ends} {y - 7}v14" />
-      {/if}
-    {/each}
-    <rect class="veil" {x} y="0" width={Math.max(0, scale.width - x)} {height} />
-    <path class="cursor" d="M{x} 0V{height}" />
-  </svg>
-  <ul class="hidden">
-    {#each facts.bars as bar (bar.value)}<li>{wordsOf(bar)}</li>{/each}
-  </ul>
-  {#if facts.more > 0}<p class="quiet small">{m.replay_bars_more({ count: facts.more })}</p>{/if}
-</section>
+<!-- A game of announcements has no ballots. -->
+{#if index.header.letters !== 'announcements'}
+  <section aria-labelledby="{uid}-heading">
+    <h3 id="{uid}-heading" class="eyebrow">{m.replay_can_be_chosen()}</h3>
+    <svg viewBox="0 0 {scale.width} {height}" width={scale.width} {height} aria-hidden="true">
+      {#each rows as { value, y, ends, turns, until, chosen } (value)}
+        <text class:end={beside} x={beside ? scale.start - 8 : scale.start} y={beside ? y + 4.5 : y - 8}>
+          {nameOf({ value, until, chosen })}
+        </text>
+        <path class="way" d="M{scale.start} {y}H{end}" />
+        <path class="bar" d="M{scale.start} {y}H{turns ?? ends}" />
+        {#if turns !== null}
+          <path class="gold edge" d="M{turns} {y}H{end}" /><path class="gold" d="M{turns} {y}H{end}" />
+          <path class="chosen" d={lozenge({ x: turns, y }, 6.5, 8)} />
+        {:else if until !== null}
+          <path class="stop" d="M{ends} {y - 7}v14" />
+        {/if}
+      {/each}
+      <rect class="veil" {x} y="0" width={Math.max(0, scale.width - x)} {height} />
+      <path class="cursor" d="M{x} 0V{height}" />
+    </svg>
+    <ul class="hidden">
+      {#each facts.bars as bar (bar.value)}<li>{wordsOf(bar)}</li>{/each}
+    </ul>
+    {#if facts.more > 0}<p class="quiet small">{m.replay_bars_more({ count: facts.more })}</p>{/if}
+  </section>
+{/if}
 
 <style>
   section {

@@ -1,6 +1,6 @@
 /** Data for the boards beside the diagram. It is computed once for a session, so moving the cursor only looks it up. */
 import { acceptorsOf, seatsOf, type Acceptor, type Seat } from '../../../shared/game/seats.ts';
-import type { SessionIndex } from '../../../shared/replay/session-index.ts';
+import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
 import { valueAt, newTimeline, note, type ValueTimeline } from '../../../shared/replay/value-timeline.ts';
 import { BLANK_NOTEBOOK_HISTORY, withPage } from '../boards/past-notebook-entries.ts';
 import { owedOf, type NotebookRow } from '../boards/game-boards.ts';
@@ -28,7 +28,15 @@ export interface BoardData {
 /** More bars than these push the diagram out of sight. */
 const BARS = 6;
 
+const cache = new WeakMap<SessionIndex, BoardData>();
+
 export function boardDataOf(index: SessionIndex): BoardData {
+  const data = cache.get(index) ?? collect(index);
+  cache.set(index, data);
+  return data;
+}
+
+function collect(index: SessionIndex): BoardData {
   const bars = barsOf(index);
   const shown = bars.slice(0, BARS);
   const since = firstMoments(index);

@@ -1,10 +1,11 @@
 <script lang="ts">
   import { m } from '../../i18n/generated/messages.js';
+  import Later from '../../parts/Later.svelte';
+  import { pagePartOf } from '../../protocols.ts';
   import type { Playhead } from '../playhead.svelte.ts';
   import type { FullSession } from '../open-session.ts';
   import type { TourState } from '../tour/tour-state.svelte.ts';
   import Tour from '../tour/Tour.svelte';
-  import WhyPanel from '../../paxos/replay/why/WhyPanel.svelte';
   import type { VerdictOn } from '../verdict.svelte.ts';
 
   /** A debrief's results: why agreement broke, the turning points, and three takeaways. */
@@ -21,8 +22,13 @@
 </script>
 
 {#if judged.verdict !== null}
-  {#if !follows}<WhyPanel {session} verdict={judged.verdict} {head} />{/if}
-  <Tour index={session.index} verdict={judged.verdict} {guide} />
+  {@const { verdict } = judged}
+  {#if !follows}
+    <Later part={pagePartOf(session.index.header, 'replay').why}>
+      {#snippet children(Why)}<Why {session} {verdict} {head} />{/snippet}
+    </Later>
+  {/if}
+  <Tour index={session.index} {verdict} {guide} />
 {:else if judged.failed}
   <p role="alert">{m.replay_judge_failed()}</p>
 {:else}

@@ -1,13 +1,12 @@
 <script lang="ts">
-  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
+  import type { Verdict } from '../../../shared/game/verdict.ts';
   import type { SessionIndex } from '../../../shared/replay/session-index.ts';
   import { haltsOf } from '../../../shared/replay/talking-point.ts';
-  import { tourOf, type Stop } from '../../../shared/paxos/replay/tour.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
+  import { pagePartOf } from '../../protocols.ts';
   import type { Playhead } from '../playhead.svelte.ts';
   import { showThere } from '../show-event.ts';
-  import { stopWords } from '../../paxos/replay/stop-words.ts';
 
   /** The turning points for the presenter: a button for each, and one button that steps through them. */
   interface Props {
@@ -17,18 +16,12 @@
   }
   let { index, verdict, head }: Props = $props();
 
-  const stops = $derived(tourOf(index, verdict));
+  const stops = $derived(pagePartOf(index.header, 'replay').tour(index, verdict));
   const halts = $derived(haltsOf(stops));
   const before = $derived(halts.findLast((seq) => seq < head.seq));
   const next = $derived(halts.find((seq) => seq > head.seq));
   /** One moment may have two stops. */
   const moments = $derived(halts.map((seq) => ({ seq, stops: stops.filter((stop) => stop.seq === seq) })));
-
-  const ICONS: Readonly<Partial<Record<Stop['type'], 'eye' | 'warn'>>> = {
-    violation: 'warn',
-    broken: 'warn',
-    knows: 'eye',
-  };
 
   function go(seq: number | undefined): void {
     if (seq !== undefined) void showThere(head, seq);
@@ -42,8 +35,8 @@
   </button>
   <ol aria-label={m.talk_stops()}>
     {#each moments as { seq, stops: here }, i (seq)}
-      {@const words = here.map(stopWords).join(' ')}
-      {@const icon = here.map(({ type }) => ICONS[type]).find((one) => one !== undefined)}
+      {@const words = here.map((stop) => stop.words()).join(' ')}
+      {@const icon = here.map((stop) => stop.icon).find((one) => one === 'eye' || one === 'warn')}
       <li>
         <button
           class="button plain"
@@ -53,7 +46,7 @@
           aria-current={seq === head.seq ? 'step' : undefined}
           onclick={() => go(seq)}
         >
-          {#if here.some(({ type }) => type === 'chosen')}<svg class="icon" aria-hidden="true">
+          {#if here.some((stop) => stop.icon === 'diamond')}<svg class="icon" aria-hidden="true">
               <use href="#lozenge" />
             </svg>{:else if icon !== undefined}<Icon name={icon} />{:else}{i + 1}{/if}
         </button>

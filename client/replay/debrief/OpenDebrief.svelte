@@ -14,7 +14,7 @@
   async function open() {
     const reply = await line.fetch();
     if (!reply.ok) return { state: 'refused', refusal: reply } as const;
-    const opened = openBody({ kind: 'record', text: reply.text });
+    const opened = await openBody({ kind: 'record', text: reply.text });
     if (!opened.ok) return { state: 'flawed', flaw: opened.flaw } as const;
     // A body of kind "record" always opens as a FullSession.
     return { state: 'open', session: opened.session as FullSession } as const;

@@ -1,9 +1,8 @@
 <script lang="ts">
-  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
+  import type { Verdict } from '../../../shared/game/verdict.ts';
   import { remarksAt } from '../../../shared/replay/talking-point.ts';
-  import { stopsOf } from '../../../shared/paxos/replay/tour.ts';
+  import { pagePartOf } from '../../protocols.ts';
   import type { FullSession } from '../open-session.ts';
-  import { stopWords } from '../../paxos/replay/stop-words.ts';
 
   /** What has just happened in the presented game. It is the same on the wall, the desk and each phone. It inherits its font size. */
   interface Props {
@@ -14,11 +13,12 @@
   }
   let { session, verdict, seq }: Props = $props();
 
-  const stops = $derived(stopsOf(session.index, verdict));
+  const part = $derived(pagePartOf(session.index.header, 'replay'));
+  const stops = $derived(part.remarks?.(session.index, verdict) ?? part.tour(session.index, verdict));
 </script>
 
 <div class="talk">
-  {#each remarksAt(stops, seq) as stop (stop)}<p>{stopWords(stop)}</p>{/each}
+  {#each remarksAt(stops, seq) as stop (stop)}<p>{stop.words()}</p>{/each}
 </div>
 
 <style>

@@ -1,8 +1,8 @@
 /** Gives the debrief the positions at which the presenter pauses, once the presented game is judged. */
 import { haltsOf } from '../../../shared/replay/talking-point.ts';
-import { tourOf } from '../../../shared/paxos/replay/tour.ts';
 import { countUpTo } from '../../../shared/replay/value-timeline.ts';
 import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
+import { pagePartOf } from '../../protocols.ts';
 import type { FullSession } from '../open-session.ts';
 import type { VerdictOn } from '../verdict.svelte.ts';
 
@@ -10,7 +10,7 @@ export function tellHalts(line: DebriefFollow, { index }: FullSession, judged: V
   $effect(() => {
     const { verdict, failed } = judged;
     if (verdict === null && !failed) return;
-    const seqs = verdict === null ? [] : haltsOf(tourOf(index, verdict));
+    const seqs = verdict === null ? [] : haltsOf(pagePartOf(index.header, 'replay').tour(index, verdict));
     const places = seqs.map((seq) => ({ seq, at: index.events[countUpTo(index.seqs, seq) - 1]?.at ?? 0 }));
     line.halts = { session: index.header.id, places };
   });

@@ -1,12 +1,10 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
+  import type { Verdict } from '../../../shared/game/verdict.ts';
   import type { SessionIndex } from '../../../shared/replay/session-index.ts';
-  import { takeawaysOf } from '../../../shared/paxos/replay/takeaways.ts';
-  import { tourOf } from '../../../shared/paxos/replay/tour.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import { pagePartOf } from '../../protocols.ts';
   import type { TourState } from './tour-state.svelte.ts';
-  import { stopWords, takeawayWords } from '../../paxos/replay/stop-words.ts';
 
   /** A tour of the session's turning points, and three takeaways. It needs no teacher. */
   interface Props {
@@ -17,12 +15,9 @@
   }
   let { index, verdict, guide }: Props = $props();
 
-  const stops = $derived(tourOf(index, verdict));
-  /** The takeaways are about Paxos, which a game of announcements doesn't use. */
-  const lines = $derived(
-    index.header.letters === 'announcements' && guide !== undefined ? [] : takeawaysOf(index, verdict),
-  );
-
+  const part = $derived(pagePartOf(index.header, 'replay'));
+  const stops = $derived(part.tour(index, verdict));
+  const lines = $derived(part.takeaways(index, verdict, guide !== undefined));
   onMount(() => guide?.offer(stops));
 
   let begin = $state<HTMLElement>();
@@ -53,7 +48,7 @@
               aria-current={i === guide.at ? 'step' : undefined}
               onclick={() => guide.go(stops, i)}
             >
-              {stopWords(each)}
+              {each.words()}
             </button>
           </li>
         {/each}
@@ -63,7 +58,7 @@
   {#if lines.length > 0}
     <h3 id="take-heading" class="heading-3">{m.take_heading()}</h3>
     <ul class="stack-2">
-      {#each lines as line (line)}<li>{takeawayWords(line)}</li>{/each}
+      {#each lines as line (line)}<li>{line}</li>{/each}
     </ul>
   {/if}
 </section>

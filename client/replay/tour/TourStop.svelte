@@ -3,7 +3,6 @@
   import { m } from '../../i18n/generated/messages.js';
   import { reserveCaption } from '../show-event.ts';
   import type { TourState } from './tour-state.svelte.ts';
-  import { stopReason, stopWords } from '../../paxos/replay/stop-words.ts';
 
   /** The tour's commentary on the diagram. `children` says where to go after the last stop. */
   let { guide, children }: { guide: TourState; children?: Snippet } = $props();
@@ -14,7 +13,7 @@
 
   const at = $derived(guide.at ?? 0);
   const stop = $derived(guide.stop);
-  const reason = $derived(stop === null ? null : stopReason(stop));
+  const reason = $derived(stop?.reason() ?? null);
   const last = $derived(guide.stops.length - 1);
 
   // Focus the Next button when the tour has just begun. Do not move the focus when the viewer returns to the tour.
@@ -31,7 +30,7 @@
 >
   <div class="stop" aria-live="polite">
     <p class="eyebrow">{m.tour_of({ at: at + 1, count: guide.stops.length })}</p>
-    {#if stop !== null}<p class="bold capital">{stopWords(stop)}</p>{/if}
+    {#if stop !== null}<p class="bold capital">{stop.words()}</p>{/if}
     {#if reason !== null}<p class="muted">{reason}</p>{/if}
   </div>
   <p class="wrap-2 screen-only">

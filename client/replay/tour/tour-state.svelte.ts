@@ -2,8 +2,8 @@
  * The state of a guided tour. The tour starts at its heading, but its text appears above the diagram, so both are
  * visible.
  */
-import type { Stop } from '../../../shared/paxos/replay/tour.ts';
 import type { Playhead } from '../playhead.svelte.ts';
+import type { Stop } from '../replay-part.ts';
 import { showThere } from '../show-event.ts';
 
 export class TourState {

@@ -96,7 +96,7 @@ async function logsOf(
   if (forking === undefined || before.id.length > LONGEST_ID) return refused('not-playable', { line: 1 });
   const past: GameEvent[] = [];
   const unplayable: number[] = [];
-  await inSteps(replayable(events, armies), clock, (event) => {
+  await inSteps(replayable(events, before), clock, (event) => {
     const plain = forking.playableEvent(event);
     if (plain !== null) past.push(plain);
     // An invalid messenger event is skipped, and a new messenger sets out.

@@ -2,8 +2,7 @@
  * The judge (SPEC.md, "The judge"): one pass over a record, and the whole verdict. Its cost grows linearly with the
  * record; only blame, which a broken agreement asks for, replays the game.
  */
-import type { RecordError } from '../../game/record-error.ts';
-import { isProtocolEvent, type ReadResult, type SessionRecord } from '../play/record.ts';
+import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { firstKnownAt, type Knowledge } from '../knowledge.ts';
 import { agreementHolds, knowledgeOf, type Referee } from '../referee.ts';
 import { seatsOf, type Seat } from '../../game/seats.ts';
@@ -12,29 +11,6 @@ import { battleOf } from './battle.ts';
 import { blameFor } from './blame.ts';
 import { review } from './review.ts';
 import type { Outcome, Since, Verdict } from './verdict.ts';
-
-/** What was judged: a record that has not ended is judged as far as it goes. */
-export interface Extent {
-  readonly armies: number;
-  readonly events: number;
-  readonly ended: boolean;
-}
-
-export type Judged =
-  | { readonly ok: true; readonly verdict: Verdict; readonly extent: Extent }
-  | { readonly ok: false; readonly flaw: RecordError };
-
-/** Judges what was read of a record file, or hands on in which line it is none. */
-export function judge(read: ReadResult): Judged {
-  if (!read.ok) return read;
-  const { header, events } = read.record;
-  const ended = events.at(-1)?.type === 'ended';
-  return {
-    ok: true,
-    verdict: judgeRecord(read.record),
-    extent: { armies: header.armies, events: events.length, ended },
-  };
-}
 
 /** Judges a record that `readRecord` has read, or that a game has kept. */
 export function judgeRecord({ header, events }: SessionRecord): Verdict {

@@ -46,8 +46,8 @@ export function scoreOf({ header, events }: Played, least: number): Score | null
 }
 
 /** The number of messengers that were captured, held or delayed before this game time. Each counts once. */
-export function stoppedBefore(events: readonly GameEvent[], time: number): number {
-  const stops = events.filter(isStop).filter(({ at }) => at < time);
+export function stoppedBefore(events: readonly { readonly type: string }[], time: number): number {
+  const stops = (events as readonly GameEvent[]).filter(isStop).filter(({ at }) => at < time);
   return new Set(stops.map(messengerKey)).size;
 }
 

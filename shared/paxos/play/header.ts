@@ -24,7 +24,9 @@ export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {
 }
 
 export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeader {
-  const { format, id, armies, acceptRule, tent, letters, level, wishes, scene, mission } = header;
+  const { format, id, armies, acceptRule, tent, letters, level, scene, mission } = header;
+  // A record from another program has no wishes.
+  const { wishes = {} }: Partial<GameHeader> = header;
   const wish = seat === null ? null : (wishes[seat as Proposer] ?? null);
   return {
     ...{ format, id, armies, acceptRule, tent, level, wish },

@@ -19,6 +19,7 @@ export function isProtocolEvent(event: Engine.RecordEvent): event is ProtocolEve
 export const RECORD: Engine.RecordFormat = {
   defaults: { armies: 3, acceptRule: 'textbook', tent: 'separate' },
   header: HEADER,
+  knows: isProtocolEvent,
   newChecker(armies) {
     const table = { armies, seats: seatsOf(armies) };
     const messages = newMessageLog<Letter>(armies);

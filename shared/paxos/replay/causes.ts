@@ -8,7 +8,7 @@ import type { Violation } from '../finding.ts';
 import type { SentLetter } from '../events.ts';
 import { causeOf } from '../rules.ts';
 import type { Acceptor } from '../../game/seats.ts';
-import type { SessionIndex } from '../../replay/session-index.ts';
+import type { SessionIndex } from './session-index.ts';
 import { countUpTo } from '../../replay/value-timeline.ts';
 
 export interface Chain {

@@ -6,7 +6,7 @@ import type { GameEvent } from '../play/events.ts';
 import { pairOf, samePair, type Letter, type Pair } from '../letters.ts';
 import { armyOf } from '../../game/seats.ts';
 import { endsOnChoice } from './reasons.ts';
-import type { SessionIndex } from '../../replay/session-index.ts';
+import type { SessionIndex } from './session-index.ts';
 
 export interface FilmLetter {
   readonly letter: Letter;

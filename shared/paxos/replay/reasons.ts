@@ -5,7 +5,7 @@ import type { Letter, Pair } from '../letters.ts';
 import type { RuleId } from '../rules.ts';
 import { acceptorOf, armyOf, isAcceptor, quorumOf, type Acceptor, type Proposer, type Seat } from '../../game/seats.ts';
 import type { OfficerStanding } from './seat-at.ts';
-import type { SessionIndex } from '../../replay/session-index.ts';
+import type { SessionIndex } from './session-index.ts';
 
 export type Reason =
   /** `by` is known only from the record. */

@@ -3,7 +3,7 @@ import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { asPlayed, repair } from '../judge/repair.ts';
 import { isRain } from '../../game/events.ts';
 import type { ProtocolEvent } from '../events.ts';
-import { sessionIndexOf, type SessionIndex } from '../../replay/session-index.ts';
+import { sessionIndexOf, type SessionIndex } from './session-index.ts';
 
 export interface Change {
   readonly seq: number;

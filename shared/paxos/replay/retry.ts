@@ -12,7 +12,13 @@ import { isRain } from '../../game/events.ts';
 import { firstKnownAt } from '../knowledge.ts';
 import type { Reply } from '../letters.ts';
 import { isProposer, type Seat } from '../../game/seats.ts';
-import type { PlayerLog } from '../../replay/perspective.ts';
+import type { PlayerHeader } from '../play/header.ts';
+
+export interface PlayerLog {
+  readonly header: PlayerHeader;
+  readonly seat: Seat;
+  readonly events: readonly PlayerEvent[];
+}
 
 export interface Mistake {
   /** How many events of the player's own log came before it. */

@@ -1,7 +1,7 @@
 /** Picks three takeaways that this session has shown, the most important first. */
 import type { Verdict } from '../judge/verdict.ts';
 import { isAcceptor, type Seat } from '../../game/seats.ts';
-import type { SessionIndex } from '../../replay/session-index.ts';
+import type { SessionIndex } from './session-index.ts';
 import { valueAt } from '../../replay/value-timeline.ts';
 import { tourOf } from './tour.ts';
 

@@ -2,6 +2,7 @@
  * A guided tour of a session: its turning points in order. Each is a fact of the record and the moment at which it can
  * be seen. The page has the words.
  */
+import type { GameEvent as AnyEvent } from '../../game/events.ts';
 import { mishapOf, type Mishap } from '../../diagram/space-time.ts';
 import type { GameEvent } from '../play/events.ts';
 import type { Verdict } from '../judge/verdict.ts';
@@ -19,7 +20,7 @@ import {
   type Seat,
 } from '../../game/seats.ts';
 import { endsOnChoice } from './reasons.ts';
-import type { SessionIndex } from '../../replay/session-index.ts';
+import type { SessionIndex } from './session-index.ts';
 import { firstOfEachValue } from './causes.ts';
 
 /** The second officer to use a ballot number violates O6, even if that officer owns the number. */
@@ -207,7 +208,7 @@ function minorities({ header, seen }: SessionIndex): readonly Stop[] {
 /** Every mishap, and the first wrong answer that the rain caused. */
 function mishaps({ events }: SessionIndex, { violations }: Verdict): readonly Stop[] {
   const stops = events.flatMap((event): Stop[] => {
-    const mishap = mishapOf(event);
+    const mishap = mishapOf(event as AnyEvent);
     return mishap === null ? [] : [{ seq: event.seq, type: 'mishap', ...mishap }];
   });
   const forgot = violations.find(({ world, root }) => world === true && !root);
@@ -270,4 +271,9 @@ function firstToKnow({ knows }: Verdict): readonly Stop[] {
 function unknowing({ seqs, generals }: SessionIndex, { knows, told }: Verdict): readonly Stop[] {
   const never = [...generals.keys()].filter((seat) => knows[seat] === null && told[seat] === null);
   return never.length === 0 ? [] : [{ seq: seqs.at(-1) ?? 0, type: 'unknowing', generals: never }];
+}
+
+/** The stops as a presenter tells them along the way. The count of captures would include later ones. */
+export function remarksOf(stops: readonly Stop[]): readonly Stop[] {
+  return stops.map((stop) => (stop.type === 'captured' ? { ...stop, count: 1 } : stop));
 }

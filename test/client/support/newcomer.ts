@@ -13,7 +13,7 @@ import { loadPageParts } from './page-parts.ts';
 
 await loadPresenter({});
 
-await loadPageParts('player', 'words');
+await loadPageParts('player', 'words', 'diagram', 'mistakes');
 
 configure({ asyncUtilTimeout: PATIENCE_MS });
 

@@ -8,7 +8,7 @@ import { beforeEach, vi, type Mock } from 'vitest';
 import * as navigation from '../../../client/browser/navigation.ts';
 import * as socket from '../../../client/net/socket-interface.ts';
 import { readRecord } from '../../../shared/paxos/play/record.ts';
-import { judge } from '../../../shared/paxos/judge/judge.ts';
+import { judge } from '../../../shared/judge/judge.ts';
 import { FakeLine } from './fake-socket.ts';
 
 /** Each connection of the page has a line of its own: the newest is the last. */

@@ -1,12 +1,15 @@
 /** Six people at six browsers, in one room, from the home page to a game that has begun. */
 import { readFile } from 'node:fs/promises';
 import type { Browser, BrowserContextOptions } from '@playwright/test';
+import { loadAllProtocols } from '../../../shared/protocols.ts';
 import { readRecord } from '../../../shared/paxos/play/record.ts';
 import type { ScriptLine } from '../../../shared/game/network.ts';
-import { judge, type Judged } from '../../../shared/paxos/judge/judge.ts';
+import { judge, type Judged } from '../../../shared/judge/judge.ts';
 import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
 import { expect } from '../fixtures.ts';
 import { Person } from './person.ts';
+
+await loadAllProtocols();
 
 export type People = ReadonlyMap<Seat, Person>;
 

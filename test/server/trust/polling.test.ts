@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judge } from '../../../shared/paxos/judge/judge.ts';
+import { judge } from '../../../shared/judge/judge.ts';
 import { readRecord } from '../../../shared/paxos/play/record.ts';
 import { endAndRead } from '../../support/live-record.ts';
 import { claimAndOrder, playRound } from '../../support/live-round.ts';

@@ -22,9 +22,10 @@
 
   async function find({ session: id }: Parent): Promise<FullSession | null> {
     const kept = await library.find(nameFor(id));
-    const opened = kept === null ? null : openBody(kept.body);
+    const opened = kept === null ? null : await openBody(kept.body);
     if (opened?.ok !== true || opened.session.kind !== 'record') return null;
-    return opened.session.record.header.id === id ? opened.session : null;
+    const { header } = opened.session.record;
+    return header.id === id && header.protocol === session.record.header.protocol ? opened.session : null;
   }
 </script>
 

@@ -1,10 +1,14 @@
 <script lang="ts">
+  import type { GameEvent } from '../../../../shared/game/events.ts';
+  import type { Verdict } from '../../../../shared/paxos/judge/verdict.ts';
   import FourLines from '../../judge/FourLines.svelte';
   import QuadrantChip from '../../../parts/QuadrantChip.svelte';
   import { m } from '../../../i18n/generated/messages.js';
   import type { FullSession } from '../../../replay/open-session.ts';
   import { VerdictOn } from '../../../replay/verdict.svelte.ts';
   import { wordsOf } from '../../../replay/event-texts.ts';
+  import words from '../../words/words.ts';
+  import { indexOf } from '../narrow.ts';
   import { firstDifference, type Side } from './first-difference.ts';
 
   /** Compares two games with the same beginning: the verdict on each, and their first difference. */
@@ -16,11 +20,11 @@
     { key: 'before', name: m.fork_before(), judged: new VerdictOn(parent) },
     { key: 'now', name: m.fork_now(), judged: new VerdictOn(fork) },
   ]);
-  const parting = $derived(firstDifference(parent.index, fork.index));
+  const parting = $derived(firstDifference(indexOf(parent), indexOf(fork)));
 
   function sideWords(side: Side | null): string {
     if (side === null) return m.fork_parts_over();
-    return m.fork_parts_at({ seq: side.event.seq, words: wordsOf(side.event, side.find) });
+    return m.fork_parts_at({ seq: side.event.seq, words: wordsOf(words, side.event as GameEvent, side.find) });
   }
 </script>
 
@@ -30,7 +34,7 @@
       <h3 class="heading-4" id="{uid}-{key}">{name}</h3>
       {#if judged.verdict !== null}
         <p><QuadrantChip quadrant={judged.verdict.quadrant} /></p>
-        <FourLines verdict={judged.verdict} />
+        <FourLines verdict={judged.verdict as Verdict} />
       {:else if judged.failed}
         <p role="alert">{m.fork_failed()}</p>
       {:else}

@@ -1,8 +1,7 @@
 <script lang="ts">
   import { writeRecord } from '../../../../shared/game/record.ts';
   import { seatsOf, type Seat } from '../../../../shared/game/seats.ts';
-  import { perspectiveOf, type PlayerLog } from '../../../../shared/replay/perspective.ts';
-  import { mistakesIn } from '../../../../shared/paxos/replay/retry.ts';
+  import { mistakesIn, type PlayerLog } from '../../../../shared/paxos/replay/retry.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import { seatLabel } from '../../../words/judge.ts';
   import { openFork, type ForkReply } from '../../../net/fork-game.ts';
@@ -14,6 +13,7 @@
   import { goToRoom } from '../../../browser/navigation.ts';
   import type { FullSession, Session } from '../../../replay/open-session.ts';
   import type { Viewpoint } from '../../../replay/track.ts';
+  import { logOf } from '../narrow.ts';
 
   /** Offers two ways to try again: fork the game here with bots, or retry one seat's mistakes. */
   interface Props {
@@ -69,7 +69,7 @@
 {/snippet}
 
 {#if session.kind === 'own'}
-  {@render mistakes(session.log, '')}
+  {@render mistakes(session.log as PlayerLog, '')}
 {:else}
   <button class="button" onclick={ask}><Icon name="fork" />{m.retry_title()}</button>
   {#if asked !== null}
@@ -86,7 +86,7 @@
         <button class="button primary" aria-disabled={opening} onclick={() => void go(session, from)}>
           {m.fork_go()}
         </button>
-        {#if seat !== null}{@render mistakes(perspectiveOf(session.index, seat), `?as=${seat}`)}{/if}
+        {#if seat !== null}{@render mistakes(logOf(session, seat), `?as=${seat}`)}{/if}
       </p>
       <p class="no-gap" role="status">{opening ? m.fork_opening() : ''}</p>
       {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}

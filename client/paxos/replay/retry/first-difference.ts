@@ -2,7 +2,7 @@
 import type { GameEvent } from '../../../../shared/paxos/play/events.ts';
 import { isProtocolEvent } from '../../../../shared/paxos/play/record.ts';
 import type { Letter } from '../../../../shared/paxos/letters.ts';
-import type { SessionIndex } from '../../../../shared/replay/session-index.ts';
+import type { SessionIndex } from '../../../../shared/paxos/replay/session-index.ts';
 
 export interface Side {
   readonly event: GameEvent;

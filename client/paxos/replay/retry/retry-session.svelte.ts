@@ -1,6 +1,6 @@
 /** Lets a player retry mistakes one at a time. This browser remembers the solved ones for each session. */
 import type { PlayerCommand } from '../../../../shared/paxos/play/commands.ts';
-import type { PlayerLog } from '../../../../shared/replay/perspective.ts';
+import type { PlayerLog } from '../../../../shared/paxos/replay/retry.ts';
 import {
   solutionFor,
   tryAgain,

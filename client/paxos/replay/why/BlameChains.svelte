@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Verdict } from '../../../../shared/paxos/judge/verdict.ts';
   import { chainsOf, firstOfEachValue } from '../../../../shared/paxos/replay/causes.ts';
-  import type { SessionIndex } from '../../../../shared/replay/session-index.ts';
+  import type { SessionIndex } from '../../../../shared/paxos/replay/session-index.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import EventLink from '../../../parts/EventLink.svelte';
   import RuleMark from '../../../parts/RuleMark.svelte';

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import type { JudgedEvent } from '../../../../shared/game/verdict.ts';
+  import type { SessionRecord } from '../../../../shared/paxos/play/record.ts';
   import type { Verdict } from '../../../../shared/paxos/judge/verdict.ts';
   import { repairedGame } from '../../../../shared/paxos/replay/repaired-game.ts';
   import Diagram from '../../../diagram/Diagram.svelte';
@@ -7,6 +9,7 @@
   import { seatLabel } from '../../../words/judge.ts';
   import type { Playhead } from '../../../replay/playhead.svelte.ts';
   import type { FullSession } from '../../../replay/open-session.ts';
+  import { indexOf } from '../narrow.ts';
   import { actWordsAt } from './act-words.ts';
 
   /** The game as it was, and beside it the repaired game. One cursor moves in both. */
@@ -16,7 +19,7 @@
   const SHOWN = 20;
 
   const blamed = $derived(new Set(verdict.blame.map(({ seq }) => seq)));
-  const repaired = $derived(repairedGame(session.record, blamed));
+  const repaired = $derived(repairedGame(session.record as SessionRecord, blamed));
   const byRain = $derived(verdict.blame.every(({ world }) => world === true));
   const header = $derived(session.index.header);
   const result = $derived(repaired.index.chosen.values.at(-1) ?? []);
@@ -29,20 +32,14 @@
 <div class="two stack-4">
   <figure>
     <figcaption class="heading-3">{m.why_as_played()}</figcaption>
-    <Diagram
-      armies={header.armies}
-      session={header.id}
-      seen={session.index.seen}
-      now={head.ends}
-      cursor={head.moment}
-    />
+    <Diagram setting={header} session={header.id} seen={session.index.seen} now={head.ends} cursor={head.moment} />
   </figure>
   <figure>
     <figcaption class="heading-3">{byRain ? m.why_as_dry() : m.why_as_mended()}</figcaption>
     <Diagram
-      armies={header.armies}
+      setting={header}
       session="{header.id} repaired"
-      seen={repaired.index.seen}
+      seen={repaired.index.seen as readonly JudgedEvent[]}
       now={head.ends}
       cursor={head.moment}
     />
@@ -54,7 +51,7 @@
     {@const cause = verdict.blame.find((each) => each.seq === seq)}
     <li class="wrap-0-3" class:blamed={cause !== undefined}>
       <EventLink {seq} words={m.at_event({ seq })} />
-      <s class="quiet">{actWordsAt(session.index, seq)}</s>
+      <s class="quiet">{actWordsAt(indexOf(session), seq)}</s>
       <span>{now === null ? m.why_change_gone() : actWordsAt(repaired.index, seq)}</span>
       {#if cause !== undefined && cause.world !== true}<b>{m.why_change_mended({ who: seatLabel(cause.by) })}</b>{/if}
     </li>

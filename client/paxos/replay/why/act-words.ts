@@ -1,6 +1,6 @@
 /** Describes an act of a session, given the seq of its event. */
 import type { GameEvent } from '../../../../shared/paxos/play/events.ts';
-import type { SessionIndex } from '../../../../shared/replay/session-index.ts';
+import type { SessionIndex } from '../../../../shared/paxos/replay/session-index.ts';
 import { countUpTo } from '../../../../shared/replay/value-timeline.ts';
 import { eventWords } from '../../../words/events.ts';
 import paxosWords from '../../words/words.ts';

@@ -1,0 +1,86 @@
+<script lang="ts">
+  import { along } from '../../shared/diagram/geometry.ts';
+  import { pictureOf, TURNED_BELOW, unitsFor } from '../../shared/diagram/picture.ts';
+  import { timeOfSeq } from '../../shared/diagram/time-scale.ts';
+  import type { SessionRecord } from '../../shared/game/record.ts';
+  import { loadProtocol } from '../../shared/protocols.ts';
+  import { indexRecord, type SessionIndex } from '../../shared/replay/session-index.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { pagePart } from '../protocols.ts';
+  import type { DiagramPart } from './diagram-part.ts';
+  import PictureShapes from './PictureShapes.svelte';
+  import { pictureWords, summaryWords } from './picture-words.ts';
+
+  /** The whole of a short game of any protocol, as a picture without controls. It loads whatever it needs. */
+  interface Props {
+    record: SessionRecord;
+    /** Puts a cursor on this event. Everything after it is pale. */
+    seq?: number | null;
+  }
+  let { record, seq = null }: Props = $props();
+
+  /** When time runs down: drawn milliseconds per unit, and the limits of the time axis in units. */
+  const [PER_UNIT, SHORTEST, LONGEST] = [55, 300, 900];
+  /** Drawn milliseconds after the last event, for its labels and for whatever is still going on. */
+  const AFTER = 3000;
+
+  const id = $props.id();
+  let width = $state(0);
+
+  const opened = $derived(open(record));
+
+  async function open(shown: SessionRecord) {
+    const [{ default: part }] = await Promise.all([pagePart(shown.header, 'diagram'), loadProtocol(shown.header)]);
+    return { part, index: indexRecord(shown, part.notation) };
+  }
+
+  function drawn(part: DiagramPart, { drawing }: SessionIndex) {
+    const length = drawing.time + AFTER;
+    const turned = width > 0 && width < TURNED_BELOW;
+    const units = turned ? Math.min(LONGEST, Math.max(SHORTEST, length / PER_UNIT)) : unitsFor(width);
+    const look = { moment: drawing.at + AFTER, viewport: { start: 0, length }, turned, units, breadth: width };
+    return pictureOf(drawing, look, pictureWords(part));
+  }
+</script>
+
+<div bind:clientWidth={width}>
+  {#await opened}
+    <p class="muted waiting-note" role="status">{m.part_coming()}</p>
+  {:then { part, index }}
+    {@const picture = drawn(part, index)}
+    {@const cursor = seq === null ? null : { seq, place: along(picture.frame, timeOfSeq(index.drawing, seq)) }}
+    <svg
+      viewBox="0 0 {picture.width} {picture.height}"
+      role="group"
+      aria-label={m.diagram_title()}
+      aria-describedby={id}
+    >
+      <desc {id}>{summaryWords(part, index.drawing)}</desc>
+      <PictureShapes {part} {picture} {cursor} />
+      {#if cursor !== null}
+        <path
+          class="cursor"
+          d={picture.turned ? `M0 ${cursor.place}H${picture.width}` : `M${cursor.place} 0V${picture.height}`}
+        />
+      {/if}
+    </svg>
+  {:catch}
+    <p role="alert">{m.part_lost()}</p>
+  {/await}
+</div>
+
+<style>
+  div {
+    min-width: 0;
+  }
+  svg {
+    display: block;
+    width: 100%;
+    height: auto;
+  }
+  .cursor {
+    fill: none;
+    stroke: var(--ink);
+    stroke-width: 1.6;
+  }
+</style>

@@ -1,0 +1,30 @@
+<script lang="ts">
+  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
+  import VerdictLayout from '../../judge/VerdictLayout.svelte';
+  import type { VerdictProps } from '../../table/protocol-parts.ts';
+  import BlameNote from './BlameNote.svelte';
+  import FourLines from './FourLines.svelte';
+  import { meaningWords } from '../../words/quadrants.ts';
+
+  let { verdict, under, own = null, inLesson = false }: VerdictProps<Verdict> = $props();
+</script>
+
+<VerdictLayout {verdict} meaning={meaningWords(verdict)} {under} {own}>
+  <div class="sheet" class:two={verdict.blame.length > 0}>
+    <FourLines {verdict} {inLesson} />
+    {#if verdict.blame.length > 0}<BlameNote blame={verdict.blame} {under} />{/if}
+  </div>
+</VerdictLayout>
+
+<style>
+  .sheet {
+    display: grid;
+    gap: var(--s-4) var(--s-6);
+  }
+  @media (min-width: 1000px) {
+    .two {
+      grid-template-columns: minmax(0, 1.12fr) minmax(0, 1fr);
+      align-items: start;
+    }
+  }
+</style>

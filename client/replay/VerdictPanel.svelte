@@ -1,0 +1,36 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Part from '../parts/Part.svelte';
+  import type { Verdict } from '../../shared/game/verdict.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { offerGoTo } from '../parts/event-target.ts';
+  import Soon from '../parts/Soon.svelte';
+  import type { FullSession } from './open-session.ts';
+  import type { Playhead } from './playhead.svelte.ts';
+  import { showThere } from './show-event.ts';
+
+  /** The judge's verdict on the whole session. Each event in it, and in `children`, links to its moment in the replay. */
+  interface Props {
+    session: FullSession;
+    verdict: Verdict;
+    head: Playhead;
+    children?: Snippet;
+  }
+  let { session, verdict, head, children }: Props = $props();
+
+  offerGoTo((seq) => void showThere(head, seq));
+</script>
+
+<section class="card stack-3 pad-4-5" aria-labelledby="why-heading">
+  <h2 class="heading-5" id="why-heading">{m.why_heading()}</h2>
+  <Soon>
+    <Part of={verdict} name="verdict">
+      {#snippet children(VerdictSheet)}<VerdictSheet
+          {verdict}
+          under={2}
+          inLesson={'scene' in session.index.header}
+        />{/snippet}
+    </Part>
+  </Soon>
+</section>
+{@render children?.()}
