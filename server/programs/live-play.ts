@@ -1,12 +1,14 @@
 /** Plays a student's program in a live room, game after game, until it is stopped or loses its seat. */
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { isAcceptor } from '../../shared/game/seats.ts';
+import { outline } from '../../shared/paxos/outline.ts';
+import { protocolIdOf } from '../../shared/protocols.ts';
 import { ProgramSeat, type Move, type Turn } from '../../shared/paxos/programs/seat.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
 import { eventWords, inputWords, refusedMoveWords, verdictWords } from './commentary.ts';
 import type { Program } from './program.ts';
-import { RoomConnection, SeatError, type Destination } from './room-connection.ts';
+import { OTHER_PROTOCOL, RoomConnection, SeatError, type Destination } from './room-connection.ts';
 
 /** How often an idle proposer checks whether its round has stalled. */
 const GLANCE_MS = 250;
@@ -156,7 +158,9 @@ function isCovered({ seats, you }: RoomView): boolean {
 }
 
 /** Why the program can't play in this room, or null if it can. */
-function obstacleIn({ phase, game, you }: RoomView, { seat }: Destination): string | null {
+function obstacleIn(room: RoomView, { seat }: Destination): string | null {
+  const { phase, game, you } = room;
+  if (protocolIdOf(room) !== outline.id) return OTHER_PROTOCOL;
   if (you.seat !== seat) return `The room no longer has seat ${seat}. Run the command again with another seat.`;
   if (phase !== 'playing') return null;
   if (game?.header.letters === 'announcements') {

@@ -2,6 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { io, type Socket } from 'socket.io-client';
 import type { Seat } from '../../shared/game/seats.ts';
+import { outline } from '../../shared/paxos/outline.ts';
+import { protocolIdOf } from '../../shared/protocols.ts';
 import { RETRY, type Refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RequestName, Requests, WireCommand } from '../../shared/wire/schemas.ts';
@@ -156,6 +158,7 @@ export class RoomConnection {
     const card = await this.#persist(() => this.#request('look', { code }));
     if (!card.ok) throw this.#errorFor(card);
     if (!('room' in card) || card.home !== code) throw new SeatError(IN_CLASS);
+    if (protocolIdOf(card.room) !== outline.id) throw new SeatError(OTHER_PROTOCOL);
     const { armies } = card.room;
     if (Number(seat.slice(1)) > armies) {
       throw new SeatError(`Room ${code} has no seat ${seat}. Its seats are A1 to A${armies} and P1 to P${armies}.`);
@@ -281,6 +284,8 @@ export class RoomConnection {
 }
 
 const OTHER_VERSION = 'The server runs an incompatible version of Three Armies. Install the same version on both.';
+export const OTHER_PROTOCOL =
+  'This room plays another protocol, and programs play only Paxos. Ask the host for a Paxos game.';
 const REMOVED = 'The host removed the program from the room.';
 const IN_CLASS =
   'This code belongs to a class, which assigns its own seats. Create a room on the home page, and use its code.';

@@ -8,12 +8,10 @@ import type { DiskBudget } from '../limits/disk-budget.ts';
 import type { Limits } from '../limits/limits.ts';
 import type { Metrics } from '../system/metrics.ts';
 import type { Clock } from '../../shared/host/base/clock.ts';
-import type { Handlers } from './handler-types.ts';
 import type { RateLimits } from '../limits/rate-limiters.ts';
 import type { ClientOf } from '../system/client-address.ts';
 
 export interface SocketDeps extends JoinDeps {
-  readonly handlers: Handlers;
   readonly rooms: Rooms;
   readonly classes: Classes;
   /** The password for opening a class. Null if anyone may open one. */

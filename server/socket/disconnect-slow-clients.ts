@@ -1,5 +1,5 @@
 /** Disconnects a client that has stopped reading, before its buffer fills the memory. It later resumes where it was. */
-import type { Socket } from './subscriber.ts';
+import type { Socket } from 'socket.io';
 
 /** Whether more may be sent to this socket. Disconnects the socket if too much is buffered. */
 export function canTakeMore(socket: Socket, mostWaiting: number): boolean {

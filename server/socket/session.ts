@@ -3,8 +3,9 @@ import * as v from 'valibot';
 import { INSTRUCTOR, type ClassSubscriber, type Who } from '../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../shared/host/class/classroom.ts';
 import { Json } from '../../shared/host/base/json-text.ts';
-import { give, type Reply } from '../../shared/host/requests/result.ts';
+import { give, type Reply, type Result } from '../../shared/host/requests/result.ts';
 import { EnteredRooms, type RoomReader } from '../../shared/host/requests/entered-rooms.ts';
+import type { Room } from '../../shared/host/room/room.ts';
 import type { Member } from '../../shared/room/events.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import { FIRST_FAULT, REQUESTS, type RequestName, type Requests } from '../../shared/wire/schemas.ts';
@@ -14,7 +15,7 @@ import { canTakeMore } from './disconnect-slow-clients.ts';
 import type { SocketDeps } from './deps.ts';
 import { refuseNewerLogs } from './refuse-newer-logs.ts';
 import { GuessAndOpenLimits } from '../limits/guess-and-open-limits.ts';
-import { classSubscriber, RoomSocket, type Socket } from './subscriber.ts';
+import { classSubscriber, isTooOld, RoomSocket, type Socket } from './subscriber.ts';
 import { takeTokens, type TokenBucket } from '../../shared/host/base/token-bucket.ts';
 
 /** Typed by request name, so that a validated payload has that request's type. */
@@ -39,13 +40,25 @@ const INSTRUCTOR_FACTOR = 10;
 
 type Acknowledge = (answer: Reply<RequestName>) => void;
 
+/**
+ * The compiler checks that each request has a handler, with the right payload and response. Commands are decided in
+ * arrival order, so their handlers return no promise and await nothing.
+ */
+export type Handlers = {
+  readonly [Name in RequestName]: (session: Session, payload: Requests[Name]) => Result<Name> | Promise<Result<Name>>;
+};
+
+export interface SessionDeps extends SocketDeps {
+  readonly handlers: Handlers;
+}
+
 export interface ClassPlace {
   readonly classroom: Classroom;
   readonly subscriber: ClassSubscriber;
 }
 
 export class Session implements RoomReader {
-  readonly deps: SocketDeps;
+  readonly deps: SessionDeps;
   readonly guest: GuessAndOpenLimits;
   readonly places: EnteredRooms;
   readonly #socket: Socket;
@@ -54,7 +67,7 @@ export class Session implements RoomReader {
   #class: ClassPlace | null = null;
   #hasTaught = false;
 
-  constructor(socket: Socket, deps: SocketDeps) {
+  constructor(socket: Socket, deps: SessionDeps) {
     this.deps = deps;
     this.guest = new GuessAndOpenLimits(deps.clientOf(socket.handshake), socket, deps);
     this.places = new EnteredRooms(this, deps.limits.roomsPerSocket);
@@ -76,6 +89,10 @@ export class Session implements RoomReader {
 
   get connected(): boolean {
     return this.#socket.connected;
+  }
+
+  isTooOldFor(room: Pick<Room, 'state' | 'game'>): boolean {
+    return isTooOld(this.#socket, room.state.settings, room.game?.header);
   }
 
   get isNowhere(): boolean {

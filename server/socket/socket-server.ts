@@ -7,10 +7,9 @@ import { askerOf } from '../system/client-address.ts';
 import { BatchingServer } from './batching-websocket.ts';
 import { parser } from './packet-encoder.ts';
 import { Connections, type Connection } from './connections-per-address.ts';
-import type { SocketDeps } from './deps.ts';
-import { Session } from './session.ts';
+import { Session, type SessionDeps } from './session.ts';
 
-export interface SocketsOptions extends SocketDeps {
+export interface SocketsOptions extends SessionDeps {
   /** Further origins that pages may come from, where a proxy changes the host: "https://play.example.org". */
   readonly origins: readonly string[];
   /** True if other servers use the same store. */

@@ -1,9 +1,17 @@
 /** Sends the frames of rooms and classes to one socket, as long as the client keeps reading. */
 import type { Socket as BareSocket } from 'socket.io';
+import { protocolField, type Named } from '../../shared/protocols.ts';
 import type { Member } from '../../shared/room/events.ts';
 import type { Followers, DebriefCursor } from '../../shared/wire/debrief.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
-import type { ClientToServer, LogFrame, OutReason, ServerToClient, VerdictFrame } from '../../shared/wire/wire.ts';
+import {
+  PROTOCOLS_SINCE,
+  type ClientToServer,
+  type LogFrame,
+  type OutReason,
+  type ServerToClient,
+  type VerdictFrame,
+} from '../../shared/wire/wire.ts';
 import { isAtServer } from '../system/network-addresses.ts';
 import type { Json } from '../../shared/host/base/json-text.ts';
 import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
@@ -15,6 +23,12 @@ export type Socket = BareSocket<ClientToServer, ServerToClient>;
 /** Closes the connection, and the client reconnects. In a cluster, it then reaches the same server as the others. */
 function goElsewhere({ conn }: Socket): void {
   conn.close();
+}
+
+/** Whether this client would take a room of another protocol for one of Paxos. */
+export function isTooOld({ handshake }: Socket, settings: Named, game: Named = {}): boolean {
+  const isNamed = (named: Named): boolean => protocolField(named).protocol !== undefined;
+  return Number(handshake.auth['version']) < PROTOCOLS_SINCE && (isNamed(settings) || isNamed(game));
 }
 
 interface Owner {
@@ -41,7 +55,9 @@ export class RoomSocket implements RoomSubscriber {
   }
 
   room(view: RoomView): void {
-    if (this.#reads()) this.#socket.emit('room', view);
+    // The client is told why when it enters again.
+    if (isTooOld(this.#socket, view, view.game?.header)) goElsewhere(this.#socket);
+    else if (this.#reads()) this.#socket.emit('room', view);
   }
 
   log(frame: Json): void {

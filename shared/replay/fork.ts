@@ -1,9 +1,12 @@
 /**
  * Takes the events of a game up to a moment as the beginning of a new game. Pauses, dawn and seats are left out,
- * because they belong to the new room. So are raids, because no scene would be there to end them. Every letter under way gets a messenger.
+ * because they belong to the new room. So are a scene's raids, because nothing would end them. Every letter under way
+ * gets a messenger.
  */
 import { letterSentBy, type GameEvent, type UnstampedEvent } from '../game/events.ts';
 import { messengerKey } from '../game/state.ts';
+import { RAID_MS } from '../game/decide.ts';
+import type { Seat } from '../game/seats.ts';
 import { staysInCamp, type Messenger, type NetworkSettings } from '../game/network.ts';
 import type { Letter } from '../game/message-log.ts';
 
@@ -16,6 +19,7 @@ export function beginningOf(
   const letters = new Map<string, Letter>();
   const landed = new Set<string>();
   const walking = new Map<string, Messenger>();
+  const raided = new Set<Seat>();
   const kept: GameEvent[] = [];
   for (const event of events) {
     const sent = letterSentBy(event);
@@ -33,12 +37,18 @@ export function beginningOf(
         landed.add(event.letter);
         walking.delete(messengerKey(event));
         break;
+      case 'crashed':
+        if (event.due === undefined) continue;
+        raided.add(event.seat);
+        kept.push({ ...event, due: Math.min(event.due, event.at + RAID_MS) });
+        continue;
+      case 'recovered':
+        if (!raided.delete(event.seat)) continue;
+        break;
       case 'paused':
       case 'resumed':
       case 'dawn':
       case 'seated':
-      case 'crashed':
-      case 'recovered':
       case 'ended':
         continue;
       default:

@@ -3,6 +3,7 @@ import type { Seat } from '../game/seats.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { Aid, Member, RoomEvent } from './events.ts';
 import { nextMission } from './missions.ts';
+import { grow, rotate, shrink } from './seating.ts';
 import { heldBy, seatOf, sightOf, type RoomState, type Sight } from './state.ts';
 
 export type RoomDecision =
@@ -84,7 +85,8 @@ function rule(room: RoomState, command: HostsCommand, session: string): RoomDeci
       if (room.intermission !== null && room.class === null)
         return done(...nextMission(room), { type: 'begun', session });
       const empty = [...room.chairs.values()].some(({ member, bot }) => member === null && !bot);
-      return empty ? refuse('seats-empty') : done({ type: 'begun', session });
+      const reseated = empty ? shrink(room) : rotate(room);
+      return reseated === null ? refuse('seats-empty') : done(...reseated, { type: 'begun', session });
     }
   }
 }
@@ -117,7 +119,10 @@ function sit(
   { seat: wanted, program }: Extract<RoomCommand, { type: 'sit' }>,
 ): RoomDecision {
   const seat = wanted === 'any' ? freeSeat(room, by) : wanted;
-  if (seat === null) return refuse('no-free-seat');
+  if (seat === null) {
+    const grown = program ? null : grow(room, by);
+    return grown === null ? refuse('no-free-seat') : done(...grown);
+  }
   const chair = room.chairs.get(seat);
   if (!chair) return refuse('unknown-seat');
   const sat: RoomEvent = { type: 'sat', member: by, seat, ...(program && { program }) };

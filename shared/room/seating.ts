@@ -1,6 +1,7 @@
 /** Free play in a protocol whose outline has a `seating`: the game grows with the company, and seats rotate. */
 import { outlineOf, type Named } from '../protocols.ts';
-import type { Sight } from './state.ts';
+import type { Member, RoomEvent } from './events.ts';
+import { heldBy, type RoomState, type Sight } from './state.ts';
 
 export interface Seating {
   readonly armies: number;
@@ -19,4 +20,65 @@ export function seatingFor(named: Named, people: number): Seating | null {
 /** The place that follows this one in the next game. */
 export function placeAfter<Place>(place: Place, places: readonly Place[]): Place {
   return places[(places.indexOf(place) + 1) % places.length] ?? place;
+}
+
+/** A class seats its own rooms, and a lesson has its own seats. */
+function seatingIn(room: RoomState, people: number): Seating | null {
+  const isFree = room.class === null && room.settings.lesson === undefined && room.settings.scene === undefined;
+  return isFree && room.phase !== 'playing' ? seatingFor(room.settings, people) : null;
+}
+
+/** Each place in order of rotation, with its player. Null for a bot, or for nobody. */
+function playersIn({ chairs, red }: RoomState): ReadonlyMap<Sight, Member | null> {
+  const players = new Map<Sight, Member | null>([...chairs].map(([seat, { member }]) => [seat, member]));
+  return red === null ? players : players.set('red', red);
+}
+
+function placed(member: Member | null, place: Sight): readonly RoomEvent[] {
+  if (place === 'red') return member === null ? [] : [{ type: 'commanded', member }];
+  return [member === null ? { type: 'manned', seat: place, bot: true } : { type: 'sat', member, seat: place }];
+}
+
+/** Makes a place for one more person when every seat has a player. Null if the game can't grow. */
+export function grow(room: RoomState, member: Member): readonly RoomEvent[] | null {
+  const players = playersIn(room);
+  if (room.red === member) return seatingIn(room, players.size) && [];
+  const seating = seatingIn(room, players.size + 1);
+  const place = seating?.places.find((one) => !players.has(one));
+  if (seating === null || place === undefined) return null;
+  const settled: RoomEvent = { type: 'settled', settings: { ...room.settings, armies: seating.armies } };
+  return [...(place === 'red' ? [] : [settled]), ...placed(member, place)];
+}
+
+/** The number of armies with which the people who are seated can start by themselves. Null if they need bots. */
+export function armiesFor(named: Named, seated: number): number | null {
+  const { armies, seating, seats } = outlineOf(named);
+  if (seating === undefined) return null;
+  for (let count = armies.least; count <= armies.most; count += 1) if (seats(count).length === seated) return count;
+  return null;
+}
+
+/** Removes the empty seats, by moving their neighbours up. Null if too few seats would be left. */
+export function shrink(room: RoomState): readonly RoomEvent[] | null {
+  const taken = [...room.chairs].filter(([, { member, bot }]) => member !== null || bot);
+  const armies = seatingIn(room, taken.length) && armiesFor(room.settings, taken.length);
+  if (armies === null) return null;
+  const seats = outlineOf(room.settings).seats(armies);
+  const moves = taken.flatMap(([from, { member }], i) => (seats[i] === from ? [] : placed(member, seats[i] ?? from)));
+  return [...moves, { type: 'settled', settings: { ...room.settings, armies } }];
+}
+
+/** Moves everyone on by one place after a game, unless one person plays alone or the players have changed seats by hand. */
+export function rotate(room: RoomState): readonly RoomEvent[] {
+  const players = [...playersIn(room)].filter(([place]) => place === 'red' || room.chairs.get(place)?.program !== true);
+  const played = players.flatMap(([place, member]) => {
+    const held = member === null ? null : heldBy(room, member);
+    return held === null ? [] : [held === place];
+  });
+  if (room.phase !== 'over' || played.length < 2 || played.includes(false) || !seatingIn(room, players.length))
+    return [];
+  const places = players.map(([place]) => place);
+  const moves = players.flatMap(([place, member]) => placed(member, placeAfter(place, places)));
+  // The players move first, because a seat that one of them leaves loses its bot.
+  return [...moves.filter(({ type }) => type !== 'manned'), ...moves.filter(({ type }) => type === 'manned')];
 }

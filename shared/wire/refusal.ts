@@ -7,6 +7,8 @@ import { isNamesake, sameName } from '../room/names.ts';
 export type WireRefusal =
   /** The request does not match the schema of this wire version. `at` names the field. */
   | 'bad-request'
+  /** The room plays a protocol that the client's wire version doesn't have. */
+  | 'old-version'
   /** No such request. */
   | 'unknown-request'
   /** The request has no acknowledgement callback. */

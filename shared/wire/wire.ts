@@ -27,6 +27,8 @@ import type { RequestName, Requests } from './schemas.ts';
  */
 export const WIRE_VERSION = 3;
 export const OLDEST_WIRE_VERSION = 1;
+/** The first version whose clients know that a room names its protocol. */
+export const PROTOCOLS_SINCE = 3;
 
 /**
  * The next events of this viewer's own log. `from` is how many events came before them. A client with another count

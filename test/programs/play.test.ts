@@ -251,6 +251,28 @@ describe('reconnecting', () => {
   });
 });
 
+test('a raided proposer waits, and then starts again with a higher number', async () => {
+  const host = await hostOf();
+  const program = await seated(host, 'P1');
+  await start(host);
+  const numbers = () => host.log.flatMap(({ type, letter }) => (type === 'sent' ? [letter.n] : []));
+  await host.until(() => numbers().includes(1), 'the first prepare');
+  await host.do({ type: 'raid', seat: 'P1' });
+  await program.says('has been raided');
+  expect(program.types()).toEqual(['init', 'timeout']);
+  await host.do({ type: 'recover', seat: 'P1' });
+  await host.until(() => numbers().includes(4), 'a higher number');
+  expect(program.types()).toEqual(['init', 'timeout', 'init', 'timeout']);
+});
+
+test('a program leaves a room that changes to another protocol, and cannot join one', async () => {
+  const host = await hostOf();
+  const program = await seated(host, 'A1');
+  await host.arrange({ type: 'settle', settings: settingsWith({}, { protocol: 'two-phase-commit' }) });
+  expect(await program.ended).toContain('programs play only Paxos');
+  expect(await launch(host.code, 'A2').ended).toContain('programs play only Paxos');
+});
+
 describe('lessons', () => {
   test('a raided program restarts with what it stored', async () => {
     const steps = [

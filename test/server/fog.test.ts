@@ -1,12 +1,10 @@
 import { afterEach, expect, test } from 'vitest';
-import { generalBot } from '../../shared/paxos/play/bots/general-bot.ts';
-import { officerBot } from '../../shared/paxos/play/bots/officer-bot.ts';
-import type { Viewer } from '../../shared/game/redact.ts';
-import type { ViewEvent } from '../../shared/paxos/play/redact.ts';
-import { armyOf, isAcceptor, seatsOf, type Seat } from '../../shared/game/seats.ts';
+import type { Viewer, ViewEvent } from '../../shared/game/redact.ts';
+import { armyOf, isAcceptor, type Seat } from '../../shared/game/seats.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';
 import { fakeClock, type FakeClock } from '../../bench/support/fake-clock.ts';
+import { botMove } from '../support/any-game.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { endAndRead, type LiveRecord } from '../support/live-record.ts';
 import { startServer, type LiveServer } from '../support/live-server.ts';
@@ -20,31 +18,44 @@ afterEach(async () => {
 });
 
 const BOTS: readonly Seat[] = ['P3', 'A3'];
-const PEOPLE = seatsOf(3).filter((seat) => !BOTS.includes(seat));
+const STEP = 4000;
+const RAIDS = new Map([
+  [STEP, { type: 'raid', seat: 'A1' }],
+  [2 * STEP, { type: 'recover', seat: 'A1' }],
+  [3 * STEP, { type: 'raid', seat: 'A3' }],
+]);
+
+/** What differs between the protocols: a needless move, the keys of a player's header, and each seat's secret in it. */
+const PAXOS = {
+  write: { promised: 99 },
+  types: ['claimed', 'ordered'],
+  header: ['acceptRule', 'armies', 'format', 'id', 'level', 'tent', 'wish'],
+  secret: (seat) => ({ wish: seat === null || isAcceptor(seat) ? null : `0${5 + armyOf(seat)}:00` }),
+};
+const COMMIT = {
+  write: { state: 'working' },
+  types: [],
+  header: ['armies', 'format', 'id', 'level', 'protocol', 'ready'],
+  secret: (seat) => ({ ready: seat === null || !isAcceptor(seat) ? null : seat !== 'A2' }),
+};
 
 /** People think like bots here, but they send what they think of over their own sockets. */
-async function actOnce(player: LivePlayer, seat: Seat, now: number): Promise<void> {
-  const { view } = player;
-  const command = isAcceptor(seat)
-    ? generalBot(view)
-    : officerBot(view, { wish: '06:00', patience: 20_000 * armyOf(seat) }, now);
-  if (command !== null) await player.do(command);
-}
-
-const STEP = 4000;
-
-async function playWhole(clock: FakeClock, table: LiveTable, everyone: readonly LivePlayer[]): Promise<void> {
-  const orders = () => table.host.log.filter(({ type }) => type === 'ordered').length;
-  // Whoever is told nothing, because the letter was captured, never orders.
-  for (let now = 0; now < 400_000 && orders() < 3; now += STEP) {
-    for (const seat of PEOPLE) await actOnce(table.at(seat), seat, now);
-    await passTime(clock, STEP, everyone);
+async function playWhole(clock: FakeClock, table: LiveTable, red: LivePlayer, everyone, write): Promise<void> {
+  const { host, players } = table;
+  const header = { ...host.room.settings, seed: '' };
+  await table.at('A2').do({ type: 'write', entry: write });
+  await host.do({ type: 'pause' });
+  await host.do({ type: 'resume' });
+  await host.do({ type: 'dawn', within: 200_000 });
+  for (let now = 0; host.log.at(-1).type !== 'ended'; now += STEP) {
+    if (RAIDS.has(now)) await red.do(RAIDS.get(now));
+    await passTime(clock, 1, everyone);
+    for (const [seat, player] of players) {
+      const move = BOTS.includes(seat) ? null : botMove(header, player.view, now);
+      if (move !== null) await player.do(move);
+    }
+    await passTime(clock, STEP, everyone, STEP / 2);
   }
-  await table.at('A2').do({ type: 'write', entry: { promised: 99 } });
-  await table.host.do({ type: 'pause' });
-  await table.host.do({ type: 'resume' });
-  await table.host.do({ type: 'dawn', within: 1000 });
-  await passTime(clock, 2000, everyone);
 }
 
 /** The log that a player was sent, put together from whatever brought it, in its own numbering. */
@@ -64,7 +75,7 @@ function logSentTo({ received, gaps }: LivePlayer): readonly ViewEvent[] {
 const LETTER_KEYS = ['letter', 're', 'notebook', 'evidence', 'seed', 'script', 'fate', 'due'];
 
 /** All that is not the log itself: rooms, answers and the verdict tell nothing of letters. */
-function expectNothingElse(player: LivePlayer, { events }: LiveRecord): void {
+function expectNothingElse(player: LivePlayer, { events }: LiveRecord, expected): void {
   const ids = events.flatMap((event) => (event.type === 'sent' ? [event.letter.id] : []));
   const secrets = player.room?.you.host === true ? ids : [...ids, ...LETTER_KEYS.map((key) => `"${key}":`)];
   for (const { name, data } of player.received) {
@@ -76,14 +87,13 @@ function expectNothingElse(player: LivePlayer, { events }: LiveRecord): void {
       secrets.filter((secret) => text.includes(secret)),
       text,
     ).toEqual([]);
-    if (name === 'room') expectRoom(data as RoomView, player);
+    if (name === 'room') expectRoom(data as RoomView, expected);
   }
 }
 
 const YOU = ['host', 'member', 'name', 'part', 'role', 'seat', 'stopped', 'tabs'];
-const HEADER = ['acceptRule', 'armies', 'format', 'id', 'level', 'tent', 'wish'];
 
-function expectRoom(room: RoomView, player: LivePlayer): void {
+function expectRoom(room: RoomView, { header, secret }): void {
   const { settings, you, game } = room;
   expect(settings === null).toBe(!you.host);
   expect(Object.keys(you).sort()).toEqual(YOU);
@@ -91,42 +101,56 @@ function expectRoom(room: RoomView, player: LivePlayer): void {
   expect([you.part, room.lesson]).toEqual([null, null]);
   if (game === null) return;
   expect(Object.keys(game).sort()).toEqual(['header', 'now', 'running', 'session', 'speed']);
-  expect(Object.keys(game.header).sort()).toEqual(HEADER);
-  // A wish is its officer's own.
-  const army = you.seat === null || isAcceptor(you.seat) ? null : armyOf(you.seat);
-  expect(game.header.wish, player.code).toBe(army === null ? null : `0${5 + army}:00`);
+  expect(Object.keys(game.header).sort()).toEqual(header);
+  expect(game.header).toMatchObject(secret(you.seat));
 }
 
-test.each(['separate', 'shared'] as const)(
-  'fog: in %s tents each socket is sent what redact leaves of the record for it, and nothing else',
-  async (tent) => {
+test.each([
+  ['Paxos in separate tents', { tent: 'separate' }, PAXOS],
+  ['Paxos in shared tents', { tent: 'shared' }, PAXOS],
+  ['two-phase commit', { protocol: 'two-phase-commit', ready: [true, false, true] }, COMMIT],
+])(
+  'fog in %s: each socket is sent what the fog leaves of the record for it, and nothing else',
+  async (title, further, expected) => {
     const clock = fakeClock();
-    server = await startServer({ clock, ids: { seed: () => `fog in ${tent} tents` } });
+    server = await startServer({ clock, ids: { seed: () => title } });
     const valley = { walk: [2000, 9000], capture: 0.1, delay: 0.1, copy: 0.2 } as const;
-    const table = await seatTable(server, settingsWith(valley, { tent }));
+    const red = new LivePlayer(server.origin, 'red');
+    const table = await seatTable(server, settingsWith(valley, further), { red });
     const { host, at } = table;
     const watcher = await new LivePlayer(server.origin, 'watcher').joinLate(host);
-    const everyone = [host, watcher, ...table.players.values()];
+    const everyone = [host, watcher, red, ...table.players.values()];
     // Their own people look on while bots play these seats.
-    for (const seat of BOTS) expect(await host.arrange({ type: 'bot', seat, on: true })).toEqual({ ok: true });
-    await playWhole(clock, table, everyone);
+    for (const seat of BOTS.filter((one) => table.players.has(one)))
+      expect(await host.arrange({ type: 'bot', seat, on: true })).toEqual({ ok: true });
+    await playWhole(clock, table, red, everyone, expected.write);
     await host.until(() => host.room?.phase === 'over', 'the end');
     const record = await endAndRead(host);
     await Promise.all(everyone.map((player) => player.until(() => player.verdict !== null, 'the verdict')));
 
     const count = (type: string) => record.events.filter((event) => event.type === type).length;
-    for (const type of ['sent', 'captured', 'delivered', 'answered', 'claimed', 'ordered', 'wrote', 'dawn']) {
+    for (const type of [
+      'sent',
+      'captured',
+      'delivered',
+      'answered',
+      'wrote',
+      'crashed',
+      'recovered',
+      ...expected.types,
+    ]) {
       expect(count(type), type).toBeGreaterThan(0);
     }
     const viewers: readonly (readonly [LivePlayer, Viewer])[] = [
-      ...seatsOf(3).map((seat) => [at(seat), { role: 'player', seat }] as const),
+      ...[...table.players.keys()].map((seat) => [at(seat), { role: 'player', seat }] as const),
+      [red, { role: 'red' }],
       [watcher, { role: 'spectator' }],
       [host, { role: 'instructor' }],
     ];
     for (const [player, viewer] of viewers) {
       const what = JSON.stringify(viewer);
       expect(logSentTo(player), what).toEqual(redacted(record, viewer));
-      expectNothingElse(player, record);
+      expectNothingElse(player, record, expected);
       const names = player.received.map(({ name }) => name);
       const ended = player.received.findIndex(({ data }) => JSON.stringify(data).includes('"type":"ended"'));
       expect(names.indexOf('verdict'), what).toBeGreaterThan(ended);

@@ -3,7 +3,8 @@ import { io, type Socket } from 'socket.io-client';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import type { ViewEvent } from '../../shared/paxos/play/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
+import { protocolOf } from '../../shared/protocols.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
@@ -200,6 +201,7 @@ export class LivePlayer {
   get view(): PlayerView {
     const { room } = this;
     if (!room?.game || room.you.seat === null) throw new Error(`${this.#name} has no seat in a game`);
+    const { newView, viewEvent } = protocolOf(room.game.header);
     const view = newView(room.game.header, room.you.seat);
     for (const event of this.log) viewEvent(view, event as PlayerEvent);
     return view;

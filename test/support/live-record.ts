@@ -1,6 +1,6 @@
 /** The record of a live game, once it has ended. */
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { readRecord } from '../../shared/paxos/play/record.ts';
+import { readRecord } from '../../shared/judge/judge.ts';
 import type { GameHeader } from '../../shared/paxos/play/header.ts';
 import type { LivePlayer } from './live-player.ts';
 

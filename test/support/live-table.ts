@@ -1,6 +1,7 @@
 /** A room with somebody on every seat, and a game that has begun. */
-import { seatsOf, type Seat } from '../../shared/game/seats.ts';
-import { ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import { outlineOf } from '../../shared/protocols.ts';
+import { defaultSettings, ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
 import type { LiveServer } from './live-server.ts';
 import { LivePlayer } from './live-player.ts';
 
@@ -16,7 +17,7 @@ export function settingsWith(
   further: Partial<Omit<RoomSettings, 'valley'>> = {},
 ): RoomSettings {
   return {
-    ...ROOM_DEFAULTS,
+    ...defaultSettings(further),
     level: 'exam',
     ...further,
     valley: { ...ROOM_DEFAULTS.valley, walk: [0, 0], ...valley },
@@ -27,28 +28,30 @@ export function settingsWith(
 export async function seatTable(
   server: Pick<LiveServer, 'origin'>,
   settings: RoomSettings = settingsWith(),
-  options: { readonly transports?: string[] } = {},
+  { red, ...options }: { readonly transports?: string[]; readonly red?: LivePlayer } = {},
 ): Promise<LiveTable> {
   const host = await new LivePlayer(server.origin, 'host', options).open(settings);
   const players = new Map<Seat, LivePlayer>();
-  for (const seat of seatsOf(settings.armies)) {
+  for (const seat of outlineOf(settings).seats(settings.armies)) {
     const player = await new LivePlayer(server.origin, `player ${seat}`, options).join(host.code);
     await player.sit(seat);
     players.set(seat, player);
   }
+  const everyone = [host, ...players.values(), ...(red ? [red] : [])];
   const at = (seat: Seat): LivePlayer => {
     const player = players.get(seat);
     if (!player) throw new Error(`nobody at ${seat}`);
     return player;
   };
+  await (await red?.join(host.code))?.arrange({ type: 'command' });
   const answer = await host.arrange({ type: 'start' });
   if (!answer.ok) throw new Error(`the game cannot start: ${answer.code}`);
-  for (const player of [host, ...players.values()]) {
+  for (const player of everyone) {
     await player.until(() => player.room?.phase === 'playing', 'the game to begin');
     await player.enter(true);
   }
   const close = (): void => {
-    for (const player of [host, ...players.values()]) player.close();
+    for (const player of everyone) player.close();
   };
   return { host, players, at, close };
 }

@@ -1,17 +1,18 @@
-/** What viewers see of a record, by `redact` alone. */
-import { redact, type ViewEvent, redactionContext } from '../../shared/paxos/play/redact.ts';
-import type { Viewer } from '../../shared/game/redact.ts';
-import { evolve, newGame } from '../../shared/paxos/play/game.ts';
+/** What viewers see of a record, by the engine's fog alone. */
+import { evolve, newGame, newRedactor } from '../../shared/game/evolve.ts';
+import type { Viewer, ViewEvent } from '../../shared/game/redact.ts';
+import { protocolOf } from '../../shared/protocols.ts';
 import type { LiveRecord } from './live-record.ts';
 
 export function redacted({ header, events }: Omit<LiveRecord, 'text'>, viewer: Viewer): readonly ViewEvent[] {
-  const state = newGame(header);
-  const around = redactionContext(state.referee);
+  const protocol = protocolOf(header);
+  const state = newGame(protocol, header);
+  const redact = newRedactor(protocol, state.referee);
   const log: ViewEvent[] = [];
   for (const event of events) {
-    const seen = redact(event, viewer, around);
+    const seen = redact(event, viewer);
     if (seen !== null) log.push(seen);
-    evolve(state, event);
+    evolve(protocol, state, event);
   }
   return log;
 }

@@ -1,4 +1,4 @@
-/** No circle of imports between folders: types, `import()` and components included. */
+/** No circle of imports between folders, nor between the files of the core's folders: types, `import()` and components included. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
@@ -17,6 +17,16 @@ function sourcesIn(tree: string): Sources {
   return new Map(files.map((file) => [file, readFileSync(path.join(ROOT, file), 'utf8')]));
 }
 
+function importsOf(file: string, text: string, sources: Sources): readonly string[] {
+  return [...text.matchAll(/\b(?:from|import)\s*\(?\s*'(\.[^'?]+)/g)]
+    .map(([, from = '']) => path.join(path.dirname(file), from))
+    .filter((target) => sources.has(target));
+}
+
+function filesOf(sources: Sources): Graph {
+  return new Map([...sources].map(([file, text]) => [file, new Set(importsOf(file, text, sources))]));
+}
+
 /** The folders of the same sources that each folder imports. */
 function foldersOf(sources: Sources): Graph {
   const graph = new Map<string, Set<string>>();
@@ -24,9 +34,8 @@ function foldersOf(sources: Sources): Graph {
     const folder = path.dirname(file);
     const imported = graph.get(folder) ?? new Set();
     graph.set(folder, imported);
-    for (const [, from = ''] of text.matchAll(/\b(?:from|import)\s*\(?\s*'(\.[^'?]+)/g)) {
-      const target = path.join(folder, from);
-      if (sources.has(target) && path.dirname(target) !== folder) imported.add(path.dirname(target));
+    for (const target of importsOf(file, text, sources)) {
+      if (path.dirname(target) !== folder) imported.add(path.dirname(target));
     }
   }
   return graph;
@@ -48,6 +57,15 @@ test.each(TREES)('no circle between the folders of %s/', (tree) => {
   expect(graph.size).toBeGreaterThan(5);
   expect(circlesIn(graph)).toEqual([]);
 });
+
+test.each(['shared/game', 'shared/host/room', 'shared/host/class', 'server/socket'])(
+  'no circle between the files of %s/',
+  (folder) => {
+    const graph = filesOf(sourcesIn(folder));
+    expect([...graph.values()].filter(({ size }) => size > 0).length).toBeGreaterThan(5);
+    expect(circlesIn(graph)).toEqual([]);
+  },
+);
 
 test('a circle is found, whatever kind of import closes it', () => {
   const closedBy = (text: string) =>

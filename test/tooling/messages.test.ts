@@ -173,6 +173,7 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
   'which-student': ['name'],
   'wrong-identifier': [],
   'log-full': [],
+  'old-version': [],
   'storage-full': [],
   'too-fast': ['seconds'],
   'too-many': ['seconds'],

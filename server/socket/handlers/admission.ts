@@ -12,7 +12,7 @@ import { tidyName } from '../../../shared/room/names.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
 import { hashOf } from '../../system/random-ids.ts';
-import type { Handlers } from '../handler-types.ts';
+import type { Handlers } from '../session.ts';
 import { openRoom } from './join.ts';
 import { asInstructor, introduce } from './preconditions.ts';
 

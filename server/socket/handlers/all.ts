@@ -1,5 +1,5 @@
 /** The table of handlers for all requests of the wire protocol. */
-import type { Handlers } from '../handler-types.ts';
+import type { Handlers } from '../session.ts';
 import { ASSIGNMENT } from './assignment.ts';
 import { ADMISSION } from './admission.ts';
 import { CLASS } from './class.ts';

@@ -5,7 +5,7 @@ import { assignmentCard, attemptViews, worksheetResults } from '../../../shared/
 import { hashOf } from '../../system/random-ids.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
-import type { Handlers } from '../handler-types.ts';
+import type { Handlers } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
 
 export const ASSIGNMENT = {

@@ -8,7 +8,7 @@ import { hashOf } from '../../system/random-ids.ts';
 import { UNLISTED, type Introduction, type StudentKey } from '../../../shared/class/identify.ts';
 import { nameTaken, refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
-import type { Handlers } from '../handler-types.ts';
+import type { Handlers } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
 
 export const CLASS = {

@@ -1,8 +1,7 @@
 /** Handlers for a debrief that a presenter leads. Members of the class or room send these requests. */
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
-import type { Handlers } from '../handler-types.ts';
-import type { Session } from '../session.ts';
+import type { Handlers, Session } from '../session.ts';
 import { debriefAccessOf, type DebriefAccess } from '../debrief-access.ts';
 
 export const DEBRIEF = {

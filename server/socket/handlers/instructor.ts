@@ -12,7 +12,7 @@ import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { tidyName } from '../../../shared/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import type { Handlers } from '../handler-types.ts';
+import type { Handlers } from '../session.ts';
 import { asInstructor } from './preconditions.ts';
 
 export const INSTRUCTOR_ONLY = {

@@ -8,7 +8,7 @@ import type { ClassCard } from '../../../shared/wire/class-view.ts';
 import { nameTaken, refused } from '../../../shared/wire/refusal.ts';
 import type { RoomCard } from '../../../shared/wire/room-view.ts';
 import type { SocketDeps } from '../deps.ts';
-import type { Handlers } from '../handler-types.ts';
+import type { Handlers } from '../session.ts';
 import { numberedAs } from './preconditions.ts';
 
 export const JOIN = {
@@ -28,9 +28,11 @@ export const JOIN = {
     return 'ok' in card ? card : { ok: true, ...card };
   },
 
-  join: async ({ deps, guest }, { code, name, token, namesake = false }) => {
+  join: async (session, { code, name, token, namesake = false }) => {
+    const { deps, guest } = session;
     const room = await guest.lookUp(code, () => openRoom(code, deps), refused('unknown-room', { code }));
     if ('ok' in room) return room;
+    if (session.isTooOldFor(room)) return refused('old-version');
     if (room.state.class !== null) return refused('class-seats');
     const tidy = tidyName(name);
     if (tidy === null) return refused('bad-name');

@@ -8,7 +8,7 @@ import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { workView } from '../../../shared/wire/marks-view.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { hashOf } from '../../system/random-ids.ts';
-import type { Handlers } from '../handler-types.ts';
+import type { Handlers } from '../session.ts';
 import { asInstructor, withClassCode } from './preconditions.ts';
 
 export const MARKS = {

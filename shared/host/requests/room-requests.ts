@@ -3,6 +3,7 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RequestName, Requests } from '../../wire/schemas.ts';
 import { Json, jsonObject } from '../base/json-text.ts';
 import type { VerdictCache } from '../room/verdict-cache.ts';
+import type { Room } from '../room/room.ts';
 import type { Rooms } from '../room/rooms.ts';
 import { carriedOut, type Result } from './result.ts';
 import type { RoomPlace, EnteredRooms } from './entered-rooms.ts';
@@ -11,6 +12,8 @@ import type { RoomPlace, EnteredRooms } from './entered-rooms.ts';
 export interface RoomSession {
   readonly connected: boolean;
   readonly places: EnteredRooms;
+  /** Whether the caller's wire version predates the room's protocol. */
+  readonly isTooOldFor?: (room: Room) => boolean;
   readonly deps: {
     readonly rooms: Rooms;
     readonly verdicts: VerdictCache;
@@ -39,6 +42,7 @@ export const ROOM = {
     const verdict = room.game === null ? null : await deps.verdicts.of(room.game);
     // A caller that disconnected meanwhile must not count as present forever. The token may also have changed.
     if (!caller.connected || room.gone || room.memberWith(deps.tokenHash(token)) !== member) return refused('moved');
+    if (caller.isTooOldFor?.(room) === true) return refused('old-version');
     const subscriber = places.enter(room, member, beside);
     return (respond) => {
       room.presence.follow(subscriber, game, have, (log) => {

@@ -1,19 +1,27 @@
 /** The operations that a class performs on one of its rooms. They are idempotent. */
 import type { Moment, GroundTruth } from '../../class/events.ts';
 import { reconcileMembers, type DesiredMember } from '../../room/reconcile-members.ts';
+import type { RoomCommand } from '../../room/commands.ts';
 import type { Member } from '../../room/events.ts';
 import { missionSettings } from '../../room/missions.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { memberWith, type Sight } from '../../room/state.ts';
 import type { Refused } from '../../wire/refusal.ts';
-import type { UncommittedRoom } from './uncommitted-room.ts';
-import type { Room } from './room.ts';
+import type { Answer } from '../base/stream-writer.ts';
+import type { PendingOwner, UncommittedRoom } from './uncommitted-room.ts';
+
+interface ControlledRoom extends Pick<PendingOwner, 'deps' | 'changed'> {
+  readonly stalled: boolean;
+  readonly presence: { readonly dismissMember: (member: Member) => void };
+  readonly rename: (member: Member, name: string | null) => void;
+  readonly arrange: (member: Member, id: string, command: RoomCommand, answer: Answer) => void;
+}
 
 export class ClassControl {
-  readonly #room: Room;
+  readonly #room: ControlledRoom;
   readonly #pending: UncommittedRoom;
 
-  constructor(room: Room, pending: UncommittedRoom) {
+  constructor(room: ControlledRoom, pending: UncommittedRoom) {
     this.#room = room;
     this.#pending = pending;
   }

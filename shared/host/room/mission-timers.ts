@@ -3,19 +3,28 @@
  * follows the result. They keep nothing durable, so after a restart both waits begin again.
  */
 import type { Seat } from '../../game/seats.ts';
+import type { RoomCommand } from '../../room/commands.ts';
 import type { Member } from '../../room/events.ts';
 import { RESULT_MS } from '../../room/missions.ts';
 import { seatOf } from '../../room/state.ts';
-import type { Room } from './room.ts';
-import type { UncommittedRoom } from './uncommitted-room.ts';
+import type { Answer } from '../base/stream-writer.ts';
+import type { RoomPresence } from './room-presence.ts';
+import type { PendingOwner, UncommittedRoom } from './uncommitted-room.ts';
 
 /** Milliseconds of game time that a move may be due, if its player has the room open and if not. */
 const IDLE_MS = 60_000;
 const ABSENT_MS = 15_000;
 const CHECK_MS = 5000;
 
+interface TimedRoom extends Pick<PendingOwner, 'deps' | 'waiting' | 'changed'> {
+  readonly stalled: boolean;
+  readonly presence: Pick<RoomPresence, 'changed' | 'tabsOf' | 'presenter'>;
+  readonly tellClass: () => void;
+  readonly arrange: (member: Member, id: string, command: RoomCommand, answer: Answer) => void;
+}
+
 export class MissionTimers {
-  readonly #room: Room;
+  readonly #room: TimedRoom;
   readonly #pending: UncommittedRoom;
   /** The game time since which each seat has had a move to make. */
   readonly #dueSince = new Map<Seat, number>();
@@ -24,7 +33,7 @@ export class MissionTimers {
   #stopChecking: (() => void) | null = null;
   #stopCountdown: (() => void) | null = null;
 
-  constructor(room: Room, pending: UncommittedRoom) {
+  constructor(room: TimedRoom, pending: UncommittedRoom) {
     this.#room = room;
     this.#pending = pending;
   }
@@ -101,7 +110,7 @@ export class MissionTimers {
     const { state } = this.#pending;
     // A timer may fire a moment early.
     this.#nextAt = this.#room.deps.clock.now();
-    if (state.class !== null) this.#room.deps.tellClass(this.#room);
+    if (state.class !== null) this.#room.tellClass();
     else if (state.host !== null && state.intermission === 'counting') {
       const type = this.#room.presence.presenter.cursor === null ? 'start' : 'linger';
       this.#room.arrange(state.host, `after-${state.session}`, { type }, () => undefined);

@@ -7,9 +7,9 @@ import { DamagedStream } from '../base/damaged-stream.ts';
 import { Json } from '../base/json-text.ts';
 import { Presence, type Subscriber } from '../base/presence.ts';
 import { withLog } from './catch-up.ts';
+import type { RoomDeps } from './deps.ts';
 import type { Game } from './game.ts';
-import type { Room } from './room.ts';
-import { partOf, type RoomViewer } from './room-view.ts';
+import { partOf, type RoomViewer, type ViewedRoom } from './room-view.ts';
 import type { ViewerStream } from './viewer-stream.ts';
 
 export interface RoomSubscriber extends Subscriber, RoomViewer {
@@ -17,6 +17,15 @@ export interface RoomSubscriber extends Subscriber, RoomViewer {
   /** A `LogFrame`. */
   log(frame: Json): void;
   verdict(frame: VerdictFrame): void;
+}
+
+interface VisitedRoom extends Pick<ViewedRoom, 'state' | 'game'> {
+  readonly code: string;
+  readonly deps: RoomDeps;
+  readonly missions: { readonly noteActivity: (member: Member) => void };
+  readonly wake: () => void;
+  readonly streamOf: (member: Member) => ViewerStream | null;
+  readonly viewFor: (viewer: RoomViewer) => RoomView;
 }
 
 interface Sent {
@@ -30,9 +39,9 @@ interface Sent {
 }
 
 export class RoomPresence extends Presence<RoomSubscriber, Sent> {
-  readonly #room: Room;
+  readonly #room: VisitedRoom;
 
-  constructor(room: Room) {
+  constructor(room: VisitedRoom) {
     super(room.deps.clock, 0);
     this.#room = room;
   }

@@ -4,8 +4,20 @@ import type { LessonForPlayers } from '../../lessons/for-players.ts';
 import type { Seat } from '../../game/seats.ts';
 import type { RuleId } from '../../paxos/rules.ts';
 import type { Member } from '../../room/events.ts';
+import { seatOf } from '../../room/state.ts';
 import type { LessonView, MissionView, PartView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
-import type { Room } from './room.ts';
+import type { HostDeps } from '../base/deps.ts';
+import type { Game } from './game.ts';
+import type { AdmissionOwner, RoomAdmission } from './room-admission-requests.ts';
+
+/** The parts of a room that its views show. */
+export interface ViewedRoom extends AdmissionOwner {
+  readonly game: Game | null;
+  readonly stalled: boolean;
+  readonly deps: Pick<HostDeps, 'lan'>;
+  readonly door: Pick<RoomAdmission, 'shownTo'>;
+  readonly missions: { readonly nextIn: number | null };
+}
 
 /** Whose view it is. */
 export interface RoomViewer {
@@ -14,7 +26,7 @@ export interface RoomViewer {
   readonly atServer: boolean;
 }
 
-export function viewFor(room: Room, { member, atServer }: RoomViewer): RoomView {
+export function viewFor(room: ViewedRoom, { member, atServer }: RoomViewer): RoomView {
   const { state, game, names, presence } = room;
   const { code, phase, settings, host, chairs, partners, red, members, released } = state;
   const seated = new Set<Member>(partners.keys());
@@ -40,7 +52,7 @@ export function viewFor(room: Room, { member, atServer }: RoomViewer): RoomView 
   // The instructor watches every room of the class, and so is not listed as a watcher.
   if (state.class !== null && host !== null) seated.add(host);
   const watchers = [...members.keys()].filter((other) => !seated.has(other)).map(watcher);
-  const own = room.seatOf(member);
+  const own = seatOf(state, member);
   const seat: Seat | null = own ?? partners.get(member) ?? null;
   const isHost = member === host;
   return {
@@ -78,8 +90,8 @@ export function viewFor(room: Room, { member, atServer }: RoomViewer): RoomView 
 }
 
 /** A partner sees what the seat has read, but not the seat's secret lesson part. */
-export function partOf(room: Room, member: Member): PartView | null {
-  const own = room.seatOf(member);
+export function partOf(room: Pick<ViewedRoom, 'state' | 'game'>, member: Member): PartView | null {
+  const own = seatOf(room.state, member);
   return own === null ? null : ((room.game?.shownParts.get(own) as PartView | undefined) ?? null);
 }
 
@@ -87,7 +99,7 @@ export function partOf(room: Room, member: Member): PartView | null {
  * The settings describe the next game. A running or finished game is described only by its header. The seats that were
  * told to break a rule are revealed with the verdict.
  */
-function lessonOf({ state: { settings, phase }, game }: Room): LessonView | null {
+function lessonOf({ state: { settings, phase }, game }: ViewedRoom): LessonView | null {
   const { lesson } = settings;
   if (lesson === undefined) return null;
   const told = [...(game?.shownParts ?? [])].flatMap(([seat, { breaks }]) =>
@@ -97,7 +109,7 @@ function lessonOf({ state: { settings, phase }, game }: Room): LessonView | null
   return { id: lesson.id, own, played: game?.header.lesson ?? null, saboteurs: phase === 'over' ? told : [] };
 }
 
-function missionOf({ state: { settings, intermission }, missions }: Room): MissionView | null {
+function missionOf({ state: { settings, intermission }, missions }: ViewedRoom): MissionView | null {
   if (settings.mission === undefined) return null;
   return { number: settings.mission, finished: intermission !== null, nextIn: missions.nextIn };
 }

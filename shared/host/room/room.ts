@@ -35,12 +35,20 @@ export interface OfClass {
   readonly attempt: number | null;
 }
 
+/** What a room asks of the registry that holds it. */
+export interface RoomKeeper extends RoomDeps {
+  /** Evicts a room from memory after another writer has appended to its log. */
+  readonly drop: (room: Room) => void;
+  /** Notifies the class that one of its rooms was loaded, or that a game began or ended there. */
+  readonly tellClass: (room: Room) => void;
+}
+
 /** All newcomers share one log budget. */
 const NEWCOMERS = { who: 'newcomers' };
 
 export class Room implements Running, StreamOwner, PendingOwner {
   readonly code: string;
-  readonly deps: RoomDeps;
+  readonly deps: RoomKeeper;
   readonly presence: RoomPresence;
   /** The operations that the room's class performs on it. */
   readonly classControl: ClassControl;
@@ -57,7 +65,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
   readonly size = (): number => this.#writer.size;
   readonly settled = (): Promise<void> => this.#writer.settled();
 
-  constructor(code: string, deps: RoomDeps, past: RoomPast) {
+  constructor(code: string, deps: RoomKeeper, past: RoomPast) {
     this.code = code;
     this.deps = deps;
     this.#names = new Map(past.names);
@@ -330,12 +338,16 @@ export class Room implements Running, StreamOwner, PendingOwner {
       // Also dismisses connections that entered with the old token during the commit.
       for (const member of rekeyed(before.state, state)) this.presence.dismissMember(member, state.class === null);
       if (state.class === null) return;
-      if (begun && game !== null) this.deps.tellClass(this);
+      if (begun && game !== null) this.tellClass();
     };
   }
 
   outdated(): void {
     this.deps.drop(this);
+  }
+
+  tellClass(): void {
+    this.deps.tellClass(this);
   }
 
   viewFor(viewer: RoomViewer): RoomView {
@@ -390,7 +402,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
     if (this.state.phase !== 'over' || this.#told === game.session) return;
     this.#told = game.session;
     this.presence.tellVerdict(game);
-    if (this.state.class !== null) this.deps.tellClass(this);
+    if (this.state.class !== null) this.tellClass();
   }
 }
 

@@ -7,17 +7,16 @@ import { DamagedStream } from '../base/damaged-stream.ts';
 import { sizeOf } from '../base/store.ts';
 import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';
-import type { RoomDeps } from './deps.ts';
 import { Game, loadForGame } from './game.ts';
 import { NO_PAST } from './uncommitted-room.ts';
-import { Room, type OfClass } from './room.ts';
+import { Room, type OfClass, type RoomKeeper } from './room.ts';
 
 export class Rooms extends Registry<Room> {
-  readonly #deps: RoomDeps;
+  readonly #deps: RoomKeeper;
   /** Games that cannot be resumed. Each is logged once. */
   readonly #setAside = new Set<string>();
 
-  constructor(deps: Omit<RoomDeps, 'drop'>) {
+  constructor(deps: Omit<RoomKeeper, 'drop'>) {
     super(
       (code) => this.#load(code),
       (count) => {

@@ -46,7 +46,8 @@ const event = v.variant('type', [
   v.object({ ...stamp, type: v.literal('ordered'), army: number, by: seat, value: v.nullable(time) }),
   v.object({ ...stamp, type: v.picklist(['departed', 'diverted']), ...messenger }),
   v.object({ ...stamp, type: v.picklist(['paused', 'resumed', 'ended']) }),
-  v.object({ ...stamp, type: v.picklist(['crashed', 'recovered']), seat }),
+  v.object({ ...stamp, type: v.literal('crashed'), seat, due: v.exactOptional(moment) }),
+  v.object({ ...stamp, type: v.literal('recovered'), seat }),
   v.object({ ...stamp, type: v.literal('dawn'), ends: moment }),
   v.object({ ...stamp, type: v.literal('seated'), seat, player: v.nullable(v.string()), bot: v.boolean() }),
 ]);

@@ -32,7 +32,8 @@ export function officerBot(view: PlayerView, temper: OfficerTemper, now: number)
   const told = firstKnownAt(knowledge.told);
   if (told !== null && heeds(told.value)) return view.order === undefined ? { type: 'order', value: told.value } : null;
 
-  const n = proposer.highest;
+  // A raid ends the round, whatever promises arrive afterwards.
+  const n = view.mishap === 'raid' ? 0 : proposer.highest;
   const generals = acceptorsOf(header.armies);
   const reports = proposer.promises.get(n);
   if (n > 0 && !proposer.accepts.has(n) && reports && reports.size >= (hasty ? 1 : quorumOf(header.armies))) {

@@ -1,0 +1,97 @@
+/** Plays a game of any protocol through the engine, with the bots that a room would seat. */
+import { decide } from '../../shared/game/decide.ts';
+import { nextDeadline } from '../../shared/game/delivery.ts';
+import { evolve, newGame, newRedactor } from '../../shared/game/evolve.ts';
+import { hasEnded } from '../../shared/game/state.ts';
+import { OUTLINES, partOf, protocolOf } from '../../shared/protocols.ts';
+import { defaultSettings, gameHeader } from '../../shared/room/settings.ts';
+
+export const PROTOCOLS = OUTLINES.map(({ id }) => id);
+
+export const player = (seat) => ({ role: 'player', seat });
+export const [RED, HOST, CLOCK] = [{ role: 'red' }, { role: 'host' }, { role: 'clock' }];
+
+export function headerOf(protocol, seed, valley = {}, further = {}) {
+  const defaults = defaultSettings({ protocol });
+  const settings = { ...defaults, level: 'exam', valley: { ...defaults.valley, ...valley }, ...further };
+  return gameHeader(settings, `game-${seed}`, seed);
+}
+
+/** The move that a room's bot would make with this view. */
+export function botMove(header, view, now) {
+  const table = { settings: header, company: () => false, soloView: () => null };
+  const hosted = partOf(header, 'hosting').forGame(newGame(protocolOf(header), header));
+  return view.down ? null : hosted.newBot(view, table).next(now);
+}
+
+export class AnyGame {
+  events = [];
+  /** Every command that was carried out, as it could be played again. */
+  commands = [];
+
+  constructor(header) {
+    const protocol = protocolOf(header);
+    Object.assign(this, { header, protocol, seats: protocol.outline.seats(header.armies) });
+    this.state = newGame(protocol, header);
+    this.redact = newRedactor(protocol, this.state.referee);
+    this.views = new Map(this.seats.map((seat) => [seat, protocol.newView(protocol.playerHeader(header, seat), seat)]));
+    this.logs = new Map([...this.seats, 'red', 'spectator', 'instructor'].map((viewer) => [viewer, []]));
+  }
+
+  /** Returns the code of the refusal, or null. */
+  act(command, actor, at = this.state.at) {
+    const decision = decide(this.protocol, this.state, command, actor, at);
+    if (!decision.ok) return decision.refusal.code;
+    this.commands.push({ command, actor, at });
+    for (const event of decision.events) {
+      for (const [viewer, log] of this.logs) {
+        const view = this.views.get(viewer);
+        const seen = this.redact(event, view ? player(viewer) : { role: viewer });
+        if (seen === null) continue;
+        log.push(seen);
+        if (view) this.protocol.viewEvent(view, seen);
+      }
+      evolve(this.protocol, this.state, event);
+      this.events.push(event);
+    }
+    return null;
+  }
+
+  /** Bots play until this game time. `raids` are `{ at, type, seat }`, and are skipped if they can't be carried out. */
+  play(until, raids = []) {
+    const table = { settings: this.header, company: () => false, soloView: () => null };
+    const hosted = partOf(this.header, 'hosting').forGame(this.state);
+    const bots = [...this.views].map(([seat, view]) => ({ seat, view, policy: hosted.newBot(view, table) }));
+    const left = raids.toSorted((a, b) => a.at - b.at);
+    const moves = ({ seat, view, policy }, now) => {
+      const move = view.down ? null : policy.next(now);
+      const refusal = move && this.act(move, player(seat), now);
+      if (refusal !== null) throw new Error(`${seat} was refused ${JSON.stringify(move)}: ${refusal}`);
+      return move !== null;
+    };
+    for (let now = this.state.at; now < until && !hasEnded(this.state);) {
+      if (bots.some((bot) => moves(bot, now))) continue;
+      now = Math.max(now + 1, Math.min(nextDeadline(this.state) ?? Infinity, now + 1000));
+      this.act({ type: 'arrive' }, CLOCK, now);
+      while (left[0]?.at <= now) {
+        const { type, seat } = left.shift();
+        this.act({ type, seat }, RED, now);
+      }
+    }
+    return this;
+  }
+
+  get verdict() {
+    return this.protocol.judge({ header: this.header, events: this.events });
+  }
+}
+
+/** A few raids on random seats in the first minute, some of them called off early. */
+export function randomRaids(prng, seats) {
+  return Array.from({ length: 3 }).flatMap(() => {
+    const raid = { at: prng.between(0, 60_000), type: 'raid', seat: prng.pickFrom(seats) };
+    return prng.between(0, 1) === 0
+      ? [raid]
+      : [raid, { ...raid, at: raid.at + prng.between(1, 9000), type: 'recover' }];
+  });
+}
