@@ -26,7 +26,15 @@ export default defineConfig({
       output: { codeSplitting: { groups: chunkGroups() } },
     },
   },
-  worker: { format: 'es', plugins: () => [notices.worker] },
+  worker: {
+    format: 'es',
+    plugins: () => [notices.worker],
+    rolldownOptions: {
+      checks: { ineffectiveDynamicImport: false },
+      // A worker can't preload, so everything that it starts with is in its first file.
+      output: { codeSplitting: { groups: [{ name: 'worker', tags: ['$initial'] }] } },
+    },
+  },
   // The examples are served from the repository's own folder.
   server: { fs: { allow: ['..'] } },
 });

@@ -4,6 +4,9 @@ import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { createHost } from '../../shared/host/host.ts';
+// Most solo games are of Paxos. Importing it here saves the worker a second request.
+import '../../shared/paxos/protocol.ts';
+import '../../shared/paxos/room/hosting.ts';
 import { newToken } from './new-token.ts';
 import { fallbackStore } from './fallback-store.ts';
 import { browserStore } from './indexeddb-store.ts';
@@ -54,8 +57,10 @@ async function start(): Promise<AloneDeps> {
   return { host, tokenHash, keepName: (code, member, name) => store.setName(roomStream(code), member, name) };
 }
 
-const started = start();
-
-self.addEventListener('message', ({ data }: MessageEvent<WorkerConnect>) => {
-  void started.then((deps) => new AloneSession(data.port, deps));
-});
+// Safari runs a worker's first file again when a lazily loaded protocol imports from it. Only one host may start.
+if (self.onmessage === null) {
+  const started = start();
+  self.onmessage = ({ data }: MessageEvent<WorkerConnect>) => {
+    void started.then((deps) => new AloneSession(data.port, deps));
+  };
+}
