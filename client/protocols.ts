@@ -1,5 +1,6 @@
 /** The page's registry of protocols. Every part loads on demand, so that a page downloads only the protocol that it shows. */
 import type { Component } from 'svelte';
+import type { Lesson } from '../shared/lessons/lesson.ts';
 import { protocolIdOf, type Named } from '../shared/protocols.ts';
 import type { PlayerLog } from '../shared/replay/perspective.ts';
 import type { DiagramPart } from './diagram/diagram-part.ts';
@@ -16,6 +17,8 @@ export interface Parts {
   /** The rules that a player broke, in mistakes that can be retried. */
   readonly mistakes?: (log: PlayerLog) => readonly string[];
   readonly questions: Presenter;
+  /** Prints a lesson, for playing it on paper. */
+  readonly lessonSheet?: Component<{ lesson: Lesson }>;
   readonly player: PlayerFold;
   readonly table: Component<TableProps>;
   readonly letter: Component<LetterProps>;

@@ -7,6 +7,7 @@ import type { Setting } from './game/header.ts';
 import type { Outline, Protocol } from './game/protocol.ts';
 import type { Forking, Hosting } from './room/hosting.ts';
 import type { RoomSettings } from './room/settings.ts';
+import type { LessonFiles, Lessons } from './lessons/part.ts';
 import * as paxos from './paxos/parts.ts';
 import type { Puzzles } from './puzzles/part.ts';
 import type { Questions } from './questions/part.ts';
@@ -15,6 +16,8 @@ import * as twoPhaseCommit from './two-phase-commit/parts.ts';
 /** What a protocol supplies, with its types erased. The layer that uses a part defines its interface. */
 interface Parts {
   readonly protocol: Protocol;
+  readonly lessons: Lessons;
+  readonly lessonFiles?: LessonFiles;
   readonly questions: Questions;
   readonly puzzles: Puzzles;
   readonly hosting: Hosting;

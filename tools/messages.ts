@@ -7,7 +7,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
 import { EXEMPT, inTextbookWords, protocolOfMessage } from '../messages/textbook/rewrite.ts';
-import { LESSONS } from '../shared/lessons/built-in.ts';
+import { protocolIdOf } from '../shared/protocols.ts';
+import { loadAllLessons } from '../shared/lessons/built-in.ts';
 import { ROOT } from './command.ts';
 
 const FOLDER = path.join(ROOT, 'client/i18n/generated');
@@ -51,6 +52,8 @@ function compileEntry([key, message]: Entry): readonly [string, unknown] {
   }
 }
 
+const LESSONS = await loadAllLessons();
+
 /** Every text in this language, at any depth of a lesson. */
 function textsIn(part: unknown, language: Language): readonly string[] {
   if (typeof part !== 'object' || part === null) return [];
@@ -68,9 +71,10 @@ export function storyTexts(language: Language): Record<'messages' | 'lessons', r
 }
 
 function textbookWording(language: Language): object {
+  const protocols = new Map(LESSONS.flatMap((one) => textsIn(one, language).map((text) => [text, protocolIdOf(one)])));
   const changed = (entries: readonly Entry[]): readonly Entry[] =>
     entries.flatMap(([key, text]) => {
-      const rewritten = inTextbookWords(text, language, protocolOfMessage(key));
+      const rewritten = inTextbookWords(text, language, protocols.get(key) ?? protocolOfMessage(key));
       return rewritten === text ? [] : [[key, rewritten]];
     });
   const { messages, lessons } = storyTexts(language);

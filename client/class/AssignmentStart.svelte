@@ -94,7 +94,7 @@
 
 {#snippet start()}
   {#if card.open}
-    {#if 'seats' in card}<RoleChoice seats={card.seats} bind:role />{/if}
+    {#if 'seats' in card}<RoleChoice of={card.lesson} seats={card.seats} bind:role />{/if}
     <form class="stack-3" onsubmit={submit} novalidate>
       {#if last !== null && name === last}
         <p class="line-2">

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { addressOf, type Item } from '../../shared/course/course.ts';
-  import { lessonWith } from '../../shared/lessons/built-in.ts';
+  import { protocolOfLesson, roleInLesson } from '../../shared/course/lesson-outlines.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { builtInLesson } from '../lessons/load.ts';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';
   import Icon from '../parts/Icon.svelte';
@@ -19,8 +20,9 @@
   } as const;
 
   const done = $derived(progress.isDone(item.id));
-  const lesson = $derived(item.kind === 'lesson' ? lessonWith(item.id) : null);
-  const climbed = $derived(lesson === null ? null : progress.climbed(item.id));
+  /** Before the lesson is done, its idea would reveal the answer. */
+  const idea = $derived(item.kind === 'lesson' && done ? builtInLesson(item.id)?.idea : undefined);
+  const climbed = $derived(item.kind === 'lesson' ? progress.climbed(item.id) : null);
   const { fewest, best, goals } = $derived(progress.finished(item.id) ?? {});
 </script>
 
@@ -28,15 +30,14 @@
   <span class="stop"><Icon name={done ? 'check' : KINDS[item.kind].icon} /></span>
   <div class="about">
     <h3><a href={addressOf(item)}>{itemTitle(item)}</a></h3>
-    <!-- Before the lesson is done, this text would reveal the answer. -->
-    {#if done && lesson !== null}<p class="muted"><Said text={lesson.idea} /></p>{/if}
+    {#if idea !== undefined}<p class="muted"><Said text={idea} /></p>{/if}
     <p class="facts muted small line-0">
       {#if isNext}<span class="chip">{m.lessons_next()}</span>{/if}
       {#if done}<span class="hidden">{m.lesson_done()}</span>{/if}
       <span class:bold={item.core}>{item.core ? m.course_core() : m.course_optional()}</span>
       <span>{KINDS[item.kind].name()}</span>
       <span>{m.lesson_minutes({ minutes: item.minutes })}</span>
-      {#if lesson?.seats[0] !== undefined}<span>{roleWords(lesson.seats[0])}</span>{/if}
+      {#if item.kind === 'lesson'}<span>{roleWords(roleInLesson(item.id), protocolOfLesson(item.id))}</span>{/if}
       {#if climbed !== null}
         {#if climbed.best < climbed.goals}<span>
             {m.lessons_best({ best: climbed.best, goals: climbed.goals })}

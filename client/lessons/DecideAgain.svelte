@@ -1,6 +1,6 @@
 <script lang="ts">
-  import type { Concept } from '../../shared/paxos/questions/concepts.ts';
-  import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
+  import type { Concept } from '../../shared/questions/concepts.ts';
+  import { generateQuestion } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import { conceptWords, questionWords } from '../words/questions.ts';

@@ -1,11 +1,14 @@
-<script lang="ts">
-  import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+<script lang="ts" generics="Move">
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
-  import type { Help } from '../paxos/lessons/next-step.ts';
 
   /** Reveals help one step at a time, on request: where to look, then the rule, then the command. */
-  let { help, onhint, onwrite }: { help: Help; onhint: () => void; onwrite: (act: PlayerCommand) => void } = $props();
+  interface Props {
+    help: { readonly steps: readonly string[]; readonly act: Move | null };
+    onhint: () => void;
+    onwrite: (act: Move) => void;
+  }
+  let { help, onhint, onwrite }: Props = $props();
 
   let shown = $state(0);
   const { steps, act } = $derived(help);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Lesson } from '../../shared/lessons/lesson.ts';
+  import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
   import type { Role } from '../../shared/lessons/goals.ts';
   import { m } from '../i18n/generated/messages.js';
   import Said from './Said.svelte';
@@ -9,7 +9,7 @@
 
   /** Introduces a lesson's starting situation, without revealing the outcome. */
   interface Props {
-    lesson: Pick<Lesson, 'minutes' | 'armies' | 'before' | 'letters'>;
+    lesson: LessonForPlayers;
     /** The role that the player will have. */
     role: Role | null;
     heading: Snippet;

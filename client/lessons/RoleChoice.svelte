@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { Role } from '../../shared/lessons/goals.ts';
-  import { isAcceptor } from '../../shared/game/seats.ts';
+  import type { Named } from '../../shared/protocols.ts';
   import { m } from '../i18n/generated/messages.js';
   import Term from '../parts/Term.svelte';
+  import { castOf } from '../protocols.ts';
   import { roleWords } from '../words/lessons.ts';
 
   /** Selects a solo player's role. The recommended role is first. */
-  let { seats, role = $bindable() }: { seats: readonly Role[]; role: Role | null } = $props();
+  let { seats, of, role = $bindable() }: { seats: readonly Role[]; of: Named; role: Role | null } = $props();
 </script>
 
 <div class="line-2">
@@ -14,13 +15,13 @@
     <span class="muted">{m.lesson_as()}</span>
     {#if seats.length > 1}
       <select class="select" bind:value={role}>
-        {#each seats as seat (seat)}<option value={seat}>{roleWords(seat)}</option>{/each}
+        {#each seats as seat (seat)}<option value={seat}>{roleWords(seat, of)}</option>{/each}
       </select>
     {:else if role !== null}
-      <b>{roleWords(role)}</b>
+      <b>{roleWords(role, of)}</b>
     {/if}
   </label>
   {#if role !== null}<span class="muted">
-      <Term of={role === 'red' ? 'adversary' : isAcceptor(role) ? 'acceptor' : 'proposer'} below />
+      <Term of={role === 'red' ? 'adversary' : castOf(of).term(role)} below />
     </span>{/if}
 </div>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RuleId } from '../../shared/paxos/rules.ts';
+  import type { RuleId } from '../../shared/protocols.ts';
   import { m } from '../i18n/generated/messages.js';
 
   /** Lists the referee's rules. Each rule's id is a link anchor. */

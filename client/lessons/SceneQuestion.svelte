@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { questionAt } from '../../shared/lessons/scene-questions.ts';
-  import { isAboutOwnGame } from '../../shared/paxos/questions/generate.ts';
-  import type { Question } from '../../shared/paxos/questions/question.ts';
+  import { isAboutOwnGame } from '../../shared/questions/concepts.ts';
+  import type { Question } from '../../shared/questions/question.ts';
   import type { Refused } from '../../shared/wire/refusal.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { RoomModel } from '../play/room-model.svelte.ts';
@@ -10,18 +10,20 @@
   import AskSheet from '../parts/AskSheet.svelte';
   import { questionWords } from '../words/questions.ts';
   import { refusalWords } from '../words/refusals.ts';
-  import { sceneAnswers } from './answers.ts';
+  import { sceneAnswers } from './choices.ts';
   import { progress } from './progress.svelte.ts';
-  import type { PlayerGame } from '../paxos/table/player-game.ts';
+  import type { PlayerGame } from '../play/player-game.ts';
 
   /** Asks the question that the scene is waiting on, and shows the explanation until the player has read it. */
   interface Props {
     model: RoomModel;
     play: PlayerGame;
+    /** The lesson comes before any concept of its protocol, so its answers count towards none. */
+    isPrologue: boolean;
     /** The sheet is on screen. The game may end behind it. */
     open: boolean;
   }
-  let { model, play, open = $bindable() }: Props = $props();
+  let { model, play, isPrologue, open = $bindable() }: Props = $props();
 
   let asked = $state.raw<{ readonly step: number; readonly question: Question; readonly own: boolean } | null>(null);
   let answer = $state<string | null>(null);
@@ -59,8 +61,7 @@
       return;
     }
     const right = option === question.key;
-    // The first lesson comes before any concept of Paxos.
-    const concept = play.header.letters === 'announcements' ? null : question.concept;
+    const concept = isPrologue ? null : question.concept;
     sceneAnswers.keep(play.header.id, { index: step, right, concept });
     if (concept !== null) progress.answered(concept, right);
     answer = option;

@@ -1,30 +1,42 @@
-/** Stores whether the player's decisions in a lesson were right at the first attempt. */
-import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import { hintsOn } from '../../shared/paxos/play/help.ts';
-import type { PlayerView } from '../../shared/paxos/play/view.ts';
-import { actIn, decisionAt, isSound } from '../../shared/lessons/decisions.ts';
-import type { Decision, DecisionAct } from '../../shared/lessons/lesson.ts';
-import type { Concept } from '../../shared/paxos/questions/concepts.ts';
-import { sceneAnswers } from './answers.ts';
-import { GameNotes } from './game-notes.ts';
+/** Stores whether the player's decisions and answers in a lesson were right at the first attempt. */
+import type { Move } from '../../shared/game/commands.ts';
+import type { PlayerView } from '../../shared/game/view.ts';
+import { decisionAt } from '../../shared/lessons/decisions.ts';
+import type { Decision } from '../../shared/lessons/lesson.ts';
+import { partOf, type Named } from '../../shared/protocols.ts';
+import { ALL_CONCEPTS, type Concept } from '../../shared/questions/concepts.ts';
+import { GameNotes, type Note } from './game-notes.ts';
+
+interface SceneAnswer extends Note {
+  /** The concept on which a wrong answer can be made up for. Null if the lesson has to be played again. */
+  readonly concept: Concept | null;
+}
+
+/** The answers to a scene's questions, by the index of the step that asked. */
+export const sceneAnswers = new GameNotes<SceneAnswer>(
+  'questions',
+  ({ concept }) => concept === null || (ALL_CONCEPTS as readonly unknown[]).includes(concept),
+);
 
 const choices = new GameNotes('choices');
 
 /** Records a command that is about to be sealed, if it is a decision. */
-export function noteChoice(
-  decisions: readonly Decision[],
-  session: string,
-  view: PlayerView,
-  command: PlayerCommand,
-): void {
-  const index = decisionAt(decisions, view.seat, actIn(command, view));
-  note(session, view, index, isSound(hintsOn(view, command)));
+export function noteChoice(decisions: readonly Decision[], session: string, view: PlayerView, command: Move): void {
+  const index = indexOf(decisions, view, command);
+  if (index !== -1) note(session, view, index, partOf(view.header, 'lessons').isSound(command, view));
+}
+
+function indexOf(decisions: readonly Decision[], view: PlayerView, move: Move): number {
+  if (decisions.length === 0) return -1;
+  return decisionAt(decisions, view.seat, partOf(view.header, 'lessons').actIn(move, view));
 }
 
 /** In a scene, a later mistake spoils a decision that was right before. A version-1 lesson marks only the first. */
-function note(session: string, { header }: PlayerView, index: number, right: boolean): void {
+function note(session: string, view: PlayerView, index: number, right: boolean): void {
+  if (index === -1) return;
   const isFirst = !choices.of(session).some((one) => one.index === index);
-  if (index !== -1 && (isFirst || (!right && header.officers !== undefined))) choices.keep(session, { index, right });
+  const spoils = !right && partOf(view.header, 'lessons').marksOnlyFirst?.(view) !== true;
+  if (isFirst || spoils) choices.keep(session, { index, right });
 }
 
 /** Whether a sealed command was the player's own decision, and right at the first choice. */
@@ -32,24 +44,16 @@ export function isChosenWell(
   decisions: readonly Decision[],
   session: string,
   view: PlayerView,
-  command: PlayerCommand,
+  command: Move,
 ): boolean {
-  const index = decisionAt(decisions, view.seat, actIn(command, view));
+  const index = indexOf(decisions, view, command);
   return choices.of(session).some((one) => one.index === index && one.right);
 }
 
 /** Records that the right command was shown before the player chose. The decision then counts as wrong. */
-export function noteShown(decisions: readonly Decision[], session: string, view: PlayerView, act: PlayerCommand): void {
-  note(session, view, decisionAt(decisions, view.seat, actIn(act, view)), false);
+export function noteShown(decisions: readonly Decision[], session: string, view: PlayerView, act: Move): void {
+  note(session, view, indexOf(decisions, view, act), false);
 }
-
-const CONCEPT_OF: Readonly<Record<DecisionAct, Concept>> = {
-  prepare: 'progress',
-  accept: 'choosing',
-  claim: 'chosen',
-  'answer-prepare': 'reporting',
-  'answer-accept': 'accepting',
-};
 
 /** A wrong decision or answer that the player can make up for. */
 export interface Slip {
@@ -58,11 +62,12 @@ export interface Slip {
   readonly makeUp: () => void;
 }
 
-export function slipsIn(decisions: readonly Decision[], session: string): readonly Slip[] {
+export function slipsIn(named: Named, decisions: readonly Decision[], session: string): readonly Slip[] {
   const decided = choices.of(session).flatMap(({ index, right }) => {
     const act = right ? undefined : decisions[index]?.act;
     if (act === undefined) return [];
-    return [{ concept: CONCEPT_OF[act], makeUp: () => choices.keep(session, { index, right: true }) }];
+    const concept = partOf(named, 'lessons').concepts[act] as Concept;
+    return [{ concept, makeUp: () => choices.keep(session, { index, right: true }) }];
   });
   const answered = sceneAnswers.of(session).flatMap(({ index, right, concept }) => {
     if (right || concept === null) return [];

@@ -1,5 +1,5 @@
 /** Maps the game's terms to Paxos terms and to the papers' symbols. Each call reads the current language. */
-import { DEFINITIONS, type Definition } from '../../shared/lessons/lesson.ts';
+import type { Definition } from '../../shared/lessons/lesson.ts';
 import { m } from '../i18n/generated/messages.js';
 
 export interface Term {
@@ -55,10 +55,14 @@ const WORDS: Readonly<Record<Definition, readonly [name: () => string, means: ()
   battle: [m.def_battle, m.def_battle_means],
   blame: [m.def_blame, m.def_blame_means],
   choosable: [m.def_choosable, m.def_choosable_means],
+  coordinator: [m.glossary_coordinator, m.glossary_coordinator_means],
+  participant: [m.glossary_participant, m.glossary_participant_means],
+  'in-doubt': [m.glossary_in_doubt, m.glossary_in_doubt_means],
+  blocking: [m.glossary_blocking, m.glossary_blocking_means],
 };
 
 export function isDefinition(cites: string): cites is Definition {
-  return (DEFINITIONS as readonly string[]).includes(cites);
+  return Object.hasOwn(WORDS, cites);
 }
 
 export function definitionName(definition: Definition): string {

@@ -1,12 +1,12 @@
 /** Finds the lesson that a room plays: a built-in lesson, or the host's custom lesson. */
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
-import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { LessonView, RoomView } from '../../shared/wire/room-view.ts';
 import type { Role } from '../../shared/lessons/goals.ts';
+import { builtInLesson } from './load.ts';
 
-/** Null for a lesson that this page does not know. */
+/** Null for a lesson that this page does not know, or has not loaded yet. */
 export function lessonAt(view: LessonView): LessonForPlayers | null {
-  return view.own ?? lessonWith(view.id);
+  return view.own ?? builtInLesson(view.id) ?? null;
 }
 
 /** Also null if the room has since switched lessons, so that this game is not credited to the new lesson. */

@@ -4,8 +4,8 @@
  */
 import { untrack } from 'svelte';
 import { itemWith } from '../../shared/course/course.ts';
-import { RULES, type RuleId } from '../../shared/paxos/rules.ts';
-import type { Concept } from '../../shared/paxos/questions/concepts.ts';
+import type { RuleId } from '../../shared/protocols.ts';
+import type { Concept } from '../../shared/questions/concepts.ts';
 import { saveText } from '../browser/save-file.ts';
 import { askToPersist, forget, onStored, recall, remember } from '../browser/storage.ts';
 import { unsaved } from '../browser/unsaved.svelte.ts';
@@ -17,6 +17,7 @@ import {
   NO_PROGRESS,
   progressIn,
   RECENT,
+  RULE_IDS,
   SESSIONS,
   type Climbed,
   type Finished,
@@ -93,7 +94,7 @@ export class LearnerProgress {
           ? kept
           : { ...kept, lessons: { ...kept.lessons, [lesson]: { ...before, ...score } } };
       }
-      const mistakes = RULES.flatMap(({ id: rule }) => {
+      const mistakes = RULE_IDS.flatMap((rule) => {
         const again = broken.filter((one) => one === rule).length;
         const count = (kept.mistakes[rule] ?? 0) + (again === 0 ? -1 : again);
         return count > 0 ? [[rule, count] as const] : [];

@@ -3,14 +3,24 @@
  * valid data, from storage or from an imported file.
  */
 import { ITEMS } from '../../shared/course/course.ts';
-import { DECISION_ACTS } from '../../shared/lessons/lesson.ts';
-import { RULES, type RuleId } from '../../shared/paxos/rules.ts';
-import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
+import { OUTLINES, type RuleId } from '../../shared/protocols.ts';
+import { ALL_CONCEPTS, type Concept } from '../../shared/questions/concepts.ts';
+
+export const RULE_IDS: readonly RuleId[] = OUTLINES.flatMap(({ rules }) => rules.map(({ id }) => id));
 
 export const PROGRESS_FORMAT = 'three-armies.progress/1';
 
 /** What a player can show that they have mastered. Help with a move then stops, and a routine press is skipped. */
-export const PRACTISED = [...DECISION_ACTS, 'open', 'announce', 'order'] as const;
+export const PRACTISED = [
+  'prepare',
+  'accept',
+  'claim',
+  'answer-prepare',
+  'answer-accept',
+  'open',
+  'announce',
+  'order',
+] as const;
 export type Practised = (typeof PRACTISED)[number];
 
 export interface Climbed {
@@ -96,11 +106,8 @@ export function progressIn(text: string): Progress | null {
       const finished = objectIn(given['items'])[id];
       return typeof finished === 'object' && finished !== null ? bestOf(finished) : undefined;
     }),
-    mistakes: countsIn(
-      given['mistakes'],
-      RULES.map(({ id }) => id),
-    ),
-    rules: RULES.map(({ id }) => id).filter((id) => listIn(given['rules']).includes(id)),
+    mistakes: countsIn(given['mistakes'], RULE_IDS),
+    rules: RULE_IDS.filter((id) => listIn(given['rules']).includes(id)),
     streaks: countsIn(given['streaks'], PRACTISED),
     sessions: listIn(given['sessions'])
       .filter((id): id is string => typeof id === 'string' && id.length <= 100)
@@ -151,7 +158,7 @@ export function bestOf(...results: readonly Finished[]): Finished {
 }
 
 function conceptsOf(answersOn: (concept: Concept) => Answers | undefined): Pick<Progress, 'concepts'> {
-  const entries = CONCEPTS.flatMap((concept) => {
+  const entries = ALL_CONCEPTS.flatMap((concept) => {
     const answers = answersOn(concept);
     return answers === undefined ? [] : [[concept, answers] as const];
   });

@@ -34,8 +34,8 @@ export async function withLesson(library: Library, card: SessionSummary): Promis
 }
 
 async function builtInTitle(id: string): Promise<Text | null> {
-  const { lessonWith } = await import('../../shared/lessons/built-in.ts');
-  return lessonWith(id)?.title ?? null;
+  const { loadLesson } = await import('../../shared/lessons/built-in.ts');
+  return (await loadLesson(id))?.title ?? null;
 }
 
 /** A saved file's name starts with the lesson's title, if the game had one. */

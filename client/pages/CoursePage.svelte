@@ -15,6 +15,7 @@
     'why-highest': () => import('../paxos/course/WhyHighest.svelte'),
     'replicated-log': () => import('../paxos/course/ReplicatedLog.svelte'),
     exam: () => import('../paxos/course/Exam.svelte'),
+    'side-by-side': () => import('../course/OneRaid.svelte'),
   };
 
   const item = $derived(itemWith(route.params.id ?? ''));

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { DEFINITIONS } from '../../shared/lessons/lesson.ts';
-  import { RULES } from '../../shared/paxos/rules.ts';
+  import { COMMIT_DEFINITIONS, DEFINITIONS, type Definition } from '../../shared/lessons/lesson.ts';
+  import { OUTLINES } from '../../shared/protocols.ts';
   import { showFragment } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import Page from '../parts/Page.svelte';
@@ -9,11 +9,21 @@
   import { CONCEPTS, definitionName, definitionWords } from '../lessons/glossary.ts';
   import GlossaryTable from '../lessons/GlossaryTable.svelte';
   import RuleLines from '../lessons/RuleLines.svelte';
-
-  const ALL = RULES.map(({ id }) => id);
+  import { castOf } from '../protocols.ts';
 
   onMount(showFragment);
 </script>
+
+{#snippet defined(definitions: readonly Definition[])}
+  <ul class="stack-3">
+    {#each definitions as definition (definition)}
+      <li id={definition} tabindex="-1">
+        <p class="name">{definitionName(definition)}</p>
+        <p>{definitionWords(definition)}</p>
+      </li>
+    {/each}
+  </ul>
+{/snippet}
 
 <Page title={m.glossary_title()}>
   {#snippet bar()}<a class="button plain" href="/lessons">{m.course_title()}</a>{/snippet}
@@ -41,18 +51,19 @@
     </section>
     <section class="card stack-4 pad-4-5" aria-labelledby="definitions-heading">
       <h2 class="heading-5" id="definitions-heading">{m.glossary_definitions()}</h2>
-      <ul class="stack-3">
-        {#each DEFINITIONS as definition (definition)}
-          <li id={definition} tabindex="-1">
-            <p class="name">{definitionName(definition)}</p>
-            <p>{definitionWords(definition)}</p>
-          </li>
-        {/each}
-      </ul>
+      {@render defined(DEFINITIONS)}
+    </section>
+    <section class="card stack-4 pad-4-5" aria-labelledby="commit-heading">
+      <h2 class="heading-5" id="commit-heading">{m.course_chapter_commit()}</h2>
+      <p>{m.glossary_not_paxos()}</p>
+      {@render defined(COMMIT_DEFINITIONS)}
     </section>
     <section class="card stack-4 pad-4-5" aria-labelledby="rules-heading">
       <h2 class="heading-5" id="rules-heading">{m.glossary_rules()}</h2>
-      <RuleLines rules={ALL} />
+      {#each OUTLINES as { id: protocol, rules } (protocol)}
+        <h3 class="heading-4">{castOf({ protocol }).title()}</h3>
+        <RuleLines rules={rules.map(({ id }) => id)} />
+      {/each}
     </section>
   </div>
 </Page>

@@ -1,10 +1,11 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
-  import { hasPlayed } from '../../shared/lessons/decisions.ts';
+  import { hasPlayed } from '../../shared/paxos/lessons/decisions.ts';
   import { isAsExpected } from '../../shared/lessons/expectation.ts';
   import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
-  import { clockOf, goalsReached, ownMistakes, type Clock, type OwnPart } from '../../shared/lessons/goals.ts';
+  import { clockOf, goalsReached, ownMistakes, type OwnPart } from '../../shared/lessons/goals.ts';
+  import type { Clock } from '../../shared/lessons/part.ts';
   import { lessonWith } from '../../shared/lessons/built-in.ts';
   import { scoreOf } from '../../shared/paxos/lessons/score.ts';
   import type { SessionIndex } from '../../shared/paxos/replay/session-index.ts';
@@ -22,9 +23,9 @@
   import ReplayButton from '../room/ReplayButton.svelte';
   import { lessonHeadline, reachedWords } from '../words/lesson-result.ts';
   import type { Headline } from '../words/outcome.ts';
-  import { answers as kept, sceneAnswers } from '../lessons/answers.ts';
+  import { answers as kept } from '../paxos/lessons/answers.ts';
   import AnswerLines from '../paxos/lessons/AnswerLines.svelte';
-  import { hasDecidedWell, slipsIn } from '../lessons/choices.ts';
+  import { hasDecidedWell, sceneAnswers, slipsIn } from '../lessons/choices.ts';
   import DecideAgain from '../lessons/DecideAgain.svelte';
   import { definitionName, isDefinition } from '../lessons/glossary.ts';
   import { isAlone, roleIn } from '../lessons/lesson-at.ts';
@@ -76,7 +77,7 @@
   const decisions = $derived(lesson.decisions ?? []);
   /** Counts the slips that were made up for. They are in browser storage, so this counter triggers the update. */
   let mended = $state(0);
-  const erred = $derived(mended >= 0 ? (slipsIn(decisions, session)[0] ?? null) : null);
+  const erred = $derived(mended >= 0 ? (slipsIn(lesson, decisions, session)[0] ?? null) : null);
   const own = $derived.by((): OwnPart => {
     const acted = model.play === null ? role === 'red' : hasPlayed(model.play.view as Parameters<typeof hasPlayed>[0]);
     const asked = mended >= 0 ? sceneAnswers.of(session) : [];

@@ -1,36 +1,35 @@
 <script lang="ts">
   import type { Role } from '../../shared/lessons/goals.ts';
-  import { lessonWith } from '../../shared/lessons/built-in.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import Page from '../parts/Page.svelte';
-  import PrintButton from '../parts/PrintButton.svelte';
+  import Part from '../parts/Part.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import { route } from '../browser/navigation.ts';
   import { lessonChapterTitle } from '../words/course.ts';
+  import { builtInLesson } from '../lessons/load.ts';
   import { progress } from '../lessons/progress.svelte.ts';
   import RoleChoice from '../lessons/RoleChoice.svelte';
   import Said from '../lessons/Said.svelte';
   import LessonIntro from '../lessons/LessonIntro.svelte';
-  import LessonSheet from '../paxos/lessons/LessonSheet.svelte';
   import StartButton from '../lessons/StartButton.svelte';
   import { localized } from '../words/lesson-texts.ts';
   import Soon from '../parts/Soon.svelte';
 
-  const lesson = $derived(lessonWith(String(route.params.id ?? '')));
+  const lesson = $derived(builtInLesson(String(route.params.id ?? '')));
   let chosen = $state<Role | null>(null);
-  const role = $derived(
-    lesson === null ? null : (lesson.seats.find((one) => one === chosen) ?? lesson.seats[0] ?? null),
-  );
+  const role = $derived(lesson?.seats.find((one) => one === chosen) ?? lesson?.seats[0] ?? null);
 
   function choose(seat: Role | null): void {
     chosen = seat;
   }
 </script>
 
-<Page title={lesson === null ? m.course_title() : localized(lesson.title)}>
+<Page title={lesson ? localized(lesson.title) : m.course_title()}>
   {#snippet bar()}<a class="button plain" href="/lessons">{m.course_title()}</a>{/snippet}
-  {#if lesson === null}
+  {#if lesson === undefined}
+    <p class="muted waiting-note" role="status">{m.part_coming()}</p>
+  {:else if lesson === null}
     <RoomNote heading={m.lesson_unknown()} words={m.lesson_unknown_words()}>
       <a class="button primary" href="/lessons">{m.course_title()}</a>
     </RoomNote>
@@ -46,12 +45,13 @@
         {#if progress.isDone(lesson.id)}<span class="chip soft-good"><Icon name="check" />{m.lesson_done()}</span>{/if}
       {/snippet}
       <div class="start screen-only">
-        <RoleChoice seats={lesson.seats} bind:role={() => role, choose} />
+        <RoleChoice of={lesson} seats={lesson.seats} bind:role={() => role, choose} />
         <StartButton {lesson} {role}>{m.lesson_start()}</StartButton>
       </div>
       {#snippet below()}
-        <Soon><LessonSheet {lesson} /></Soon>
-        <p class="line-2 screen-only"><PrintButton /><span class="quiet">{m.paper_words()}</span></p>
+        <Soon>
+          <Part of={lesson} name="lessonSheet">{#snippet children(Sheet)}<Sheet {lesson} />{/snippet}</Part>
+        </Soon>
       {/snippet}
     </LessonIntro>
   {/if}

@@ -51,6 +51,7 @@
         <PlayerTable
           {play}
           {names}
+          room={model}
           act={model.act as SendCommand}
           now={model.now}
           connected={model.status.state === 'online'}

@@ -1,18 +1,16 @@
 <script lang="ts">
   import { tick, type Snippet } from 'svelte';
-  import { classDecisions, missionDecisions } from '../../shared/lessons/decisions.ts';
+  import type { Named } from '../../shared/protocols.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
-  import { provideLesson, LessonContext } from '../paxos/lessons/lesson-context.svelte.ts';
-  import { noteChoice } from '../lessons/choices.ts';
-  import { hasCompany, lessonAt } from '../lessons/lesson-at.ts';
+  import { lessonAt } from '../lessons/lesson-at.ts';
   import LessonBar from '../lessons/LessonBar.svelte';
-  import LessonQuestion from '../paxos/lessons/LessonQuestion.svelte';
+  import { hasLessons } from '../lessons/load.ts';
   import { meaningWords } from '../words/quadrants.ts';
+  import { loadQuestions } from '../questions/load.ts';
   import RoomNotices from './RoomNotices.svelte';
   import PlayPage from './PlayPage.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import type { PlayerGame } from '../paxos/table/player-game.ts';
 
   /** The pages of a joined room: before, during and after a game. A different room creates a new component. */
   interface Props {
@@ -32,31 +30,21 @@
   /** A question of the scene is on screen. If the game ends meanwhile, the verdict waits for it. */
   let asking = $state<boolean>(false);
 
-  const armies = $derived(model.view?.armies ?? 0);
   const lesson = $derived(model.view?.lesson ? lessonAt(model.view.lesson) : null);
-  const isMission = $derived(model.view?.game?.header.mission !== undefined);
-  const decisions = $derived.by(() => {
+  const hasScene = $derived(lesson !== null && lesson.questions === undefined);
+  /** A game in a class marks decisions even without a lesson. */
+  const isReady = $derived.by(() => {
     const { view } = model;
-    if (view === null) return [];
-    if (isMission) return missionDecisions(armies);
-    if (view.lesson !== null) return lesson?.decisions ?? [];
-    return view.class === null ? [] : classDecisions(armies);
+    return view !== null && ((view.lesson ?? view.class ?? view.mission) === null || hasLessons(view));
   });
-  const here = new LessonContext(
-    () => (model.view === null || model.view.lesson === null ? null : model.view.you.part),
-    () => decisions,
-    () => model.view !== null && hasCompany(model.view),
-    () => isMission || lesson?.routine === 'quick',
-  );
-  provideLesson(here);
 
   $effect(() => {
-    const play = model.play;
-    if (play === null) return;
-    play.tried = (command) =>
-      noteChoice(here.decisions, play.header.id, play.view as PlayerGame['view'], command as never);
-    play.aided = model.report;
+    if (model.play !== null) model.play.aided = model.report;
   });
+
+  async function sceneQuestion(named: Named) {
+    return (await Promise.all([import('../lessons/SceneQuestion.svelte'), loadQuestions(named)]))[0];
+  }
 
   /** A game with only announcements is told without Paxos terms. */
   const isPlain = $derived(model.view?.game?.header.letters === 'announcements');
@@ -90,7 +78,7 @@
 <!-- Announces the verdict to screen readers, wherever the focus is. -->
 <p class="hidden" role="status">{said}</p>
 <RoomNotices {model} bind:height children={notices} />
-{#if model.view === null}
+{#if model.view === null || !isReady}
   <p class="muted waiting-note" role="status">{m.room_entering()}</p>
 {:else if model.view.phase === 'lobby'}
   {@const { view } = model}
@@ -102,18 +90,14 @@
 {:else if model.view.phase === 'playing' || asking}
   {#if model.play === null}<LessonBar view={model.view} />{/if}
   <div style:--notices="{height}px"><PlayPage {model} view={model.view} /></div>
-  {@const play = model.play as PlayerGame | null}
-  {#if play?.header.officers !== undefined}
-    {#if model.view.you.role === 'player'}
-      {#key play}
-        <Later part={() => import('../lessons/SceneQuestion.svelte')}>
-          {#snippet children(SceneQuestion)}<SceneQuestion {model} {play} bind:open={asking} />{/snippet}
-        </Later>
-      {/key}
-    {/if}
-  {:else if model.view.lesson !== null && model.view.game !== null}
-    {#key model.view.game.session}
-      <LessonQuestion {model} view={model.view} session={model.view.game.session} />
+  {@const { play } = model}
+  {#if play !== null && model.view.you.role === 'player' && (hasScene || asking || play.view.cue?.task === 'ask')}
+    {#key play}
+      <Later part={() => sceneQuestion(play.header)}>
+        {#snippet children(SceneQuestion)}
+          <SceneQuestion {model} {play} isPrologue={isPlain} bind:open={asking} />
+        {/snippet}
+      </Later>
     {/key}
   {/if}
 {:else}

@@ -1,4 +1,5 @@
 /** Which page each address shows. */
+import { loadPart, OUTLINES, type Named } from '../../shared/protocols.ts';
 import { comes } from '../browser/late-page.svelte.ts';
 import type { Pages } from '../browser/navigation.ts';
 import { pagePart } from '../protocols.ts';
@@ -8,14 +9,24 @@ function table(): void {
   void Promise.allSettled([import('./RoomPages.svelte'), pagePart({}, 'player'), pagePart({}, 'table')]);
 }
 
+/** Loads a page and, at the same time, the data that it can't be shown without. */
+const along = <Page>(page: () => Promise<Page>, data: () => Promise<unknown>): Promise<Page> =>
+  comes(async () => (await Promise.all([page(), data()]))[0]);
+
+const lessonsOf = (named: Named) => () => loadPart(named, 'lessons');
+
+/** An instructor chooses among all lessons, custom ones included. */
+const allLessons = (): Promise<unknown> =>
+  Promise.all([loadPart({}, 'lessonFiles'), ...OUTLINES.map(({ id }) => loadPart({ protocol: id }, 'lessons'))]);
+
 export const PAGES: Pages = {
   '/': () => comes(() => import('./HomePage.svelte')),
   '/judge': () => comes(() => import('./JudgePage.svelte')),
   '/course/:id': () => comes(() => import('./CoursePage.svelte')),
   '/lessons': () => comes(() => import('./LessonsPage.svelte')),
   '/lessons/:id': () => comes(() => import('./LessonPage.svelte')),
-  '/lessons/edit': () => comes(() => import('../paxos/lessons/edit/OwnLessonsPage.svelte')),
-  '/lessons/edit/:id': () => comes(() => import('../paxos/lessons/edit/EditLessonPage.svelte')),
+  '/lessons/edit': () => along(() => import('../paxos/lessons/edit/OwnLessonsPage.svelte'), lessonsOf({})),
+  '/lessons/edit/:id': () => along(() => import('../paxos/lessons/edit/EditLessonPage.svelte'), lessonsOf({})),
   '/puzzles/:id': () => comes(() => import('./PuzzlePage.svelte')),
   '/sandbox': () => comes(() => import('../paxos/puzzles/SandboxPage.svelte')),
   '/glossary': () => comes(() => import('./GlossaryPage.svelte')),
@@ -35,8 +46,8 @@ export const PAGES: Pages = {
     return comes(() => import('./RoomPage.svelte'));
   },
   '/desk': () => comes(() => import('./OwnClassesPage.svelte')),
-  '/desk/:code': () => comes(() => import('./DashboardPage.svelte')),
-  '/desk/:code/wall': () => comes(() => import('./WallPage.svelte')),
+  '/desk/:code': () => along(() => import('./DashboardPage.svelte'), allLessons),
+  '/desk/:code/wall': () => along(() => import('./WallPage.svelte'), allLessons),
   '/class/:code': () => {
     table();
     return comes(() => import('./ClassPage.svelte'));

@@ -24,6 +24,7 @@ export const parts = {
   replay: () => import('./replay/replay.ts'),
   mistakes: () => import('./replay/mistakes.ts'),
   questions: () => import('./questions/presenter.ts'),
+  lessonSheet: () => import('./lessons/LessonSheet.svelte'),
   player: () => import('./table/player-game.ts'),
   table: () => import('./table/PlayerTable.svelte'),
   letter: () => import('./table/LetterSlip.svelte'),

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { stoppedBefore } from '../../shared/paxos/lessons/score.ts';
+  import { stoppedBefore } from '../../shared/lessons/goals.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import WayMap from '../map/WayMap.svelte';

@@ -8,6 +8,7 @@ import type { Move } from '../../shared/game/commands.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import type { Past, PlayerGame, SendCommand } from '../play/player-game.ts';
+import type { RoomModel } from '../play/room-model.svelte.ts';
 
 /** Folds a player's own log into their view. It is all of the protocol that a seated player's page needs. */
 export type PlayerFold = Pick<Protocol, 'newView' | 'viewEvent'>;
@@ -25,6 +26,8 @@ export interface TableProps<View extends PlayerView = PlayerView, Command extend
   /** Set in a replay, which makes the table read-only. */
   past?: Past | null;
   lesson?: LessonForPlayers | null;
+  /** Left out in a replay. */
+  room?: RoomModel | null;
   /** Calls dawn. `done`: the player has no move left to make. Given only if no other player has to agree. */
   ondawn?: ((done: boolean) => void) | null;
 }

@@ -13,6 +13,7 @@ const CHAPTER_TITLES = {
   knowing: m.course_chapter_knowing,
   failures: m.course_chapter_failures,
   systems: m.course_chapter_systems,
+  commit: m.course_chapter_commit,
 };
 
 const PAGE_TITLES = {
@@ -22,6 +23,7 @@ const PAGE_TITLES = {
   'why-highest': m.course_item_why_highest,
   'replicated-log': m.course_item_replicated_log,
   exam: m.course_item_exam,
+  'side-by-side': m.course_item_side_by_side,
 };
 
 export function itemTitle(item: Item): string {

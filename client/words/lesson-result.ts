@@ -73,6 +73,12 @@ export function reachedWords({ goal, reached }: Reached): string {
     }
     case 'consensus':
       return reached ? m.goal_consensus_met() : m.goal_consensus_missed();
+    case 'committed':
+      return reached ? m.tpc_goal_committed_met() : m.tpc_goal_committed_missed();
+    case 'blocked':
+      return reached ? m.tpc_goal_blocked_met() : m.tpc_goal_blocked_missed();
+    case 'unbroken':
+      return reached ? m.tpc_goal_unbroken_met() : m.tpc_goal_unbroken_missed();
     case 'undecided':
       return reached ? m.goal_undecided_met() : m.goal_undecided_missed();
     case 'broken':

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { addressOf, ITEMS } from '../../shared/course/course.ts';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { loadAllLessons } from '../../shared/lessons/built-in.ts';
 import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
 import { built } from '../system/package-root.ts';
 import { CommandError, UsageError, type Command } from './command.ts';
@@ -21,7 +21,7 @@ const pageAt = (html: string, address: string): string =>
 const WRITTEN = [
   ...PAGE_ADDRESSES.filter((address) => address !== '/' && !address.includes(':')),
   ...ITEMS.map(addressOf),
-  ...LESSONS.map(({ id }) => `/lessons/${id}`),
+  ...(await loadAllLessons()).map(({ id }) => `/lessons/${id}`),
 ];
 
 /** The constants that client/site/offline.js describes. */

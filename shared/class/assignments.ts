@@ -79,7 +79,7 @@ export function assignmentIn({ assignments }: Assigning, number: number): Assign
 }
 
 export function questionCount(lesson: Lesson): number {
-  return ('scene' in lesson ? askingSteps(lesson.scene) : lesson.questions).length;
+  return (lesson.scene === undefined ? (lesson.questions ?? []) : askingSteps(lesson.scene)).length;
 }
 
 export function attemptsAt({ attempts }: Assigning, assignment: number): readonly Attempt[] {

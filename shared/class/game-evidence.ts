@@ -8,7 +8,8 @@ import { isProtocolType } from '../paxos/play/record-validation.ts';
 import type { SessionRecord } from '../paxos/play/record.ts';
 import { redactForPlayer, redactionContext } from '../paxos/play/redact.ts';
 import { newView, viewEvent, type PlayerView } from '../paxos/play/view.ts';
-import { actIn, decisionAt, isSound } from '../lessons/decisions.ts';
+import { decisionAt } from '../lessons/decisions.ts';
+import { actIn, isSound } from '../paxos/lessons/decisions.ts';
 import type { Decision } from '../lessons/lesson.ts';
 import { questionAt, seedAt } from '../lessons/scene-questions.ts';
 import { dutifulAnswer } from '../paxos/answer.ts';
@@ -129,7 +130,7 @@ class SeatAttempts {
 
   after(event: GameEvent, aids: readonly Aided[]): void {
     if (event.type === 'cued' && event.seat === this.view.seat) {
-      this.#question = questionAt(this.view);
+      this.#question = questionAt(this.view) as Question | null;
       this.#answer(null);
     }
     for (const { member, aid, seq } of aids) {

@@ -2,11 +2,11 @@
  * The course: chapters of lessons, puzzles and pages, in teaching order. A puzzle motivates a rule, and a lesson then
  * has the student carry it out. The core path is complete in itself, and every other item is optional.
  */
-import type { PuzzleId } from '../paxos/puzzles/puzzles.ts';
 import { outlineOf, type LessonId } from './lesson-outlines.ts';
+import type { PuzzleId } from '../puzzles/puzzles.ts';
 
-export type PageId = 'replicas' | 'assemble' | 'why-highest' | 'replicated-log' | 'exam';
-export type ChapterId = 'problem' | 'choosing' | 'promises' | 'highest' | 'knowing' | 'failures' | 'systems';
+export type PageId = 'replicas' | 'assemble' | 'why-highest' | 'replicated-log' | 'exam' | 'side-by-side';
+export type ChapterId = 'problem' | 'choosing' | 'promises' | 'highest' | 'knowing' | 'failures' | 'systems' | 'commit';
 
 export type Item = (
   | { readonly kind: 'lesson'; readonly id: LessonId }
@@ -29,6 +29,9 @@ const puzzle = (id: PuzzleId): Item => ({ kind: 'puzzle', id, minutes: 3, core: 
 const page = (id: PageId, minutes: number): Item => ({ kind: 'page', id, minutes, core: false });
 const sandbox: Item = { kind: 'sandbox', id: 'sandbox', minutes: 5, core: false };
 const core = (item: Item): Item => ({ ...item, core: true });
+
+/** The two halves of one lesson: the same raid under each protocol. The page `side-by-side` compares their replays. */
+export const ONE_RAID = ['one-raid', 'same-raid'] as const satisfies readonly LessonId[];
 
 export const CHAPTERS: readonly Chapter[] = [
   { id: 'problem', items: [core(page('replicas', 1)), lesson('two-armies')] },
@@ -82,12 +85,33 @@ export const CHAPTERS: readonly Chapter[] = [
       core(page('exam', 3)),
     ],
   },
+  {
+    id: 'commit',
+    items: [
+      puzzle('majority-commit'),
+      lesson('all-or-none'),
+      puzzle('leave-after-yes'),
+      lesson('yes-is-a-promise'),
+      lesson('the-notebook'),
+      ...ONE_RAID.map(lesson),
+      page('side-by-side', 2),
+    ],
+  },
 ];
 
 export const ITEMS: readonly Item[] = CHAPTERS.flatMap(({ items }) => items);
 
 export function itemWith(id: string | null): Item | null {
   return ITEMS.find((item) => item.id === id) ?? null;
+}
+
+/** Lessons outside the course come last. */
+export function inCourseOrder<Lesson extends { readonly id: string }>(lessons: readonly Lesson[]): readonly Lesson[] {
+  const placeOf = ({ id }: Lesson): number => {
+    const place = ITEMS.findIndex((item) => item.id === id);
+    return place === -1 ? ITEMS.length : place;
+  };
+  return lessons.toSorted((a, b) => placeOf(a) - placeOf(b));
 }
 
 /** The chapter that has this lesson. Null for any other id, even if a custom lesson shares it with a puzzle. */

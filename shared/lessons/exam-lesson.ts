@@ -1,4 +1,5 @@
 /** A lesson as an examination. */
+import { partOf } from '../protocols.ts';
 import type { Role } from './goals.ts';
 import type { Lesson } from './lesson.ts';
 
@@ -8,9 +9,7 @@ import type { Lesson } from './lesson.ts';
  */
 export function examOf(lesson: Lesson, role: Role | null): Lesson {
   if (lesson.level === 'exam') return lesson;
-  if ('scene' in lesson) return { ...lesson, level: 'exam' };
-  const { stage } = lesson;
-  const script = role === null || role === 'red' ? undefined : stage[role];
-  if (role === null || script === undefined) return { ...lesson, level: 'exam' };
-  return { ...lesson, level: 'exam', stage: { ...stage, [role]: { ...script, cues: [], then: 'play' } } };
+  const isScripted = lesson.scene === undefined && role !== null && role !== 'red';
+  const unaided = isScripted ? partOf(lesson, 'lessons').withoutScript?.(lesson, role) : undefined;
+  return { ...(unaided ?? lesson), level: 'exam' };
 }

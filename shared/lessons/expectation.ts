@@ -1,22 +1,27 @@
 /** Checks whether a game went as its lesson expects. The lesson's closing story is only true of such a game. */
-import type { Verdict } from '../paxos/judge/verdict.ts';
+import type { Verdict } from '../game/verdict.ts';
+import { partOf } from '../protocols.ts';
 import type { Expectation } from './lesson.ts';
 
 export function isAsExpected({ outcome, chosen, breaks = [] }: Expectation, verdict: Verdict): boolean {
   // Violations of severity `odd` do not affect the story. Nor do unlisted consequences of the rain: which rules an
   // erased notebook leads its general to break depends on the ballot numbers in play.
   const broken = verdict.violations.filter(
-    ({ severity, rule, root, world }) => severity !== 'odd' && (world !== true || root || breaks.includes(rule)),
+    ({ severity, rule, root, world }) =>
+      severity !== 'odd' && (world !== true || root || breaks.some((one) => one === rule)),
   );
   return (
     outcome.includes(verdict.outcome) &&
-    (chosen === undefined || isSame(chosen, verdict.chosen, ({ value }) => value)) &&
-    isSame(breaks, broken, ({ rule }) => rule)
+    (chosen === undefined || isSame(chosen, partOf(verdict, 'lessons').chosenIn?.(verdict) ?? [])) &&
+    isSame(
+      breaks,
+      broken.map(({ rule }) => rule),
+    )
   );
 }
 
 /** Compares as sets: order and duplicates are ignored. */
-function isSame<T>(expected: readonly string[], found: readonly T[], nameOf: (one: T) => string): boolean {
-  const names = new Set(found.map(nameOf));
+function isSame(expected: readonly string[], found: readonly string[]): boolean {
+  const names = new Set(found);
   return names.size === new Set(expected).size && expected.every((name) => names.has(name));
 }

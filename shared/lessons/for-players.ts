@@ -1,32 +1,18 @@
 /** The lesson fields that players may read before and during the game. The plot is left out. */
-import type { Lesson, LessonBase, SceneLesson, ScriptLesson } from './lesson.ts';
+import type { Lesson } from './lesson.ts';
 
 const SHOWN = [
-  'id',
-  'title',
-  'idea',
-  'minutes',
-  'before',
-  'after',
-  'headline',
-  'armies',
-  'acceptRule',
-  'tent',
-  'letters',
-  'level',
-  'routine',
-  'questions',
-  'decisions',
-  'goals',
-  'cards',
-] as const satisfies readonly (keyof SceneLesson | keyof ScriptLesson)[];
+  ...(['id', 'title', 'idea', 'minutes', 'before', 'after', 'headline', 'protocol', 'armies', 'level'] as const),
+  ...(['questions', 'decisions', 'goals', 'cards'] as const),
+] satisfies readonly (keyof Lesson)[];
 
-type Fields = LessonBase & Partial<Pick<SceneLesson, 'routine'> & Pick<ScriptLesson, 'questions'>>;
+/** The fields that a protocol adds, and that are no secret. */
+const SHOWN_SETTINGS = ['acceptRule', 'tent', 'letters', 'routine'] as const;
 
-export type LessonForPlayers = Pick<Fields, (typeof SHOWN)[number]>;
+export type LessonForPlayers = Pick<Lesson, (typeof SHOWN)[number]> &
+  Readonly<Partial<Record<(typeof SHOWN_SETTINGS)[number], string>>>;
 
-export function forPlayers(lesson: Lesson): LessonForPlayers {
-  const fields: Fields = lesson;
-  const shown = SHOWN.map((field) => [field, fields[field]] as const).filter(([, value]) => value !== undefined);
-  return Object.fromEntries(shown) as unknown as LessonForPlayers;
+export function forPlayers(lesson: LessonForPlayers): LessonForPlayers {
+  const shown = [...SHOWN, ...SHOWN_SETTINGS].map((field) => [field, lesson[field]] as const);
+  return Object.fromEntries(shown.filter(([, value]) => value !== undefined)) as unknown as LessonForPlayers;
 }

@@ -1,16 +1,15 @@
 /** Computes which goals of a lesson a game has reached. Goals are checked by the judge's verdict, never by hand. */
-import type { GameEvent } from '../paxos/play/events.ts';
-import type { Verdict } from '../paxos/judge/verdict.ts';
-import { causeOf } from '../paxos/rules.ts';
+import type { GameEvent } from '../game/events.ts';
+import type { RecordEvent } from '../game/record.ts';
 import { armyOf } from '../game/seats.ts';
-import type { Violation } from '../paxos/finding.ts';
+import { messengerKey } from '../game/state.ts';
+import type { Verdict, Violation } from '../game/verdict.ts';
+import { OUTLINES, partOf, type RuleId } from '../protocols.ts';
 import type { Goal, Lesson } from './lesson.ts';
-import { stoppedBefore } from '../paxos/lessons/score.ts';
+import type { Clock } from './part.ts';
 
 /** The player's role in a lesson: a seat, or the commander of the red army. */
 export type Role = Lesson['seats'][number];
-
-type DelayGoal = Extract<Goal, { kind: 'delay' }>;
 
 /** The player's own contribution. A player who did nothing reaches no goal. */
 export interface OwnPart {
@@ -21,20 +20,23 @@ export interface OwnPart {
   readonly answered: boolean | null;
 }
 
-/** Game time in milliseconds, of each event by its seq and of the end. */
-export interface Clock {
-  readonly at: (seq: number) => number;
-  readonly end: number;
-  /** The number of messengers that were stopped before a game time. Null if the reader can't tell. */
-  readonly stopped: (before: number) => number | null;
-}
-
-export function clockOf(events: readonly GameEvent[]): Clock {
+export function clockOf(events: readonly RecordEvent[]): Clock {
   return {
     at: (seq) => events.find((event) => event.seq === seq)?.at ?? 0,
     end: events.at(-1)?.at ?? 0,
     stopped: (before) => stoppedBefore(events, before),
   };
+}
+
+/** The number of messengers that were captured, held or delayed before this game time. Each counts once. */
+export function stoppedBefore(events: readonly RecordEvent[], time: number): number {
+  const stops = (events as readonly GameEvent[]).filter(isStop).filter(({ at }) => at < time);
+  return new Set(stops.map(messengerKey)).size;
+}
+
+/** Whether the event stops a messenger. A release does not count, because the earlier stop was already counted. */
+function isStop(event: GameEvent): event is Extract<GameEvent, { type: 'captured' | 'diverted' }> {
+  return event.type === 'captured' || (event.type === 'diverted' && (event.due === null || event.due > event.at));
 }
 
 /** `reached` is null if the check needs the record and there is none. */
@@ -66,42 +68,39 @@ function isReached(
     case 'answer':
       return answered;
     case 'consensus':
+    case 'committed':
+    case 'blocked':
     case 'undecided':
     case 'broken':
       return verdict.outcome === goal.kind;
-    case 'victory':
-      return verdict.battle.outcome === 'victory';
+    case 'unbroken':
+      return verdict.outcome !== 'broken';
     case 'clean':
       return !ownMistakes(role, verdict).some(({ severity }) => severity === 'unsafe');
-    case 'know':
-      return role !== 'red' && verdict.knows[role] !== null;
-    case 'chosen':
-      return verdict.chosen.some(({ value }) => value === goal.value);
     case 'break':
       return ownViolations(role, verdict).some(({ rule }) => rule === goal.rule);
-    case 'delay':
-      return clock === null ? null : isDelayed(goal, verdict, clock);
+    default:
+      return partOf(verdict, 'lessons').reaches?.(goal, role, verdict, clock) ?? null;
   }
-}
-
-/** Whether no time was chosen for long enough, within the budget. A game that ended earlier does not count. */
-function isDelayed({ for: least, budget }: DelayGoal, { chosen: [first] }: Verdict, clock: Clock): boolean | null {
-  if ((first === undefined ? clock.end : clock.at(first.seq)) < least) return false;
-  if (budget === undefined) return true;
-  const stopped = clock.stopped(least);
-  return stopped === null ? null : stopped <= budget;
 }
 
 /**
  * A role's violations of any severity. An army's order counts for both its players. The red army has none, and
  * what the world did counts for nobody.
  */
-export function ownViolations(role: Role, { violations }: Verdict): readonly Violation[] {
+export function ownViolations(role: Role, verdict: Verdict): readonly Violation<RuleId>[] {
   if (role === 'red') return [];
+  const { violations } = verdict as Verdict<RuleId>;
   return violations.filter(({ by, world }) => world !== true && (by === role || by === `army ${armyOf(role)}`));
 }
 
+const HIDDEN: ReadonlySet<string> = new Set(
+  OUTLINES.flatMap(({ rules }) =>
+    rules.filter((rule) => 'cause' in rule && rule.cause === 'hidden').map(({ id }) => id),
+  ),
+);
+
 /** The violations that count against a player. Those that depend on what the player couldn't know don't. */
-export function ownMistakes(role: Role, verdict: Verdict): readonly Violation[] {
-  return ownViolations(role, verdict).filter(({ rule, severity }) => severity !== 'odd' && causeOf(rule) !== 'hidden');
+export function ownMistakes(role: Role, verdict: Verdict): readonly Violation<RuleId>[] {
+  return ownViolations(role, verdict).filter(({ rule, severity }) => severity !== 'odd' && !HIDDEN.has(rule));
 }

@@ -1,11 +1,10 @@
 /** The result of a lesson that was played, computed from its record by the judge. */
-import type { GameEvent } from '../paxos/play/events.ts';
-import type { SessionRecord } from '../paxos/play/record.ts';
-import type { Verdict } from '../paxos/judge/verdict.ts';
-import type { RuleId } from '../paxos/rules.ts';
+import type { SessionRecord } from '../game/record.ts';
+import type { Verdict } from '../game/verdict.ts';
+import type { RuleId } from '../protocols.ts';
 import { hasActed, hasDecided, startOfPlay } from './decisions.ts';
 import { clockOf, goalsReached, ownViolations, type Role } from './goals.ts';
-import type { Lesson, Outcome } from './lesson.ts';
+import type { Lesson } from './lesson.ts';
 
 /** Null for a question that was not answered, or not when it was asked. */
 export type Mark = 'right' | 'wrong' | null;
@@ -15,7 +14,7 @@ export interface Result {
   readonly ended: number;
   /** Milliseconds of game time. */
   readonly lasted: number;
-  readonly outcome: Outcome;
+  readonly outcome: string;
   /** Which goals of the lesson were reached, in their order. */
   readonly goals: readonly boolean[];
   /** The player's violations, in the judge's order. An army's order counts for both its players. */
@@ -36,7 +35,7 @@ export function resultOf(
 ): Required<Omit<Result, 'ended'>> {
   const start = startOfPlay(record);
   const verdict = { ...judged, violations: judged.violations.filter(({ seq }) => seq > start) };
-  const clock = clockOf(record.events as readonly GameEvent[]);
+  const clock = clockOf(record.events);
   const acted = hasActed(role, record);
   const reached = goalsReached(goals, role, verdict, clock, {
     acted,

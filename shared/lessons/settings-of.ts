@@ -1,10 +1,11 @@
 /** Converts a lesson to the settings of a room that plays it. */
-import type { RoomSettings } from '../paxos/room/settings.ts';
+import { partOf } from '../protocols.ts';
+import type { RoomSettings } from '../room/settings.ts';
 import { forPlayers } from './for-players.ts';
-import type { Lesson, SceneLesson, ScriptLesson } from './lesson.ts';
+import type { Lesson } from './lesson.ts';
 
 /** Every field that is not listed here is a setting. So a new setting cannot get lost. */
-const NO_SETTINGS = [
+const NO_SETTINGS: ReadonlySet<string> = new Set([
   'format',
   'id',
   'title',
@@ -22,17 +23,15 @@ const NO_SETTINGS = [
   'goals',
   'cards',
   'expect',
-] as const satisfies readonly (keyof SceneLesson | keyof ScriptLesson)[];
-const NAMES: ReadonlySet<string> = new Set(NO_SETTINGS);
+]);
 
 /** `own`: the lesson does not come with the game, so the room gets its texts, too. */
 export function settingsOf(lesson: Lesson, own: boolean): RoomSettings {
-  const settings = Object.entries(lesson).filter(([name]) => !NAMES.has(name));
-  const saboteur = 'scene' in lesson ? lesson.saboteur : undefined;
+  const settings = Object.entries(lesson).filter(([name]) => !NO_SETTINGS.has(name));
   return {
-    ...(Object.fromEntries(settings) as unknown as Omit<Lesson, (typeof NO_SETTINGS)[number]>),
+    ...(Object.fromEntries(settings) as unknown as RoomSettings),
     ...(lesson.night === null ? {} : { night: lesson.night }),
-    ...(saboteur === undefined ? {} : { stage: { [saboteur.seat]: { breaks: saboteur.rule } } }),
+    ...partOf(lesson, 'lessons').impliedSettings?.(lesson),
     lesson: own ? { ...forPlayers(lesson) } : { id: lesson.id },
   };
 }

@@ -3,6 +3,8 @@ export { outline } from './outline.ts';
 
 export const parts = {
   protocol: () => import('./protocol.ts'),
+  lessons: () => import('./lessons/lessons.ts'),
+  lessonFiles: () => import('./lessons/files/check.ts'),
   questions: () => import('./questions/generate.ts'),
   puzzles: () => import('./puzzles/part.ts'),
   hosting: () => import('./room/hosting.ts'),

@@ -6,4 +6,5 @@ export const parts = {
   protocol: () => import('./protocol.ts'),
   hosting: () => import('./hosting.ts'),
   settingsSchema: () => import('./settings-schema.ts'),
+  lessons: () => import('./lessons/lessons.ts'),
 };

@@ -7,9 +7,9 @@ import { isEngineCommand, type Move } from '../game/commands.ts';
 import { isKnown, OUTLINES, partOf, type Named } from '../protocols.ts';
 import { letterId, milliseconds, number, numberOrNone, some, seat } from '../game/schemas.ts';
 import { time } from '../paxos/play/command-schemas.ts';
-import { checkLesson } from '../paxos/lessons/files/check.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import { LESSON, lessonId, LONGEST_TITLE, MOST_QUESTIONS } from '../paxos/lessons/files/schema.ts';
+import { lessonId, LONGEST_TITLE, MOST_QUESTIONS } from '../lessons/schema.ts';
+import { customLessonIn } from '../lessons/built-in.ts';
 import { RULES } from '../paxos/rules.ts';
 import { MAX_ARMIES } from '../game/seats.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';
@@ -116,7 +116,7 @@ const guess: v.GenericSchema<unknown, Guess> = v.strictObject({
 });
 
 /** Stops at a lesson's first fault. The page lists all faults before it sends the lesson. */
-const soundLesson = v.custom<Lesson>((value) => v.is(LESSON, value) && checkLesson(value).ok);
+const soundLesson = v.custom<Lesson>((value) => customLessonIn(value) !== null);
 
 const rawTitle = v.pipe(
   v.string(),

@@ -4,7 +4,7 @@ import { evidenceIn } from '../../shared/class/game-evidence.ts';
 import { marksOf } from '../../shared/class/marks.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
 import { accept, prepare } from '../../shared/paxos/lessons/ladder/notation.ts';
 import type { Aid, Aided } from '../../shared/room/events.ts';
 import { lessonHeader, sceneHeader, SceneTable } from '../support/scene-table.ts';

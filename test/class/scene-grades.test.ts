@@ -8,7 +8,7 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { hasActed } from '../../shared/lessons/decisions.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
 import { lostNotebook } from '../../shared/paxos/lessons/ladder/lost-notebook.ts';
 import { accept, ask, prepare } from '../../shared/paxos/lessons/ladder/notation.ts';
 import { retry } from '../../shared/paxos/lessons/ladder/retry.ts';

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { fiveArmies } from '../../shared/paxos/lessons/ladder/five-armies.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';

@@ -1,6 +1,6 @@
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
 import { offsetOf, placeOf, valueAt, withAt, writeJson } from '../../client/lessons/json-text.ts';
 
 const found = (text: string, path: string) => {

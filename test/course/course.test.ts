@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { after, chapterOfLesson, ITEMS, standingOf, type Item } from '../../shared/course/course.ts';
-import { LADDER } from '../../shared/lessons/built-in.ts';
-import { PUZZLE_IDS } from '../../shared/paxos/puzzles/puzzles.ts';
+import { ALL_LESSONS } from '../support/built-in-lessons.ts';
+import { roleInLesson } from '../../shared/course/lesson-outlines.ts';
+import { ALL_PUZZLES } from '../../shared/puzzles/puzzles.ts';
 
 const idsOf = (items: readonly Pick<Item, 'id'>[]) => items.map(({ id }) => id);
 const CORE = ITEMS.filter(({ core }) => core);
@@ -9,8 +10,12 @@ const CORE = ITEMS.filter(({ core }) => core);
 describe('the course', () => {
   test('has every puzzle and lesson, each under an id of its own', () => {
     expect(new Set(idsOf(ITEMS)).size).toBe(ITEMS.length);
-    expect(new Set(idsOf(ITEMS.filter(({ kind }) => kind === 'puzzle')))).toEqual(new Set(PUZZLE_IDS));
-    expect(LADDER.map(({ id }) => id)).toEqual(idsOf(ITEMS.filter(({ kind }) => kind === 'lesson')));
+    expect(new Set(idsOf(ITEMS.filter(({ kind }) => kind === 'puzzle')))).toEqual(new Set(ALL_PUZZLES));
+    expect(ALL_LESSONS.map(({ id }) => id).slice(0, -2)).toEqual(idsOf(ITEMS.filter(({ kind }) => kind === 'lesson')));
+  });
+
+  test('names the first role of each lesson without loading it', () => {
+    for (const { id, seats } of ALL_LESSONS.slice(0, -2)) expect(roleInLesson(id), id).toBe(seats[0]);
   });
 
   test('keeps the core path short', () => {
@@ -35,7 +40,7 @@ describe('Next', () => {
 
   test('leads from an optional item to the item that follows it', () => {
     for (const [i, { id, core }] of ITEMS.entries()) {
-      if (!core) expect(after(id)).toEqual({ next: ITEMS[i + 1], skipped: [] });
+      if (!core) expect(after(id)).toEqual({ next: ITEMS[i + 1] ?? null, skipped: [] });
     }
   });
 

@@ -1,5 +1,5 @@
 /** The first screen of each lesson: its page, where the way in is in sight, and its table, with little on it. */
-import { LADDER } from '../../shared/lessons/built-in.ts';
+import { LADDER } from '../support/built-in-lessons.ts';
 import { isAcceptor } from '../../shared/game/seats.ts';
 import { expect, test } from './fixtures.ts';
 import { inSight, isWhollyInSight } from './table/in-sight.ts';

@@ -3,7 +3,7 @@
  * replays and classes are looked at by their own tests, with the same eyes (table/look.ts).
  */
 import type { Page } from '@playwright/test';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
 import { expect, test } from './fixtures.ts';
 import { DAMAGED, FATAL, SOUND } from './records.ts';
 import { change, NARROW, smallFields } from './table/look.ts';

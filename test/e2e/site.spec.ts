@@ -1,7 +1,7 @@
 /** The site of plain files: lessons are played there without a server, and after the first visit without a network. */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { LADDER } from '../../shared/lessons/built-in.ts';
+import { LADDER } from '../support/built-in-lessons.ts';
 import { expect, type Page, test } from '@playwright/test';
 import { isLong } from '../support/seeds.ts';
 import { violations } from './table/axe.ts';

@@ -4,7 +4,7 @@ import { claimOf, roundInHand } from '../../shared/paxos/play/bots/officer-bot.t
 import type { Viewer } from '../../shared/game/redact.ts';
 import type { Scene, Step } from '../../shared/paxos/play/scene/scene.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { lostNotebook } from '../../shared/paxos/lessons/ladder/lost-notebook.ts';
 import { accept, announce, ask, claim, prepare } from '../../shared/paxos/lessons/ladder/notation.ts';

@@ -9,12 +9,15 @@ import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
-import { LADDER, LESSONS } from '../../shared/lessons/built-in.ts';
+import { ALL_LESSONS, LADDER } from '../support/built-in-lessons.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { resultOf } from '../../shared/lessons/result.ts';
 import { markScene, questionAt } from '../../shared/lessons/scene-questions.ts';
 import type { Letter, Pair } from '../../shared/paxos/letters.ts';
-import { seatsOf, type Seat } from '../../shared/game/seats.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import { outlineOf, protocolIdOf } from '../../shared/protocols.ts';
+import * as committer from '../support/any-committer.ts';
+import { actInScene, playScene } from '../support/scene-play.ts';
 import { anyMistake, anyRightMove, promptOf } from '../support/any-player.ts';
 import { playLesson, type PlayedLesson } from '../support/lesson-play.ts';
 import { act, viewOf } from '../support/play.ts';
@@ -32,10 +35,20 @@ const FOR_EVER = 3 * 60 * 60 * 1000;
 /** Students give up after this many moves, which leaves the game unfinished. */
 const MOST_MOVES = 200;
 
+/** How each protocol's lessons are run, and how its students play. */
+const PLAYERS = {
+  paxos: { run: playLesson, act, promptOf, anyRightMove, anyMistake },
+  'two-phase-commit': { ...committer, run: playScene, act: actInScene },
+};
+
+const seatsIn = (lesson: Lesson) => outlineOf(lesson).seats(lesson.armies);
+
 interface Style {
   /** How many moves the student makes up, before settling down to what the table asks. */
   readonly whims: number;
   readonly mistakes?: number;
+  /** Replaces the move that the table asks for. */
+  readonly instead?: (view: PlayerView, prompt: PlayerCommand) => object | undefined;
   readonly delays: readonly [number, ...number[]];
 }
 
@@ -49,12 +62,13 @@ interface Played extends PlayedLesson {
 
 function playAs(lesson: Lesson, seats: readonly Seat[], seed: number, style: Style): Played {
   const [choice, timing] = [prngOf(seed), prngOf(seed + 1_000_000)];
+  const player = PLAYERS[protocolIdOf(lesson)] as typeof PLAYERS.paxos;
   const repeats: string[] = [];
   let longestWait = 0;
   let moves = 0;
   const students = seats.map((seat) => ({ seat, ...style, mistakes: style.mistakes ?? 0, due: -1, obeyed: '' }));
-  const played = playLesson(lesson, seed, {
-    seats: seatsOf(lesson.armies).filter((one) => !seats.includes(one)),
+  const played = player.run(lesson, seed, {
+    seats: seatsIn(lesson).filter((one) => !seats.includes(one)),
     until: FOR_EVER,
     wakes: () => students.map(({ due }) => due),
     first: (play, parts, now) =>
@@ -63,7 +77,7 @@ function playAs(lesson: Lesson, seats: readonly Seat[], seed: number, style: Sty
         const view = viewOf(play, seat);
         if (moves > MOST_MOVES || view.down) return false;
         const question = questionAt(view);
-        const prompt = promptOf(view, parts.get(seat), now);
+        const prompt = player.promptOf(view, parts.get(seat), now);
         const asked = JSON.stringify([prompt, view.received.size]);
         if (prompt !== null && (isSatisfied(view, prompt) || asked === student.obeyed)) repeats.push(asked);
         if (prompt === null && question === null && student.whims === 0) {
@@ -74,12 +88,12 @@ function playAs(lesson: Lesson, seats: readonly Seat[], seed: number, style: Sty
         if (now < student.due) return false;
         student.due = -1;
 
-        let move: PlayerCommand | null = null;
+        let move = (prompt && (student.instead?.(view, prompt) as PlayerCommand)) ?? null;
         if (student.mistakes > 0 && prompt !== null && choice.chance(0.5)) {
-          move = anyMistake(view, choice);
+          move = player.anyMistake(view, choice);
           student.mistakes -= move === null ? 0 : 1;
         } else if (student.whims > 0 && choice.chance(prompt === null ? 0.1 : 0.6)) {
-          move = anyRightMove(view, choice);
+          move = player.anyRightMove(view, choice);
           student.whims -= 1;
         }
         student.obeyed = move === null && prompt !== null ? asked : '';
@@ -87,7 +101,7 @@ function playAs(lesson: Lesson, seats: readonly Seat[], seed: number, style: Sty
         const command = asOrdered(lesson, view, move ?? prompt) ?? answer;
         if (command === null) return false;
         moves += 1;
-        const refusal = act(play, command, { role: 'player', seat }, now);
+        const refusal = player.act(play, command, { role: 'player', seat }, now);
         if (refusal !== null && refusal !== 'blocked') throw new Error(`${JSON.stringify(command)}: ${refusal}`);
         return true;
       }),
@@ -188,6 +202,31 @@ const IDEAS: Readonly<Record<string, (game: Played) => boolean>> = {
     ) && chosenTimes(game).join() === '10:00',
   'all-at-once': (game) => adopted(game, 'P2') && adopted(game, 'P3'),
   saboteur: (game) => blames(game, 'P3', 'O3'),
+  'same-raid': (game) => {
+    const back = game.play.events.find(({ type }) => type === 'recovered')?.seq ?? 0;
+    const reports = reportsTo(game, 'P2').flat();
+    return (
+      viewOf(game.play, 'A1').notebook.accepted?.n === 1 &&
+      reports.every(({ n }) => n !== 1) &&
+      game.verdict.chosen[0].seq < back
+    );
+  },
+  'all-or-none': (game) => {
+    const yeses = [...viewOf(game.play, 'P1').received.values()].filter(({ letter }) => letter.kind === 'yes');
+    const arrivals = yeses.reduce((sum, one) => sum + one.arrivals, 0);
+    const voters = new Set(yeses.map(({ letter }) => letter.from));
+    return arrivals >= 3 && voters.size === 2 && sentBy(game, 'A3')[0]?.kind === 'no';
+  },
+  'yes-is-a-promise': (game) =>
+    kinds(inbox(game, 'A2'), 'commit').every((letter) => 're' in letter) && game.verdict.outcome === 'committed',
+  'the-notebook': ({ play, verdict: { decided } }) => {
+    const raid = play.events.find(({ type }) => type === 'crashed')?.seq ?? 0;
+    return decided.A1.seq < raid && raid < decided.A2.seq && raid < decided.A3.seq;
+  },
+  'one-raid': (game) =>
+    kinds(inbox(game, 'A2'), 'unsure').length > 0 &&
+    game.verdict.decided.A1.value === 'commit' &&
+    game.verdict.inDoubt.join() === 'A2,A3',
 };
 
 /** Everything that is wrong with a game in which the student broke no rule. */
@@ -195,7 +234,7 @@ function faultsIn(lesson: Lesson, game: Played): readonly string[] {
   const { play, verdict, seat, repeats } = game;
   const answers = 'scene' in lesson ? markScene(play, seat) : [];
   const { goals } = resultOf(lesson, seat, verdict, play, answers);
-  const ordered = play.state.referee.orders;
+  const ordered = play.state.referee.orders ?? new Map();
   const held = [...ordered.values()].some(({ value }) => value === null);
   const wins = verdict.outcome !== 'consensus' || held || verdict.battle.outcome === 'victory';
   return [
@@ -222,7 +261,7 @@ function faultsOf(lesson: Lesson, seat: Seat, seeds: readonly number[]): Readonl
   return faults;
 }
 
-const PLAYABLE = LESSONS.flatMap((lesson) =>
+const PLAYABLE = ALL_LESSONS.flatMap((lesson) =>
   lesson.seats.flatMap((seat) => (seat === 'red' ? [] : [[lesson.id, seat, lesson] as const])),
 );
 
@@ -252,12 +291,55 @@ describe.each(PLAYABLE)('%s, %s', (_, seat, lesson) => {
 const lastStep = (lesson: Lesson) =>
   'scene' in lesson ? (lesson.scene.prologue?.length ?? 0) + lesson.scene.steps.length - 1 : -1;
 
-test.each(LESSONS.filter(({ seats }) => !seats.includes('red')))('$id ends with people in every seat', (lesson) => {
+test.each(ALL_LESSONS.filter(({ seats }) => !seats.includes('red')))('$id ends with people in every seat', (lesson) => {
   for (const seed of SEEDS) {
     const style = { whims: seed % 4, mistakes: seed % 2, delays: SPEEDS[3] };
-    const { play } = playAs(lesson, seatsOf(lesson.armies), seed, style);
+    const { play } = playAs(lesson, seatsIn(lesson), seed, style);
     expect(play.state.at, `seed ${seed}`).toBeLessThan(FOR_EVER);
   }
+});
+
+describe('two-phase commit', () => {
+  const write = (state: string) => ({ type: 'write', entry: { state } });
+  const lessonWith = (id: string) => ALL_LESSONS.find((lesson) => lesson.id === id) as Lesson;
+
+  test.each([
+    ['all-or-none', 'T1', write('committed'), { A1: 'commit', A2: 'commit', A3: 'abort' }],
+    ['yes-is-a-promise', 'T3', write('aborted'), { A1: 'commit', A2: 'abort', A3: 'commit' }],
+    ['the-notebook', 'T4', { type: 'send', kind: 'abort', to: ['A1', 'A2', 'A3'] }, { A1: 'commit', A2: 'abort' }],
+    ['one-raid', 'T3', write('aborted'), { A1: 'commit', A2: 'abort' }],
+  ])('%s: the tempting mistake breaks %s and splits the armies', (id, rule, mistake, armies) => {
+    const lesson = lessonWith(id);
+    const seat = lesson.seats[0] as Seat;
+    for (const delays of SPEEDS) {
+      const instead = (view: PlayerView) => (view.cue?.open === true ? mistake : undefined);
+      const { play, verdict } = playAs(lesson, [seat], 1, { whims: 0, delays, instead });
+      expect(verdict).toMatchObject({ outcome: 'broken', violations: [{ by: seat, rule }] });
+      for (const [general, value] of Object.entries(armies)) expect(verdict.decided[general]).toMatchObject({ value });
+      expect(resultOf(lesson, seat, verdict, play, markScene(play, seat)).goals).toEqual([false, false, false, true]);
+    }
+  });
+
+  test.each(['yes-is-a-promise', 'one-raid'])('%s: a general who attacks on a guess fails the decision', (id) => {
+    const lesson = lessonWith(id);
+    const instead = (view: PlayerView) => (view.cue?.open === true ? write('committed') : undefined);
+    const { play, verdict } = playAs(lesson, ['A2'], 1, { whims: 0, delays: [0], instead });
+    expect(verdict.violations).toMatchObject([{ by: 'A2', rule: 'T2' }]);
+    expect(resultOf(lesson, 'A2', verdict, play, markScene(play, 'A2')).goals.slice(1, 3)).toEqual([false, false]);
+  });
+
+  test.each(['yes-is-a-promise', 'one-raid'])('%s: a general who votes no finishes, without the goals', (id) => {
+    const lesson = lessonWith(id);
+    const instead = (_: PlayerView, prompt: PlayerCommand) =>
+      prompt.reply?.kind === 'yes' ? { ...prompt, entry: { state: 'aborted' }, reply: { kind: 'no' } } : undefined;
+    const { play, verdict } = playAs(lesson, ['A2'], 1, { whims: 0, delays: [0], instead });
+    expect([play.state.at < FOR_EVER, verdict.violations, isAsExpected(lesson.expect, verdict)]).toEqual([
+      true,
+      [],
+      false,
+    ]);
+    expect(resultOf(lesson, 'A2', verdict, play, markScene(play, 'A2')).goals).toEqual([false, true, false, true]);
+  });
 });
 
 test('lost-notebook: agreement breaks at no cost to a student who reports the lost vote from memory', () => {

@@ -4,12 +4,13 @@ import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
 import { checkLesson, LARGEST_LESSON, parseLesson } from '../../shared/paxos/lessons/files/check.ts';
 import type { LessonFault } from '../../shared/paxos/lessons/files/fault.ts';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { twoArmies } from '../../shared/paxos/lessons/ladder/two-armies.ts';
 import { isSoundInRoom } from '../../shared/paxos/lessons/files/in-room.ts';
-import { LESSON_FORMAT, SCRIPT_FORMAT, type Lesson } from '../../shared/lessons/lesson.ts';
+import { LESSON_FORMAT, type Lesson } from '../../shared/lessons/lesson.ts';
+import { SCRIPT_FORMAT } from '../../shared/paxos/lessons/lesson.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 
 type Loose = Record<string, unknown>;

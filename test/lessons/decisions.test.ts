@@ -1,8 +1,9 @@
 /** Whether a player decided rightly, by the record: the first choice counts. */
 import { describe, expect, test } from 'vitest';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import { actIn, decisionAt, hasActed, hasDecided, isSound } from '../../shared/lessons/decisions.ts';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { decisionAt, hasActed, hasDecided } from '../../shared/lessons/decisions.ts';
+import { actIn, isSound } from '../../shared/paxos/lessons/decisions.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
 import type { Decision } from '../../shared/lessons/lesson.ts';
 import { stubbornOfficer } from '../../shared/paxos/lessons/ladder/stubborn-officer.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
@@ -22,7 +23,7 @@ describe('hasDecided', () => {
     const { play, verdict } = playLesson(crossing, 1);
     expect(hasDecided(THIRD, 'P2', verdict, play)).toBe(false);
     expect(hasDecided([{ by: 'P1', act: 'accept', n: 9 }], 'P1', verdict, play)).toBe(false);
-    expect([hasActed('P1', play), hasActed('P3', { events: play.events.slice(0, 3) })]).toEqual([true, false]);
+    expect([hasActed('P1', play), hasActed('P3', { ...play, events: play.events.slice(0, 3) })]).toEqual([true, false]);
   });
 });
 

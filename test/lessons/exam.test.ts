@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { checkLesson } from '../../shared/paxos/lessons/files/check.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
 
 test.each(LESSONS.filter(({ level }) => level === 'exam').map((lesson) => [lesson.id, lesson] as const))(
   '%s is an examination already',

@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
-import { ASKS, DEFINITIONS, type SceneLesson } from '../../shared/lessons/lesson.ts';
+import { ALL_LESSONS } from '../support/built-in-lessons.ts';
+import { DEFINITIONS } from '../../shared/lessons/lesson.ts';
+import { ASKS, type SceneLesson } from '../../shared/paxos/lessons/lesson.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
 import { rehearse } from '../../shared/paxos/lessons/files/rehearsal.ts';
 import { resultOf } from '../../shared/lessons/result.ts';
@@ -39,7 +40,7 @@ test('its example has no warnings, and a student reaches every goal from each se
 test('it lists the built-in lessons in order, with their titles, lengths and levels', () => {
   const rows = [...guide.matchAll(/\| ([^|]+) \| `([\w-]+)` \| (\d+) \| (\w+) \|/g)];
   expect(rows.map(([, title, id, minutes, level]) => [title, id, Number(minutes), level?.toLowerCase()])).toEqual(
-    LESSONS.map(({ title, id, minutes, level }) => [title.en, id, minutes, level]),
+    ALL_LESSONS.map(({ title, id, minutes, level }) => [title.en, id, minutes, level]),
   );
 });
 

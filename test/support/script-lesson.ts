@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
-import type { ScriptLesson } from '../../shared/lessons/lesson.ts';
+import type { ScriptLesson } from '../../shared/paxos/lessons/lesson.ts';
 
 export function scriptLesson(id: 'one-after-another' | 'lost-notebook'): ScriptLesson {
   const read = parseLesson(readFileSync(path.join(import.meta.dirname, '../lessons/version-1', `${id}.json`), 'utf8'));

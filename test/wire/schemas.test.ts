@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { isEngineCommand } from '../../shared/game/commands.ts';
 import { faultInMove } from '../../shared/host/room/authorize.ts';
 import { forPlayers } from '../../shared/lessons/for-players.ts';
-import { LESSONS } from '../../shared/lessons/built-in.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
 import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';

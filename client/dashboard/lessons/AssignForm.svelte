@@ -2,7 +2,7 @@
   import { questionSet, type Task } from '../../../shared/class/assignments.ts';
   import { SOLVABLE } from '../../../shared/class/warm-up.ts';
   import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
-  import { LONGEST_TITLE } from '../../../shared/paxos/lessons/files/schema.ts';
+  import { LONGEST_TITLE } from '../../../shared/lessons/schema.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';

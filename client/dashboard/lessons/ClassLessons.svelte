@@ -1,6 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { checkLesson } from '../../../shared/paxos/lessons/files/check.ts';
+  import { customLessonIn } from '../../../shared/lessons/built-in.ts';
   import type { Lesson } from '../../../shared/lessons/lesson.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -36,8 +36,8 @@
   }
 
   function written(text: string): string | null {
-    const checked = checkLesson(jsonIn(text));
-    return checked.ok ? JSON.stringify(checked.lesson) : null;
+    const lesson = customLessonIn(jsonIn(text));
+    return lesson === null ? null : JSON.stringify(lesson);
   }
 
   async function drop({ id, title }: Pick<Lesson, 'id' | 'title'>): Promise<void> {

@@ -1,11 +1,10 @@
 /** The lessons that an instructor can choose from, and the current choice. */
-import { parseLesson } from '../../../shared/paxos/lessons/files/check.ts';
-import { LESSONS, lessonWith } from '../../../shared/lessons/built-in.ts';
+import { builtInLessons, customLessonIn, lessonWith } from '../../../shared/lessons/built-in.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
 import { settingsOf } from '../../../shared/lessons/settings-of.ts';
 import { ROOM_DEFAULTS, type LessonNote, type RoomSettings } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
-import type { OwnLesson } from '../../lessons/own-lessons.svelte.ts';
+import { jsonIn, type OwnLesson } from '../../lessons/own-lessons.svelte.ts';
 import { localized } from '../../words/lesson-texts.ts';
 
 export type Source = 'ladder' | 'class' | 'browser';
@@ -23,13 +22,13 @@ export interface Choice {
 /** All lessons except this browser's invalid drafts. */
 export function choicesOf(ofClass: DeskView['lessons'], drafts: readonly OwnLesson[]): readonly Choice[] {
   return [
-    ...LESSONS.map((lesson) => choice('ladder', lesson.id, lesson)),
+    ...builtInLessons().map((lesson) => choice('ladder', lesson.id, lesson)),
     ...ofClass.map(({ id, title }): Choice => {
       return { value: `class/${id}`, from: 'class', id, title: localized(title), lesson: null };
     }),
     ...drafts.flatMap(({ key, text }) => {
-      const checked = parseLesson(text);
-      return checked.ok ? [choice('browser', key, checked.lesson)] : [];
+      const lesson = customLessonIn(jsonIn(text));
+      return lesson === null ? [] : [choice('browser', key, lesson)];
     }),
   ];
 }

@@ -1,5 +1,5 @@
 /** Decides whether a room has reached its lesson's goals. Goals for a single player are ignored. */
-import type { Goal } from '../../../shared/lessons/lesson.ts';
+import type { Goal } from '../../../shared/paxos/lessons/lesson.ts';
 import type { RuleId } from '../../../shared/paxos/rules.ts';
 
 /** open: the goal can still be reached or missed. */

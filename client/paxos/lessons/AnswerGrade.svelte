@@ -5,7 +5,7 @@
   import Icon from '../../parts/Icon.svelte';
   import { reasonWords } from '../questions/words.ts';
   import { capitalised } from '../../words/text.ts';
-  import type { Answered } from '../../lessons/answers.ts';
+  import type { Answered } from './answers.ts';
 
   /** Shows at once whether an answer is right, and why. The grade uses only the letters that this player has read. */
   let { view, answered }: { view: PlayerView; answered: Answered } = $props();

@@ -3,8 +3,8 @@
   import { m } from '../../i18n/generated/messages.js';
   import { seatLabel } from '../../words/judge.ts';
   import Icon from '../../parts/Icon.svelte';
-  import type { Answered } from '../../lessons/answers.ts';
-  import { askWords } from '../../words/lessons.ts';
+  import type { Answered } from './answers.ts';
+  import { askWords } from './script-words.ts';
 
   let { answers }: { answers: readonly Answered[] } = $props();
 

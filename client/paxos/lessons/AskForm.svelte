@@ -1,10 +1,10 @@
 <script lang="ts">
-  import type { Ask } from '../../../shared/lessons/lesson.ts';
+  import type { Ask } from '../../../shared/paxos/lessons/lesson.ts';
   import type { Answer } from '../../../shared/paxos/lessons/questions.ts';
   import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import SeatName from '../../parts/SeatName.svelte';
-  import { askWords } from '../../words/lessons.ts';
+  import { askWords } from './script-words.ts';
 
   /** The answer buttons for a question. One press answers, except for the question of who knows a time. */
   let { ask, armies, onanswer }: { ask: Ask; armies: number; onanswer: (answer: Answer) => void } = $props();

@@ -1,18 +1,19 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { hasCome } from '../../../shared/paxos/lessons/moments.ts';
+  import type { Question } from '../../../shared/paxos/lessons/lesson.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import AskSheet from '../../parts/AskSheet.svelte';
   import type { RoomModel } from '../../play/room-model.svelte.ts';
   import { isRight, type Answer } from '../../../shared/paxos/lessons/questions.ts';
-  import { answers, type Answered } from '../../lessons/answers.ts';
+  import { answers, type Answered } from './answers.ts';
   import AnswerGrade from './AnswerGrade.svelte';
   import AskForm from './AskForm.svelte';
   import { isAlone, lessonAt } from '../../lessons/lesson-at.ts';
   import { lessonContext } from './lesson-context.svelte.ts';
-  import { askWords } from '../../words/lessons.ts';
+  import { askWords } from './script-words.ts';
   import WhatIRead from './WhatIRead.svelte';
   import type { PlayerGame } from '../table/player-game.ts';
 
@@ -27,7 +28,9 @@
 
   /** The view changes in place, so it is read through the game each time. */
   const game = $derived(model.play as PlayerGame | null);
-  const questions = $derived(view.lesson === null || !isAlone(view) ? [] : (lessonAt(view.lesson)?.questions ?? []));
+  const questions = $derived(
+    view.lesson === null || !isAlone(view) ? [] : ((lessonAt(view.lesson)?.questions ?? []) as readonly Question[]),
+  );
   /** The index of the due, unanswered question; -1 for none. No question is asked while letters are unopened. */
   const index = $derived.by(() => {
     const play = game?.view;

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Lesson } from '../../../shared/lessons/lesson.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import PrintButton from '../../parts/PrintButton.svelte';
   import { aimWords } from '../../words/lessons.ts';
   import { kindWords } from '../words/letters.ts';
   import Said from '../../lessons/Said.svelte';
@@ -59,6 +60,7 @@
     {/each}
   </div>
 </section>
+<p class="line-2 screen-only"><PrintButton /><span class="quiet">{m.paper_words()}</span></p>
 
 <style>
   section {

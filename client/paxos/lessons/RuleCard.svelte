@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RuleId } from '../../../shared/paxos/rules.ts';
+  import type { RuleId } from '../../../shared/protocols.ts';
   import { pseudocode } from '../../browser/pseudocode.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Term from '../../parts/Term.svelte';

@@ -1,7 +1,7 @@
 /** Prompts and help texts for decisions that a player makes alone. Each call reads the current language. */
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-import type { DecisionAct } from '../../../shared/lessons/lesson.ts';
+import type { DecisionAct } from '../../../shared/paxos/lessons/lesson.ts';
 import { isOwnNumber } from '../../../shared/paxos/own-numbers.ts';
 import { m } from '../../i18n/generated/messages.js';
 

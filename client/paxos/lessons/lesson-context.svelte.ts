@@ -7,9 +7,13 @@ import { hasClaimed, paperwork } from '../../../shared/paxos/play/bots/officer-b
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { moveAsked } from '../../../shared/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-import { actIn, decisionAt } from '../../../shared/lessons/decisions.ts';
+import { decisionAt } from '../../../shared/lessons/decisions.ts';
+import { actIn, classDecisions, missionDecisions } from '../../../shared/paxos/lessons/decisions.ts';
 import type { Decision } from '../../../shared/lessons/lesson.ts';
 import type { PartView } from '../../../shared/wire/room-view.ts';
+import { noteChoice } from '../../lessons/choices.ts';
+import { hasCompany, lessonAt } from '../../lessons/lesson-at.ts';
+import type { RoomModel } from '../../play/room-model.svelte.ts';
 import { actOf, isBound } from './part.ts';
 
 /** The table owns the letters and forms. The bar only refers to them. */
@@ -99,6 +103,29 @@ export class LessonContext {
       return () => (this.table = null);
     });
   }
+}
+
+/** The lesson, mission or class game that a room plays. */
+export function lessonIn(room: RoomModel): LessonContext {
+  const lesson = $derived(room.view?.lesson ? lessonAt(room.view.lesson) : null);
+  const isMission = $derived(room.view?.game?.header.mission !== undefined);
+  const decisions = $derived.by(() => {
+    const { view } = room;
+    if (view === null) return [];
+    if (isMission) return missionDecisions(view.armies);
+    if (view.lesson !== null) return lesson?.decisions ?? [];
+    return view.class === null ? [] : classDecisions(view.armies);
+  });
+  $effect(() => {
+    const { play } = room;
+    if (play !== null) play.tried = (command) => noteChoice(decisions, play.header.id, play.view, command);
+  });
+  return new LessonContext(
+    () => (room.view === null || room.view.lesson === null ? null : (room.view.you.part as PartView | null)),
+    () => decisions,
+    () => room.view !== null && hasCompany(room.view),
+    () => isMission || lesson?.routine === 'quick',
+  );
 }
 
 const HERE = Symbol('lesson');

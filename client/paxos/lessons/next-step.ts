@@ -5,7 +5,7 @@ import { isRefused } from '../../../shared/paxos/play/patience.ts';
 import { roundInHand } from '../../../shared/paxos/play/bots/officer-bot.ts';
 import { moveAsked } from '../../../shared/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-import { actIn } from '../../../shared/lessons/decisions.ts';
+import { actIn } from '../../../shared/paxos/lessons/decisions.ts';
 import { isRequest } from '../../../shared/paxos/letters.ts';
 import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
 import { firstOwnNumbers } from '../../../shared/paxos/own-numbers.ts';
@@ -16,7 +16,7 @@ import { adviceWords } from '../words/advice.ts';
 import { decisionWords, helpWords } from './decision-words.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
 import type { LessonContext } from './lesson-context.svelte.ts';
-import { cueActionWords } from '../../words/lessons.ts';
+import { cueActionWords } from './script-words.ts';
 import { cueOf } from './part.ts';
 
 /** Help that is revealed on request, one step at a time. */

@@ -4,7 +4,7 @@
  */
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-import { actIn } from '../../../shared/lessons/decisions.ts';
+import { actIn } from '../../../shared/paxos/lessons/decisions.ts';
 import { lessonContext } from './lesson-context.svelte.ts';
 import type { Practised } from '../../lessons/stored-progress.ts';
 import { progress } from '../../lessons/progress.svelte.ts';

@@ -8,7 +8,8 @@
   import { m } from '../../i18n/generated/messages.js';
   import { isChosenWell, noteShown } from '../../lessons/choices.ts';
   import HelpSteps from '../../lessons/HelpSteps.svelte';
-  import { lessonContext } from '../lessons/lesson-context.svelte.ts';
+  import LessonQuestion from '../lessons/LessonQuestion.svelte';
+  import { lessonContext, lessonIn, provideLesson } from '../lessons/lesson-context.svelte.ts';
   import { Practice } from '../lessons/practice.svelte.ts';
   import { progress } from '../../lessons/progress.svelte.ts';
   import { isClosing, opensLetters } from '../lessons/routine.ts';
@@ -50,6 +51,7 @@
     names = new Map(),
     past = null,
     lesson = null,
+    room = null,
     ondawn = null,
   }: TableProps<PlayerView, PlayerCommand> = $props();
 
@@ -72,6 +74,8 @@
     pseudocode.shown && (over || play.header.level !== 'exam') && play.header.letters !== 'announcements',
   );
 
+  // svelte-ignore state_referenced_locally (another room makes another table)
+  if (room !== null) provideLesson(lessonIn(room));
   const here = lessonContext();
   const meanwhile = whileWaiting();
   // svelte-ignore state_referenced_locally (another game makes another table)
@@ -319,6 +323,9 @@
   {#if past === null}<Arrivals {play} unopened={mail.sealed.length} />{/if}
   <p class="hidden" role="status">{said}</p>
 </div>
+{#if room?.view && lesson?.questions !== undefined}
+  <LessonQuestion model={room} view={room.view} session={play.header.id} />
+{/if}
 
 <style>
   .table {

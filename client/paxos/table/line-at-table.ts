@@ -1,6 +1,7 @@
 /** Which step of the pseudocode a player is carrying out. It follows from their own view and their card alone. */
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-import { decisionAt, type Act } from '../../../shared/lessons/decisions.ts';
+import { decisionAt } from '../../../shared/lessons/decisions.ts';
+import type { Act } from '../../../shared/paxos/lessons/decisions.ts';
 import type { Decision } from '../../../shared/lessons/lesson.ts';
 import { isRequest, type Letter } from '../../../shared/paxos/letters.ts';
 import type { Step } from '../../words/plan-steps.ts';

@@ -216,7 +216,7 @@ export class Attempts {
     const answers =
       'scene' in lesson
         ? markScene(read.record, attempt.role)
-        : gradeAnswers(read.record, attempt.role, lesson.questions, replies);
+        : gradeAnswers(read.record, attempt.role, lesson.questions as never, replies);
     const result = {
       ...resultOf(lesson, attempt.role, judged.verdict, read.record, answers),
       ended: (await verdicts.lastAt(session)) ?? wallTime(),

@@ -5,7 +5,8 @@ import { evidenceIn, type PersonInGame } from '../../class/game-evidence.ts';
 import { gradeAnswers } from '../../paxos/class/grade-answers.ts';
 import type { Played } from '../../class/state.ts';
 import { readRecord, type SessionRecord } from '../../paxos/play/record.ts';
-import { classDecisions, hasActed, missionDecisions } from '../../lessons/decisions.ts';
+import { hasActed } from '../../lessons/decisions.ts';
+import { classDecisions, missionDecisions } from '../../paxos/lessons/decisions.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import type { Member, Reply } from '../../room/events.ts';
 import { sightsIn, type RoomState } from '../../room/state.ts';
@@ -97,7 +98,7 @@ export class GameMarker {
     const { lesson } = assignment;
     const { person: who, role } = attempt;
     const [own = NOBODY] = evidenceIn(record, room.aids, lesson.decisions ?? []).values();
-    const marks = 'scene' in lesson ? [] : gradeAnswers(record, role, lesson.questions, room.replies);
+    const marks = 'scene' in lesson ? [] : gradeAnswers(record, role, lesson.questions as never, room.replies);
     const evidence = [...own.evidence, ...room.replies.flatMap((reply) => replyEvidence(room, reply, marks))];
     const acted = hasActed(role, record);
     const isFirst = (workIn(portfolio, scope).get(who)?.evidence.length ?? 0) === 0;

@@ -6,7 +6,7 @@ import type { SessionRecord } from '../play/record.ts';
 import { redactForPlayer, redactionContext } from '../play/redact.ts';
 import { newView, viewEvent } from '../play/view.ts';
 import type { Role } from '../../lessons/goals.ts';
-import type { Question } from '../../lessons/lesson.ts';
+import type { Question } from '../lessons/lesson.ts';
 import { hasCome } from '../lessons/moments.ts';
 import { isRight } from '../lessons/questions.ts';
 import type { Mark } from '../../lessons/result.ts';

@@ -4,7 +4,7 @@ import { deduce } from '../questions/deductions.ts';
 import { isChosen, isOpen, positionOf } from '../questions/knowledge.ts';
 import type { Reason } from '../questions/question.ts';
 import type { Reply } from '../../room/events.ts';
-import type { Ask } from '../../lessons/lesson.ts';
+import type { Ask } from './lesson.ts';
 
 export type Answer = Reply['answer'];
 

@@ -4,7 +4,7 @@
  */
 import type { GameEvent } from '../play/events.ts';
 import { isProtocolType } from '../play/record-validation.ts';
-import { messengerKey } from '../../game/state.ts';
+import { stoppedBefore } from '../../lessons/goals.ts';
 import type { ProtocolEvent } from '../events.ts';
 import { advance, newReferee, type Referee } from '../referee.ts';
 import type { RuleSettings } from '../settings.ts';
@@ -43,17 +43,6 @@ export function scoreOf({ header, events }: Played, least: number): Score | null
     if (referee.chosen.length > 0) return null;
   }
   return { stopped: stoppedBefore(events, least), lack: lackIn(referee) };
-}
-
-/** The number of messengers that were captured, held or delayed before this game time. Each counts once. */
-export function stoppedBefore(events: readonly { readonly type: string }[], time: number): number {
-  const stops = (events as readonly GameEvent[]).filter(isStop).filter(({ at }) => at < time);
-  return new Set(stops.map(messengerKey)).size;
-}
-
-/** Whether the event stops a messenger. A release does not count, because the earlier stop was already counted. */
-function isStop(event: GameEvent): event is Extract<GameEvent, { type: 'captured' | 'diverted' }> {
-  return event.type === 'captured' || (event.type === 'diverted' && (event.due === null || event.due > event.at));
 }
 
 function lackIn({ officers, votes, quorum }: Referee): Lack {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { DECISION_ACTS } from '../../../../shared/lessons/lesson.ts';
+  import { DECISION_ACTS } from '../../../../shared/paxos/lessons/lesson.ts';
   import { seatsOf } from '../../../../shared/game/seats.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import { decisionWords } from '../decision-words.ts';

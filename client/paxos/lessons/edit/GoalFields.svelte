@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Goal } from '../../../../shared/lessons/lesson.ts';
+  import type { Goal } from '../../../../shared/paxos/lessons/lesson.ts';
   import { RULES, type RuleId } from '../../../../shared/paxos/rules.ts';
   import { timeIn } from '../../../letters/field-text.ts';
   import { m } from '../../../i18n/generated/messages.js';

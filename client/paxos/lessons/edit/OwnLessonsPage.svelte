@@ -1,7 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { parseLesson } from '../../../../shared/paxos/lessons/files/check.ts';
-  import { LESSONS, lessonWith } from '../../../../shared/lessons/built-in.ts';
+  import { PAXOS_LESSONS } from '../../../../shared/paxos/lessons/lessons.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import { dateWords } from '../../../words/dates.ts';
   import type { JudgedFile } from '../../../judge/judged-files.svelte.ts';
@@ -22,11 +22,11 @@
   own.look();
   const intake = new LessonIntake(own);
 
-  let model = $state(LESSONS[0]?.id ?? '');
+  let model = $state(PAXOS_LESSONS[0]?.id ?? '');
   let said = $state.raw<() => string>(() => '');
   let heading = $state<HTMLElement>();
 
-  const models = $derived(LESSONS.map(({ id, title }) => [id, localized(title)] as const));
+  const models = $derived(PAXOS_LESSONS.map(({ id, title }) => [id, localized(title)] as const));
   const about = (what: string, lesson: OwnLesson): string => m.own_lesson_about({ what, name: nameOf(lesson) });
 
   function standing({ text }: OwnLesson): string {
@@ -44,7 +44,7 @@
   }
 
   function copy(): void {
-    const lesson = lessonWith(model);
+    const lesson = PAXOS_LESSONS.find(({ id }) => id === model) ?? null;
     if (lesson !== null) void write(copyText(lesson, own));
   }
 

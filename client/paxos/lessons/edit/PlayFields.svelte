@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Role } from '../../../../shared/lessons/goals.ts';
-  import { OUTCOMES, type Outcome } from '../../../../shared/lessons/lesson.ts';
+  import { OUTCOMES, type Outcome } from '../../../../shared/paxos/lessons/lesson.ts';
   import { seatsOf } from '../../../../shared/game/seats.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import SettingsFields from '../../../room/SettingsFields.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Until } from '../../../../shared/game/network.ts';
-  import { ASKS } from '../../../../shared/lessons/lesson.ts';
+  import { ASKS } from '../../../../shared/paxos/lessons/lesson.ts';
   import { m } from '../../../i18n/generated/messages.js';
-  import { askWords } from '../../../words/lessons.ts';
+  import { askWords } from '../script-words.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';
   import ListOf from './ListOf.svelte';
   import { anyLetter, anySeat } from './options.ts';

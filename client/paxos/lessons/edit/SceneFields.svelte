@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { SABOTAGE } from '../../../../shared/lessons/lesson.ts';
+  import { SABOTAGE } from '../../../../shared/paxos/lessons/lesson.ts';
   import { proposersOf } from '../../../../shared/game/seats.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import type { EditedLesson } from './edited-lesson.svelte.ts';

@@ -5,7 +5,7 @@ import { time, valley } from '../../../../shared/paxos/play/command-schemas.ts';
 import { CALM_VALLEY } from '../../../../shared/game/network.ts';
 import { parseLesson } from '../../../../shared/paxos/lessons/files/check.ts';
 import type { LessonFault } from '../../../../shared/paxos/lessons/files/fault.ts';
-import { SCRIPT_FORMAT } from '../../../../shared/lessons/lesson.ts';
+import { SCRIPT_FORMAT } from '../../../../shared/paxos/lessons/lesson.ts';
 import { rehearse } from '../../../../shared/paxos/lessons/files/rehearsal.ts';
 import { MAX_ARMIES, proposersOf } from '../../../../shared/game/seats.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../../../../shared/paxos/room/settings.ts';

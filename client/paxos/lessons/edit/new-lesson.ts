@@ -1,7 +1,9 @@
 /** Creates the starting text of a custom lesson: a copy of another lesson, or an empty template. */
 import { CALM_VALLEY } from '../../../../shared/game/network.ts';
+import { chapterOfLesson } from '../../../../shared/course/course.ts';
 import { lessonWith } from '../../../../shared/lessons/built-in.ts';
-import { LESSON_FORMAT, type Lesson } from '../../../../shared/lessons/lesson.ts';
+import { LESSON_FORMAT } from '../../../../shared/lessons/lesson.ts';
+import type { Lesson } from '../../../../shared/paxos/lessons/lesson.ts';
 import { m } from '../../../i18n/generated/messages.js';
 import { localized } from '../../../words/lesson-texts.ts';
 import { writeJson, valueAt, withAt } from '../../../lessons/json-text.ts';
@@ -53,7 +55,8 @@ export function copyText(lesson: Lesson, own: OwnLessons): string {
 /** Gives the lesson an unused id. Returns the text unchanged if its id is already free. */
 export function withFreeId(text: string, own: OwnLessons): string {
   const id = idIn(text) ?? FRAME.id;
-  const isFree = (one: string): boolean => lessonWith(one) === null && own.withId(one) === null;
+  const isFree = (one: string): boolean =>
+    chapterOfLesson(one) === null && lessonWith(one) === null && own.withId(one) === null;
   let next = id;
   for (let n = 2; !isFree(next); n += 1) next = `${id.slice(0, LONGEST_ID - 1 - String(n).length)}-${n}`;
   return next === id ? text : withAt(text, 'id', next);

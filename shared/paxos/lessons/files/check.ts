@@ -1,9 +1,10 @@
 /** Validates a lesson and reports all its faults, each once. */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
+import type { LessonFiles } from '../../../lessons/part.ts';
 import type { LessonFault } from './fault.ts';
 import { faultInJson } from './json-fault.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Lesson } from '../lesson.ts';
 import { LESSON } from './schema.ts';
 import { senseFaults } from './sense.ts';
 import { shapeFault, unknownFields } from './shape-faults.ts';
@@ -34,6 +35,14 @@ export function checkLesson(value: unknown): CheckedLesson {
   if (faults.length > 0 || !success) return { ok: false, faults: onePerPlace(faults) };
   return isTooBig(output) ? { ok: false, faults: [tooBig(bytesOf(output))] } : { ok: true, lesson: output };
 }
+
+export const lessonFiles: LessonFiles = {
+  lessonIn(value) {
+    // Listing every fault of a malformed value would cost more than finding the first.
+    const checked = v.is(LESSON, value) ? checkLesson(value) : null;
+    return checked?.ok === true ? checked.lesson : null;
+  },
+};
 
 /** Takes a whole lesson, or the part that a room stores. */
 export function isTooBig(lesson: object): boolean {

@@ -1,7 +1,7 @@
 /** Goals and expectations of a lesson that cannot be true together. */
 import { severityOf } from '../../rules.ts';
 import type { LessonFault } from './fault.ts';
-import type { Goal, Lesson } from '../../../lessons/lesson.ts';
+import type { Goal, Lesson } from '../lesson.ts';
 
 export function contradictions({ goals, expect, seats }: Lesson): readonly LessonFault[] {
   const faults: LessonFault[] = [];

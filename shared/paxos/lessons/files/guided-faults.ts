@@ -2,7 +2,7 @@
 import type { SeatScript } from '../../play/script.ts';
 import { causeOf, type RuleId } from '../../rules.ts';
 import type { LessonFault } from './fault.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Lesson } from '../lesson.ts';
 import { stepsIn } from './scene-faults.ts';
 
 export function guidedFaults(

@@ -2,26 +2,19 @@
  * Plays a lesson with bots through the real director, and reports where the game differs from what the lesson says.
  * These are warnings for the author. They don't make a lesson invalid, so the server never has to play an upload.
  */
-import type { Actor } from '../../../game/commands.ts';
-import type { Command } from '../../play/commands.ts';
-import { decide, direct, playPrologue, evolve, newGame } from '../../play/game.ts';
-import { nextArrival } from '../../../game/delivery.ts';
-import type { GameEvent } from '../../play/events.ts';
 import type { SessionRecord } from '../../play/record.ts';
+import type { GameState } from '../../play/state.ts';
+import { playByBots } from '../../../lessons/by-bots.ts';
 import { isAchieved } from '../../play/scene/conditions.ts';
 import { MOST_MESSENGERS } from '../../play/scene/turns.ts';
 import { isTurn } from '../../../game/scene/scene.ts';
-import { hasEnded } from '../../../game/state.ts';
 import { judgeRecord } from '../../judge/judge.ts';
 import type { Verdict } from '../../judge/verdict.ts';
-import { seatsOf } from '../../../game/seats.ts';
-import { gameHeader } from '../../room/settings.ts';
 import { isAsExpected } from '../../../lessons/expectation.ts';
 import type { LessonFault } from './fault.ts';
-import type { SceneLesson } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 import { resultOf } from '../../../lessons/result.ts';
 import { stepsIn } from './scene-faults.ts';
-import { settingsOf } from '../../../lessons/settings-of.ts';
 
 /** The lesson must be valid. A `play` step depends on chance, so the rehearsal stops there. */
 export function rehearse(lesson: SceneLesson): readonly LessonFault[] {
@@ -34,15 +27,11 @@ export function rehearse(lesson: SceneLesson): readonly LessonFault[] {
 }
 
 function playThrough(lesson: SceneLesson): { readonly record: SessionRecord; readonly failed: LessonFault | null } {
-  // Bad luck in the valley isn't a fault of the scene.
-  const valley = { ...lesson.valley, capture: 0, delay: 0, copy: 0 };
-  const header = gameHeader(settingsOf({ ...lesson, valley, night: null }, false), 'rehearsal', 'rehearsal');
-  const state = newGame(header);
   const steps = stepsIn(lesson.scene);
-  const events: GameEvent[] = [];
   const failures: LessonFault[] = [];
 
-  const apply = (event: GameEvent): void => {
+  const record = playByBots(lesson, (any, event) => {
+    const state = any as GameState;
     const { scene } = state;
     if (scene !== null && (event.type === 'stepped' || event.type === 'ended')) {
       const [path = '', step] = steps[scene.index] ?? [];
@@ -54,23 +43,9 @@ function playThrough(lesson: SceneLesson): { readonly record: SessionRecord; rea
         );
       }
     }
-    evolve(state, event);
-    events.push(event);
-  };
-  const act = (command: Command, actor: Actor, at: number): void => {
-    const decision = decide(state, command, actor, at);
-    if (decision.ok) decision.events.forEach(apply);
-  };
-
-  playPrologue(state, apply);
-  for (const seat of seatsOf(lesson.armies)) act({ type: 'seat', seat, player: null, bot: true }, { role: 'room' }, 0);
-  for (;;) {
-    direct(state, state.at, apply);
-    const due = nextArrival(state);
-    if (due === null || hasEnded(state) || failures.length > 0 || state.scene?.step?.do === 'play') break;
-    act({ type: 'arrive' }, { role: 'clock' }, due);
-  }
-  return { record: { header, events }, failed: failures[0] ?? null };
+    return failures.length === 0;
+  });
+  return { record: record as SessionRecord, failed: failures[0] ?? null };
 }
 
 function expectationFaults({ expect }: SceneLesson, verdict: Verdict): readonly LessonFault[] {

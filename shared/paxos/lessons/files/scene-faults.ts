@@ -3,9 +3,9 @@ import { isTurn } from '../../../game/scene/scene.ts';
 import type { Scene, Step, Turn } from '../../play/scene/scene.ts';
 import { acceptorsOf, isAcceptor, quorumOf, type Seat } from '../../../game/seats.ts';
 import type { LessonFault, LessonFaultCode } from './fault.ts';
-import type { Goal, SceneLesson } from '../../../lessons/lesson.ts';
+import type { Goal, SceneLesson } from '../lesson.ts';
 import { seatFaults, wayFaults } from './letter-faults.ts';
-import { MOST_QUESTIONS } from './schema.ts';
+import { MOST_QUESTIONS } from '../../../lessons/schema.ts';
 
 /** Tests the shape of the value at a path. See sense.ts. */
 type Shape = (path: string) => boolean;

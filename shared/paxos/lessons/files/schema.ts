@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { acceptor, armies, milliseconds, number, some, span, seat } from '../../../game/schemas.ts';
 import { entry, happening, match, reply, time, valley } from '../../play/command-schemas.ts';
+import { lessonId, LONGEST_TITLE, MOST_QUESTIONS } from '../../../lessons/schema.ts';
 import { HELP_LEVELS } from '../../../game/header.ts';
 import { TURNS, type Scene, type Step } from '../../play/scene/scene.ts';
 import {
@@ -16,11 +17,10 @@ import { RULES, type RuleId } from '../../rules.ts';
 import { MAX_ARMIES, type Proposer, type Seat } from '../../../game/seats.ts';
 import { TOPICS } from '../../questions/concepts.ts';
 import type { LessonForPlayers } from '../../../lessons/for-players.ts';
+import { DEFINITIONS, LESSON_FORMAT, type Text } from '../../../lessons/lesson.ts';
 import {
   ASKS,
   DECISION_ACTS,
-  DEFINITIONS,
-  LESSON_FORMAT,
   OUTCOMES,
   ROUTINES,
   SABOTAGE,
@@ -29,11 +29,8 @@ import {
   type Lesson,
   type SceneLesson,
   type ScriptLesson,
-  type Text,
-} from '../../../lessons/lesson.ts';
+} from '../lesson.ts';
 
-export const LONGEST_TITLE = 60;
-export const MOST_QUESTIONS = 6;
 export const LONGEST_PARAGRAPH = 600;
 const LONGEST_NARRATION = 200;
 const MOST_STEPS = 24;
@@ -122,8 +119,6 @@ const goal: v.GenericSchema<unknown, Goal> = v.variant('kind', [
 const MINUTES = 'minutes';
 const playable = v.custom<Seat | 'red'>((value) => value === 'red' || v.is(seat, value), 'seat-or-red');
 
-export const lessonId = v.pipe(v.string('lesson-id'), v.regex(/^[a-z\d]+(-[a-z\d]+)*$/, 'lesson-id'), v.maxLength(40));
-
 /** The fields that players may read. See for-players.ts. */
 const shown = {
   id: lessonId,
@@ -143,7 +138,7 @@ const shown = {
   ),
   goals: listOf(goal, 1, 4),
   cards: listOf(v.strictObject({ cites: v.picklist([...RULE_IDS, ...DEFINITIONS]), text: paragraph }), 1, 4),
-} satisfies Record<Exclude<keyof LessonForPlayers, 'routine' | 'questions'>, unknown>;
+} satisfies Record<Exclude<keyof LessonForPlayers, 'protocol' | 'routine' | 'questions'>, unknown>;
 
 const routine = v.picklist(ROUTINES);
 const questions = listOf(v.strictObject({ at: moment, ask: v.picklist(ASKS) }), 0, MOST_QUESTIONS);

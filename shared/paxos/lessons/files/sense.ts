@@ -4,7 +4,7 @@ import { armyOf, isAcceptor, type Seat } from '../../../game/seats.ts';
 import { contradictions } from './contradictions.ts';
 import type { LessonFault } from './fault.ts';
 import { guidedFaults } from './guided-faults.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Lesson } from '../lesson.ts';
 import { momentFaults, seatFaults, wayFaults } from './letter-faults.ts';
 import { witnessOf } from '../moments.ts';
 import { castFaults, sceneFaults } from './scene-faults.ts';

@@ -1,6 +1,7 @@
 /** The schema's findings as `LessonFault`s, and all unknown keys. */
 import type { BaseIssue } from 'valibot';
-import { LESSON_FORMAT, SCRIPT_FORMAT } from '../../../lessons/lesson.ts';
+import { LESSON_FORMAT } from '../../../lessons/lesson.ts';
+import { SCRIPT_FORMAT } from '../lesson.ts';
 import type { LessonFault, LessonWant } from './fault.ts';
 
 type Issue = BaseIssue<unknown>;

@@ -1,6 +1,6 @@
 /** The story's second scene. The comments give the story's own step numbers. */
 import { outlineOf } from '../../../course/lesson-outlines.ts';
-import type { SceneLesson } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 import {
   BOTH_PREPARE,
   BOTH_PROPOSE,

@@ -1,5 +1,5 @@
 import { outlineOf } from '../../../course/lesson-outlines.ts';
-import type { SceneLesson } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 import { LESSON_DEFAULTS, accept, ask, order, prepare, text } from './notation.ts';
 
 export const lostNotebook: SceneLesson = {

@@ -1,6 +1,6 @@
 /** The story's third conclusion, in its second scene before officer 1 tries again. */
 import { outlineOf } from '../../../course/lesson-outlines.ts';
-import type { SceneLesson } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 import { BOTH_PREPARE, BOTH_PROPOSE, LESSON_DEFAULTS, announce, ask, text } from './notation.ts';
 
 export const noGeneralKnows: SceneLesson = {

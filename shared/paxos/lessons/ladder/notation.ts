@@ -1,25 +1,17 @@
 /** Shorthand for writing the built-in lessons. It yields plain data, the same as a lesson file holds. */
-import { CALM_VALLEY } from '../../../game/network.ts';
 import type { Step, Turn } from '../../play/scene/scene.ts';
-import type { Text } from '../../../game/scene/scene.ts';
 import type { Acceptor, Proposer } from '../../../game/seats.ts';
 import type { Topic } from '../../questions/concepts.ts';
-import { LESSON_FORMAT, type SceneLesson } from '../../../lessons/lesson.ts';
+import { LESSON_BASICS, text } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 
-export const text = (en: string, zh: string): Text => ({ en, zh });
+export { text };
 
-/** What most lessons have in common. A round trip takes two seconds at most, so a solo player never waits long. */
 export const LESSON_DEFAULTS = {
-  format: LESSON_FORMAT,
-  armies: 3,
+  ...LESSON_BASICS,
   acceptRule: 'textbook',
   tent: 'separate',
-  level: 'coached',
-  valley: { ...CALM_VALLEY, walk: [700, 1000] },
   wishes: ['06:00', '07:00', '08:00'],
-  pace: [600, 1200],
-  dawn: 30_000,
-  night: null,
   routine: 'quick',
 } as const satisfies Partial<SceneLesson>;
 

@@ -1,6 +1,6 @@
 /** The story's first scene. The comments give the story's own step numbers. */
 import { outlineOf } from '../../../course/lesson-outlines.ts';
-import type { SceneLesson } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 import { LESSON_DEFAULTS, accept, announce, ask, claim, prepare, text } from './notation.ts';
 
 export const oneAfterAnother: SceneLesson = {

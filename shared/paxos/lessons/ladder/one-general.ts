@@ -1,6 +1,6 @@
 /** What a promise is: the story's second scene as general 2 lives it. */
 import { outlineOf } from '../../../course/lesson-outlines.ts';
-import type { SceneLesson } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 import { BOTH_PREPARE, BOTH_PROPOSE, LESSON_DEFAULTS, announce, ask, text } from './notation.ts';
 
 export const oneGeneral: SceneLesson = {

@@ -1,6 +1,6 @@
 import { outlineOf } from '../../../course/lesson-outlines.ts';
 import { CALM_VALLEY } from '../../../game/network.ts';
-import type { SceneLesson } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 import { LESSON_DEFAULTS, text } from './notation.ts';
 
 const MINUTE = 60_000;

@@ -1,6 +1,6 @@
 /** The story's first conclusion: its second scene, in which officer 1 plays the hero. */
 import { outlineOf } from '../../../course/lesson-outlines.ts';
-import type { SceneLesson } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 import { BOTH_PREPARE, BOTH_PROPOSE, LESSON_DEFAULTS, accept, ask, order, prepare, text } from './notation.ts';
 
 export const stubbornOfficer: SceneLesson = {

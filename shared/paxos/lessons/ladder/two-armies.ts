@@ -1,5 +1,5 @@
 import { outlineOf } from '../../../course/lesson-outlines.ts';
-import type { SceneLesson } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 import { LESSON_DEFAULTS, ask, confirm, order, text } from './notation.ts';
 
 const NO_REPLY = text('No reply came to your last letter, and dawn is near.', '你的最后一封信没有回音，天快亮了。');

@@ -1,6 +1,6 @@
 /** A lesson for a full room: all three officers write at the start, and every general has letters to answer. */
 import type { Step } from '../../play/scene/scene.ts';
-import type { SceneLesson } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 import { LESSON_DEFAULTS, accept, announce, ask, prepare, text } from '../ladder/notation.ts';
 
 /** Officer 1's time reaches one general. Officer 2 hears of it and gets it chosen, and officer 3 comes last. */

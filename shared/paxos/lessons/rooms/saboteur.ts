@@ -1,5 +1,5 @@
 /** All officers write at the same time again, and the last of them breaks a rule. */
-import type { SceneLesson } from '../../../lessons/lesson.ts';
+import type { SceneLesson } from '../lesson.ts';
 import { LESSON_DEFAULTS, ask, order, text } from '../ladder/notation.ts';
 import { allAtOnce, COLLISION } from './all-at-once.ts';
 

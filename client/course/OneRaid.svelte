@@ -1,0 +1,83 @@
+<script lang="ts">
+  import { ONE_RAID } from '../../shared/course/course.ts';
+  import { protocolOfLesson } from '../../shared/course/lesson-outlines.ts';
+  import { writeRecord } from '../../shared/game/record.ts';
+  import { loadLesson } from '../../shared/lessons/built-in.ts';
+  import { playByBots } from '../../shared/lessons/by-bots.ts';
+  import { loadProtocol } from '../../shared/protocols.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { progress } from '../lessons/progress.svelte.ts';
+  import Later from '../parts/Later.svelte';
+  import { castOf } from '../protocols.ts';
+  import SideBySide from '../replay/SideBySide.svelte';
+  import NextInCourse from './NextInCourse.svelte';
+  import { keptRaid } from './one-raid.ts';
+
+  /** Ends the lesson "One raid, two protocols" with both replays, and what makes the difference. */
+
+  /** Each list follows the order of `ONE_RAID`. */
+  const CAPTIONS = [m.compare_caption_commit, m.compare_caption_paxos];
+  const ROWS = [
+    [m.compare_letter, m.compare_letter_commit, m.compare_letter_paxos],
+    [m.compare_survivors, m.compare_survivors_commit, m.compare_survivors_paxos],
+    [m.compare_veto, m.compare_veto_commit, m.compare_veto_paxos],
+  ] as const;
+
+  const titles = $derived(ONE_RAID.map((id) => castOf(protocolOfLesson(id)).title()));
+
+  async function gameOf(id: string): Promise<{ readonly text: string; readonly own: boolean }> {
+    const kept = keptRaid(id);
+    if (kept !== null) return { text: kept, own: true };
+    const [lesson] = await Promise.all([loadLesson(id), loadProtocol(protocolOfLesson(id))]);
+    if (lesson === null) throw new RangeError(`unknown lesson: ${id}`);
+    return { text: writeRecord(playByBots(lesson)), own: false };
+  }
+
+  const games = async () => ({ default: await Promise.all(ONE_RAID.map(gameOf)) });
+</script>
+
+<div class="compare page-body stack-4">
+  <header class="stack-2">
+    <h1 class="heading-6">{m.course_item_side_by_side()}</h1>
+    <p class="large">{m.compare_words()}</p>
+  </header>
+  <Later part={games} oncome={() => progress.finish('side-by-side')}>
+    {#snippet children(played)}
+      <SideBySide
+        under={1}
+        sides={played.map(({ text, own }, i) => ({
+          text,
+          heading: (own ? m.compare_own : m.compare_bots)({ protocol: titles[i] ?? '' }),
+          caption: CAPTIONS[i]?.() ?? '',
+        }))}
+      />
+    {/snippet}
+  </Later>
+  {#each ROWS as [question, ...answers] (question)}
+    <section class="stack-2">
+      <h2 class="heading-4">{question()}</h2>
+      <dl>
+        {#each answers as answer, i (answer)}
+          <div>
+            <dt class="eyebrow">{titles[i]}</dt>
+            <dd>{answer()}</dd>
+          </div>
+        {/each}
+      </dl>
+    </section>
+  {/each}
+  <p>{m.compare_systems()}</p>
+  <NextInCourse after="side-by-side" />
+</div>
+
+<style>
+  .compare {
+    grid-template-columns: minmax(0, 1fr);
+    max-width: 64rem;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: var(--s-4);
+  }
+</style>

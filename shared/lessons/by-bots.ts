@@ -1,0 +1,50 @@
+/** Plays a lesson's scene with bots in every seat, through the real director. */
+import type { Actor, Command } from '../game/commands.ts';
+import { decide } from '../game/decide.ts';
+import { nextArrival } from '../game/delivery.ts';
+import type { GameEvent } from '../game/events.ts';
+import { evolve, newGame } from '../game/evolve.ts';
+import type { SessionRecord } from '../game/record.ts';
+import { direct, playPrologue } from '../game/scene/director.ts';
+import { hasEnded, type GameState } from '../game/state.ts';
+import { protocolOf } from '../protocols.ts';
+import { gameHeader } from '../room/settings.ts';
+import type { Lesson } from './lesson.ts';
+import { settingsOf } from './settings-of.ts';
+
+/**
+ * The protocol and its lessons must be loaded. The game has no bad luck, and stops at a `play` step, which depends on
+ * chance. `watch` sees each event before it is applied, and returns false to stop soon after.
+ */
+export function playByBots(
+  lesson: Lesson,
+  watch: (state: GameState, event: GameEvent) => boolean = () => true,
+): SessionRecord {
+  const protocol = protocolOf(lesson);
+  const valley = { ...lesson.valley, capture: 0, delay: 0, copy: 0 };
+  const header = gameHeader(settingsOf({ ...lesson, valley, night: null }, false), `bots-${lesson.id}`, 'rehearsal');
+  const state = newGame(protocol, header);
+  const events: GameEvent[] = [];
+  let goesOn = true as boolean;
+
+  const apply = (event: GameEvent): void => {
+    if (!watch(state, event)) goesOn = false;
+    evolve(protocol, state, event);
+    events.push(event);
+  };
+  const act = (command: Command, actor: Actor, at: number): void => {
+    const decision = decide(protocol, state, command, actor, at);
+    if (decision.ok) decision.events.forEach(apply);
+  };
+
+  playPrologue(protocol, state, apply);
+  for (const seat of protocol.outline.seats(lesson.armies)) {
+    act({ type: 'seat', seat, player: null, bot: true }, { role: 'room' }, 0);
+  }
+  for (;;) {
+    direct(protocol, state, state.at, apply);
+    const due = nextArrival(state);
+    if (due === null || hasEnded(state) || !goesOn || state.scene?.step?.do === 'play') return { header, events };
+    act({ type: 'arrive' }, { role: 'clock' }, due);
+  }
+}
