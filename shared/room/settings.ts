@@ -43,9 +43,9 @@ export function defaultSettings(named: Named): RoomSettings {
     armies: 3,
     ...outlineOf(named).defaults,
     level: 'coached',
-    valley: CALM_VALLEY,
     pace: [3000, 7000],
     dawn: 60_000,
+    valley: CALM_VALLEY,
   };
 }
 

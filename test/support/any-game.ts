@@ -9,7 +9,9 @@ import { defaultSettings, gameHeader } from '../../shared/room/settings.ts';
 export const PROTOCOLS = OUTLINES.map(({ id }) => id);
 
 export const player = (seat) => ({ role: 'player', seat });
-export const [RED, HOST, CLOCK] = [{ role: 'red' }, { role: 'host' }, { role: 'clock' }];
+export const RED = { role: 'red' };
+export const HOST = { role: 'host' };
+export const CLOCK = { role: 'clock' };
 
 export function headerOf(protocol, seed, valley = {}, further = {}) {
   const defaults = defaultSettings({ protocol });

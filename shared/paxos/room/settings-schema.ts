@@ -14,9 +14,9 @@ export const SETTINGS = {
   acceptRule: v.picklist(['textbook', 'seed']),
   tent: v.picklist(['separate', 'shared']),
   letters: v.exactOptional(v.literal('announcements')),
+  wishes: v.pipe(v.array(time), v.minLength(1), v.maxLength(MAX_ARMIES)),
   ...COMMON_SETTINGS,
   valley,
-  wishes: v.pipe(v.array(time), v.minLength(1), v.maxLength(MAX_ARMIES)),
   mission: v.exactOptional(v.pipe(number, v.maxValue(1_000_000))),
   lesson: v.exactOptional(
     v.pipe(

@@ -134,6 +134,8 @@ describe('in a game', () => {
         await red(1, { type: 'capture', copy: i + 2 });
       },
       release: (i) => red(i, { type: 'release' }),
+      raid: (i) => host.act({ type: i % 2 === 0 ? 'raid' : 'recover', seat: 'A3' }),
+      recover: (i) => host.act({ type: i % 2 === 0 ? 'recover' : 'raid', seat: 'A3' }),
       pause: (i) => host.act({ type: i % 2 === 0 ? 'pause' : 'resume' }),
       resume: (i) => host.act({ type: i % 2 === 0 ? 'resume' : 'pause' }),
       dawn: () => host.act({ type: 'dawn', within: HOUR }),
