@@ -3,7 +3,7 @@ import type { FileText } from '../files/text-file.ts';
 import type { RecordError } from '../game/record-error.ts';
 import { readRecord as readWith, type ReadResult } from '../game/record.ts';
 import type { Verdict } from '../game/verdict.ts';
-import { hasProtocol, isKnown, loadProtocol, protocolIdOf, protocolOf, type Named } from '../protocols.ts';
+import { isKnown, loadProtocol, protocolIdOf, protocolOf, type Named } from '../protocols.ts';
 
 /** What was judged: a record that has not ended is judged as far as it goes. */
 export interface Extent {
@@ -33,16 +33,12 @@ export function readRecord(text: string): ReadResult {
 /** The protocol that a record's header names. Null if the text is no record of a known protocol. */
 export function protocolIn(text: string): Named | null {
   let named: Named | null = null;
-  const read = readWith(text, (protocol) => {
-    const named = namedBy(protocol);
-    if (named === null || hasProtocol(named)) return named && protocolOf(named).record;
-    // Without a format, the reader stops after the header.
-    needed.push(named);
+  // Without a format, the reader stops after the header.
+  readWith(text, (protocol) => {
+    named = namedBy(protocol);
     return null;
   });
-  if (needed.length === 0) return read;
-  await Promise.all(needed.map(loadProtocol));
-  return readRecord(text);
+  return named;
 }
 
 /** Loads the record's protocol, and then reads it. */
