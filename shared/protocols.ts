@@ -83,5 +83,6 @@ export function partOf<Name extends keyof Parts>(named: Named, name: Name): Part
   return part as Parts[Name];
 }
 
+export const hasProtocol = (named: Named): boolean => loaded.get(protocolIdOf(named))?.protocol !== undefined;
 export const loadProtocol = (named: Named): Promise<Protocol> => loadPart(named, 'protocol');
 export const protocolOf = (named: Named): Protocol => partOf(named, 'protocol');

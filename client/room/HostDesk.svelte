@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { armiesFor } from '../../shared/room/seating.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
@@ -10,10 +11,14 @@
   const uid = $props.id();
 
   const empty = $derived(view.seats.filter(({ member, bot }) => member === null && !bot).length);
+  /** Some protocols start with fewer armies when seats are empty. */
+  const mayStart = $derived(
+    empty === 0 || (view.lesson === null && view.class === null && armiesFor(view, view.seats.length - empty) !== null),
+  );
   const again = $derived(view.phase === 'over');
 
   function start(): void {
-    if (empty === 0) void model.arrange({ type: 'start' });
+    if (mayStart) void model.arrange({ type: 'start' });
   }
 </script>
 
@@ -27,7 +32,7 @@
     {/if}
     <button
       class="button primary main-button"
-      aria-disabled={empty > 0}
+      aria-disabled={!mayStart}
       aria-describedby={empty > 0 ? `${uid}-why` : null}
       onclick={start}
     >
@@ -35,7 +40,9 @@
     </button>
   </div>
   {#if empty > 0}
-    <p id="{uid}-why" class="quiet">{m.host_not_yet({ count: empty })}</p>
+    <p id="{uid}-why" class="quiet">
+      {mayStart ? m.host_starts_smaller({ count: empty }) : m.host_not_yet({ count: empty })}
+    </p>
   {:else if view.you.seat === null}
     <p class="quiet">{m.host_will_watch()}</p>
   {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { seatingFor } from '../../shared/room/seating.ts';
   import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../shared/game/seats.ts';
   import type { RoomView, SeatView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -11,9 +12,17 @@
   const free = $derived(view.seats.filter(({ member, bot }) => member === null && !bot).length);
   const bots = $derived(view.seats.filter(({ member }) => member === null).length);
   const playing = $derived(view.phase === 'playing');
+  const taken = $derived(view.seats.length + (view.red === null ? 0 : 1));
+  /** Some protocols make another place when every seat has a player. */
+  const grows = $derived(
+    bots === 0 &&
+      view.lesson === null &&
+      view.you.role !== 'red' &&
+      (seatingFor(view, taken + 1)?.places.length ?? 0) > taken,
+  );
   /** During a game the host sees too much to take a seat. In a class, students cannot choose their seats. */
   const mayChoose = $derived(
-    view.class === null && view.you.seat === null && (playing ? !view.you.host && bots > 0 : free > 0),
+    view.class === null && view.you.seat === null && (playing ? !view.you.host && bots > 0 : free > 0 || grows),
   );
   const one = (seat: Seat): readonly SeatView[] => view.seats.filter((other) => other.seat === seat);
 </script>

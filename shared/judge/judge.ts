@@ -3,7 +3,7 @@ import type { FileText } from '../files/text-file.ts';
 import type { RecordError } from '../game/record-error.ts';
 import { readRecord as readWith, type ReadResult } from '../game/record.ts';
 import type { Verdict } from '../game/verdict.ts';
-import { isKnown, loadProtocol, protocolIdOf, protocolOf, type Named } from '../protocols.ts';
+import { hasProtocol, isKnown, loadProtocol, protocolIdOf, protocolOf, type Named } from '../protocols.ts';
 
 /** What was judged: a record that has not ended is judged as far as it goes. */
 export interface Extent {
@@ -43,8 +43,13 @@ export function protocolIn(text: string): Named | null {
 
 /** Loads the record's protocol, and then reads it. */
 export async function openRecord(text: string): Promise<ReadResult> {
-  const named = protocolIn(text);
-  if (named !== null) await loadProtocol(named);
+  const read = readWith(text, (protocol) => {
+    const named = namedBy(protocol);
+    return named !== null && hasProtocol(named) ? protocolOf(named).record : null;
+  });
+  const missing = read.ok || read.flaw.code !== 'unknown-format' ? null : protocolIn(text);
+  if (missing === null) return read;
+  await loadProtocol(missing);
   return readRecord(text);
 }
 
