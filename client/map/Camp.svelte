@@ -57,6 +57,7 @@
   .a5 {
     --flag-ink: var(--army-5);
   }
+  .a0,
   .a6,
   .a7,
   .a8,

@@ -15,13 +15,19 @@ export interface CampSite extends Point {
 
 const CORNERS = 11;
 
-export function campsAround(armies: number, { width, height }: Frame): readonly CampSite[] {
-  const first = -90 - 180 / armies;
-  return armiesOf(armies).map((army) => {
-    const angle = ((first + (army - 1) * (360 / armies)) * Math.PI) / 180;
+/** The camps, clockwise. `lone`: the officer has a camp of its own, which is number 0. */
+export function campsOf(armies: number, lone: boolean): readonly number[] {
+  return lone ? [0, ...armiesOf(armies)] : armiesOf(armies);
+}
+
+export function campsAround(armies: number, { width, height }: Frame, lone = false): readonly CampSite[] {
+  const camps = campsOf(armies, lone);
+  const first = -90 - 180 / camps.length;
+  return camps.map((army, i) => {
+    const angle = ((first + i * (360 / camps.length)) * Math.PI) / 180;
     const towards = { x: Math.cos(angle), y: Math.sin(angle) };
     const middle = { x: width / 2 + towards.x * width * 0.5, y: height / 2 + towards.y * height * 0.56 };
-    const breadth = armies > 3 ? 0.23 : 0.3;
+    const breadth = camps.length > 3 ? 0.23 : 0.3;
     return {
       army,
       x: width / 2 + towards.x * width * 0.38,

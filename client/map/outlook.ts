@@ -2,8 +2,7 @@
  * Lays out the valley as one army sees it. Its own hill is at the bottom, or on the left on a wide screen. The other
  * armies stand opposite, clockwise. Hills keep their size, and only the gap between them grows.
  */
-import { armiesOf } from '../../shared/game/seats.ts';
-import type { Frame } from './camps.ts';
+import { campsOf, type Frame } from './camps.ts';
 import type { Point } from './hill.ts';
 
 export interface Camp extends Point {
@@ -46,7 +45,7 @@ const RIVER: readonly Place[] = [
 /** A position along the hills and across the valley. `across` is 0 at the far hill and grows towards the near one. */
 type Place = readonly [along: number, across: number];
 
-export function outlookOf(armies: number, own: number, { width, height }: Frame, wide: boolean): Outlook {
+export function outlookOf(armies: number, own: number, { width, height }: Frame, wide: boolean, lone = false): Outlook {
   const [long, deep] = wide ? [height, width] : [width, height];
   const size = (wide ? 1.75 : 1) * Math.min(1, Math.max(0.5, deep / ROOMY));
   const lift = Math.min(0, deep - ROOMY * size);
@@ -55,7 +54,7 @@ export function outlookOf(armies: number, own: number, { width, height }: Frame,
   const far = (along: number, across: number): Point => at([along, across * size + lift]);
   const near = (along: number, across: number): Point => at([along, deep - across * size]);
 
-  const others = othersOf(armies, own);
+  const others = othersOf(campsOf(armies, lone), own);
   const step = long / others.length;
   const crowded = others.length > 2;
   const dip = crowded ? 12 : 25;
@@ -100,7 +99,7 @@ export function outlookOf(armies: number, own: number, { width, height }: Frame,
 }
 
 /** The other armies from left to right, which is clockwise from the army's own camp. */
-function othersOf(armies: number, own: number): readonly number[] {
-  const all = armiesOf(armies);
-  return [...all.slice(own), ...all.slice(0, own - 1)];
+function othersOf(all: readonly number[], own: number): readonly number[] {
+  const place = all.indexOf(own);
+  return [...all.slice(place + 1), ...all.slice(0, place)];
 }

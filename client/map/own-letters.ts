@@ -9,18 +9,18 @@ function answeredIds({ received }: Pick<PlayerView, 'received'>): ReadonlySet<st
 }
 
 /** The last letter to each recipient across the valley, unless it was answered. */
-export function lettersOut(view: PlayerView): readonly Letter[] {
+export function lettersOut(view: PlayerView, campOf = armyOf): readonly Letter[] {
   const answered = answeredIds(view);
   const last = new Map<Seat, Letter>();
-  for (const letter of view.sent) if (crosses(letter)) last.set(letter.to, letter);
+  for (const letter of view.sent) if (crosses(letter, campOf)) last.set(letter.to, letter);
   return [...last.values()].filter(({ id }) => !answered.has(id));
 }
 
 /** The last letter that came across the valley. */
-export function lastArrival({ received }: PlayerView): Letter | null {
-  return [...received.values()].findLast(({ letter }) => crosses(letter))?.letter ?? null;
+export function lastArrival({ received }: PlayerView, campOf = armyOf): Letter | null {
+  return [...received.values()].findLast(({ letter }) => crosses(letter, campOf))?.letter ?? null;
 }
 
-function crosses({ from, to }: Letter): boolean {
-  return armyOf(from) !== armyOf(to);
+function crosses({ from, to }: Letter, campOf: (seat: Seat) => number): boolean {
+  return campOf(from) !== campOf(to);
 }

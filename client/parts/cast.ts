@@ -13,15 +13,5 @@ export function provideCast(named: () => Named): void {
 /** Call it during component initialisation. It follows a change of protocol, and defaults to Paxos. */
 export function castHere(): Cast {
   const named = getContext<(() => Named) | undefined>(PROTOCOL);
-  const now = (): Cast => castOf(named?.() ?? {});
-  return {
-    title: () => now().title(),
-    label: (who) => now().label(who),
-    sign: (seat) => now().sign(seat),
-    role: (seat) => now().role(seat),
-    titled: (seat, name) => now().titled(seat, name),
-    term: (seat) => now().term(seat),
-    army: (seat) => now().army(seat),
-    secret: (header) => now().secret(header),
-  };
+  return new Proxy({} as Cast, { get: (_, key: keyof Cast) => castOf(named?.() ?? {})[key] });
 }

@@ -11,10 +11,13 @@ const SEAL =
 const symbol = (id: string, size: number, drawn: string): string =>
   `<symbol id="${id}" viewBox="0 0 ${size} ${size}">${drawn}</symbol>`;
 
-/** Emblems show their army's number, so colour is never the only cue. */
-function emblem(army: number, index: number): string {
-  const { shape, x = 12, y, size } = EMBLEMS[index] ?? SHIELD;
-  const number = `<text class="emblem-number${x === 12 ? '' : ' outside'}" x="${x}" y="${y}" font-size="${size}">${army}</text>`;
+/** Emblems show their army's number, so colour is never the only cue. An officer who camps alone has a plain shield. */
+function emblem(army: number): string {
+  const { shape, x = 12, y, size } = EMBLEMS[army - 1] ?? SHIELD;
+  const number =
+    army === 0
+      ? ''
+      : `<text class="emblem-number${x === 12 ? '' : ' outside'}" x="${x}" y="${y}" font-size="${size}">${army}</text>`;
   const face = `<svg x="12.4" y="12" width="23.3" height="23.3"><use href="#emblem-${army}"/></svg>`;
   return (
     symbol(`emblem-${army}`, 24, `<path d="${shape}" fill="currentColor"/>${number}`) +
@@ -37,7 +40,7 @@ function icon([name, { line, solid, thick }]: readonly [string, Drawing]): strin
 }
 
 const ALL = [
-  ...armiesOf(MAX_ARMIES).map(emblem),
+  ...[0, ...armiesOf(MAX_ARMIES)].map(emblem),
   symbol('lozenge', 24, '<path d="M12 1.5L21 12l-9 10.5L3 12z" class="lozenge"/>'),
   ...Object.entries(ICONS).map(icon),
 ];

@@ -8,13 +8,16 @@
 
   interface Props {
     seats: readonly Seat[];
+    legend?: string;
+    /** The message for `missing`. */
+    none?: string;
     /** Seats, separated by spaces. */
     to: string;
     /** The player tried to send a letter with no recipient. */
     missing: boolean;
     onchange: (to: string) => void;
   }
-  let { seats, to, missing, onchange }: Props = $props();
+  let { seats, legend = m.compose_to(), none = m.compose_to_missing(), to, missing, onchange }: Props = $props();
 
   const cast = castHere();
 
@@ -24,16 +27,16 @@
 </script>
 
 <fieldset aria-describedby={missing ? `${uid}-missing` : undefined}>
-  <legend class="hidden">{m.compose_to()}</legend>
+  <legend class="hidden">{legend}</legend>
   <div class="who line-2" class:many={seats.length > 3}>
-    <span class="muted" aria-hidden="true">{m.compose_to()}</span>
+    <span class="muted" aria-hidden="true">{legend}</span>
     {#each seats as seat (seat)}
       <Pick checked={chosen.includes(seat)} label={cast.label(seat)} onchange={() => onchange(toggled(to, seat))}>
         <Emblem army={cast.army(seat)} />
       </Pick>
     {/each}
   </div>
-  {#if missing}<p class="fault-text" id="{uid}-missing">{m.compose_to_missing()}</p>{/if}
+  {#if missing}<p class="fault-text" id="{uid}-missing">{none}</p>{/if}
 </fieldset>
 
 <style>

@@ -51,10 +51,10 @@
   // Separate derived values, so that a new letter does not redraw the hills.
   const armies = $derived(view.header.armies);
   const army = $derived(cast.army(view.seat));
-  const outlook = $derived(outlookOf(armies, army, frame, wide));
+  const outlook = $derived(outlookOf(armies, army, frame, wide, cast.army('P1') === 0));
   const { own, others, gate } = $derived(outlook);
-  const out = $derived(lettersOut(view));
-  const arrival = $derived(lastArrival(view));
+  const out = $derived(lettersOut(view, cast.army));
+  const arrival = $derived(lastArrival(view, cast.army));
 
   /** Ids of the letters that existed when the component was created. They are not animated. */
   const seen = openedWith();

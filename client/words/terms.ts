@@ -5,6 +5,8 @@ import { terms } from '../i18n/terms.svelte.ts';
 const WORDS = {
   acceptor: m.terms_acceptor,
   proposer: m.terms_proposer,
+  coordinator: m.terms_coordinator,
+  participant: m.terms_participant,
   learner: m.terms_learner,
   adversary: m.terms_adversary,
   network: m.terms_network,

@@ -4,11 +4,11 @@
   import { isBlank } from '../../letters/field-text.ts';
   import NumberField from './NumberField.svelte';
   import TimeField from './TimeField.svelte';
-  import Term from '../../parts/Term.svelte';
   import type { NotebookHistory } from '../boards/past-notebook-entries.ts';
   import { ballotLabel, pairLabel } from '../words/letters.ts';
   import type { Copy, EntryTexts } from './answer-sheet.ts';
   import NotebookLine from './NotebookLine.svelte';
+  import NotebookPaper from '../../table/NotebookPaper.svelte';
 
   interface Props {
     history: NotebookHistory;
@@ -39,11 +39,7 @@
   }
 </script>
 
-<section class="notebook" aria-label={m.general_notebook()}>
-  <div class="eyebrow">
-    <h2>{letter === undefined ? m.general_notebook() : m.general_notebook_first()}</h2>
-    <Term of="storage" below={letter !== undefined} />
-  </div>
+<NotebookPaper prompt={letter && m.general_notebook_first()}>
   <NotebookLine
     label={m.general_promised()}
     term="ballot"
@@ -100,21 +96,4 @@
       disabled={disabled || texts.strike !== ''}
     />
   </NotebookLine>
-</section>
-
-<style>
-  .notebook {
-    padding: 0.35rem 0.6rem 0.2rem 0.7rem;
-    border-left: 4px double var(--ruling);
-    border-radius: var(--r-paper);
-    background: var(--notebook);
-    box-shadow: var(--lift-1);
-  }
-  .eyebrow {
-    padding-bottom: 0.2rem;
-  }
-  h2 {
-    display: inline;
-    font: inherit;
-  }
-</style>
+</NotebookPaper>

@@ -4,11 +4,11 @@
   import { armyOf } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
-  import Seal from '../../parts/Seal.svelte';
   import Term from '../../parts/Term.svelte';
   import { seatLabel } from '../../words/judge.ts';
   import { ballotLabel, kindWords, letterLabel, letterWords, pairLabel } from '../words/letters.ts';
   import { hasReply, stalePlaces, type Round } from './rounds.ts';
+  import Replies from '../../table/Replies.svelte';
 
   /**
    * Shows the replies of an officer's newest round: a slot for each reply, and a dashed slot for generals without one.
@@ -27,11 +27,14 @@
   const id = $props.id();
   const [round] = $derived(rounds);
   const stale = $derived(stalePlaces(view, rounds, reading));
+  const replies = $derived(
+    round?.places.flatMap(({ reply, arrivals }) => (reply === null ? [] : [{ letter: reply, arrivals }])) ?? [],
+  );
   const empty = $derived(round?.places.filter(({ asked, reply }) => asked && reply === null) ?? []);
   /** Generals without an opened reply. An unopened reply is listed apart from no reply. */
   const without = $derived([
-    { places: empty.filter(({ sealed }) => sealed), words: m.table_sealed() },
-    { places: empty.filter(({ sealed }) => !sealed), words: m.table_no_answer() },
+    { seats: empty.flatMap(({ general, sealed }) => (sealed ? [general] : [])), words: m.table_sealed() },
+    { seats: empty.flatMap(({ general, sealed }) => (sealed ? [] : [general])), words: m.table_no_answer() },
   ]);
 </script>
 
@@ -42,9 +45,6 @@
     <span class="hidden">{seatLabel(reply.from)}: {letterWords(reply)}</span>
   {/if}
 {/snippet}
-{#snippet copies(count: number)}
-  {#if count > 1}<small class="copies">{m.general_copies({ count })}</small>{/if}
-{/snippet}
 
 {#if round !== undefined && (hasReply(round) || stale.length > 0)}
   <div class="stack-2">
@@ -53,37 +53,20 @@
         of={round.letter.kind === 'prepare' ? 'promise' : 'accepted'}
       />
     </p>
-    <ul class="round" aria-labelledby="{id}-round" class:many={round.places.length > 3}>
-      {#each round.places as { general, reply, arrivals } (general)}
-        {#if reply !== null}
-          <li class="laid" class:copied={arrivals > 1}>
-            {@render spoken(reply)}
-            <span class="says" aria-hidden="true">
-              <Seal army={armyOf(general)} />
-              <b>{kindWords(reply.kind)} {ballotLabel(reply.n)}</b>
-              {#if reply.kind === 'promise' && reply.accepted !== null}
-                <small>{m.table_had_accepted()}</small><b>({pairLabel(reply.accepted)})</b>
-              {:else if reply.kind === 'promise'}
-                <small>{m.table_had_nothing()}</small>
-              {:else if reply.kind === 'accepted'}
-                <b>{reply.value}</b>
-              {:else}
-                <small>{m.table_had_promised({ n: reply.promised })}</small>
-              {/if}
-            </span>
-            {@render copies(arrivals)}
-          </li>
+    <Replies {replies} {without} labelledby="{id}-round" many={round.places.length > 3} {spoken}>
+      {#snippet says(reply: Reply)}
+        <b>{kindWords(reply.kind)} {ballotLabel(reply.n)}</b>
+        {#if reply.kind === 'promise' && reply.accepted !== null}
+          <small>{m.table_had_accepted()}</small><b>({pairLabel(reply.accepted)})</b>
+        {:else if reply.kind === 'promise'}
+          <small>{m.table_had_nothing()}</small>
+        {:else if reply.kind === 'accepted'}
+          <b>{reply.value}</b>
+        {:else}
+          <small>{m.table_had_promised({ n: reply.promised })}</small>
         {/if}
-      {/each}
-      {#each without.filter(({ places }) => places.length > 0) as { places, words } (words)}
-        <li class="empty muted">
-          {#each places as { general } (general)}
-            <span class="hidden">{seatLabel(general)}</span><Emblem army={armyOf(general)} />
-          {/each}
-          <span>{words}</span>
-        </li>
-      {/each}
-    </ul>
+      {/snippet}
+    </Replies>
     {#if stale.length > 0}
       <div class="earlier">
         <p class="eyebrow" id="{id}-stale">{m.table_earlier_replies()}</p>
@@ -93,7 +76,7 @@
               <li class="stale" class:copied={arrivals > 1}>
                 {@render spoken(reply)}
                 <Emblem army={armyOf(general)} /><b aria-hidden="true">{letterLabel(reply)}</b>
-                {@render copies(arrivals)}
+                {#if arrivals > 1}<small class="copies">{m.general_copies({ count: arrivals })}</small>{/if}
               </li>
             {/if}
           {/each}
@@ -104,24 +87,6 @@
 {/if}
 
 <style>
-  .round {
-    display: flex;
-    gap: 0.5rem;
-  }
-  .many {
-    flex-wrap: wrap;
-  }
-  .laid {
-    flex: 1 1 5.5rem;
-    min-width: 0;
-    margin-top: 0.6rem;
-    padding: 0 0.15rem 0.45rem;
-    border-radius: var(--r-paper);
-    background: var(--slip);
-    box-shadow: var(--lift-2);
-    text-align: center;
-    animation: open var(--t-move) var(--ease);
-  }
   /* A second sheet shows behind a letter that arrived more than once. */
   .copied {
     box-shadow:
@@ -129,45 +94,13 @@
       4px 4px 0 0 var(--slip),
       4px 4px 0 1px var(--line);
   }
-  .says {
-    display: grid;
-    justify-items: center;
-  }
-  .says > :global(.seal) {
-    width: 1.9rem;
-    height: 1.9rem;
-    margin-top: -0.8rem;
-  }
   b {
     font: 700 1.0625rem / 1.3 var(--font-display);
     font-variant-numeric: lining-nums tabular-nums;
   }
-  small {
-    color: var(--ink-2);
-    font-size: 0.875rem;
-    line-height: 1.25;
-  }
   .copies {
-    display: block;
-    font-style: italic;
-  }
-  .empty {
-    display: flex;
-    flex: 1 1 4rem;
-    flex-flow: row wrap;
-    place-content: center;
-    align-items: center;
-    gap: 0.3rem;
-    min-width: 4rem;
-    padding: 0.3rem 0.4rem;
-    border: 1.5px dashed var(--line);
-    border-radius: var(--r-paper);
     font-size: 0.875rem;
-    line-height: 1.2;
-    text-align: center;
-  }
-  .laid ~ .empty {
-    margin-top: 0.6rem;
+    font-style: italic;
   }
   .earlier,
   .earlier ul {
@@ -193,9 +126,6 @@
     }
   }
   @media (forced-colors: active) {
-    .laid {
-      outline: 1px solid;
-    }
     .copied {
       outline: 4px double;
     }

@@ -2,7 +2,6 @@
   import { tick, untrack } from 'svelte';
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import { isRequest } from '../../../shared/paxos/letters.ts';
-  import { armyOf } from '../../../shared/game/seats.ts';
   import type { Refused } from '../../../shared/wire/refusal.ts';
   import { pseudocode } from '../../browser/pseudocode.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -14,7 +13,6 @@
   import { progress } from '../../lessons/progress.svelte.ts';
   import { isClosing, opensLetters } from '../lessons/routine.ts';
   import SecretOrder from '../lessons/SecretOrder.svelte';
-  import Arrivals from '../../letters/Arrivals.svelte';
   import { submissionsFor } from '../../letters/submission.svelte.ts';
   import Icon from '../../parts/Icon.svelte';
   import Later from '../../parts/Later.svelte';
@@ -26,12 +24,9 @@
   import Narration from '../../table/Narration.svelte';
   import OrderStanding from './OrderStanding.svelte';
   import PaperworkCard from './PaperworkCard.svelte';
-  import Parting from '../../table/Parting.svelte';
   import Places from './Places.svelte';
-  import TableBar from '../../table/TableBar.svelte';
   import TableCard from './TableCard.svelte';
   import TableDrawers from './TableDrawers.svelte';
-  import TableValley from '../../table/TableValley.svelte';
   import { Turn } from './turn.svelte.ts';
   import { partingWords } from './voice-words.ts';
   import { whileWaiting } from '../../table/while-waiting.ts';
@@ -40,6 +35,8 @@
   import type { PlayerView } from '../../../shared/paxos/play/view.ts';
   import { hintsOn } from '../../../shared/paxos/play/help.ts';
   import { againWords } from '../lessons/next-step.ts';
+  import TableFrame from '../../table/TableFrame.svelte';
+  import { provideCast } from '../../parts/cast.ts';
 
   /** The table of a general or an officer: the valley, one card, and drawers at the bottom. */
   let {
@@ -55,12 +52,8 @@
     ondawn = null,
   }: TableProps<PlayerView, PlayerCommand> = $props();
 
-  /** From this width in pixels, the player's hill is on the left. */
-  const WIDE = 992;
-  /** A heading with more characters than this uses a smaller font. */
-  const LONG = 60;
+  provideCast(() => play.header);
 
-  const army = $derived(armyOf(play.seat));
   /** The player can no longer write. */
   const over = $derived(play.view.ended || (past !== null && past.retried !== true));
 
@@ -115,7 +108,6 @@
   /** The heading that names the next step. */
   const words = $derived(over ? (play.view.ended ? m.general_over() : '') : turn.words);
 
-  let width = $state(0);
   let heading = $state<HTMLElement>();
   let letterHeading = $state<HTMLElement>();
   /** The number of sends since the page was opened. */
@@ -142,15 +134,6 @@
   const dawn = $derived(play.view.ends !== null);
   $effect(() => {
     if (dawn && past === null) untrack(clear);
-  });
-
-  // A card can replace another by itself, and take the focused element with it.
-  const shown = $derived(`${card} ${opened}`);
-  $effect(() => {
-    void shown;
-    void tick().then(() => {
-      if (parted > 0 && document.activeElement === document.body) (letterHeading ?? heading)?.focus();
-    });
   });
 
   function clear(): void {
@@ -221,93 +204,83 @@
   const form = $derived({ play, drafts, connected, paused });
 </script>
 
-<div class="table" class:wide={width >= WIDE} class:past={past !== null} bind:clientWidth={width}>
-  <TableValley
-    view={play.view}
-    wide={width >= WIDE}
-    {names}
-    sealed={card === 'sealed' ? mail.sealed.slice(1) : mail.sealed}
+<TableFrame
+  {play}
+  {names}
+  past={past !== null}
+  sealed={mail.sealed}
+  held={card === 'sealed'}
+  onopen={(id: string) => void read(id)}
+  {words}
+  bind:heading
+  {letterHeading}
+  shown="{card} {opened}"
+  {parted}
+  {said}
+>
+  {#snippet above()}
+    {#if here?.part?.breaks}<SecretOrder rule={here.part.breaks} view={play.view} isOpened={mail.isOpened} />{/if}
+    {#if right !== ''}<p class="right row-2"><Icon name="check" />{right}</p>{/if}
+    {#if card !== 'letter' && (over || card !== 'order')}
+      <Places view={play.view} rounds={turn.rounds} reading={opened} bind:heading={letterHeading} />
+    {/if}
+    {#if !over}<Narration view={play.view} again={againWords(play.view)} />{/if}
+  {/snippet}
+  <TableCard
+    {...shared}
+    {mail}
+    {card}
+    {over}
+    round={mail.rounds[0] ?? null}
+    wanted={turn.wanted}
+    told={turn.told}
+    decides={turn.decides}
+    {now}
     onopen={(id: string) => void read(id)}
-  />
-  <div class="under">
-    <!-- Only for a past moment. In a live game, the page shows this bar itself. -->
-    {#if past !== null}<header class="row-2"><TableBar {play} /></header>{/if}
-    <section class="desk" aria-labelledby={words === '' ? undefined : 'table-voice'}>
-      {#if here?.part?.breaks}<SecretOrder rule={here.part.breaks} view={play.view} isOpened={mail.isOpened} />{/if}
-      {#if right !== ''}<p class="right row-2"><Icon name="check" />{right}</p>{/if}
-      {#if card !== 'letter' && (over || card !== 'order')}
-        <Places view={play.view} rounds={turn.rounds} reading={opened} bind:heading={letterHeading} />
-      {/if}
-      {#if !over}<Narration view={play.view} again={againWords(play.view)} />{/if}
-      <div class="no-gap" role="status">
-        {#if words !== ''}
-          <h2
-            class="voice capital no-outline"
-            class:long={words.length > LONG}
-            id="table-voice"
-            tabindex="-1"
-            bind:this={heading}
-          >
-            {words}
-          </h2>
-        {/if}
-      </div>
-      <TableCard
-        {...shared}
-        {mail}
-        {card}
-        {over}
-        round={mail.rounds[0] ?? null}
-        wanted={turn.wanted}
-        told={turn.told}
-        decides={turn.decides}
-        {now}
-        onopen={(id: string) => void read(id)}
-        onsent={sent}
-        onclose={() => void close()}
-        bind:heading={letterHeading}
-      >
-        {#snippet paperwork()}
-          <PaperworkCard moves={turn.closing} disabled={turn.sending !== null || paused} onpress={finish} />
-        {/snippet}
-      </TableCard>
-      {#if !over && help !== null && card !== 'sealed' && card !== 'paperwork'}
-        {#key `${words} ${opened}`}<HelpSteps
-            {help}
-            onhint={() => play.aided?.({ type: 'helped', re: unanswered })}
-            onwrite={tell}
-          />{/key}
-      {/if}
-      {#if !over && card !== 'paperwork' && offered !== null && offered.type !== 'answer' && !drafts.has(draftOf(offered))}
-        <button class="button plain" type="button" onclick={() => write(offered)}>{m.lesson_write()}</button>
-      {/if}
-      {#if !over && turn.mayWrite}
-        <button class="button plain" type="button" onclick={() => (turn.writes = true)}>{m.table_write()}</button>
-      {/if}
-      {#if (over || card !== 'order') && (play.view.order !== undefined || past !== null || dawn)}
-        <p class="muted wrap-0-3">
-          <OrderStanding view={play.view} past={past !== null} />
-          {#if play.view.ends !== null && !over}<Countdown ends={play.view.ends} {now} />{/if}
-        </p>
-      {/if}
-      {#if dawnCall !== null && step?.free === true && (card === 'wait' || card === 'write')}
-        <button
-          class="button"
-          class:primary={step.kind === 'wait' && play.view.order !== undefined}
-          type="button"
-          onclick={dawnCall}
-        >
-          <Icon name="dawn" />{m.lesson_dawn()}
-        </button>
-      {/if}
-      {#if card === 'wait' && !over && past === null && mail.sealed.length === 0}{@render meanwhile?.()}{/if}
-      {#if showsLine}
-        <Later part={() => import('./TableLine.svelte')}>
-          {#snippet children(TableLine)}<TableLine view={play.view} {mail} {turn} {over} />{/snippet}
-        </Later>
-      {/if}
-      {#key parted}{#if parted > 0}<Parting {army} />{/if}{/key}
-    </section>
+    onsent={sent}
+    onclose={() => void close()}
+    bind:heading={letterHeading}
+  >
+    {#snippet paperwork()}
+      <PaperworkCard moves={turn.closing} disabled={turn.sending !== null || paused} onpress={finish} />
+    {/snippet}
+  </TableCard>
+  {#if !over && help !== null && card !== 'sealed' && card !== 'paperwork'}
+    {#key `${words} ${opened}`}<HelpSteps
+        {help}
+        onhint={() => play.aided?.({ type: 'helped', re: unanswered })}
+        onwrite={tell}
+      />{/key}
+  {/if}
+  {#if !over && card !== 'paperwork' && offered !== null && offered.type !== 'answer' && !drafts.has(draftOf(offered))}
+    <button class="button plain" type="button" onclick={() => write(offered)}>{m.lesson_write()}</button>
+  {/if}
+  {#if !over && turn.mayWrite}
+    <button class="button plain" type="button" onclick={() => (turn.writes = true)}>{m.table_write()}</button>
+  {/if}
+  {#if (over || card !== 'order') && (play.view.order !== undefined || past !== null || dawn)}
+    <p class="muted wrap-0-3">
+      <OrderStanding view={play.view} past={past !== null} />
+      {#if play.view.ends !== null && !over}<Countdown ends={play.view.ends} {now} />{/if}
+    </p>
+  {/if}
+  {#if dawnCall !== null && step?.free === true && (card === 'wait' || card === 'write')}
+    <button
+      class="button"
+      class:primary={step.kind === 'wait' && play.view.order !== undefined}
+      type="button"
+      onclick={dawnCall}
+    >
+      <Icon name="dawn" />{m.lesson_dawn()}
+    </button>
+  {/if}
+  {#if card === 'wait' && !over && past === null && mail.sealed.length === 0}{@render meanwhile?.()}{/if}
+  {#if showsLine}
+    <Later part={() => import('./TableLine.svelte')}>
+      {#snippet children(TableLine)}<TableLine view={play.view} {mail} {turn} {over} />{/snippet}
+    </Later>
+  {/if}
+  {#snippet drawers()}
     <TableDrawers
       {...form}
       {mail}
@@ -319,86 +292,17 @@
       onopen={(id: string) => void read(id)}
       onsent={sent}
     />
-  </div>
-  {#if past === null}<Arrivals {play} unopened={mail.sealed.length} />{/if}
-  <p class="hidden" role="status">{said}</p>
-</div>
+  {/snippet}
+</TableFrame>
 {#if room?.view && lesson?.questions !== undefined}
   <LessonQuestion model={room} view={room.view} session={play.header.id} />
 {/if}
 
 <style>
-  .table {
-    display: flex;
-    flex-direction: column;
-    min-height: calc(100dvh - 3.25rem - var(--notices, 0px));
-    background: var(--paper);
-    font-size: var(--text-3);
-    line-height: 1.4;
-  }
-  .table > :global(.valley) {
-    flex: 1 1 0;
-  }
-  .under {
-    display: flex;
-    flex: none;
-    flex-direction: column;
-  }
-  header {
-    padding: 0.5rem 1rem 0;
-  }
-  .desk {
-    position: relative;
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.7rem;
-    padding: 0.5rem 1rem 0.75rem;
-  }
-  .voice {
-    font: 700 var(--text-5) / 1.2 var(--font-display);
-    text-wrap: balance;
-  }
-  .long {
-    font-size: var(--text-4);
-    line-height: 1.3;
-  }
   .right {
     padding: 0.6rem 0.8rem;
     border-left: 4px solid var(--ink);
     background: var(--sunk);
     font: 700 var(--text-3) / 1.35 var(--font-display);
-  }
-  .past {
-    min-height: 0;
-  }
-  .past > :global(.valley) {
-    min-height: 14rem;
-  }
-  /* A long card pushes the drawers down the page. Whatever scrolls into view leaves room for them. */
-  .desk :global(*) {
-    scroll-margin-bottom: 4rem;
-  }
-  .wide {
-    flex-direction: row-reverse;
-    height: calc(100dvh - 3.25rem - var(--notices, 0px));
-  }
-  /* The valley extends to the top of the page, unless notices are in between. */
-  .wide:not(.past) > :global(.valley) {
-    margin-top: min(0px, var(--notices, 0px) * 1000 - 3.25rem);
-  }
-  .wide.past {
-    height: 34rem;
-  }
-  .wide .under {
-    width: 33rem;
-    overflow-y: auto;
-  }
-  .wide .desk {
-    flex: 1;
-    align-content: center;
-    padding: 1rem 1rem 1rem 2.5rem;
-  }
-  .wide .voice {
-    font-size: 1.75rem;
   }
 </style>

@@ -3,10 +3,10 @@
   import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
   import { isAcceptor, type Seat } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Icon from '../../parts/Icon.svelte';
   import { seatLabel } from '../../words/judge.ts';
   import type { Round } from './rounds.ts';
   import { listed } from '../../words/text.ts';
+  import Knowledge from '../../table/Knowledge.svelte';
 
   /** Shown while letters are in transit: what this player knows, and what the player cannot know. */
   let { view, round }: { view: PlayerView; round: Round | null } = $props();
@@ -36,38 +36,4 @@
   });
 </script>
 
-<dl class="stack-3">
-  {#if known !== ''}
-    <div>
-      <Icon name="check" />
-      <dt>{m.wait_known()}</dt>
-      <dd>{known}</dd>
-    </div>
-  {/if}
-  {#if unknown !== ''}
-    <div>
-      <Icon name="ask" />
-      <dt>{m.wait_unknown()}</dt>
-      <dd>{unknown}</dd>
-    </div>
-  {/if}
-</dl>
-
-<style>
-  div {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
-    gap: 0 0.7rem;
-  }
-  div > :global(.icon) {
-    grid-row: span 2;
-    margin-top: 0.2rem;
-  }
-  dt {
-    font: 700 var(--text-4) / 1.3 var(--font-display);
-  }
-  dd {
-    font-size: var(--text-3);
-    line-height: 1.4;
-  }
-</style>
+<Knowledge {known} {unknown} />

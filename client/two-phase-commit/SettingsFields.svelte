@@ -1,0 +1,24 @@
+<script lang="ts">
+  import type { Settings } from '../../shared/two-phase-commit/header.ts';
+  import { outline } from '../../shared/two-phase-commit/outline.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import Choice from '../parts/Choice.svelte';
+  import { steps } from '../room/settings-choices.ts';
+  import type { SettingsProps } from '../table/protocol-parts.ts';
+
+  let { draft, advanced }: SettingsProps<Settings> = $props();
+
+  const ALL: readonly boolean[] = Array.from({ length: outline.armies.most }, () => true);
+
+  const options = $derived(
+    steps(
+      draft.settings.ready ?? [],
+      (ready) => draft.change({ ready }),
+      [[], m.tpc_ready_dealt(), m.tpc_ready_dealt_hint()],
+      [ALL, m.tpc_ready_all()],
+      [ALL.with(1, false), m.tpc_ready_not_second()],
+    ),
+  );
+</script>
+
+{#if !advanced}<Choice legend={m.tpc_ready()} {options} />{/if}

@@ -1,0 +1,37 @@
+/** Two-phase commit's names, and what the registry loads on demand. Each module's default export is its part. */
+import { armyOf, isAcceptor, isProposer, type Seat } from '../../shared/game/seats.ts';
+import type { PlayerHeader } from '../../shared/two-phase-commit/header.ts';
+import { m } from '../i18n/generated/messages.js';
+import { seatLabel, seatSign } from '../words/judge.ts';
+import type { Cast } from '../words/protocol-words.ts';
+
+export const cast: Cast = {
+  title: m.tpc_title,
+  label(who) {
+    if (isProposer(who)) return m.tpc_seat_officer();
+    return isAcceptor(who) ? m.tpc_seat_general({ army: armyOf(who) }) : seatLabel(who);
+  },
+  sign: (seat) => (isAcceptor(seat) ? seatSign(seat) : m.tpc_sign_officer()),
+  role: (seat) => (isAcceptor(seat) ? m.tpc_role_general() : m.tpc_role_officer()),
+  titled: (seat, name) => (isAcceptor(seat) ? m.tpc_titled_general({ name }) : m.tpc_titled_officer({ name })),
+  term: (seat) => (isAcceptor(seat) ? 'participant' : 'coordinator'),
+  army: (seat: Seat) => (isAcceptor(seat) ? armyOf(seat) : 0),
+  secret(header) {
+    const { ready } = header as PlayerHeader;
+    return ready === null ? '' : ready ? m.tpc_secret_ready() : m.tpc_secret_unready();
+  },
+  redGoal: m.tpc_red_goal,
+  difficulty: (level) => ({ easy: m.tpc_solo_easy, medium: m.tpc_solo_medium, hard: m.tpc_solo_hard })[level](),
+};
+
+export const parts = {
+  player: () => import('./table/player-game.ts'),
+  table: () => import('./table/PlayerTable.svelte'),
+  letter: () => import('./table/LetterSlip.svelte'),
+  words: () => import('./words.ts'),
+  state: () => import('./StatePanel.svelte'),
+  verdict: () => import('./verdict/VerdictSheet.svelte'),
+  rules: () => import('./HowToPlay.svelte'),
+  settings: () => import('./SettingsFields.svelte'),
+  solo: () => import('./solo.ts'),
+};

@@ -1,0 +1,10 @@
+<script lang="ts">
+  import type { Letter } from '../../../shared/two-phase-commit/letters.ts';
+  import Slip from '../../letters/Slip.svelte';
+  import type { LetterProps } from '../../table/protocol-parts.ts';
+  import { meansWords } from '../words.ts';
+
+  let { letter, arrivals = 1, heading = $bindable() }: LetterProps<Letter> = $props();
+</script>
+
+<Slip {letter} words={letter.kind} means={meansWords(letter.kind)} {arrivals} bind:heading />

@@ -1,0 +1,60 @@
+/** Two-phase commit's short texts. Each call reads the current language, so callers redraw. */
+import type { Letter as AnyLetter } from '../../shared/game/message-log.ts';
+import type { Verdict } from '../../shared/game/verdict.ts';
+import type { LetterKind, Notebook, NotebookState } from '../../shared/two-phase-commit/letters.ts';
+import type { Outcome } from '../../shared/two-phase-commit/referee.ts';
+import { m } from '../i18n/generated/messages.js';
+import type { Words } from '../words/protocol-words.ts';
+import { cast } from './parts.ts';
+
+type Table<Key extends string> = Readonly<Record<Key, () => string>>;
+
+const MEANINGS: Table<LetterKind> = {
+  prepare: m.tpc_means_prepare,
+  yes: m.tpc_means_yes,
+  no: m.tpc_means_no,
+  commit: m.tpc_means_commit,
+  abort: m.tpc_means_abort,
+  ask: m.tpc_means_ask,
+  unsure: m.tpc_means_unsure,
+};
+
+const STATES: Table<NotebookState> = {
+  working: m.tpc_state_working,
+  prepared: m.tpc_state_prepared,
+  committed: m.tpc_state_committed,
+  aborted: m.tpc_state_aborted,
+};
+
+const OUTCOMES: Table<Outcome> = {
+  committed: m.tpc_outcome_committed,
+  aborted: m.tpc_outcome_aborted,
+  blocked: m.tpc_outcome_blocked,
+  undecided: m.tpc_outcome_undecided,
+  broken: m.tpc_outcome_broken,
+};
+
+/** A letter says only its kind, in every language. This is what the kind means. */
+export const meansWords = (kind: LetterKind): string => MEANINGS[kind]();
+
+export const stateWords = (state: NotebookState): string => STATES[state]();
+
+function meaningWords({ quadrant }: Verdict): string {
+  return {
+    sound: m.tpc_meaning_sound,
+    stuck: m.tpc_meaning_stuck,
+    lucky: m.tpc_meaning_lucky,
+    fatal: m.tpc_meaning_fatal,
+  }[quadrant]();
+}
+
+const kindOf = ({ kind }: AnyLetter): string => kind;
+
+export default {
+  cast,
+  letter: kindOf,
+  kind: kindOf,
+  notebook: (notebook) => stateWords((notebook as Notebook).state),
+  outcome: (outcome) => OUTCOMES[outcome as Outcome](),
+  meaning: meaningWords,
+} satisfies Words;
