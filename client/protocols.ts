@@ -7,7 +7,17 @@ import type { DiagramPart } from './diagram/diagram-part.ts';
 import * as paxos from './paxos/parts.ts';
 import type { Presenter } from './questions/presenter.ts';
 import type { ReplayPart } from './replay/replay-part.ts';
-import type { LetterProps, PlayerFold, StateProps, TableProps, VerdictProps } from './table/protocol-parts.ts';
+import type {
+  EndingProps,
+  LetterProps,
+  PlayerFold,
+  SettingsProps,
+  SoloSettings,
+  StateProps,
+  TableProps,
+  VerdictProps,
+} from './table/protocol-parts.ts';
+import * as twoPhaseCommit from './two-phase-commit/parts.ts';
 import type { Cast, Words } from './words/protocol-words.ts';
 
 /** What a protocol supplies to the page, with its types erased. */
@@ -25,6 +35,11 @@ export interface Parts {
   readonly words: Words;
   readonly state: Component<StateProps>;
   readonly verdict: Component<VerdictProps>;
+  readonly ending: Component<EndingProps>;
+  /** Enough of the rules for a first game. */
+  readonly rules: Component<{ armies: number }>;
+  readonly settings: Component<SettingsProps>;
+  readonly solo: SoloSettings;
 }
 
 interface Entry {
@@ -34,6 +49,7 @@ interface Entry {
 
 const REGISTRY: Readonly<Record<string, Entry>> = {
   paxos,
+  'two-phase-commit': twoPhaseCommit,
 };
 
 function entryOf(named: Named): Entry {
@@ -52,6 +68,11 @@ export async function pagePart<Name extends keyof Parts>(named: Named, name: Nam
   const part = (await load?.())?.default as Parts[Name];
   loaded.set(`${protocolIdOf(named)} ${name}`, part);
   return { default: part };
+}
+
+/** Starts to load parts that will soon be shown. Whatever shows a part reports a failure. */
+export function prefetchParts(named: Named, ...names: readonly (keyof Parts)[]): void {
+  void Promise.allSettled(names.map((name) => pagePart(named, name)));
 }
 
 /** Undefined until `pagePart` has loaded it. */

@@ -57,7 +57,7 @@ export const chunkGroups = (): Rolldown.CodeSplittingGroup[] => [
   group('lessons', GAME, ['pages/LessonPage']),
   group('room', ['pages/RoomPage', 'pages/RoomPages']),
   group('table', GAME),
-  group('records', REPLAY, ['pages/VerdictPage', 'dashboard/rooms/RoomsBoard']),
+  group('records', REPLAY, ['pages/VerdictPage', 'paxos/film/RoomEnding', 'dashboard/rooms/RoomsBoard']),
   group('diagram', REPLAY, ['diagram/Diagram']),
   // The dashboard and the wall share many small modules.
   group('class', ['pages/InDashboard', 'dashboard/plan/PlanRail', 'dashboard/now/NowBoard'], ['pages/WallPage']),

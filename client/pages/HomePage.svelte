@@ -1,19 +1,19 @@
 <script module lang="ts">
   /** Keeps the typed code while the user visits other pages. */
   let typed = '';
-  /** Keeps the difficulty from one game to the next. */
+  /** Keeps the protocol and the difficulty from one game to the next. */
+  let protocol = $state(protocolIdOf({}));
   let difficulty = $state<Difficulty>('easy');
 </script>
 
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { DIFFICULTIES, soloSettings, type Difficulty, type SoloSeat } from '../../shared/paxos/room/difficulty.ts';
   import { m } from '../i18n/generated/messages.js';
   import CourseStart from '../course/CourseStart.svelte';
   import Valley from '../map/Valley.svelte';
   import { recallName } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
-  import type { Reply } from '../net/response.ts';
+  import { OFFLINE, type Reply } from '../net/response.ts';
   import { openRoom, playWithBots } from '../net/join-requests.ts';
   import { HAS_SERVER } from '../browser/base.ts';
   import Choice from '../parts/Choice.svelte';
@@ -27,6 +27,10 @@
   import JoinForm from '../home/JoinForm.svelte';
   import OpenClass from '../home/OpenClass.svelte';
   import Story from '../home/Story.svelte';
+  import { OUTLINES, protocolIdOf } from '../../shared/protocols.ts';
+  import { castOf, pagePart } from '../protocols.ts';
+  import type { Difficulty } from '../words/protocol-words.ts';
+  import { readyAlone } from '../net/alone-worker-socket.ts';
 
   type Way = 'play' | 'open';
 
@@ -53,23 +57,26 @@
     else trouble = { way, reply };
   }
 
-  const play = (seat: SoloSeat): Promise<void> =>
-    go('play', () => playWithBots(name.trim() === '' ? m.home_player() : name, seat, soloSettings(difficulty, seat)));
+  const play = (seat: 'P1' | 'A1'): Promise<void> =>
+    go('play', async () => {
+      readyAlone();
+      const solo = await pagePart({ protocol }, 'solo').catch(() => null);
+      if (solo === null) return OFFLINE;
+      return playWithBots(name.trim() === '' ? m.home_player() : name, seat, solo.default(difficulty, seat));
+    });
 
-  function difficultyWords(option: Difficulty): { label: string; hint: string } {
-    switch (option) {
-      case 'easy':
-        return { label: m.home_easy(), hint: m.home_easy_hint() };
-      case 'medium':
-        return { label: m.home_medium(), hint: m.home_medium_hint() };
-      case 'hard':
-        return { label: m.home_hard(), hint: m.home_hard_hint() };
-    }
-  }
-
+  const protocols = $derived(
+    OUTLINES.map(({ id }) => ({
+      label: castOf({ protocol: id }).title(),
+      hint: null,
+      chosen: id === protocol,
+      choose: () => (protocol = id),
+    })),
+  );
   const difficulties = $derived(
-    DIFFICULTIES.map((option) => ({
-      ...difficultyWords(option),
+    (['easy', 'medium', 'hard'] as const).map((option) => ({
+      label: { easy: m.home_easy, medium: m.home_medium, hard: m.home_hard }[option](),
+      hint: castOf({ protocol }).difficulty(option),
       chosen: option === difficulty,
       choose: () => (difficulty = option),
     })),
@@ -113,6 +120,7 @@
     <Soon>
       <Door title={m.home_play()} words={m.home_play_words()}>
         {#snippet picture()}<DoorPicture door="play" />{/snippet}
+        <div class="difficulty"><Choice legend={m.lobby_protocol()} options={protocols} inline /></div>
         <div class="difficulty"><Choice legend={m.home_difficulty()} options={difficulties} inline /></div>
         <button class="button" aria-disabled={opening !== null} onclick={() => void play('P1')}>
           {m.home_play_officer()}

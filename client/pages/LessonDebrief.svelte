@@ -22,7 +22,6 @@
   import { redGoalOf } from '../red/red-goal.ts';
   import ReplayButton from '../room/ReplayButton.svelte';
   import { lessonHeadline, reachedWords } from '../words/lesson-result.ts';
-  import type { Headline } from '../words/outcome.ts';
   import { answers as kept } from '../paxos/lessons/answers.ts';
   import AnswerLines from '../paxos/lessons/AnswerLines.svelte';
   import { hasDecidedWell, sceneAnswers, slipsIn } from '../lessons/choices.ts';
@@ -32,6 +31,7 @@
   import LessonScore from '../paxos/lessons/LessonScore.svelte';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';
+  import type { Headline } from '../words/protocol-words.ts';
 
   /** The debrief of a lesson: the player's result, links to continue, the closing story and the key points. */
   interface Props {

@@ -6,11 +6,12 @@
   import { lessonAt } from '../lessons/lesson-at.ts';
   import LessonBar from '../lessons/LessonBar.svelte';
   import { hasLessons } from '../lessons/load.ts';
-  import { meaningWords } from '../words/quadrants.ts';
   import { loadQuestions } from '../questions/load.ts';
   import RoomNotices from './RoomNotices.svelte';
   import PlayPage from './PlayPage.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { provideCast } from '../parts/cast.ts';
+  import { pagePart, prefetchParts } from '../protocols.ts';
 
   /** The pages of a joined room: before, during and after a game. A different room creates a new component. */
   interface Props {
@@ -46,19 +47,27 @@
     return (await Promise.all([import('../lessons/SceneQuestion.svelte'), loadQuestions(named)]))[0];
   }
 
-  /** A game with only announcements is told without Paxos terms. */
-  const isPlain = $derived(model.view?.game?.header.letters === 'announcements');
-  const said = $derived(
-    model.view?.phase === 'over' && !asking && model.verdict !== null
-      ? m.verdict_said({ meaning: isPlain ? '' : meaningWords(model.verdict.verdict) })
-      : '',
-  );
+  const judged = $derived(model.view?.phase === 'over' && !asking ? model.verdict?.verdict : undefined);
+  const header = $derived(model.view?.game?.header);
+  const current = $derived(model.view?.phase);
+  /** A finished game may have played another protocol than the next one will. */
+  const protocol = $derived(current === 'lobby' || header === undefined ? model.view?.protocol : header.protocol);
+  const named = $derived(protocol === undefined ? {} : { protocol });
+  const watches = $derived(model.view?.you.role === 'instructor');
+  provideCast(() => named);
 
-  /** Preloads the verdict page during the game, because the network may be down at the end. */
-  const playing = $derived(model.view?.phase === 'playing');
+  // The protocol's parts load beside the page that shows them. The verdict loads during the game, because the network
+  // may be down at the end.
   $effect(() => {
-    if (!playing) return undefined;
-    const soon = setTimeout(() => void import('./VerdictPage.svelte').catch(() => undefined), SETTLED_MS);
+    const verdict = (): void => {
+      void import('./VerdictPage.svelte').catch(() => undefined);
+      prefetchParts(named, 'ending', 'words', 'verdict');
+    };
+    if (current === 'lobby') prefetchParts(named, 'rules', 'player', 'table');
+    if (current === 'over') verdict();
+    if (current !== 'playing') return undefined;
+    if (watches) prefetchParts(named, 'words', 'state', 'diagram');
+    const soon = setTimeout(verdict, SETTLED_MS);
     return () => clearTimeout(soon);
   });
 
@@ -76,7 +85,15 @@
 </script>
 
 <!-- Announces the verdict to screen readers, wherever the focus is. -->
-<p class="hidden" role="status">{said}</p>
+<p class="hidden" role="status">
+  {#if judged !== undefined && header !== undefined}
+    {#await pagePart(judged, 'words') then { default: words }}
+      {m.verdict_said({ meaning: words.isPlain?.(header) === true ? '' : words.meaning(judged) })}
+    {:catch}
+      {m.verdict_said({ meaning: '' })}
+    {/await}
+  {/if}
+</p>
 <RoomNotices {model} bind:height children={notices} />
 {#if model.view === null || !isReady}
   <p class="muted waiting-note" role="status">{m.room_entering()}</p>

@@ -1,12 +1,7 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import { readRecord } from '../../shared/paxos/play/record.ts';
-  import { sessionIndexOf, type SessionIndex } from '../../shared/paxos/replay/session-index.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import AttemptOver from '../class/AttemptOver.svelte';
-  import Ending from '../paxos/film/Ending.svelte';
-  import LessonDebrief from './LessonDebrief.svelte';
   import { lessonPlayed } from '../lessons/lesson-at.ts';
   import { isAlone } from '../net/alone-room-code.ts';
   import Fold from '../parts/Fold.svelte';
@@ -23,36 +18,17 @@
   import SettingsForm from '../room/SettingsForm.svelte';
   import WaitingFor from '../room/WaitingFor.svelte';
   import WatcherList from '../room/WatcherList.svelte';
-  import { battleHeadline, redHeadline } from '../words/outcome.ts';
   import { QUADRANTS } from '../words/quadrants.ts';
+  import Part from '../parts/Part.svelte';
 
-  /** Shows the game as a film, the reason for its outcome, and the next action. The rest is in collapsible sections. */
+  /** Shows the result, the reason for it, and the next action. The rest is in collapsible sections. */
   let { model, view, more = true }: { model: RoomModel; view: RoomView; more?: boolean } = $props();
 
   const verdict = $derived(model.verdict?.verdict ?? null);
   const lesson = $derived(lessonPlayed(view));
   const seat = $derived(model.play?.seat ?? null);
-  /** With announcements only, the referee's findings would use terms that the player hasn't met. */
-  const plain = $derived(view.game?.header.letters === 'announcements');
   /** The room runs in this browser, so no one else can take a seat. */
   const solo = $derived(isAlone(view.code));
-
-  /** The record's index. Null if this player may not have the record. Undefined while it loads. */
-  let fetched = $state.raw<SessionIndex | null>();
-  const index = $derived(view.record ? fetched : null);
-  const chosenAt = $derived(index?.events.find(({ seq }) => seq === verdict?.chosen[0]?.seq)?.at ?? null);
-
-  // The record may be released some time after the game ends.
-  const released = $derived(view.record);
-  $effect(() => {
-    if (released) void untrack(fetch);
-  });
-
-  async function fetch(): Promise<void> {
-    const reply = await model.record();
-    const read = reply.ok ? readRecord(reply.text) : null;
-    fetched = read?.ok === true ? sessionIndexOf(read.record) : null;
-  }
 </script>
 
 {#snippet next()}
@@ -64,34 +40,33 @@
   {:else}<WaitingFor {model} {view} />{/if}
 {/snippet}
 
+{#snippet lead()}
+  <div class="stack-3 screen-only">
+    <ReplayButton {model} {view} />
+    {@render next()}
+  </div>
+{/snippet}
+
 <div class="page-body stack-4">
   {#if verdict === null}
     <h1 class="heading-6">{m.verdict_heading()}</h1>
     <p class="eyebrow" role="status">{m.judging_short()}</p>
     {#if !view.you.host}{@render next()}{/if}
   {:else}
-    {@const headline = view.you.role === 'red' ? redHeadline(verdict, chosenAt) : battleHeadline(verdict.battle)}
-    {#if lesson !== null && view.game !== null}
-      <LessonDebrief {model} {view} {lesson} {verdict} session={view.game.session} {index} {chosenAt} {headline}>
-        {@render next()}
-      </LessonDebrief>
-    {:else}
-      <Ending {headline} {verdict} {index} {seat} {plain}>
-        {#snippet lead()}
-          <div class="stack-3 screen-only">
-            <ReplayButton {model} {view} />
-            {@render next()}
-          </div>
-        {/snippet}
-      </Ending>
-    {/if}
+    <Part of={verdict} name="ending">
+      {#snippet children(Ending)}<Ending {model} {view} {verdict} {lead} {next} />{/snippet}
+    </Part>
     <div class="stack-2">
-      {#if !plain}
-        {#if seat !== null}<OwnVerdict {verdict} {seat} stopped={view.you.stopped} />{/if}
-        <Fold heading={m.verdict_all()} beside={QUADRANTS[verdict.quadrant]()} kept>
-          {#key view.record}<LinkedVerdict {model} {view} {verdict} />{/key}
-        </Fold>
-      {/if}
+      <Part of={verdict} name="words">
+        {#snippet children(words)}
+          {#if view.game === null || words.isPlain?.(view.game.header) !== true}
+            {#if seat !== null}<OwnVerdict {verdict} {seat} {words} stopped={view.you.stopped} />{/if}
+            <Fold heading={m.verdict_all()} beside={QUADRANTS[verdict.quadrant]()} kept>
+              {#key view.record}<LinkedVerdict {model} {view} {verdict} />{/key}
+            </Fold>
+          {/if}
+        {/snippet}
+      </Part>
       <div class="stack-2 screen-only">
         <Fold heading={m.verdict_record()} open={lesson === null && !solo}>
           <div class="stack-3">

@@ -2,11 +2,12 @@
 import { loadPart, OUTLINES, type Named } from '../../shared/protocols.ts';
 import { comes } from '../browser/late-page.svelte.ts';
 import type { Pages } from '../browser/navigation.ts';
-import { pagePart } from '../protocols.ts';
+import { prefetchParts } from '../protocols.ts';
 
 /** On its way while a room is asked, or a class waits. Where it is shown, the page says what has not come. */
 function table(): void {
-  void Promise.allSettled([import('./RoomPages.svelte'), pagePart({}, 'player'), pagePart({}, 'table')]);
+  void Promise.allSettled([import('./RoomPages.svelte')]);
+  prefetchParts({}, 'player', 'table');
 }
 
 /** Loads a page and, at the same time, the data that it can't be shown without. */

@@ -5,8 +5,9 @@
   import Emblem from '../parts/Emblem.svelte';
   import { seatLabel } from '../words/judge.ts';
   import type { EditableSettings } from '../room/settings-editor.svelte.ts';
+  import type { RoomSettings } from '../../shared/paxos/room/settings.ts';
 
-  let { draft }: { draft: EditableSettings } = $props();
+  let { draft }: { draft: EditableSettings<RoomSettings> } = $props();
 
   const uid = $props.id();
 

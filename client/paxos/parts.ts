@@ -17,6 +17,8 @@ export const cast: Cast = {
     const { wish } = header as PlayerHeader;
     return wish === null ? '' : m.officer_wish({ time: wish });
   },
+  redGoal: m.red_goal,
+  difficulty: (level) => ({ easy: m.home_easy_hint, medium: m.home_medium_hint, hard: m.home_hard_hint })[level](),
 };
 
 export const parts = {
@@ -31,4 +33,8 @@ export const parts = {
   words: () => import('./words/words.ts'),
   state: () => import('./boards/StatePanel.svelte'),
   verdict: () => import('./judge/VerdictSheet.svelte'),
+  ending: () => import('./film/RoomEnding.svelte'),
+  rules: () => import('./HowToPlay.svelte'),
+  settings: () => import('./SettingsFields.svelte'),
+  solo: () => import('./solo.ts'),
 };

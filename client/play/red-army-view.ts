@@ -35,12 +35,12 @@ export interface RedView {
   /** The game time at which each messenger was first captured, held or slowed. */
   readonly stops: Map<string, number>;
   news: News | null;
-  /** The seats that have been raided and have not recovered. */
-  raided: readonly Seat[];
+  /** The seats that are down, each with the game time of its raid. */
+  readonly raided: Map<Seat, number>;
 }
 
 export function newRedView(): RedView {
-  return { walkers: new Map(), captured: 0, arrived: 0, stops: new Map(), news: null, raided: [] };
+  return { walkers: new Map(), captured: 0, arrived: 0, stops: new Map(), news: null, raided: new Map() };
 }
 
 export function followRedView(state: RedView, event: RedEvent): void {
@@ -78,10 +78,10 @@ export function followRedView(state: RedView, event: RedEvent): void {
       return;
     }
     case 'crashed':
-      state.raided = [...state.raided, event.seat];
+      state.raided.set(event.seat, event.at);
       return;
     case 'recovered':
-      state.raided = state.raided.filter((seat) => seat !== event.seat);
+      state.raided.delete(event.seat);
       return;
     case 'paused':
     case 'resumed':

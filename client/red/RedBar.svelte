@@ -6,6 +6,7 @@
   import SureButton from '../parts/SureButton.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { formatGameTime } from '../words/events.ts';
+  import { castHere } from '../parts/cast.ts';
 
   /** The red army's goal, its clock and its control over the game. The bar stays in view while the page scrolls. */
   interface Props {
@@ -19,6 +20,8 @@
     stopped: (before: number) => number;
   }
   let { model, view, goal, now, stopped }: Props = $props();
+
+  const cast = castHere();
 
   const delay = $derived(goal?.kind === 'delay' ? goal.for : null);
   const budget = $derived(goal?.kind === 'delay' ? (goal.budget ?? null) : null);
@@ -42,7 +45,7 @@
 
 <section class="card sticky-top full-row" aria-label={m.red_bar()}>
   <div class="goal spread">
-    <p class="bold">{delay === null ? m.red_goal() : m.red_goal_delay({ seconds: Math.round(delay / 1000) })}</p>
+    <p class="bold">{delay === null ? cast.redGoal() : m.red_goal_delay({ seconds: Math.round(delay / 1000) })}</p>
     {#if budget !== null}
       <p class={{ bold: spent > budget }} role="status">
         {spent > budget ? m.red_budget_over({ spent, budget }) : m.red_budget({ spent, budget })}

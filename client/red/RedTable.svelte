@@ -2,7 +2,6 @@
   import type { RedCommand } from '../../shared/game/commands.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { listed } from '../words/text.ts';
   import Icon from '../parts/Icon.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
@@ -14,6 +13,7 @@
   import RedMessengers from './RedMessengers.svelte';
   import { wayWords } from '../words/letters.ts';
   import { castHere } from '../parts/cast.ts';
+  import Raids from './Raids.svelte';
 
   /** The table of a student who commands the red army. */
   let { model, view }: { model: Pick<RoomModel, 'red' | 'rule' | 'now' | 'ends'>; view: RoomView } = $props();
@@ -25,8 +25,8 @@
   const goal = $derived(redGoalOf(view.lesson === null ? null : lessonAt(view.lesson), view));
   const seen = $derived.by(() => {
     const march = model.red?.march;
-    const { captured = 0, arrived = 0, news = null, raided = [] } = march ?? {};
-    return { walkers: [...(march?.walkers.values() ?? [])], captured, arrived, news, raided };
+    const { captured = 0, arrived = 0, news = null } = march ?? {};
+    return { walkers: [...(march?.walkers.values() ?? [])], captured, arrived, news, raided: new Map(march?.raided) };
   });
 
   const stopped = (before: number): number => (model.red === null ? 0 : stopsBefore(model.red.march, before));
@@ -60,16 +60,22 @@
     <WayMap
       red
       armies={view.armies}
+      down={[...seen.raided.keys()]}
       ways={seen.walkers.map((walker) => ({ ...walker, progress: progressOf(walker, clock.now) }))}
       label={m.red_map({ count: seen.walkers.length })}
     />
     <p class="row-2 bold">
       <Icon name="close" />{m.red_count({ captured: seen.captured, arrived: seen.arrived })}
     </p>
-    {#if seen.raided.length > 0}<p>{m.red_raided({ who: listed(seen.raided.map(cast.label)) })}</p>{/if}
     <p class="news muted" role="status">{seen.news === null ? '' : newsWords(seen.news)}</p>
   </div>
-  <RedMessengers walkers={seen.walkers} now={clock.now} command={(command: RedCommand) => void model.rule(command)} />
+  <div class="stack-4">
+    <RedMessengers
+      walkers={seen.walkers}
+      now={clock.now}
+      command={(command: RedCommand) => void model.rule(command)}
+    /><Raids {model} {view} raided={seen.raided} now={clock.now} />
+  </div>
 </div>
 
 <style>

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { severityOf, type RuleId as PaxosRule } from '../../shared/paxos/rules.ts';
   import { letterOf } from '../../shared/game/message-log.ts';
   import { m } from '../i18n/generated/messages.js';
   import RuleMark from '../parts/RuleMark.svelte';
   import { formatGameTime, eventWords, seatingTime } from '../words/events.ts';
   import type { HostView } from '../play/host-view.svelte.ts';
-  import paxosWords from '../paxos/words/words.ts';
+  import type { Words } from '../words/protocol-words.ts';
+  import { outlineOf } from '../../shared/protocols.ts';
 
-  let { watch }: { watch: HostView } = $props();
+  let { watch, words: texts }: { watch: HostView; words: Words } = $props();
 
   /** Events per page, newest first. Older events are shown on request. */
   const PAGE = 60;
@@ -18,10 +18,11 @@
     watch.game.seen.slice(-shown).flatMap((judged) => {
       const { event, broken } = judged;
       const chosen = 'chosen' in judged && judged.chosen === true;
-      const words = eventWords(paxosWords, event, (id) => letterOf(watch.game.referee.messages, id), seating);
+      const words = eventWords(texts, event, (id) => letterOf(watch.game.referee.messages, id), seating);
       return words === null ? [] : [{ seq: event.seq, at: event.at, words, broken, chosen }];
     }),
   );
+  const severityOf = (rule: string) => outlineOf(watch.header).rules.find(({ id }) => id === rule)?.severity ?? 'odd';
   const more = $derived(watch.game.seen.length > shown);
 </script>
 
@@ -38,7 +39,7 @@
           {/if}
           {#each broken as rule (rule)}
             <span class="mark">
-              <RuleMark {rule} severity={severityOf(rule as PaxosRule)} />{m.rule_broken({
+              <RuleMark {rule} severity={severityOf(rule)} />{m.rule_broken({
                 name: m[`rule_${rule}_name` as const](),
               })}
             </span>

@@ -8,12 +8,12 @@
   import WithOthers from './WithOthers.svelte';
   import PersonName from './PersonName.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { castHere } from '../parts/cast.ts';
+  import { castOf } from '../protocols.ts';
 
   /** The host's controls during a game. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
-  const cast = castHere();
+  const cast = $derived(castOf(view));
 
   const uid = $props.id();
 

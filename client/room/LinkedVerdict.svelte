@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
+  import type { Verdict } from '../../shared/game/verdict.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { goToReplay } from '../browser/navigation.ts';
   import { offerGoTo } from '../parts/event-target.ts';
-  import VerdictSheet from '../paxos/judge/VerdictSheet.svelte';
   import { lessonPlayed } from '../lessons/lesson-at.ts';
   import { openReplay } from './open-replay.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import Part from '../parts/Part.svelte';
 
   /** The verdict. Its events link to the replay if the user may have the record. */
   interface Props {
@@ -26,5 +26,12 @@
   }
 </script>
 
-<VerdictSheet {verdict} under={3} own={model.play?.seat ?? null} inLesson={lessonPlayed(view) !== null} />
+<Part of={verdict} name="verdict">
+  {#snippet children(VerdictSheet)}<VerdictSheet
+      {verdict}
+      under={3}
+      own={model.play?.seat ?? null}
+      inLesson={lessonPlayed(view) !== null}
+    />{/snippet}
+</Part>
 {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}

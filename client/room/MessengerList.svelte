@@ -1,22 +1,23 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import { letterLabel } from '../paxos/words/letters.ts';
   import Board from '../parts/Board.svelte';
   import Seal from '../parts/Seal.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { isWaitingItsTurn, type MessengerProgress } from '../../shared/diagram/messenger-progress.ts';
   import { wayWords } from '../words/letters.ts';
   import { castHere } from '../parts/cast.ts';
+  import type { Words } from '../words/protocol-words.ts';
 
   /** The messengers on the way, and what the host can do with them. */
   interface Props {
     model: RoomModel;
     walkers: readonly MessengerProgress[];
+    words: Words;
     now: number;
     /** True if the game is over. The list then shows the messengers that were still on the way, without controls. */
     over: boolean;
   }
-  let { model, walkers, now, over }: Props = $props();
+  let { model, walkers, words, now, over }: Props = $props();
 
   const cast = castHere();
 
@@ -40,7 +41,7 @@
       <li class="ruled">
         <Seal army={cast.army(letter.from)} />
         <p>
-          <b class="item-title">{letterLabel(letter as Parameters<typeof letterLabel>[0])}</b>
+          <b class="item-title">{words.letter(letter)}</b>
           <span class="small">
             {wayWords(letter, cast)}{#if messenger.copy > 1}
               · {m.watch_copy({ copy: messenger.copy })}{/if}

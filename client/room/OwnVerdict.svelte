@@ -1,43 +1,37 @@
 <script lang="ts">
-  import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
-  import { ownViolations } from '../../shared/lessons/goals.ts';
-  import type { Seat } from '../../shared/game/seats.ts';
+  import type { Verdict, Violation } from '../../shared/game/verdict.ts';
+  import { armyOf, type Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import ChargeNote from '../judge/ChargeNote.svelte';
   import { violationsByPlayer } from '../judge/violations-by-player.ts';
-  import { seatLabel } from '../words/judge.ts';
   import Fold from '../parts/Fold.svelte';
   import Icon from '../parts/Icon.svelte';
+  import type { Words } from '../words/protocol-words.ts';
 
   /** The player's own part of the verdict. An order belongs to an army, so it counts for both of its players. */
   interface Props {
     verdict: Verdict;
     seat: Seat;
+    words: Words;
     /** How often the referee stopped a move before it was sent. */
     stopped?: number;
   }
-  let { verdict, seat, stopped = 0 }: Props = $props();
+  let { verdict, seat, words, stopped = 0 }: Props = $props();
 
-  const own = $derived(violationsByPlayer(ownViolations(seat, verdict)).flatMap(({ charges }) => charges));
-  const knew = $derived(verdict.knows[seat]);
-  const told = $derived(verdict.told[seat]);
-  const blamed = $derived(verdict.blame.some(({ by, world }) => by === seat && world !== true));
+  const isOwn = ({ by, world }: Violation): boolean => world !== true && (by === seat || by === `army ${armyOf(seat)}`);
+  const own = $derived(violationsByPlayer(verdict.violations.filter(isOwn)).flatMap(({ charges }) => charges));
+  const blamed = $derived(words.blames?.(verdict, seat) === true);
 
   const clean = $derived(stopped === 0 ? m.verdict_own_clean() : m.verdict_own_stopped({ count: stopped }));
-
-  function knewWords(): string {
-    if (knew) return m.verdict_you_knew({ value: knew.value, seq: knew.seq });
-    return told ? m.verdict_you_were_told({ value: told.value, seq: told.seq }) : m.verdict_you_never_knew();
-  }
 </script>
 
 <Fold
-  heading={m.verdict_own({ who: seatLabel(seat) })}
+  heading={m.verdict_own({ who: words.cast.label(seat) })}
   beside={own.length === 0 ? clean : m.verdict_own_broken({ count: own.length })}
   kept
 >
   <div class="stack-3">
-    <p class="row-2 large"><Icon name="eye" />{knewWords()}</p>
+    <p class="row-2 large"><Icon name="eye" />{words.knew(verdict, seat)}</p>
     {#if own.length > 0}
       <p class="large">{blamed ? m.verdict_own_blamed() : m.verdict_own_charged()}</p>
       <ul class="stack-4">

@@ -1,11 +1,12 @@
 <script lang="ts">
   import { seatingFor } from '../../shared/room/seating.ts';
-  import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../shared/game/seats.ts';
-  import type { RoomView, SeatView } from '../../shared/wire/room-view.ts';
+  import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SeatRow from './SeatRow.svelte';
+  import { provideCast } from '../parts/cast.ts';
+  import { castOf } from '../protocols.ts';
 
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
@@ -24,7 +25,10 @@
   const mayChoose = $derived(
     view.class === null && view.you.seat === null && (playing ? !view.you.host && bots > 0 : free > 0 || grows),
   );
-  const one = (seat: Seat): readonly SeatView[] => view.seats.filter((other) => other.seat === seat);
+  const cast = $derived(castOf(view));
+  const camps = $derived([...new Set(view.seats.map(({ seat }) => cast.army(seat)))]);
+
+  provideCast(() => view);
 </script>
 
 <p class="sum muted spread" role="status">
@@ -40,11 +44,11 @@
   {/if}
 </p>
 <ul class="armies stack-4">
-  {#each armiesOf(view.armies) as army (army)}
+  {#each camps as army (army)}
     <li class="card a{army}">
-      <h3 class="heading-4 row-2"><Emblem {army} />{m.seat_army({ army })}</h3>
+      <h3 class="heading-4 row-2"><Emblem {army} />{army === 0 ? m.lobby_headquarters() : m.seat_army({ army })}</h3>
       <ul>
-        {#each [...one(proposerOf(army)), ...one(acceptorOf(army))] as seat (seat.seat)}
+        {#each view.seats.filter(({ seat }) => cast.army(seat) === army) as seat (seat.seat)}
           <SeatRow {model} {view} {seat} />
         {/each}
       </ul>

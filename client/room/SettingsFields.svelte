@@ -2,9 +2,9 @@
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
   import ScriptField from './ScriptField.svelte';
-  import { acceptRules, armyCounts, chances, dawns, levels, tents, walks } from './settings-choices.ts';
+  import { armyCounts, chances, dawns, levels, walks } from './settings-choices.ts';
   import type { EditableSettings } from './settings-editor.svelte.ts';
-  import WishFields from '../paxos/WishFields.svelte';
+  import Part from '../parts/Part.svelte';
 
   interface Props {
     draft: EditableSettings;
@@ -14,6 +14,10 @@
   let { draft, armies = true }: Props = $props();
 </script>
 
+{#snippet own(advanced: boolean)}
+  <Part of={draft.settings} name="settings">{#snippet children(Fields)}<Fields {draft} {advanced} />{/snippet}</Part>
+{/snippet}
+
 <div class="settings">
   <Choice legend={m.lobby_level()} options={levels(draft)} />
   {#if armies}<Choice legend={m.lobby_armies()} options={armyCounts(draft)} />{/if}
@@ -21,13 +25,12 @@
   <Choice legend={m.lobby_captured()} options={chances(draft, 'capture')} />
   <Choice legend={m.lobby_delayed()} options={chances(draft, 'delay')} />
   <Choice legend={m.lobby_copied()} options={chances(draft, 'copy')} />
-  <WishFields {draft} />
+  {@render own(false)}
   <Choice legend={m.lobby_dawn()} options={dawns(draft)} />
   <details class="full-row">
     <summary class="heading-3-tight">{m.lobby_advanced()}</summary>
     <div class="settings">
-      <Choice legend={m.lobby_accept()} options={acceptRules(draft)} />
-      <Choice legend={m.lobby_tent()} options={tents(draft)} />
+      {@render own(true)}
       <ScriptField {draft} />
     </div>
   </details>

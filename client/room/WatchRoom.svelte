@@ -17,6 +17,8 @@
   import { Ticking } from '../parts/ticking.svelte.ts';
   import type { HostView } from '../play/host-view.svelte.ts';
   import Part from '../parts/Part.svelte';
+  import Raids from '../red/Raids.svelte';
+  import { provideCast } from '../parts/cast.ts';
 
   /** The view of a host without a seat. It shows the whole game. */
   interface Props {
@@ -28,6 +30,7 @@
   }
   let { model, view, watch, within = false }: Props = $props();
 
+  provideCast(() => watch.header);
   const clock = new Ticking(() => model.now());
 
   const over = $derived(view.phase !== 'playing');
@@ -36,6 +39,14 @@
 
   const events = $derived(watch.game.seen.map(({ event }) => event));
   const walkers = $derived([...watch.game.walkers.values()]);
+  const raided = $derived(
+    new Map(
+      [...watch.game.referee.messages.down].map((seat) => [
+        seat,
+        events.findLast((event) => event.type === 'crashed' && event.seat === seat)?.at ?? 0,
+      ]),
+    ),
+  );
   const ways = $derived(waysOf(walkers, clock.now));
 </script>
 
@@ -51,15 +62,22 @@
 {/snippet}
 {#snippet map()}<WayMap
     red={goal !== null}
-    armies={view.armies}
+    armies={watch.header.armies}
+    down={[...raided.keys()]}
     {ways}
     label={m.watch_map({ count: ways.length })}
   />{/snippet}
+{#snippet messengers()}
+  <Part of={watch.header} name="words">
+    {#snippet children(words)}<MessengerList {model} {walkers} {words} now={clock.now} {over} />{/snippet}
+  </Part>
+{/snippet}
+{#snippet raids()}<Raids {model} {view} {raided} now={clock.now} />{/snippet}
 {#snippet boards()}
   <Part of={watch.header} name="state">
     {#snippet children(State)}<State referee={() => watch.game.referee} />{/snippet}
   </Part>
-  <EventList {watch} />
+  <Part of={watch.header} name="words">{#snippet children(words)}<EventList {watch} {words} />{/snippet}</Part>
 {/snippet}
 {#snippet controls()}
   {#if !over}<div class="card pad-4"><HostControls {model} {view} /></div>{/if}
@@ -72,7 +90,8 @@
     {@render diagram()}
     <div class="stack-4">
       {@render map()}
-      <MessengerList {model} {walkers} now={clock.now} {over} />
+      {@render raids()}
+      {@render messengers()}
     </div>
     <div class="stack-4">{@render boards()}</div>
     <div class="controls stack-4">{@render controls()}</div>
@@ -80,8 +99,9 @@
     <RedBar {model} {view} {goal} now={clock.now} stopped={(before: number) => stoppedBefore(events, before)} />
     {@render map()}
     <div class="stack-2">
-      <MessengerList {model} {walkers} now={clock.now} {over} />
+      {@render messengers()}
       {#if walkers.length === 0}<p class="quiet">{m.red_waiting()}</p>{/if}
+      {@render raids()}
     </div>
     <div class="full-row">
       <Fold heading={m.red_more()}>

@@ -1,13 +1,14 @@
 /** The preset values that a host can choose. A room opened with other values keeps them until a preset is chosen. */
 import { HELP_LEVELS, type HelpLevel } from '../../shared/game/header.ts';
-import type { RoomSettings } from '../../shared/paxos/room/settings.ts';
 import type { ChoiceOption } from '../parts/choice-option.ts';
 import { m } from '../i18n/generated/messages.js';
 import type { EditableSettings } from './settings-editor.svelte.ts';
+import { OUTLINES, outlineOf } from '../../shared/protocols.ts';
+import { castOf } from '../protocols.ts';
 
 type Step<Value> = readonly [value: Value, label: string, hint?: string];
 
-function steps<Value>(
+export function steps<Value>(
   current: Value,
   choose: (value: Value) => void,
   ...all: readonly Step<Value>[]
@@ -39,7 +40,9 @@ export function armyCounts(draft: EditableSettings): readonly ChoiceOption[] {
   return steps(
     draft.settings.armies,
     (armies) => draft.change({ armies }),
-    ...[2, 3, 5].map((n) => [n, m.armies_count({ armies: n })] as const),
+    ...(outlineOf(draft.settings).armies.most > 5 ? [2, 3, 5] : [2, 3, 4, 5]).map(
+      (n) => [n, m.armies_count({ armies: n })] as const,
+    ),
   );
 }
 
@@ -64,25 +67,11 @@ export function chances(draft: EditableSettings, of: 'capture' | 'delay' | 'copy
   );
 }
 
-export function acceptRules(draft: EditableSettings): readonly ChoiceOption[] {
-  return steps<RoomSettings['acceptRule']>(
-    draft.settings.acceptRule,
-    (acceptRule) => draft.change({ acceptRule }),
-    ['textbook', m.lobby_accept_textbook(), m.lobby_accept_textbook_hint()],
-    ['seed', m.lobby_accept_seed(), m.lobby_accept_seed_hint()],
-  );
-}
-
-export function tents(draft: EditableSettings): readonly ChoiceOption[] {
-  return steps<RoomSettings['tent']>(
-    draft.settings.tent,
-    (tent) => draft.change({ tent }),
-    ['separate', m.lobby_tent_separate(), m.lobby_tent_separate_hint()],
-    ['shared', m.lobby_tent_shared(), m.lobby_tent_shared_hint()],
-  );
-}
-
 export function dawns(draft: EditableSettings): readonly ChoiceOption[] {
   const all = [30, 60, 180].map((seconds) => [seconds * 1000, m.room_seconds({ seconds })] as const);
   return steps(draft.settings.dawn, (dawn) => draft.change({ dawn }), ...all);
+}
+
+export function protocols(current: string, choose: (protocol: string) => void): readonly ChoiceOption[] {
+  return steps<string>(current, choose, ...OUTLINES.map(({ id }) => [id, castOf({ protocol: id }).title()] as const));
 }

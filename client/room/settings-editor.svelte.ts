@@ -1,13 +1,14 @@
 /**
  * Settings that are being edited. Each change is sent at once. Later changes build on it before the response arrives.
  */
-import { ROOM_DEFAULTS, type RoomSettings } from '../../shared/paxos/room/settings.ts';
+import { defaultSettings, ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
+import { outlineOf } from '../../shared/protocols.ts';
 
 /** The settings of one room, of several rooms, or of a class. */
-export interface EditableSettings {
-  readonly settings: RoomSettings;
-  change(part: Partial<RoomSettings>): void;
+export interface EditableSettings<Settings = RoomSettings> {
+  readonly settings: Settings;
+  change(part: Partial<Settings>): void;
   changeValley(part: Partial<RoomSettings['valley']>): void;
 }
 
@@ -25,7 +26,7 @@ export function settledRoom(model: RoomModel): Settled {
   return {
     settings: () => {
       const settings = (model.view?.settings ?? null) as RoomSettings | null;
-      return settings?.mission === undefined ? settings : { ...ROOM_DEFAULTS, armies: settings.armies };
+      return settings?.mission === undefined ? settings : { ...defaultSettings(settings), armies: settings.armies };
     },
     waits: () => model.pending.length > 0,
     settle: (settings) => void model.arrange({ type: 'settle', settings }),
@@ -49,7 +50,18 @@ export class SettingsEditor implements EditableSettings {
   }
 
   change(part: Partial<RoomSettings>): void {
-    const settings = { ...this.settings, ...part };
+    this.#settle({ ...this.settings, ...part });
+  }
+
+  /** Keeps the settings that mean the same in every protocol. A script names kinds of letters, so it is dropped. */
+  switchTo(protocol: string): void {
+    const { armies, level, valley, pace, dawn } = this.settings;
+    const { most } = outlineOf({ protocol }).armies;
+    const kept = { armies: Math.min(armies, most), level, valley: { ...valley, script: [] }, pace, dawn };
+    this.#settle({ ...defaultSettings({ protocol }), ...kept });
+  }
+
+  #settle(settings: RoomSettings): void {
     this.#own = settings;
     this.#of.settle(settings);
   }

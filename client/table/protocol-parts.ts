@@ -1,4 +1,5 @@
 /** The properties of the components that a protocol supplies to a room's pages. */
+import type { Snippet } from 'svelte';
 import type { Referee } from '../../shared/game/state.ts';
 import type { Letter } from '../../shared/game/message-log.ts';
 import type { Protocol } from '../../shared/game/protocol.ts';
@@ -9,6 +10,10 @@ import type { PlayerView } from '../../shared/game/view.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import type { Past, PlayerGame, SendCommand } from '../play/player-game.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
+import type { RoomView } from '../../shared/wire/room-view.ts';
+import type { EditableSettings } from '../room/settings-editor.svelte.ts';
+import type { RoomSettings } from '../../shared/room/settings.ts';
+import type { Difficulty } from '../words/protocol-words.ts';
 
 /** Folds a player's own log into their view. It is all of the protocol that a seated player's page needs. */
 export type PlayerFold = Pick<Protocol, 'newView' | 'viewEvent'>;
@@ -56,3 +61,23 @@ export interface VerdictProps<V = Verdict> {
   own?: Seat | null;
   inLesson?: boolean;
 }
+
+/** The top of a room's verdict page: the result, and what decided it. */
+export interface EndingProps<V = Verdict> {
+  model: RoomModel;
+  view: RoomView;
+  verdict: V;
+  /** The replay button, and what to do next. It follows the headline. */
+  lead: Snippet;
+  /** What to do next, alone, for a lesson's debrief. */
+  next: Snippet;
+}
+
+/** The fields for a protocol's own settings. They are shown twice: among the usual settings, and the advanced ones. */
+export interface SettingsProps<Own = object> {
+  draft: EditableSettings<RoomSettings & Own>;
+  advanced: boolean;
+}
+
+/** The settings for one person playing with bots. */
+export type SoloSettings = (difficulty: Difficulty, seat: 'P1' | 'A1') => RoomSettings;

@@ -31,6 +31,7 @@ export const parts = {
   words: () => import('./words.ts'),
   state: () => import('./StatePanel.svelte'),
   verdict: () => import('./verdict/VerdictSheet.svelte'),
+  ending: () => import('./verdict/RoomEnding.svelte'),
   rules: () => import('./HowToPlay.svelte'),
   settings: () => import('./SettingsFields.svelte'),
   solo: () => import('./solo.ts'),

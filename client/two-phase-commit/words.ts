@@ -1,6 +1,7 @@
 /** Two-phase commit's short texts. Each call reads the current language, so callers redraw. */
 import type { Letter as AnyLetter } from '../../shared/game/message-log.ts';
-import type { Verdict } from '../../shared/game/verdict.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import type { Verdict } from '../../shared/two-phase-commit/judge.ts';
 import type { LetterKind, Notebook, NotebookState } from '../../shared/two-phase-commit/letters.ts';
 import type { Outcome } from '../../shared/two-phase-commit/referee.ts';
 import { m } from '../i18n/generated/messages.js';
@@ -48,6 +49,12 @@ function meaningWords({ quadrant }: Verdict): string {
   }[quadrant]();
 }
 
+function knewWords({ decided, inDoubt }: Verdict, seat: Seat): string {
+  const own = decided[seat] ?? null;
+  if (own === null) return inDoubt.includes(seat) ? m.tpc_you_doubted() : m.tpc_you_undecided();
+  return (own.value === 'commit' ? m.tpc_you_committed : m.tpc_you_aborted)({ seq: own.seq });
+}
+
 const kindOf = ({ kind }: AnyLetter): string => kind;
 
 export default {
@@ -56,5 +63,6 @@ export default {
   kind: kindOf,
   notebook: (notebook) => stateWords((notebook as Notebook).state),
   outcome: (outcome) => OUTCOMES[outcome as Outcome](),
-  meaning: meaningWords,
+  meaning: (verdict) => meaningWords(verdict as Verdict),
+  knew: (verdict, seat) => knewWords(verdict as Verdict, seat),
 } satisfies Words;

@@ -6,8 +6,9 @@ import type { Goal } from '../../shared/lessons/lesson.ts';
 import { m } from '../i18n/generated/messages.js';
 import { saidIn } from './lesson-texts.ts';
 import { goalWords } from './lessons.ts';
-import { agreedWords, type Headline } from './outcome.ts';
+import { agreedWords } from './outcome.ts';
 import { capitalised } from './text.ts';
+import type { Headline } from './protocol-words.ts';
 
 export interface Played {
   readonly lesson: Pick<LessonForPlayers, 'headline' | 'letters'>;

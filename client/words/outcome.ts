@@ -7,14 +7,7 @@ import type { Insight, Reason } from '../../shared/paxos/replay/reasons.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel } from './judge.ts';
 import { capitalised, listed } from './text.ts';
-
-/** The headline of an ending. `won` is the reader's result; null if it isn't known. */
-export interface Headline {
-  readonly words: string;
-  /** The language tag, if it differs from the page's language. */
-  readonly lang?: string | undefined;
-  readonly won: boolean | null;
-}
+import type { Headline } from './protocol-words.ts';
 
 export function battleHeadline(battle: Battle): Headline {
   return { words: battleWords(battle), won: battle.outcome === 'victory' };

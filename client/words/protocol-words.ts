@@ -5,6 +5,16 @@ import type { Verdict, Violation } from '../../shared/game/verdict.ts';
 import type { TermId } from './terms.ts';
 import type { PlayerHeader } from '../../shared/game/header.ts';
 
+/** The headline of an ending. `won` is the reader's result; null if it isn't known. */
+export interface Headline {
+  readonly words: string;
+  /** The language tag, if it differs from the page's language. */
+  readonly lang?: string | undefined;
+  readonly won: boolean | null;
+}
+
+export type Difficulty = 'easy' | 'medium' | 'hard';
+
 /** How a protocol and its seats are named. It is always loaded. */
 export interface Cast {
   readonly title: () => string;
@@ -22,6 +32,10 @@ export interface Cast {
   readonly army: (seat: Seat) => number;
   /** What a player has been dealt in secret, for the bar above the table. Empty for nothing. */
   readonly secret: (header: PlayerHeader) => string;
+  /** What the red army tries to do. */
+  readonly redGoal: () => string;
+  /** Describes a game with bots. */
+  readonly difficulty: (level: Difficulty) => string;
 }
 
 /** Short texts for lists, diagrams and labels. */
@@ -37,4 +51,10 @@ export interface Words {
   readonly outcome: (outcome: string) => string;
   /** One sentence on how the game went, and whether the rules were kept. */
   readonly meaning: (verdict: Verdict) => string;
+  /** Tells a player what they knew by the end. */
+  readonly knew: (verdict: Verdict, seat: Seat) => string;
+  /** Whether the verdict blames this seat for a break. */
+  readonly blames?: (verdict: Verdict, seat: Seat) => boolean;
+  /** Whether this game comes before the protocol is taught, so that the referee's findings would mean nothing. */
+  readonly isPlain?: (header: PlayerHeader) => boolean;
 }

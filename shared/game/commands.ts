@@ -24,6 +24,9 @@ export type RedCommand =
   | { readonly type: 'capture' | 'hold' | 'release' | 'copy'; readonly letter: string; readonly copy: number }
   | { readonly type: 'delay'; readonly letter: string; readonly copy: number; readonly by: number };
 
+/** A raid by the red army or the host lasts this long at most, in milliseconds of game time. */
+export const RAID_MS = 30_000;
+
 /** Takes a seat down for a while, or brings it back early. */
 export interface RaidCommand {
   readonly type: 'raid' | 'recover';

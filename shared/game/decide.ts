@@ -9,6 +9,7 @@ import {
   type ChooseCommand,
   type Command,
   type EngineCommand,
+  RAID_MS,
   type HostCommand,
   type Move,
   type RaidCommand,
@@ -23,9 +24,6 @@ import { hasEnded, type GameState } from './state.ts';
 export type Decision<Event = GameEvent> =
   | { readonly ok: true; readonly events: readonly Event[] }
   | { readonly ok: false; readonly refusal: Refusal };
-
-/** A raid by the red army or the host lasts this long at most, in milliseconds of game time. */
-export const RAID_MS = 30_000;
 
 /** `now` is game time in milliseconds; no event is stamped earlier than the one before it. */
 export function decide(protocol: Protocol, state: GameState, command: Command, actor: Actor, now: number): Decision {

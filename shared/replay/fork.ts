@@ -5,10 +5,10 @@
  */
 import { letterSentBy, type GameEvent, type UnstampedEvent } from '../game/events.ts';
 import { messengerKey } from '../game/state.ts';
-import { RAID_MS } from '../game/decide.ts';
 import type { Seat } from '../game/seats.ts';
 import { staysInCamp, type Messenger, type NetworkSettings } from '../game/network.ts';
 import type { Letter } from '../game/message-log.ts';
+import { RAID_MS } from '../game/commands.ts';
 
 /** `events` are those of the record up to the moment. `seats` are the events that seat the players of the new room. */
 export function beginningOf(

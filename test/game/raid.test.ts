@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { RAID_MS } from '../../shared/game/decide.ts';
 import { nextDeadline } from '../../shared/game/delivery.ts';
 import { writeRecord } from '../../shared/game/record.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
 import { AnyGame, botMove, CLOCK, headerOf, HOST, player, PROTOCOLS, randomRaids, RED } from '../support/any-game.ts';
 import { prngOf } from '../support/prng.ts';
+import { RAID_MS } from '../../shared/game/commands.ts';
 
 const raid = (seat) => ({ type: 'raid', seat });
 const recover = (seat) => ({ type: 'recover', seat });

@@ -2,7 +2,6 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { fakeClock } from '../../bench/support/fake-clock.ts';
 import { newToken } from '../../server/system/random-ids.ts';
-import { RAID_MS } from '../../shared/game/decide.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { judge, readRecord } from '../../shared/judge/judge.ts';
 import { PROTOCOLS } from '../support/any-game.ts';
@@ -12,6 +11,7 @@ import { endAndRead } from '../support/live-record.ts';
 import { startServer } from '../support/live-server.ts';
 import { seatTable, settingsWith } from '../support/live-table.ts';
 import { passTime } from '../support/pass-time.ts';
+import { RAID_MS } from '../../shared/game/commands.ts';
 
 const COMMIT = 'two-phase-commit';
 const PREPARE = {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { RoomSettings } from '../../../shared/paxos/room/settings.ts';
+  import type { RoomSettings } from '../../../shared/room/settings.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { SettingsEditor } from '../../room/settings-editor.svelte.ts';
@@ -11,7 +11,7 @@
   let waiting = $state(0);
 
   const draft = new SettingsEditor({
-    settings: () => view.settings.room as RoomSettings,
+    settings: () => view.settings.room,
     waits: () => waiting > 0,
     settle: (settings) => void settle(settings),
   });

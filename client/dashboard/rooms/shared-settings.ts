@@ -1,5 +1,5 @@
 /** Edits the settings of several rooms together. Each room keeps the settings that are not changed here. */
-import type { RoomSettings } from '../../../shared/paxos/room/settings.ts';
+import type { RoomSettings } from '../../../shared/room/settings.ts';
 import type { EditableSettings } from '../../room/settings-editor.svelte.ts';
 
 export class SharedSettings implements EditableSettings {

@@ -5,10 +5,10 @@
   import { filmOf } from '../../../shared/paxos/replay/film.ts';
   import { endsOnChoice, insightOf, reasonOf } from '../../../shared/paxos/replay/reasons.ts';
   import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import Icon from '../../parts/Icon.svelte';
-  import { attackWords, insightWords, reasonWords, unconfirmedWords, type Headline } from '../../words/outcome.ts';
+  import { attackWords, insightWords, reasonWords, unconfirmedWords } from '../../words/outcome.ts';
   import Film from './Film.svelte';
+  import ResultHeader from '../../room/ResultHeader.svelte';
+  import type { Headline } from '../../words/protocol-words.ts';
 
   /** The end of a game: the reader's result, the film, what decided the game and whether the reader could have known. */
   interface Props {
@@ -41,13 +41,7 @@
 
 <div class="ending">
   <div class="stack-3">
-    <header class:won={headline.won === true} class:lost={headline.won === false}>
-      {#if headline.won !== null}<span class="mark"><Icon name={headline.won ? 'check' : 'close'} /></span>{/if}
-      <div>
-        <h1 class="eyebrow">{m.verdict_heading()}</h1>
-        <h2 class="heading-5 breaks" lang={headline.lang}>{headline.words}</h2>
-      </div>
-    </header>
+    <ResultHeader {headline} />
     {@render lead()}
   </div>
   <div class="battle stack-1">
@@ -68,37 +62,6 @@
     display: grid;
     gap: var(--s-4) var(--s-6);
     align-items: start;
-  }
-  header {
-    display: flex;
-    align-items: center;
-    gap: var(--s-3);
-    padding: var(--s-3) var(--s-4);
-    border: 2px solid var(--edge);
-    border-radius: var(--r-control);
-  }
-  .mark {
-    display: grid;
-    flex: none;
-    place-items: center;
-    width: 2.75rem;
-    height: 2.75rem;
-    border: 2px solid;
-    border-radius: var(--r-round);
-    font-size: var(--text-5);
-  }
-  /* Success is filled and failure is an empty, dashed outline, so they differ without colour. */
-  .won {
-    border-color: var(--army-3);
-    background: var(--army-3-soft);
-  }
-  .won .mark {
-    border-color: var(--army-3);
-    background: var(--army-3);
-    color: var(--on-army);
-  }
-  .lost {
-    border: 2px dashed var(--line);
   }
   .film {
     display: grid;

@@ -8,6 +8,9 @@ import type { Words } from '../../words/protocol-words.ts';
 import { meaningWords } from '../../words/quadrants.ts';
 import { cast } from '../parts.ts';
 import { kindWords, letterLabel, notebookWords } from './letters.ts';
+import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
+import type { Seat } from '../../../shared/game/seats.ts';
+import type { PlayerHeader } from '../../../shared/paxos/play/header.ts';
 
 function moveWords(event: GameEvent): string | null {
   if (event.type === 'claimed') return m.watch_claimed({ who: seatLabel(event.by), n: event.n, value: event.value });
@@ -21,6 +24,12 @@ function outcomeWords(outcome: string): string {
   return outcome === 'broken' ? m.outcome_short_broken() : m.outcome_short_undecided();
 }
 
+function knewWords({ knows, told }: Verdict, seat: Seat): string {
+  const [known, heard] = [knows[seat], told[seat]];
+  if (known) return m.verdict_you_knew({ value: known.value, seq: known.seq });
+  return heard ? m.verdict_you_were_told({ value: heard.value, seq: heard.seq }) : m.verdict_you_never_knew();
+}
+
 export default {
   cast,
   letter: (letter) => letterLabel(letter as Letter),
@@ -29,4 +38,7 @@ export default {
   move: (event) => moveWords(event as GameEvent),
   outcome: outcomeWords,
   meaning: meaningWords,
+  knew: (verdict, seat) => knewWords(verdict as Verdict, seat),
+  blames: (verdict, seat) => (verdict as Verdict).blame.some(({ by, world }) => by === seat && world !== true),
+  isPlain: (header) => (header as PlayerHeader).letters === 'announcements',
 } satisfies Words;

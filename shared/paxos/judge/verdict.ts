@@ -37,6 +37,7 @@ export type Outcome = 'consensus' | 'undecided' | 'broken';
 
 export interface Verdict {
   readonly record: string;
+  readonly protocol?: never;
   readonly outcome: Outcome;
   readonly quadrant: Quadrant;
   readonly chosen: readonly ChosenPair[];

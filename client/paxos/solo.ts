@@ -1,0 +1,1 @@
+export { soloSettings as default } from '../../shared/paxos/room/difficulty.ts';

@@ -1,0 +1,24 @@
+<script lang="ts">
+  import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
+  import VerdictLayout from '../../judge/VerdictLayout.svelte';
+  import type { VerdictProps } from '../../table/protocol-parts.ts';
+  import words from '../words.ts';
+  import Decisions from './Decisions.svelte';
+  import { headlineOf, storyOf } from './story.ts';
+
+  let { verdict, under, own = null }: VerdictProps<Verdict> = $props();
+</script>
+
+<VerdictLayout {verdict} meaning={words.meaning(verdict)} {under} {own}>
+  <div class="sheet stack-2 readable">
+    <p class="heading-4" class:fault-text={verdict.outcome === 'broken'}>{headlineOf(verdict, false).words}</p>
+    {#each storyOf(verdict) as sentence (sentence)}<p>{sentence}</p>{/each}
+    <Decisions {verdict} linked />
+  </div>
+</VerdictLayout>
+
+<style>
+  .sheet {
+    padding: var(--s-3) 0;
+  }
+</style>
