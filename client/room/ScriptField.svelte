@@ -2,13 +2,14 @@
   import { m } from '../i18n/generated/messages.js';
   import type { EditableSettings } from './settings-editor.svelte.ts';
   import { readScript, writeScript, type ScriptFault, type ScriptWant } from './script-text.ts';
+  import { isLoaded, loadPart } from '../../shared/protocols.ts';
 
   let { draft }: { draft: EditableSettings } = $props();
 
   const uid = $props.id();
   const EXAMPLE = writeScript([
     { match: { from: 'P1', to: 'A3', kind: 'prepare' }, do: 'capture' },
-    { match: { from: 'P2', nth: 1 }, do: 'hold', until: { type: 'answered', from: 'P1', to: 'A2' } },
+    { match: { from: 'A1', nth: 1 }, do: 'hold', until: { type: 'answered', from: 'P1', to: 'A2' } },
   ]);
 
   let faults = $state.raw<readonly ScriptFault[]>([]);
@@ -18,9 +19,10 @@
 
   const count = $derived(draft.settings.valley.script.length);
 
-  function apply(): void {
+  async function apply(): Promise<void> {
+    if (!isLoaded(draft.settings, 'settingsSchema')) await loadPart(draft.settings, 'settingsSchema');
     if (text === null) return;
-    const result = readScript(text);
+    const result = readScript(text, draft.settings);
     faults = result.ok ? [] : result.faults;
     applied = result.ok;
     if (!result.ok) return;
@@ -72,7 +74,7 @@
     </ul>
   {/if}
   <p class="apply line-3">
-    <button class="button" type="button" onclick={apply}>{m.lobby_script_apply()}</button>
+    <button class="button" type="button" onclick={() => void apply()}>{m.lobby_script_apply()}</button>
     <span role="status">{applied ? m.lobby_script_applied({ count }) : ''}</span>
   </p>
 </div>

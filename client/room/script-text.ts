@@ -1,9 +1,9 @@
 /** Reads and writes the valley's script as JSON. It validates the script with the same schema as the wire protocol. */
 import * as v from 'valibot';
 import type { ScriptLine } from '../../shared/game/network.ts';
-import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
-import { valley } from '../../shared/paxos/play/command-schemas.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
+import { defaultSettings } from '../../shared/room/settings.ts';
+import { partOf, type Named } from '../../shared/protocols.ts';
 
 export interface ScriptFault {
   /** Counts from 1. Null if the fault concerns the whole text. */
@@ -50,7 +50,8 @@ export function writeScript(script: readonly ScriptLine[]): string {
   return script.length === 0 ? '' : `[\n${script.map((line) => `  ${JSON.stringify(line)}`).join(',\n')}\n]`;
 }
 
-export function readScript(text: string): ScriptResult {
+/** The protocol's `settingsSchema` must have been loaded. */
+export function readScript(text: string, named: Named = {}): ScriptResult {
   if (text.trim() === '') return { ok: true, script: [] };
   let given: unknown;
   try {
@@ -59,7 +60,11 @@ export function readScript(text: string): ScriptResult {
     return fault('json');
   }
   if (!Array.isArray(given)) return fault('list');
-  const parsed = v.safeParse(valley, { ...ROOM_DEFAULTS.valley, script: given });
+  const settings = defaultSettings(named);
+  const parsed = v.safeParse(partOf(named, 'settingsSchema'), {
+    ...settings,
+    valley: { ...settings.valley, script: given },
+  });
   if (parsed.success) return { ok: true, script: given as readonly ScriptLine[] };
   return { ok: false, faults: parsed.issues.map(faultOf) };
 }

@@ -11,7 +11,7 @@
   const ALL: readonly boolean[] = Array.from({ length: outline.armies.most }, () => true);
 
   const options = $derived(
-    steps(
+    steps<readonly boolean[]>(
       draft.settings.ready ?? [],
       (ready) => draft.change({ ready }),
       [[], m.tpc_ready_dealt(), m.tpc_ready_dealt_hint()],
