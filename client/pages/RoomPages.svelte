@@ -11,7 +11,7 @@
   import PlayPage from './PlayPage.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { provideCast } from '../parts/cast.ts';
-  import { pagePart, prefetchParts } from '../protocols.ts';
+  import { castOf, pagePart, prefetchParts } from '../protocols.ts';
 
   /** The pages of a joined room: before, during and after a game. A different room creates a new component. */
   interface Props {
@@ -49,6 +49,7 @@
 
   const judged = $derived(model.view?.phase === 'over' && !asking ? model.verdict?.verdict : undefined);
   const header = $derived(model.view?.game?.header);
+  const isPlain = $derived(header !== undefined && castOf(header).isPlain?.(header) === true);
   const current = $derived(model.view?.phase);
   /** A finished game may have played another protocol than the next one will. */
   const protocol = $derived(current === 'lobby' || header === undefined ? model.view?.protocol : header.protocol);
@@ -86,9 +87,9 @@
 
 <!-- Announces the verdict to screen readers, wherever the focus is. -->
 <p class="hidden" role="status">
-  {#if judged !== undefined && header !== undefined}
+  {#if judged !== undefined}
     {#await pagePart(judged, 'words') then { default: words }}
-      {m.verdict_said({ meaning: words.isPlain?.(header) === true ? '' : words.meaning(judged) })}
+      {m.verdict_said({ meaning: isPlain ? '' : words.meaning(judged) })}
     {:catch}
       {m.verdict_said({ meaning: '' })}
     {/await}

@@ -59,7 +59,7 @@
     <div class="stack-2">
       <Part of={verdict} name="words">
         {#snippet children(words)}
-          {#if view.game === null || words.isPlain?.(view.game.header) !== true}
+          {#if view.game === null || words.cast.isPlain?.(view.game.header) !== true}
             {#if seat !== null}<OwnVerdict {verdict} {seat} {words} stopped={view.you.stopped} />{/if}
             <Fold heading={m.verdict_all()} beside={QUADRANTS[verdict.quadrant]()} kept>
               {#key view.record}<LinkedVerdict {model} {view} {verdict} />{/key}

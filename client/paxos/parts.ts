@@ -17,6 +17,7 @@ export const cast: Cast = {
     const { wish } = header as PlayerHeader;
     return wish === null ? '' : m.officer_wish({ time: wish });
   },
+  isPlain: (header) => (header as PlayerHeader).letters === 'announcements',
   redGoal: m.red_goal,
   difficulty: (level) => ({ easy: m.home_easy_hint, medium: m.home_medium_hint, hard: m.home_hard_hint })[level](),
 };

@@ -18,7 +18,7 @@ export interface PlayerGame<View extends PlayerView = PlayerView, Command extend
   /** The notebook after each act, oldest first. Changed entries are shown struck out, not removed. */
   readonly notebooks: readonly View['notebook'][];
   /** Called with each act that the player is about to seal, before the referee checks it. */
-  readonly tried?: ((command: Command) => void) | undefined;
+  tried?: ((command: Command) => void) | undefined;
   /**
    * Called with the rule when the referee objects to an act. Called with null once an act is logged without objection.
    */

@@ -32,6 +32,8 @@ export interface Cast {
   readonly army: (seat: Seat) => number;
   /** What a player has been dealt in secret, for the bar above the table. Empty for nothing. */
   readonly secret: (header: PlayerHeader) => string;
+  /** Whether this game comes before the protocol is taught, so that the referee's findings would mean nothing. */
+  readonly isPlain?: (header: PlayerHeader) => boolean;
   /** What the red army tries to do. */
   readonly redGoal: () => string;
   /** Describes a game with bots. */
@@ -55,6 +57,4 @@ export interface Words {
   readonly knew: (verdict: Verdict, seat: Seat) => string;
   /** Whether the verdict blames this seat for a break. */
   readonly blames?: (verdict: Verdict, seat: Seat) => boolean;
-  /** Whether this game comes before the protocol is taught, so that the referee's findings would mean nothing. */
-  readonly isPlain?: (header: PlayerHeader) => boolean;
 }

@@ -3,7 +3,8 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/sve
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { answers, sceneAnswers } from '../../client/lessons/answers.ts';
+import { answers } from '../../client/paxos/lessons/answers.ts';
+import { sceneAnswers } from '../../client/lessons/choices.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import RoomPages from '../../client/pages/RoomPages.svelte';
 import { readRecord } from '../../shared/paxos/play/record.ts';

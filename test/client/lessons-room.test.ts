@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/sve
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { answers } from '../../client/lessons/answers.ts';
+import { answers } from '../../client/paxos/lessons/answers.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import LessonQuestion from '../../client/paxos/lessons/LessonQuestion.svelte';
 import RoomPages from '../../client/pages/RoomPages.svelte';

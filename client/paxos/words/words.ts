@@ -10,7 +10,6 @@ import { cast } from '../parts.ts';
 import { kindWords, letterLabel, notebookWords } from './letters.ts';
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
-import type { PlayerHeader } from '../../../shared/paxos/play/header.ts';
 
 function moveWords(event: GameEvent): string | null {
   if (event.type === 'claimed') return m.watch_claimed({ who: seatLabel(event.by), n: event.n, value: event.value });
@@ -40,5 +39,4 @@ export default {
   meaning: meaningWords,
   knew: (verdict, seat) => knewWords(verdict as Verdict, seat),
   blames: (verdict, seat) => (verdict as Verdict).blame.some(({ by, world }) => by === seat && world !== true),
-  isPlain: (header) => (header as PlayerHeader).letters === 'announcements',
 } satisfies Words;

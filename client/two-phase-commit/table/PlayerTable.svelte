@@ -25,6 +25,7 @@
   import TableDrawers from './TableDrawers.svelte';
   import { adviceFor, isDue, taskOf, timeOuts, type Option } from './turn.ts';
   import { answerPrompt, doneWords, knowledgeWords, movePrompt, timeOutWords, waitPrompt } from './voice.ts';
+  import { noteChoice, noteShown } from '../../lessons/choices.ts';
 
   /** The table of the officer or a general. It shows one card at a time. */
   let {
@@ -101,6 +102,11 @@
   });
 
   $effect(() => {
+    const decisions = lesson?.decisions;
+    if (decisions !== undefined) play.tried = (command) => noteChoice(decisions, play.header.id, play.view, command);
+  });
+
+  $effect(() => {
     if (past === null) play.unopened = mail.sealed.length;
   });
 
@@ -135,6 +141,7 @@
 
   function write(command: PlayerCommand): void {
     play.aided?.({ type: 'helped', re: command.type === 'answer' ? command.re : null });
+    noteShown(lesson?.decisions ?? [], play.header.id, play.view, command);
     if (command.type === 'write') drafts.write('move', { option: command.entry.state });
     else if (command.type === 'send') drafts.write('move', { option: command.kind, to: command.to.join(' ') });
     else {
