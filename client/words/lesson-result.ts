@@ -6,7 +6,7 @@ import type { Goal } from '../../shared/lessons/lesson.ts';
 import { m } from '../i18n/generated/messages.js';
 import { saidIn } from './lesson-texts.ts';
 import { goalWords } from './lessons.ts';
-import { agreedWords } from './outcome.ts';
+import { agreedWords } from '../paxos/words/outcome.ts';
 import { capitalised } from './text.ts';
 import type { Headline } from './protocol-words.ts';
 

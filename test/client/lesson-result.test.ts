@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { lessonHeadline, type Played } from '../../client/words/lesson-result.ts';
-import { attackWords, redHeadline, unconfirmedWords } from '../../client/words/outcome.ts';
+import { attackWords, redHeadline, unconfirmedWords } from '../../client/paxos/words/outcome.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import type { Battle, Verdict } from '../../shared/paxos/judge/verdict.ts';

@@ -13,7 +13,7 @@ import ReplayDesk from '../../client/replay/ReplayDesk.svelte';
 import { stopWords } from '../../client/paxos/replay/stop-words.ts';
 import { trackOfAll, trackOfOne, type Track } from '../../client/replay/track.ts';
 import OwnVerdict from '../../client/room/OwnVerdict.svelte';
-import { insightWords, reasonWords } from '../../client/words/outcome.ts';
+import { insightWords, reasonWords } from '../../client/paxos/words/outcome.ts';
 import type { RecordEvent } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { filmOf } from '../../shared/paxos/replay/film.ts';

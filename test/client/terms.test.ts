@@ -11,7 +11,7 @@ import { progress } from '../../client/lessons/progress.svelte.ts';
 import HeaderBar from '../../client/parts/HeaderBar.svelte';
 import { localized } from '../../client/words/lesson-texts.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
-import { linesAt } from '../../client/words/plan-steps.ts';
+import { linesAt } from '../../client/paxos/words/plan-steps.ts';
 import { builtIn } from './support/lessons.ts';
 import { button, openAll, press } from './support/player-table.ts';
 import { exampleSession } from './support/replays.ts';

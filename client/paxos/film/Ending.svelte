@@ -5,7 +5,7 @@
   import { filmOf } from '../../../shared/paxos/replay/film.ts';
   import { endsOnChoice, insightOf, reasonOf } from '../../../shared/paxos/replay/reasons.ts';
   import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
-  import { attackWords, insightWords, reasonWords, unconfirmedWords } from '../../words/outcome.ts';
+  import { attackWords, insightWords, reasonWords, unconfirmedWords } from '../words/outcome.ts';
   import Film from './Film.svelte';
   import ResultHeader from '../../room/ResultHeader.svelte';
   import type { Headline } from '../../words/protocol-words.ts';

@@ -7,7 +7,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import { Playhead } from '../../replay/playhead.svelte.ts';
-  import { dawnWords, sceneWords } from '../../words/outcome.ts';
+  import { dawnWords, sceneWords } from '../words/outcome.ts';
   import FilmValley from './FilmValley.svelte';
 
   /** Plays the film once, automatically. A different film gets a new component. */

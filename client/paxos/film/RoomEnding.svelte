@@ -7,7 +7,7 @@
   import { lessonPlayed } from '../../lessons/lesson-at.ts';
   import LessonDebrief from '../../pages/LessonDebrief.svelte';
   import type { EndingProps } from '../../table/protocol-parts.ts';
-  import { battleHeadline, redHeadline } from '../../words/outcome.ts';
+  import { battleHeadline, redHeadline } from '../words/outcome.ts';
   import Ending from './Ending.svelte';
 
   /** Shows a room's game as a film, with the reason for its outcome. */

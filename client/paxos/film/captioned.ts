@@ -7,4 +7,4 @@ export { render } from 'svelte/server';
 export { default as Captioned } from './Captioned.svelte';
 export { SYMBOLS } from '../../parts/symbols.ts';
 export { language } from '../../i18n/language.svelte.ts';
-export { dawnWords, sceneWords } from '../../words/outcome.ts';
+export { dawnWords, sceneWords } from '../words/outcome.ts';

@@ -4,7 +4,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import SeatName from '../../parts/SeatName.svelte';
   import EventLink from '../../parts/EventLink.svelte';
-  import { dawnWords } from '../../words/outcome.ts';
+  import { dawnWords } from '../words/outcome.ts';
 
   interface Props {
     verdict: Verdict;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { linesAt } from '../../words/plan-steps.ts';
+  import { linesAt } from '../words/plan-steps.ts';
   import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
   import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
   import Pseudocode from '../Pseudocode.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-  import { linesOf } from '../../words/plan-steps.ts';
+  import { linesOf } from '../words/plan-steps.ts';
   import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { lessonContext } from '../lessons/lesson-context.svelte.ts';

@@ -4,7 +4,7 @@ import { decisionAt } from '../../../shared/lessons/decisions.ts';
 import type { Act } from '../../../shared/paxos/lessons/decisions.ts';
 import type { Decision } from '../../../shared/lessons/lesson.ts';
 import { isRequest, type Letter } from '../../../shared/paxos/letters.ts';
-import type { Step } from '../../words/plan-steps.ts';
+import type { Step } from '../words/plan-steps.ts';
 import type { Card } from './card.ts';
 import type { Kind } from './compose-sheet.ts';
 

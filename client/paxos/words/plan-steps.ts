@@ -1,12 +1,12 @@
 /** Which lines of Paxos a move or an event carries out, and which of them it breaks. */
-import { binarySearch } from '../../shared/diagram/binary-search.ts';
-import type { GameEvent } from '../../shared/paxos/play/events.ts';
-import { isRain } from '../../shared/game/events.ts';
-import type { LetterKind } from '../../shared/paxos/letters.ts';
-import type { RuleId } from '../../shared/paxos/rules.ts';
-import type { SessionIndex } from '../../shared/paxos/replay/session-index.ts';
-import { isSameAct } from '../../shared/replay/steps.ts';
-import type { LineId } from '../../shared/paxos/puzzles/plan.ts';
+import { binarySearch } from '../../../shared/diagram/binary-search.ts';
+import type { GameEvent } from '../../../shared/paxos/play/events.ts';
+import { isRain } from '../../../shared/game/events.ts';
+import type { LetterKind } from '../../../shared/paxos/letters.ts';
+import type { RuleId } from '../../../shared/paxos/rules.ts';
+import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
+import { isSameAct } from '../../../shared/replay/steps.ts';
+import type { LineId } from '../../../shared/paxos/puzzles/plan.ts';
 
 /** A move that a player starts, or the handling of a letter of some kind. */
 export type Step = 'prepare' | 'accept' | 'claim' | 'announce' | 'order' | 'write' | `on-${LetterKind}`;

@@ -1,13 +1,13 @@
 /** Texts for a game's outcome and its reasons. Each call reads the current language, so callers redraw. */
-import type { Battle, Verdict } from '../../shared/paxos/judge/verdict.ts';
-import type { Violation } from '../../shared/paxos/finding.ts';
-import { armyOf, quorumOf, seatsOf, type Acceptor, type Seat } from '../../shared/game/seats.ts';
-import type { Scene } from '../../shared/paxos/replay/film.ts';
-import type { Insight, Reason } from '../../shared/paxos/replay/reasons.ts';
+import type { Battle, Verdict } from '../../../shared/paxos/judge/verdict.ts';
+import type { Violation } from '../../../shared/paxos/finding.ts';
+import { armyOf, quorumOf, seatsOf, type Acceptor, type Seat } from '../../../shared/game/seats.ts';
+import type { Scene } from '../../../shared/paxos/replay/film.ts';
+import type { Insight, Reason } from '../../../shared/paxos/replay/reasons.ts';
 import { m } from '../i18n/generated/messages.js';
-import { seatLabel } from './judge.ts';
-import { capitalised, listed } from './text.ts';
-import type { Headline } from './protocol-words.ts';
+import { seatLabel } from '../../words/judge.ts';
+import { capitalised, listed } from '../../words/text.ts';
+import type { Headline } from '../../words/protocol-words.ts';
 
 export function battleHeadline(battle: Battle): Headline {
   return { words: battleWords(battle), won: battle.outcome === 'victory' };
