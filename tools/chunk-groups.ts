@@ -8,7 +8,9 @@ import { ROOT } from './command.ts';
 
 const HOME = 'pages/HomePage.svelte';
 const GAME = ['pages/RoomPage', 'pages/RoomPages', 'paxos/table/PlayerTable'];
-const REPLAY = ['pages/ReplayPage', 'pages/OpenSession'];
+/** Paxos's lazy parts share files with the pages that load them, so that they cost no further request. */
+const DIAGRAM = ['paxos/diagram.ts', '../shared/paxos/protocol.ts'];
+const REPLAY = ['pages/ReplayPage', 'pages/OpenSession', 'paxos/replay/replay.ts', ...DIAGRAM];
 
 type Graph = Rolldown.ChunkingContext;
 type Modules = ReadonlySet<string>;
@@ -43,7 +45,7 @@ const group = (name: string, ...lists: readonly (readonly string[])[]): Rolldown
   groupOf(name, (graph) =>
     lists.map((components) =>
       neededBy(
-        components.map((one) => `${one}.svelte`),
+        components.map((one) => (one.endsWith('.ts') ? one : `${one}.svelte`)),
         graph,
       ),
     ),
@@ -53,17 +55,28 @@ export const chunkGroups = (): Rolldown.CodeSplittingGroup[] => [
   // The first file also has the parts that the home page shares with other pages.
   groupOf('first', (graph) => [neededBy(['index.html', HOME], graph), besideHome(graph)]),
   // A game needs these four. The first page fetches them while nothing else is to do.
-  group('rules', GAME, [...REPLAY, 'replay/why/WhyPanel']),
+  group('rules', GAME, [...REPLAY, 'paxos/replay/why/WhyPanel']),
   group('lessons', GAME, ['pages/LessonPage']),
   group('room', ['pages/RoomPage', 'pages/RoomPages']),
   group('table', GAME),
-  group('records', REPLAY, ['pages/VerdictPage', 'paxos/film/RoomEnding', 'dashboard/rooms/RoomsBoard']),
+  group(
+    'records',
+    [...REPLAY, 'paxos/replay/mistakes.ts'],
+    [
+      'pages/VerdictPage',
+      'paxos/film/RoomEnding',
+      'dashboard/rooms/RoomsBoard',
+      'paxos/replay/mistakes.ts',
+      ...DIAGRAM,
+    ],
+  ),
   group('diagram', REPLAY, ['diagram/Diagram']),
   // The dashboard and the wall share many small modules.
   group('class', ['pages/InDashboard', 'dashboard/plan/PlanRail', 'dashboard/now/NowBoard'], ['pages/WallPage']),
-  group('VerdictSheet', ['judge/VerdictSheet']),
+  group('VerdictSheet', ['paxos/judge/VerdictSheet']),
   group('ReplayPage', ['pages/ReplayPage']),
   group('ReplayDesk', ['replay/ReplayDesk']),
+  group('OpenSession', REPLAY),
 ];
 
 /** Much of each of these files runs as soon as it has come. */

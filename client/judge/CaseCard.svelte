@@ -2,6 +2,7 @@
   import Part from '../parts/Part.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
+  import { castOf } from '../protocols.ts';
   import type { Case } from './judged-files.svelte.ts';
   import FlawNote from './FlawNote.svelte';
 
@@ -20,6 +21,7 @@
     <h3 class="heading-4" id="case-{one.id}" tabindex="-1">{one.name}</h3>
     {#if finding.state === 'judged'}
       <span class="quiet small">
+        {#if finding.verdict.protocol !== undefined}{castOf(finding.verdict).title()} ·{/if}
         {m.record_id({ id: finding.verdict.record })} · {m.armies_count({ armies: finding.extent.armies })}
         · {m.events_count({ events: finding.extent.events })}
       </span>

@@ -1,7 +1,10 @@
 /** A few of the repository's example records, from the story to the traps. The build includes them. */
 import { m } from '../i18n/generated/messages.js';
 
-const files = import.meta.glob<string>('../../examples/*.jsonl', { query: '?url', import: 'default', eager: true });
+const files = import.meta.glob<string>(
+  ['../../examples/*.jsonl', '../../examples/two-phase-commit/{blocked-after-commit,break-t3}.jsonl'],
+  { query: '?url', import: 'default', eager: true },
+);
 
 export interface Example {
   readonly name: string;
@@ -19,9 +22,11 @@ const TITLES: readonly (readonly [string, () => string])[] = [
   ['lucky-report', m.example_lucky_report],
   ['battle-luck', m.example_battle_luck],
   ['five-armies', m.example_five_armies],
+  ['blocked-after-commit', m.example_tpc_blocked],
+  ['break-t3', m.example_tpc_split],
 ];
 
 export const examples: readonly Example[] = TITLES.flatMap(([name, title]) => {
-  const url = files[`../../examples/${name}.jsonl`];
+  const [, url] = Object.entries(files).find(([path]) => path.endsWith(`/${name}.jsonl`)) ?? [];
   return url === undefined ? [] : [{ name, title, url }];
 });

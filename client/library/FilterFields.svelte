@@ -1,9 +1,10 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
   import { QUADRANTS } from '../words/quadrants.ts';
+  import { castOf } from '../protocols.ts';
   import TextField from '../parts/TextField.svelte';
   import type { SessionSummary } from './stored-session.ts';
-  import { originsIn, QUADRANT_ORDER, SORTS, type Filter, type Sort } from './filter.ts';
+  import { originsIn, protocolsIn, QUADRANT_ORDER, SORTS, type Filter, type Sort } from './filter.ts';
   import { ORIGIN_WORDS } from './words.ts';
 
   let { filter = $bindable(), cards }: { filter: Filter; cards: readonly SessionSummary[] } = $props();
@@ -17,9 +18,12 @@
     outcome: m.library_sort_outcome,
   };
   const origins = $derived(originsIn(cards));
+  const protocols = $derived(protocolsIn(cards));
+  /** It stays while it hides anything, so that it can be reset. */
+  const mixed = $derived(protocols.length > 1 || filter.protocol !== 'any');
 </script>
 
-<div class="fields" role="search">
+<div class="fields" class:mixed role="search">
   <TextField
     id="{uid}-text"
     label={m.library_search()}
@@ -41,6 +45,15 @@
       {#each origins as one (one)}<option value={one}>{ORIGIN_WORDS[one]()}</option>{/each}
     </select>
   </label>
+  {#if mixed}
+    <label class="muted small" for="{uid}-protocol">
+      <span>{m.library_filter_protocol()}</span>
+      <select class="select wide-select" id="{uid}-protocol" bind:value={filter.protocol}>
+        <option value="any">{m.library_any()}</option>
+        {#each protocols as protocol (protocol)}<option value={protocol}>{castOf({ protocol }).title()}</option>{/each}
+      </select>
+    </label>
+  {/if}
   <label class="muted small" for="{uid}-sort">
     <span>{m.library_sort()}</span>
     <select class="select wide-select" id="{uid}-sort" bind:value={filter.sort}>
@@ -58,6 +71,9 @@
     grid-template-columns: minmax(12rem, 2fr) repeat(3, minmax(8rem, 1fr)) auto;
     gap: var(--s-2) var(--s-4);
     align-items: end;
+  }
+  .mixed {
+    grid-template-columns: minmax(12rem, 2fr) repeat(4, minmax(8rem, 1fr)) auto;
   }
   label {
     display: grid;

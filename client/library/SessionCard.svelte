@@ -5,7 +5,7 @@
   import { dateWords } from '../words/dates.ts';
   import QuadrantChip from '../parts/QuadrantChip.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { hasPagePart } from '../protocols.ts';
+  import { castOf, hasPagePart } from '../protocols.ts';
   import ShareButton from './ShareButton.svelte';
   import type { SessionSummary } from './stored-session.ts';
   import { ORIGIN_WORDS, titleOf } from './words.ts';
@@ -28,6 +28,7 @@
   <h3><a href="/replay/{encodeURIComponent(card.id)}">{title}</a></h3>
   <p class="line-1-2">
     {#if card.quadrant !== null}<QuadrantChip quadrant={card.quadrant} />{/if}
+    {#if card.protocol !== undefined}<span class="chip">{castOf(card).title()}</span>{/if}
     <span class="chip">{ORIGIN_WORDS[card.origin]()}</span>
     {#if card.lesson && card.origin === 'class'}<span class="chip">
         {m.room_title({ code: formatCode(card.name) })}

@@ -1,5 +1,6 @@
 /** Filters and sorts the stored sessions. */
 import type { Quadrant } from '../../shared/game/verdict.ts';
+import { OUTLINES, protocolIdOf } from '../../shared/protocols.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
 import { ORIGINS, type SessionSummary, type Origin } from './stored-session.ts';
 
@@ -12,6 +13,8 @@ export interface Filter {
   text: string;
   quadrant: Quadrant | 'any';
   origin: Origin | 'any';
+  /** A protocol's id, or "any". */
+  protocol: string;
   /** Only the player's own games in which the player broke a rule. */
   mistaken: boolean;
   sort: Sort;
@@ -21,6 +24,7 @@ export const NO_FILTER: Readonly<Filter> = {
   text: '',
   quadrant: 'any',
   origin: 'any',
+  protocol: 'any',
   mistaken: false,
   sort: 'newest',
 };
@@ -40,6 +44,7 @@ export function filterSessions(
     (card) =>
       (filter.quadrant === 'any' || card.quadrant === filter.quadrant) &&
       (filter.origin === 'any' || card.origin === filter.origin) &&
+      (filter.protocol === 'any' || protocolIdOf(card) === filter.protocol) &&
       (!filter.mistaken || (card.seat !== null && (card.about?.rules.length ?? 0) > 0)) &&
       words.every((word) => isFound(card, word, titleOf)),
   );
@@ -49,6 +54,11 @@ export function filterSessions(
 /** Only the origins that have at least one session. */
 export function originsIn(cards: readonly SessionSummary[]): readonly Origin[] {
   return ORIGINS.filter((origin) => cards.some((card) => card.origin === origin));
+}
+
+/** Only the protocols that have at least one session. */
+export function protocolsIn(cards: readonly SessionSummary[]): readonly string[] {
+  return OUTLINES.map(({ id }) => id).filter((id) => cards.some((card) => protocolIdOf(card) === id));
 }
 
 function isFound(card: SessionSummary, word: string, titleOf: (card: SessionSummary) => string): boolean {

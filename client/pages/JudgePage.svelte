@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { onMount, tick } from 'svelte';
+  import type { Named } from '../../shared/protocols.ts';
   import { m } from '../i18n/generated/messages.js';
   import { keeperOf } from '../library/store-session.ts';
   import { library } from '../library/library.ts';
@@ -14,11 +15,15 @@
   import ExampleList from '../judge/ExampleList.svelte';
   import { judgeInWorker } from '../judge/judge-in-worker.ts';
 
+  const loadWords = (named: Named) => Promise.all([pagePart(named, 'words'), pagePart(named, 'verdict')]);
+  // Most records are of the default protocol. If this fails, it is tried again for the first verdict.
+  onMount(() => void loadWords({}).catch(() => undefined));
+
   const judge = judgeInWorker();
   const judgedFiles = new JudgedFiles(async (content) => {
     const judged = await judge(content);
     // The verdict is shown and announced in its protocol's words.
-    if (judged.ok) await Promise.all([pagePart(judged.verdict, 'words'), pagePart(judged.verdict, 'verdict')]);
+    if (judged.ok) await loadWords(judged.verdict);
     return judged;
   });
   /** A function, so that the last announcement is translated again after a language switch. */

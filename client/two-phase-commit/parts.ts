@@ -25,6 +25,8 @@ export const cast: Cast = {
 };
 
 export const parts = {
+  diagram: () => import('./diagram.ts'),
+  replay: () => import('./replay/replay.ts'),
   player: () => import('./table/player-game.ts'),
   table: () => import('./table/PlayerTable.svelte'),
   letter: () => import('./table/LetterSlip.svelte'),

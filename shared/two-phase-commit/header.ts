@@ -13,7 +13,7 @@ export interface GameHeader extends Engine.GameHeader, Settings {}
 
 export interface PlayerHeader extends Engine.PlayerHeader {
   readonly protocol: typeof outline.id;
-  /** Whether this general's army is ready. Null for the officer, and for those who hold no seat. */
+  /** Whether this general's army is ready. Null for the officer, for those who hold no seat, and if a record doesn't say. */
   readonly ready: boolean | null;
 }
 
@@ -29,6 +29,8 @@ export function readinessOf({ armies, seed, ready }: GameHeader): readonly boole
 
 export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeader {
   const { format, id, armies, level, mission } = header;
-  const ready = seat !== null && isAcceptor(seat) ? (readinessOf(header)[armyOf(seat) - 1] ?? null) : null;
+  // A record from another program may not say who was ready.
+  const isDealt = 'seed' in (header as object) || header.ready !== undefined;
+  const ready = isDealt && seat !== null && isAcceptor(seat) ? (readinessOf(header)[armyOf(seat) - 1] ?? null) : null;
   return { format, protocol: outline.id, id, armies, level, ready, ...(mission === undefined ? {} : { mission }) };
 }

@@ -1,0 +1,110 @@
+/** The turning points of a game of two-phase commit, and what to take away from it. No stop reveals a later event. */
+import { letterSentBy } from '../../../shared/game/events.ts';
+import type { Verdict as AnyVerdict } from '../../../shared/game/verdict.ts';
+import type { SessionIndex } from '../../../shared/replay/session-index.ts';
+import type { JudgedEvent, Verdict } from '../../../shared/two-phase-commit/judge.ts';
+import { OFFICER } from '../../../shared/two-phase-commit/outline.ts';
+import { m } from '../../i18n/generated/messages.js';
+import type { Stop } from '../../replay/replay-part.ts';
+import { cast } from '../parts.ts';
+
+/** A stop is made only for the first event with its key. */
+type Point = Omit<Stop, 'seq'> & { readonly key: string };
+
+const noReason = (): null => null;
+
+export function tour(index: SessionIndex, verdict: AnyVerdict): readonly Stop[] {
+  const { header, seen, seqs } = index;
+  const start = { seq: 0, words: () => m.tpc_tour_start({ armies: header.armies }), reason: noReason };
+  const stops = new Map<string, Stop>([['start', start]]);
+  for (const judged of seen as readonly JudgedEvent[]) {
+    for (const { key, ...stop } of [...stepsIn(index, judged), ...resultsIn(judged, verdict as Verdict)]) {
+      if (!stops.has(key)) stops.set(key, { ...stop, seq: judged.event.seq });
+    }
+  }
+  // A game may stop being blocked, so a game that ends undecided says so even then.
+  const end = { seq: seqs.at(-1) ?? 0, words: m.tpc_tour_undecided, reason: noReason };
+  return [...stops.values(), ...(verdict.outcome === 'undecided' ? [end] : [])];
+}
+
+function stepsIn({ drawing }: SessionIndex, { event, move }: JudgedEvent): readonly Point[] {
+  if (event.type === 'crashed') {
+    const words = () => m.watch_raided({ who: cast.label(event.seat) });
+    return [{ key: `raid ${event.seat}`, words, reason: m.tpc_tour_raid_why }];
+  }
+  if (event.type === 'recovered') {
+    const words = () => m.watch_recovered({ who: cast.label(event.seat) });
+    return [{ key: `recovery ${event.seat}`, words, reason: m.tpc_tour_recovery_why }];
+  }
+  if (event.type === 'captured') {
+    const letter = drawing.posted.get(event.letter)?.letter;
+    if (letter === undefined) return [];
+    const words = () => m.tour_captured({ from: cast.label(letter.from), to: cast.label(letter.to), count: 1 });
+    return [{ key: 'captured', words, reason: m.tpc_tour_captured_why }];
+  }
+  if (move === null) return [];
+  const by = (say: (params: { who: string }) => string) => () => say({ who: cast.label(move.seat) });
+  if (move.seat === OFFICER && move.decided !== null) {
+    const words = move.decided === 'commit' ? m.tpc_tour_commit : m.tpc_tour_abort;
+    return [{ key: 'decision', icon: 'diamond', words, reason: m.tpc_tour_decision_why }];
+  }
+  const kind = letterSentBy(event)?.kind;
+  switch (kind) {
+    case 'prepare':
+      return [{ key: kind, words: m.tpc_tour_prepare, reason: noReason }];
+    case 'yes':
+      return move.inDoubt ? [{ key: kind, words: by(m.tpc_tour_yes), reason: m.tpc_tour_yes_why }] : [];
+    case 'no':
+      return [{ key: kind, words: by(m.tpc_tour_no), reason: m.tpc_tour_no_why }];
+    case 'unsure':
+      return [{ key: kind, words: by(m.tpc_tour_unsure), reason: m.tpc_tour_unsure_why }];
+    case 'commit':
+    case 'abort':
+      return event.type === 'answered'
+        ? [{ key: 'told', words: by(m.tpc_tour_told), reason: m.tpc_tour_told_why }]
+        : [];
+    default:
+      return [];
+  }
+}
+
+function resultsIn({ move, broken, outcome }: JudgedEvent, verdict: Verdict): readonly Point[] {
+  const violations = broken.flatMap((rule): Point[] => {
+    if (move === null) return [];
+    const words = () => m.tour_violation({ who: cast.label(move.seat), name: m[`rule_${rule}_name`]() });
+    return [{ key: rule, icon: 'warn', words, reason: m[`rule_${rule}_why`] }];
+  });
+  switch (outcome) {
+    case 'broken': {
+      const { atomicity, validity } = verdict.broken;
+      const isSplit = (atomicity ?? Infinity) <= (validity ?? Infinity);
+      const words = isSplit ? m.tpc_tour_split : m.tpc_tour_invalid;
+      return [...violations, { key: outcome, icon: 'warn', words, reason: noReason }];
+    }
+    case 'blocked':
+      return [...violations, { key: outcome, words: m.tpc_tour_blocked, reason: m.tpc_tour_blocked_why }];
+    case 'committed':
+      return [...violations, { key: outcome, words: m.tpc_tour_committed, reason: noReason }];
+    case 'aborted':
+      return [...violations, { key: outcome, words: m.tpc_tour_aborted, reason: noReason }];
+    case 'undecided':
+      return violations;
+  }
+}
+
+/** The three most important lessons that this game has shown. */
+export function takeaways({ seen }: SessionIndex, { outcome, quadrant }: AnyVerdict): readonly string[] {
+  const judged = seen as readonly JudgedEvent[];
+  const shown = [
+    [outcome === 'broken', m.tpc_take_broken],
+    [quadrant === 'lucky', m.tpc_take_lucky],
+    [judged.some((each) => each.outcome === 'blocked'), m.tpc_take_blocks],
+    [judged.some(({ event }) => letterSentBy(event)?.kind === 'no'), m.tpc_take_veto],
+    [judged.some(({ event }) => event.type === 'recovered'), m.tpc_take_notebook],
+    [judged.some(({ move }) => move?.inDoubt === true), m.tpc_take_promise],
+    [true, m.tpc_take_all],
+    [true, m.tpc_take_silence],
+    [true, m.tpc_take_paxos],
+  ] as const;
+  return shown.flatMap(([holds, words]) => (holds ? [words()] : [])).slice(0, 3);
+}

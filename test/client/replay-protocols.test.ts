@@ -1,0 +1,106 @@
+import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { filterSessions, NO_FILTER, protocolsIn } from '../../client/library/filter.ts';
+import { library } from '../../client/library/library.ts';
+import { keptOwn, keptRecord } from '../../client/library/session-summary.ts';
+import SessionCard from '../../client/library/SessionCard.svelte';
+import { titleOf } from '../../client/library/words.ts';
+import { pagePartOf } from '../../client/protocols.ts';
+import { replayPerspective } from '../../client/replay/perspective.ts';
+import ReplayDesk from '../../client/replay/ReplayDesk.svelte';
+import SideBySide from '../../client/replay/SideBySide.svelte';
+import { seatsIn } from '../../client/replay/open-session.ts';
+import { judge } from '../../shared/judge/judge.ts';
+import { perspectiveOf } from '../../shared/replay/perspective.ts';
+import { exampleText } from '../support/example-text.ts';
+import { exampleSession } from './support/replays.ts';
+import { fakeWays } from './support/stand-ins.ts';
+
+const BLOCKED = 'two-phase-commit/blocked-after-commit';
+const SPLIT = 'two-phase-commit/break-t3';
+
+fakeWays({});
+afterEach(cleanup);
+
+const judged = ({ record }) => judge({ ok: true, record });
+
+describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-commit/burnt-votes'])('%s', (name) => {
+  const session = exampleSession(name);
+
+  test('every event has words, from every seat', () => {
+    for (const as of ['all', ...seatsIn(session)]) {
+      const { track } = replayPerspective(session)(as);
+      expect(track.seqs.map(track.words).filter((words) => /^$|undefined|Something happens/.test(words))).toEqual([]);
+    }
+  });
+
+  test('its tour runs forwards, and ends with three things to remember', () => {
+    const part = pagePartOf(session.record.header, 'replay');
+    const { verdict } = judged(session);
+    const seqs = part.tour(session.index, verdict).map(({ seq }) => seq);
+    expect(seqs.length).toBeGreaterThan(3);
+    expect(seqs).toEqual(seqs.toSorted((a, b) => a - b));
+    expect(part.takeaways(session.index, verdict, true)).toHaveLength(3);
+  });
+
+  test('the keyboard reaches its end and its start', async () => {
+    render(ReplayDesk, { session });
+    const slider = screen.getAllByRole('slider').at(-1);
+    await fireEvent.keyDown(window, { key: 'End' });
+    expect(slider.getAttribute('aria-valuenow')).toBe(String(session.index.seqs.at(-1)));
+    await fireEvent.keyDown(window, { key: 'Home' });
+    expect(slider.getAttribute('aria-valuenow')).toBe('0');
+  });
+});
+
+test.each([
+  [BLOCKED, /decides to commit.*raids.*is blocked/],
+  [SPLIT, /breaks a rule.*Atomicity is broken/],
+  ['two-phase-commit/one-veto', /says no.*decides to abort.*go home together/],
+])('the tour of %s tells its story', (name, story) => {
+  const session = exampleSession(name);
+  const stops = pagePartOf(session.record.header, 'replay').tour(session.index, judged(session).verdict);
+  expect(stops.map(({ words }) => words()).join(' ')).toMatch(story);
+});
+
+describe('the library', () => {
+  const source = { origin: 'file', name: 'game', codes: [], savedAt: 0 };
+  const cardOf = (name: string) => keptRecord(name, exampleText(name), judged(exampleSession(name)), source).card;
+
+  test('filters by protocol, and counts a card without one as Paxos', () => {
+    const cards = [cardOf(BLOCKED), cardOf('duel')];
+    const found = (protocol) => filterSessions(cards, { ...NO_FILTER, protocol }, titleOf).map(({ id }) => id);
+    expect(cards[1]).not.toHaveProperty('protocol');
+    expect(protocolsIn(cards).map(found)).toEqual([['duel'], [BLOCKED]]);
+  });
+
+  test('lists the rule that a player broke, but offers no retry where the protocol has none', () => {
+    const session = exampleSession(SPLIT);
+    const { verdict } = judged(session);
+    const { card } = keptOwn(perspectiveOf(session.index, verdict.violations[0].by), { verdict }, source);
+    render(SessionCard, { card });
+    expect(screen.getByRole('listitem').textContent).toMatch(/Two-phase commit[^]*T3/);
+    expect(screen.queryByRole('link', { name: /Try again/ })).toBeNull();
+  });
+});
+
+test('two games side by side step independently, and each opens its full replay', async () => {
+  const keep = vi.spyOn(library, 'keep').mockResolvedValue();
+  vi.spyOn(library, 'find').mockResolvedValue(null);
+  const sides = [BLOCKED, 'vanished-officer'].map((name, i) => ({
+    heading: `Game ${i}`,
+    caption: name,
+    text: exampleText(name),
+  }));
+  render(SideBySide, { sides });
+  const [left, right] = sides.map(({ heading }) => within(screen.getByRole('region', { name: heading })));
+  expect(await left.findAllByText('decision: commit')).not.toEqual([]);
+  expect(await right.findAllByText(/^chosen: /)).not.toEqual([]);
+
+  await fireEvent.click(left.getByRole('button', { name: /start|beginning/i }));
+  expect(left.getByRole('button', { name: /start|beginning/i }).disabled).toBe(true);
+  expect(right.getByRole('button', { name: /start|beginning/i }).disabled).toBe(false);
+
+  await fireEvent.click(left.getByRole('button', { name: /Open the full replay/ }));
+  await expect.poll(() => keep.mock.calls[0]?.[0].body.text).toBe(sides[0].text);
+});
