@@ -4,7 +4,7 @@ import type { Violation } from '../../../shared/paxos/finding.ts';
 import { armyOf, quorumOf, seatsOf, type Acceptor, type Seat } from '../../../shared/game/seats.ts';
 import type { Scene } from '../../../shared/paxos/replay/film.ts';
 import type { Insight, Reason } from '../../../shared/paxos/replay/reasons.ts';
-import { m } from '../i18n/generated/messages.js';
+import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import { capitalised, listed } from '../../words/text.ts';
 import type { Headline } from '../../words/protocol-words.ts';
