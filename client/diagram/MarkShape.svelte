@@ -58,7 +58,16 @@
 {:else if mark.shape === 'page'}
   {@const { width, height } = sizeOf({ detail: less ? 'less' : 'full' }, 'page')}
   <rect class="page" x={x - width / 2} y={y - height / 2} {width} {height} rx="2" />
-  <text class="entry" {x} y={y + (less ? 3 : 4)}>{part.label(mark)}</text>
+  {@const text = part.label(mark)}
+  <text
+    class="entry"
+    {x}
+    y={y + (less ? 3 : 4)}
+    textLength={text.length > 8 ? width - 8 : undefined}
+    lengthAdjust="spacingAndGlyphs"
+  >
+    {text}
+  </text>
 {:else if mark.shape === 'ring'}
   <circle class="ring" cx={x} cy={y} r={less ? 6 : 8} />
   <path class="strike" d={less ? `M${x - 4} ${y + 4}l8 -8` : `M${x - 5.5} ${y + 5.5}l11 -11`} />

@@ -25,7 +25,7 @@
   provideCast(() => verdict);
 </script>
 
-<p class="headline line-0"><QuadrantChip quadrant={verdict.quadrant} /><span>{meaning}</span></p>
+<p class="headline line-0"><QuadrantChip of={verdict} quadrant={verdict.quadrant} /><span>{meaning}</span></p>
 {@render children()}
 <ChargeList violations={verdict.violations} {under} {own} />
 <p>

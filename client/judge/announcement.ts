@@ -1,7 +1,6 @@
 import { m } from '../i18n/generated/messages.js';
 import { pagePartOf } from '../protocols.ts';
 import type { Case } from './judged-files.svelte.ts';
-import { QUADRANTS } from '../words/quadrants.ts';
 import { recordErrorWords } from '../words/judge.ts';
 
 /** The screen reader's announcement when a file has been judged. */
@@ -11,8 +10,8 @@ export function announcement({ name, finding }: Case): string {
       return m.judging({ name });
     case 'judged': {
       const { verdict } = finding;
-      const meaning = pagePartOf(verdict, 'words').meaning(verdict);
-      return m.announce_verdict({ name, quadrant: QUADRANTS[verdict.quadrant](), meaning });
+      const { cast, meaning } = pagePartOf(verdict, 'words');
+      return m.announce_verdict({ name, quadrant: cast.quadrant(verdict.quadrant), meaning: meaning(verdict) });
     }
     case 'flawed':
       if (finding.flaw.line === 0) return m.announce_refused({ name, reason: recordErrorWords(finding.flaw) });

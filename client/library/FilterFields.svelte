@@ -1,6 +1,6 @@
 <script lang="ts">
+  import type { Quadrant } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { QUADRANTS } from '../words/quadrants.ts';
   import { castOf } from '../protocols.ts';
   import TextField from '../parts/TextField.svelte';
   import type { SessionSummary } from './stored-session.ts';
@@ -21,6 +21,12 @@
   const protocols = $derived(protocolsIn(cards));
   /** It stays while it hides anything, so that it can be reset. */
   const mixed = $derived(protocols.length > 1 || filter.protocol !== 'any');
+
+  /** Each protocol on show has its own words for the same kind of result. */
+  function quadrantWords(quadrant: Quadrant): string {
+    const shown = filter.protocol === 'any' ? protocols : [filter.protocol];
+    return shown.map((protocol) => castOf({ protocol }).quadrant(quadrant)).join(' / ');
+  }
 </script>
 
 <div class="fields" class:mixed role="search">
@@ -35,7 +41,7 @@
     <span>{m.library_filter_quadrant()}</span>
     <select class="select wide-select" id="{uid}-quadrant" bind:value={filter.quadrant}>
       <option value="any">{m.library_any()}</option>
-      {#each QUADRANT_ORDER as one (one)}<option value={one}>{QUADRANTS[one]()}</option>{/each}
+      {#each QUADRANT_ORDER as one (one)}<option value={one}>{quadrantWords(one)}</option>{/each}
     </select>
   </label>
   <label class="muted small" for="{uid}-origin">

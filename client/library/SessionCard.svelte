@@ -27,7 +27,7 @@
 <li class="card stack-2" class:fatal={card.quadrant === 'fatal'}>
   <h3><a href="/replay/{encodeURIComponent(card.id)}">{title}</a></h3>
   <p class="line-1-2">
-    {#if card.quadrant !== null}<QuadrantChip quadrant={card.quadrant} />{/if}
+    {#if card.quadrant !== null}<QuadrantChip of={card} quadrant={card.quadrant} />{/if}
     {#if card.protocol !== undefined}<span class="chip">{castOf(card).title()}</span>{/if}
     <span class="chip">{ORIGIN_WORDS[card.origin]()}</span>
     {#if card.lesson && card.origin === 'class'}<span class="chip">

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { castOf } from '../protocols.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import AttemptOver from '../class/AttemptOver.svelte';
@@ -18,7 +19,6 @@
   import SettingsForm from '../room/SettingsForm.svelte';
   import WaitingFor from '../room/WaitingFor.svelte';
   import WatcherList from '../room/WatcherList.svelte';
-  import { QUADRANTS } from '../words/quadrants.ts';
   import Part from '../parts/Part.svelte';
 
   /** Shows the result, the reason for it, and the next action. The rest is in collapsible sections. */
@@ -61,7 +61,7 @@
         {#snippet children(words)}
           {#if view.game === null || words.cast.isPlain?.(view.game.header) !== true}
             {#if seat !== null}<OwnVerdict {verdict} {seat} {words} stopped={view.you.stopped} />{/if}
-            <Fold heading={m.verdict_all()} beside={QUADRANTS[verdict.quadrant]()} kept>
+            <Fold heading={m.verdict_all()} beside={castOf(verdict).quadrant(verdict.quadrant)} kept>
               {#key view.record}<LinkedVerdict {model} {view} {verdict} />{/key}
             </Fold>
           {/if}

@@ -1,14 +1,16 @@
 <script lang="ts">
   import type { Quadrant } from '../../shared/game/verdict.ts';
+  import type { Named } from '../../shared/protocols.ts';
   import Icon from './Icon.svelte';
-  import { QUADRANTS } from '../words/quadrants.ts';
+  import { castOf } from '../protocols.ts';
 
-  let { quadrant }: { quadrant: Quadrant } = $props();
+  /** `of` names the game's protocol. */
+  let { quadrant, of = {} }: { quadrant: Quadrant; of?: Named } = $props();
 
   const ICONS = { sound: 'check', stuck: 'wait', lucky: 'narrow', fatal: 'warn' } as const;
 </script>
 
-<span class="chip {quadrant}"><Icon name={ICONS[quadrant]} />{QUADRANTS[quadrant]()}</span>
+<span class="chip {quadrant}"><Icon name={ICONS[quadrant]} />{castOf(of).quadrant(quadrant)}</span>
 
 <style>
   .chip {

@@ -13,6 +13,10 @@ export const cast: Cast = {
   titled: (seat, name) => (isAcceptor(seat) ? m.valley_general({ name }) : m.valley_officer({ name })),
   term: (seat) => (isAcceptor(seat) ? 'acceptor' : 'proposer'),
   army: armyOf,
+  quadrant: (quadrant) =>
+    ({ sound: m.quadrant_sound, stuck: m.quadrant_stuck, lucky: m.quadrant_lucky, fatal: m.quadrant_fatal })[
+      quadrant
+    ](),
   secret(header) {
     const { wish } = header as PlayerHeader;
     return wish === null ? '' : m.officer_wish({ time: wish });

@@ -16,6 +16,13 @@ export const cast: Cast = {
   titled: (seat, name) => (isAcceptor(seat) ? m.tpc_titled_general({ name }) : m.tpc_titled_officer({ name })),
   term: (seat) => (isAcceptor(seat) ? 'participant' : 'coordinator'),
   army: (seat: Seat) => (isAcceptor(seat) ? armyOf(seat) : 0),
+  quadrant: (quadrant) =>
+    ({
+      sound: m.tpc_quadrant_sound,
+      stuck: m.tpc_quadrant_stuck,
+      lucky: m.tpc_quadrant_lucky,
+      fatal: m.tpc_quadrant_fatal,
+    })[quadrant](),
   secret(header) {
     const { ready } = header as PlayerHeader;
     return ready === null ? '' : ready ? m.tpc_secret_ready() : m.tpc_secret_unready();

@@ -1,7 +1,7 @@
 /** What a protocol says in the reader's language. Each call reads the current language, so callers redraw. */
 import type { Letter } from '../../shared/game/message-log.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import type { Verdict, Violation } from '../../shared/game/verdict.ts';
+import type { Quadrant, Verdict, Violation } from '../../shared/game/verdict.ts';
 import type { TermId } from './terms.ts';
 import type { PlayerHeader } from '../../shared/game/header.ts';
 
@@ -30,6 +30,8 @@ export interface Cast {
   readonly term: (seat: Seat) => TermId;
   /** The army whose camp, colour and seal the seat has. It is 0 for an officer who camps alone. */
   readonly army: (seat: Seat) => number;
+  /** A few words for how a game went. */
+  readonly quadrant: (quadrant: Quadrant) => string;
   /** What a player has been dealt in secret, for the bar above the table. Empty for nothing. */
   readonly secret: (header: PlayerHeader) => string;
   /** Whether this game comes before the protocol is taught, so that the referee's findings would mean nothing. */

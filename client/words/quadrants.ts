@@ -3,13 +3,6 @@ import { m } from '../i18n/generated/messages.js';
 
 type Word = () => string;
 
-export const QUADRANTS: Readonly<Record<Quadrant, Word>> = {
-  sound: m.quadrant_sound,
-  stuck: m.quadrant_stuck,
-  lucky: m.quadrant_lucky,
-  fatal: m.quadrant_fatal,
-};
-
 const MEANINGS: Readonly<Record<Quadrant, Word>> = {
   sound: m.meaning_sound,
   stuck: m.meaning_stuck,

@@ -75,7 +75,7 @@
     {:else if fetched !== null}
       {@const { verdict, extent } = fetched.judged}
       <GoalMark goal={goalOfGame(goals, fetched)} />
-      <QuadrantChip quadrant={verdict.quadrant} />
+      <QuadrantChip of={verdict} quadrant={verdict.quadrant} />
       <span>{violationsWords(verdict.violations.length)}</span>
       <span class="chip">{m.armies_count({ armies: extent.armies })}</span>
       {#if fetched.level !== null}<LevelChip level={fetched.level} />{/if}
