@@ -1,8 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte';
-  import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
-  import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
-  import type { Question } from '../../shared/paxos/questions/question.ts';
+  import { OUTLINES, protocolIdOf, type Named } from '../../shared/protocols.ts';
+  import { ALL_CONCEPTS, protocolOfTopic, type Concept } from '../../shared/questions/concepts.ts';
+  import { generateQuestion, type Question } from '../../shared/questions/question.ts';
   import { searchOf } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
@@ -10,6 +10,8 @@
   import Page from '../parts/Page.svelte';
   import PracticeSet from '../practice/PracticeSet.svelte';
   import { nextSet, SET_SIZE, SOLID_STREAK, standingsOf, type Level } from '../practice/standing.ts';
+  import { castOf } from '../protocols.ts';
+  import { loadQuestions } from '../questions/load.ts';
   import { conceptWords } from '../words/questions.ts';
 
   const LEVEL_WORDS: Readonly<Record<Level, () => string>> = {
@@ -19,14 +21,24 @@
     solid: m.practice_solid,
   };
 
-  const standings = $derived(standingsOf(progress.kept));
+  /** The protocol of the latest set. A set never mixes protocols. */
+  let latest = $state.raw<Named>({});
+  let failed = $state(false);
   let questions = $state.raw<readonly Question[] | null>(null);
   let results = $state.raw<readonly boolean[]>([]);
   let summary = $state<HTMLElement>();
 
-  function start(only?: Concept): void {
-    const concepts = nextSet(standings).map((concept) => only ?? concept);
+  async function start(named: Named, only?: Concept): Promise<void> {
+    failed = false;
+    try {
+      await loadQuestions(named);
+    } catch {
+      failed = true;
+      return scrollTo(0, 0);
+    }
+    const concepts = nextSet(standingsOf(progress.kept, named)).map((concept) => only ?? concept);
     questions = concepts.map((concept) => generateQuestion(concept, String(Math.random())));
+    latest = named;
   }
 
   async function end(answered: readonly boolean[]): Promise<void> {
@@ -37,8 +49,8 @@
     scrollTo(0, 0);
   }
 
-  const linked = CONCEPTS.find((concept) => concept === searchOf('concept'));
-  if (linked !== undefined) start(linked);
+  const linked = ALL_CONCEPTS.find((concept) => concept === searchOf('concept'));
+  if (linked !== undefined) void start(protocolOfTopic(linked), linked);
 </script>
 
 <Page title={m.practice_title()}>
@@ -55,17 +67,20 @@
             : m.practice_score({ right: results.filter(Boolean).length, count: results.length })}
         </p>
         <p>
-          <button class="button primary" onclick={() => start()}>
+          <button class="button primary" onclick={() => void start(latest)}>
             {(results.length === 0 ? m.practice_start : m.practice_again)({ count: SET_SIZE })}
           </button>
         </p>
+        {#if failed}<p class="fault-text" role="alert">{m.part_lost()}</p>{/if}
       </header>
       <section class="stack-2" aria-labelledby="concepts-heading">
         <h2 class="heading-4" id="concepts-heading">{m.practice_concepts()}</h2>
-        <ul class="stack-2">
-          {#each standings as { concept, level, right, wrong, mistakes } (concept)}
+        {#each OUTLINES as { id: protocol } (protocol)}
+        <h3 class="heading-3" id="concepts-{protocol}">{castOf({ protocol }).title()}</h3>
+        <ul class="stack-2" aria-labelledby="concepts-{protocol}">
+          {#each standingsOf(progress.kept, { protocol }) as { concept, level, right, wrong, mistakes } (concept)}
             <li>
-              <button class="button" onclick={() => start(concept)}>
+              <button class="button" onclick={() => void start({ protocol }, concept)}>
                 <span>
                   {conceptWords(concept)}
                   {#if level === 'weak' && wrong === 0 && mistakes > 0}
@@ -81,6 +96,14 @@
             </li>
           {/each}
         </ul>
+        {#if protocol !== protocolIdOf(latest)}
+          <p>
+            <button class="button" onclick={() => void start({ protocol })}>
+              {m.practice_mixed({ count: SET_SIZE, protocol: castOf({ protocol }).title() })}
+            </button>
+          </p>
+        {/if}
+        {/each}
         <p class="muted small">{m.practice_solid_means({ count: SOLID_STREAK })}</p>
       </section>
     {/if}
@@ -90,6 +113,9 @@
 <style>
   .practice {
     max-width: 42rem;
+  }
+  h3 {
+    margin-top: var(--s-2);
   }
   li .button {
     justify-content: space-between;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Question } from '../../shared/paxos/questions/question.ts';
+  import type { Question } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import { conceptWords, questionWords } from '../words/questions.ts';

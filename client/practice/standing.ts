@@ -1,6 +1,6 @@
 /** How well a learner knows each concept, and which concepts to practise next. */
-import { RULES } from '../../shared/paxos/rules.ts';
-import { conceptOfRule, CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
+import { OUTLINES, type Named, type RuleId } from '../../shared/protocols.ts';
+import { conceptOfRule, conceptsOf, type Concept } from '../../shared/questions/concepts.ts';
 import type { Progress } from '../lessons/stored-progress.ts';
 
 export const SET_SIZE = 5;
@@ -22,13 +22,16 @@ export interface Standing {
   readonly mistakes: number;
 }
 
-export function standingsOf(progress: Progress): readonly Standing[] {
-  return CONCEPTS.map((concept) => {
+const RULES = OUTLINES.flatMap(({ rules }) => rules.map(({ id }): RuleId => id));
+
+/** For the concepts of one protocol. */
+export function standingsOf(progress: Progress, named: Named = {}): readonly Standing[] {
+  return conceptsOf(named).map((concept) => {
     const { asked = 0, recent = [] } = progress.concepts?.[concept] ?? {};
     const right = recent.filter(Boolean).length;
     const wrong = recent.length - right;
-    const mistakes = RULES.filter(({ id }) => conceptOfRule(id) === concept).reduce(
-      (sum, { id }) => sum + (progress.mistakes[id] ?? 0),
+    const mistakes = RULES.filter((id) => conceptOfRule(id) === concept).reduce(
+      (sum, id) => sum + (progress.mistakes[id] ?? 0),
       0,
     );
     const streak = recent.length - 1 - recent.lastIndexOf(false);

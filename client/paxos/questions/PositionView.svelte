@@ -3,8 +3,7 @@
   import { armyOf, isAcceptor, isProposer, type Seat } from '../../../shared/game/seats.ts';
   import type { PosedQuestion } from '../../../shared/paxos/questions/question.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { terms } from '../../i18n/terms.svelte.ts';
-  import SeatName from '../../parts/SeatName.svelte';
+  import PositionRows, { type Row } from '../../questions/PositionRows.svelte';
   import { seatLabel } from '../../words/judge.ts';
   import { notebookWords, settingWords, shownLetterWords } from './words.ts';
   import { listed } from '../../words/text.ts';
@@ -19,7 +18,7 @@
   const setting = $derived(settingWords(question));
 
   /** One row for each letter. The same letter sent to several seats takes one row. */
-  const rows = $derived.by(() => {
+  const letterRows = $derived.by(() => {
     const all: { letter: Letter; text: string; to: Seat[] }[] = [];
     for (const letter of letters) {
       const text = shownLetterWords(question, letter);
@@ -31,6 +30,16 @@
     return isLongGame ? all.filter(({ letter }) => letter.kind !== 'prepare' && letter.kind !== 'reject') : all;
   });
 
+  const rows = $derived<readonly Row[]>([
+    ...(notebook === null ? [] : [{ look: 'notebook', label: m.question_notebook(), text: notebookWords(notebook) } as const]),
+    ...letterRows.map(({ letter, text, to }): Row =>
+      letter.from === seat ? { look: 'sent', label: sentWords(letter, to), text } : { look: 'received', from: letter.from, text },
+    ),
+    ...(isProposer(seat) ? (votes ?? []) : []).map(
+      (vote): Row => ({ look: 'sent', label: m.question_own_vote(), text: m.letter_accepted(vote) }),
+    ),
+  ]);
+
   function sentWords(letter: Letter, to: readonly Seat[]): string {
     if ('re' in letter) return m.question_you_replied();
     if (to.length >= armies) return m.question_to_all();
@@ -41,84 +50,4 @@
   }
 </script>
 
-{#if setting.length > 0}
-  <div class="position stack-2">
-    <p class="muted">
-      {#each setting as sentence (sentence)}<span>{sentence}</span>{/each}
-    </p>
-    <dl class:textbook={terms.textbook}>
-      {#if notebook !== null}
-        <div class="notebook">
-          <dt>{m.question_notebook()}</dt>
-          <dd>{notebookWords(notebook)}</dd>
-        </div>
-      {/if}
-      {#each rows as { letter, text, to }, index (index)}
-        <div class:sent={letter.from === seat}>
-          <dt class="capital">
-            {#if letter.from === seat}{sentWords(letter, to)}{:else}<SeatName who={letter.from} />{/if}
-          </dt>
-          <dd>{text}</dd>
-        </div>
-      {/each}
-      {#each isProposer(seat) ? (votes ?? []) : [] as vote, index (index)}
-        <div class="sent">
-          <dt>{m.question_own_vote()}</dt>
-          <dd>{m.letter_accepted(vote)}</dd>
-        </div>
-      {/each}
-    </dl>
-  </div>
-{/if}
-
-<style>
-  .position {
-    font-size: var(--text-2);
-    line-height: 1.3;
-  }
-  p > span:not(:last-child, :lang(zh))::after {
-    content: ' ';
-  }
-  dl {
-    display: grid;
-    gap: 2px;
-    margin: 0;
-  }
-  dl > div {
-    display: grid;
-    grid-template-columns: var(--label-width, 6.75rem) minmax(0, 1fr);
-    align-items: center;
-    gap: var(--s-2);
-    padding: 0.15rem var(--s-2);
-    border: 1px solid var(--edge);
-    border-radius: var(--r-paper);
-    background: var(--slip);
-  }
-  dl > div:lang(zh) {
-    grid-template-columns: var(--label-width, 5.75rem) minmax(0, 1fr);
-  }
-  /* The textbook’s names for the seats are longer. */
-  .textbook > div:lang(en) {
-    grid-template-columns: var(--label-width, 7.5rem) minmax(0, 1fr);
-  }
-  dt :global(.seat) {
-    display: flex;
-  }
-  dd {
-    margin: 0;
-    font-variant-numeric: lining-nums tabular-nums;
-  }
-  dl > .sent {
-    border-color: transparent;
-    background: none;
-    color: var(--ink-2);
-  }
-  dl > .notebook {
-    background: var(--notebook);
-  }
-  @media (forced-colors: active) {
-    dl > .sent {
-      border-color: Canvas;
-    }
-  }
-</style>
+{#if setting.length > 0}<PositionRows {setting} {rows} />{/if}
