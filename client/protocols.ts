@@ -5,6 +5,7 @@ import { protocolIdOf, type Named } from '../shared/protocols.ts';
 import type { PlayerLog } from '../shared/replay/perspective.ts';
 import type { DiagramPart } from './diagram/diagram-part.ts';
 import * as paxos from './paxos/parts.ts';
+import type { Kit } from './puzzles/kit.ts';
 import type { Presenter } from './questions/presenter.ts';
 import type { ReplayPart } from './replay/replay-part.ts';
 import type {
@@ -29,6 +30,7 @@ export interface Parts {
   readonly questions: Presenter;
   /** Prints a lesson, for playing it on paper. */
   readonly lessonSheet?: Component<{ lesson: Lesson }>;
+  readonly puzzles: Kit;
   readonly player: PlayerFold;
   readonly table: Component<TableProps>;
   readonly letter: Component<LetterProps>;

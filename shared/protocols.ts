@@ -9,7 +9,7 @@ import type { Forking, Hosting } from './room/hosting.ts';
 import type { RoomSettings } from './room/settings.ts';
 import type { LessonFiles, Lessons } from './lessons/part.ts';
 import * as paxos from './paxos/parts.ts';
-import type { Puzzles } from './puzzles/part.ts';
+import type { Model } from './puzzles/part.ts';
 import type { Questions } from './questions/part.ts';
 import * as twoPhaseCommit from './two-phase-commit/parts.ts';
 
@@ -19,7 +19,7 @@ interface Parts {
   readonly lessons: Lessons;
   readonly lessonFiles?: LessonFiles;
   readonly questions: Questions;
-  readonly puzzles: Puzzles;
+  readonly puzzles: Model;
   readonly hosting: Hosting;
   /** Validates the settings of a room that plays this protocol. */
   readonly settingsSchema: GenericSchema<unknown, RoomSettings>;

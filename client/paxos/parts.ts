@@ -32,6 +32,7 @@ export const parts = {
   mistakes: () => import('./replay/mistakes.ts'),
   questions: () => import('./questions/presenter.ts'),
   lessonSheet: () => import('./lessons/LessonSheet.svelte'),
+  puzzles: () => import('./puzzles/kit.ts'),
   player: () => import('./table/player-game.ts'),
   table: () => import('./table/PlayerTable.svelte'),
   letter: () => import('./table/LetterSlip.svelte'),

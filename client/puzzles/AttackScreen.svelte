@@ -1,19 +1,14 @@
-<script lang="ts">
-  import { tick, type Snippet } from 'svelte';
-  import { hintsFor, obstaclesIn, unmatchedVotes, type Obstacle } from '../../shared/paxos/puzzles/advice.ts';
-  import { hasPromises, type LineId } from '../../shared/paxos/puzzles/plan.ts';
-  import type { Move } from '../../shared/paxos/puzzles/position.ts';
+<script lang="ts" generics="T extends Types">
+  import { tick, untrack, type Snippet } from 'svelte';
+  import type { Types } from '../../shared/puzzles/part.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { goalWords, hintWords, linesRun, lossWords, obstacleWords, turnWords } from '../paxos/puzzles/words.ts';
   import type { Attempt } from './attempt.svelte.ts';
-  import Board from '../paxos/puzzles/Board.svelte';
-  import ChosenTimes from '../paxos/puzzles/ChosenTimes.svelte';
   import Note from './Note.svelte';
   import Screen from './Screen.svelte';
   import { Search } from './search.svelte.ts';
 
   interface Props {
-    attempt: Attempt;
+    attempt: Attempt<T>;
     /** Shown before the first move. */
     intro: string;
     /**
@@ -22,37 +17,30 @@
      */
     unaided?: Snippet | undefined;
     /** The heading, the faulty line, the text and the controls after a win. */
-    won: { readonly heading: string; readonly faulty?: LineId | undefined; readonly words: string };
+    won: { readonly heading: string; readonly faulty?: string | undefined; readonly words: string };
     onward: Snippet;
-    /** Opens the explanation of why votes under different numbers don't add up. */
-    onunmatched?: () => void;
+    /** Opens the side challenge that a remark may link to. */
+    ondetour?: () => void;
     /** Leaves a side challenge without winning it. */
     onleave?: () => void;
   }
-  let { attempt, intro, unaided, won, onward, onunmatched, onleave }: Props = $props();
+  let { attempt, intro, unaided, won, onward, ondetour, onleave }: Props = $props();
 
-  const { challenge, position, positions, moves, isWon } = $derived(attempt);
-  const { plan } = $derived(challenge);
+  const { kit, challenge, position, positions, moves, isWon } = $derived(attempt);
+  const plan = $derived(kit.planOf(challenge));
   let screen = $state<ReturnType<typeof Screen>>();
 
-  const search = new Search();
+  const search = new Search(untrack(() => kit));
   $effect(() => (unaided === undefined && !isWon ? search.start(challenge, moves) : undefined));
   const undo = $derived(search.result?.undo ?? null);
 
   /** How many hints the student has asked for. The latest is shown until the next move. */
   let asked = $state(0);
-  let askedAfter = $state.raw<readonly Move[] | null>(null);
-  const hints = $derived(search.win === null || isWon ? [] : hintsFor(challenge, position, search.win, won.faulty));
+  let askedAfter = $state.raw<readonly T['move'][] | null>(null);
+  const hints = $derived(search.win === null || isWon ? [] : kit.hints(challenge, position, search.win, won.faulty));
   const hint = $derived(askedAfter === moves ? hints[Math.min(asked, hints.length) - 1] : undefined);
 
-  const obstacle = $derived(unaided && position.chosen.length > 0 ? obstacleNow() : undefined);
-  const unmatched = $derived(unmatchedVotes(position));
-
-  /** Only what stops the officer who has just moved, or else the next one to start. */
-  function obstacleNow(): Obstacle | undefined {
-    const mover = position.last?.chose === undefined ? position.last?.move.officer : undefined;
-    return obstaclesIn(challenge, position).find(({ officer }) => mover === undefined || officer === mover);
-  }
+  const remark = $derived(kit.remark?.(challenge, position, unaided !== undefined) ?? null);
 
   function askHint(): void {
     if (search.failed) search.start(challenge, moves);
@@ -69,18 +57,18 @@
 
 <Screen
   bind:this={screen}
-  heading={isWon ? won.heading : goalWords(challenge.goal, position)}
+  heading={isWon ? won.heading : kit.goalWords(challenge, position)}
   code={isWon && won.faulty
     ? { plan, active: [won.faulty], faulty: [won.faulty] }
-    : { plan, active: hint?.kind === 'line' ? [hint.line] : linesRun(plan, position.last) }}
+    : { plan, active: hint?.line === undefined ? kit.linesRun(challenge, position) : [hint.line] }}
 >
-  {#snippet status()}<ChosenTimes {position} />{/snippet}
+  {#snippet status()}<kit.Status {position} />{/snippet}
   {#snippet board()}
-    <Board
+    <kit.Board
       setup={challenge}
       {positions}
-      onmove={isWon ? undefined : (move) => attempt.play(move)}
-      hinted={hint?.kind === 'move' ? hint.move : undefined}
+      onmove={isWon ? undefined : (move: T['move']) => attempt.play(move)}
+      hinted={hint?.move}
     />
   {/snippet}
   <div class="stack-1" role="status">
@@ -89,23 +77,21 @@
     {:else if undo !== null}
       <Note tone="bad">
         <b>{m.puzzle_lost()}</b>
-        {lossWords(challenge, positions.slice(0, positions.length - undo + 1))}
+        {kit.lossWords(challenge, positions.slice(0, positions.length - undo + 1))}
       </Note>
     {:else if hint !== undefined}
-      <Note>{hintWords(plan, hint)}</Note>
+      <Note>{hint.text}</Note>
     {:else if search.failed && askedAfter === moves}
       <Note tone="bad">{m.puzzle_search_failed()}</Note>
     {:else if moves.length === 0}
       <p>{intro}</p>
     {:else}
-      <p>{turnWords(challenge, positions)}</p>
-      {#if obstacle !== undefined}
-        <Note>{obstacleWords(plan, obstacle)}</Note>
-      {:else if unmatched !== null && challenge.goal.kind !== 'choose'}
+      <p>{kit.turnWords(challenge, positions)}</p>
+      {#if remark !== null}
         <Note>
-          {m.puzzle_unmatched({ value: unmatched[0].value })}
-          {#if onunmatched && hasPromises(plan)}
-            <button class="why bare-button bold" onclick={onunmatched}>{m.puzzle_unmatched_why()}</button>
+          {remark.text}
+          {#if ondetour && remark.detour !== undefined}
+            <button class="why bare-button bold" onclick={ondetour}>{remark.detour}</button>
           {/if}
         </Note>
       {/if}

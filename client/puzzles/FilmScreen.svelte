@@ -1,22 +1,20 @@
-<script lang="ts">
+<script lang="ts" generics="T extends Types">
   import type { Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
-  import type { LineId } from '../../shared/paxos/puzzles/plan.ts';
-  import { opening, type Position, type Setup } from '../../shared/paxos/puzzles/position.ts';
+  import type { Types } from '../../shared/puzzles/part.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
-  import { linesRun, turnWords } from '../paxos/puzzles/words.ts';
-  import Board from '../paxos/puzzles/Board.svelte';
-  import ChosenTimes from '../paxos/puzzles/ChosenTimes.svelte';
+  import type { Kit } from './kit.ts';
   import Screen from './Screen.svelte';
 
   /** Plays a game by itself. The student can pause it, step through it, or skip to the end. */
   interface Props {
+    kit: Kit<T>;
     heading: string;
-    setup: Setup;
-    positions: readonly Position[];
+    setup: T['challenge'];
+    positions: readonly T['position'][];
     /** The lines that a repair has changed. */
-    added?: readonly LineId[];
+    added?: readonly string[];
     /** The position at which the film begins. */
     from?: number;
     /** After this position, the red army no longer interferes. */
@@ -28,6 +26,7 @@
     onward: Snippet;
   }
   let {
+    kit,
     heading,
     setup,
     positions,
@@ -49,13 +48,11 @@
   let screen = $state<ReturnType<typeof Screen>>();
   const isOver = $derived(frame >= positions.length);
   const shown = $derived(positions.slice(0, frame + 1));
-  const position = $derived(shown.at(-1) ?? opening(setup));
+  const position = $derived(shown.at(-1) ?? kit.model.opening(setup));
 
   $effect(() => {
     if (!isPlaying || isOver) return undefined;
-    const { last } = position;
-    const matters =
-      last === null || frame === from || last.reply?.kind === 'reject' || (last.proposed?.from ?? null) !== null;
+    const matters = frame === from || kit.matters(position);
     const timer = setTimeout(() => (frame += 1), matters ? LONG_MS : MOVE_MS);
     return () => clearTimeout(timer);
   });
@@ -74,16 +71,16 @@
 <Screen
   bind:this={screen}
   {heading}
-  code={{ plan: setup.plan, added, active: frame === from || isOver ? added : linesRun(setup.plan, position.last) }}
+  code={{ plan: kit.planOf(setup), added, active: frame === from || isOver ? added : kit.linesRun(setup, position) }}
 >
-  {#snippet status()}<ChosenTimes {position} />{/snippet}
-  {#snippet board()}<Board {setup} positions={shown} />{/snippet}
+  {#snippet status()}<kit.Status {position} />{/snippet}
+  {#snippet board()}<kit.Board {setup} positions={shown} />{/snippet}
   <div aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
     {#if isOver}{@render verdict()}
     {:else if frame === from}<p>{intro}</p>
     {:else}<p>
         {#if frame > attackEnds}<b>{m.puzzle_film_open()}</b>{/if}
-        {turnWords(setup, shown)}
+        {kit.turnWords(setup, shown)}
       </p>{/if}
   </div>
   {#snippet actions()}

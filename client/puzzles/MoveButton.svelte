@@ -1,14 +1,12 @@
 <script lang="ts" module>
-  import { moveId, type Move } from '../../shared/paxos/puzzles/position.ts';
-
   export interface Offered {
-    readonly move: Move;
+    readonly id: string;
     readonly isHinted: boolean;
     /** Undefined while the student only watches. */
     readonly press: (() => void) | undefined;
   }
   /** Null if the move isn't legal now. */
-  export type Offer = (move: Move) => Offered | null;
+  export type Offer<Move> = (move: Move) => Offered | null;
 </script>
 
 <script lang="ts">
@@ -17,7 +15,8 @@
 
   interface Props {
     offered: Offered;
-    look: 'prepare' | 'accept' | 'start' | 'power';
+    /** The first two are letters, of the first and the second phase. */
+    look: 'ask' | 'tell' | 'start' | 'power';
     /** The full name of the move, for screen readers. */
     label: string;
     children: Snippet;
@@ -27,7 +26,7 @@
 
 <button
   class={[look, { hinted: offered.isHinted }]}
-  data-move={moveId(offered.move)}
+  data-move={offered.id}
   aria-label={offered.isHinted ? m.puzzle_hinted({ move: label }) : label}
   disabled={offered.press === undefined}
   onclick={offered.press}
@@ -49,8 +48,8 @@
     cursor: pointer;
   }
   /* A letter is bright in both themes. The gradients draw its flap. */
-  .prepare,
-  .accept {
+  .ask,
+  .tell {
     --flap: #e3d6b8;
     width: 5.4em;
     height: max(var(--touch), 3.6em);
@@ -62,10 +61,10 @@
     color: #241d14;
     box-shadow: 0 0 14px 2px rgb(244 207 124 / 0.28);
   }
-  .prepare {
+  .ask {
     --flap: #c9d6ea;
   }
-  :is(.prepare, .accept):enabled:hover {
+  :is(.ask, .tell):enabled:hover {
     translate: 0 -2px;
   }
   .start {
@@ -105,8 +104,8 @@
     outline-color: var(--on-valley);
   }
   @media (forced-colors: active) {
-    .prepare,
-    .accept,
+    .ask,
+    .tell,
     .start {
       border: 1px solid;
     }

@@ -1,20 +1,14 @@
 <script lang="ts">
-  import { hasPromises } from '../../shared/paxos/puzzles/plan.ts';
-  import { repaired, SAME_TIME } from '../../shared/paxos/puzzles/puzzles.ts';
   import NextInCourse from '../course/NextInCourse.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';
-  import { changedLines } from '../paxos/words/plan.ts';
-  import { goalWords, scoreWords } from '../paxos/puzzles/words.ts';
-  import { puzzleTitle } from '../words/puzzles.ts';
-  import { puzzleWords, repairWords } from '../paxos/puzzles/texts.ts';
+  import { changedLines } from '../parts/plan-sections.ts';
+  import { puzzleTitle, scoreWords } from '../words/puzzles.ts';
   import AttackScreen from './AttackScreen.svelte';
   import { Attempt } from './attempt.svelte.ts';
   import Note from './Note.svelte';
-  import Overlap from '../paxos/puzzles/Overlap.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
-  import Recap from '../paxos/puzzles/Recap.svelte';
   import RepairTrial from './RepairTrial.svelte';
   import ReplayLink from './ReplayLink.svelte';
   import Screen from './Screen.svelte';
@@ -24,22 +18,27 @@
   /** `search` runs from the puzzle's first position. It gives the par, or shows that there is no break. */
   let { run, search }: { run: PuzzleRun; search: Search } = $props();
 
-  const { id, puzzle, attempt, stage, detour } = $derived(run);
-  const { plan, flaw } = $derived(puzzle);
-  const words = $derived(puzzleWords(id));
-  const earned = $derived(flaw === null ? plan : repaired(puzzle, flaw.right).plan);
+  const { kit, id, puzzle, attempt, stage, detour } = $derived(run);
+  const { flaw } = $derived(puzzle);
+  const plan = $derived(kit.planOf(puzzle));
+  const words = $derived(kit.puzzleWords(id));
+  const earned = $derived(flaw === null ? plan : kit.planOf(kit.model.repaired(puzzle, flaw.right)));
+  const Interlude = $derived(flaw === null ? undefined : kit.interludeAfter?.(flaw.right));
+  const detourWords = $derived(kit.detour?.words());
 
   $effect(() => {
-    if (stage === 'end' || stage === 'overlap')
+    if (stage === 'end' || stage === 'interlude')
       progress.finish(id, attempt.isWon ? { fewest: attempt.moves.length } : {});
   });
 
-  const openDetour = (): void => void (run.detour = new Attempt(SAME_TIME));
+  function openDetour(): void {
+    if (kit.detour !== undefined) run.detour = new Attempt(kit, kit.detour.challenge);
+  }
 </script>
 
 {#snippet replay()}<ReplayLink {attempt} id="puzzle-{id}" title={puzzleTitle(id)} />{/snippet}
 {#snippet giveUp()}
-  {@const hasTried = attempt.position.chosen.length > 0}
+  {@const hasTried = kit.unbreakable?.hasTried(attempt.position) ?? true}
   <button
     class={['button', { primary: hasTried }]}
     aria-disabled={!hasTried}
@@ -49,11 +48,11 @@
   </button>
 {/snippet}
 
-{#if detour !== null}
+{#if detour !== null && detourWords !== undefined}
   <AttackScreen
     attempt={detour}
-    intro={m.puzzle_same_time_intro()}
-    won={{ heading: m.puzzle_same_time_won(), words: m.puzzle_same_time_why() }}
+    intro={detourWords.intro}
+    won={{ heading: detourWords.won, words: detourWords.why }}
     onleave={() => (run.detour = null)}
   >
     {#snippet onward()}
@@ -61,7 +60,7 @@
     {/snippet}
   </AttackScreen>
 {:else if stage === 'brief'}
-  <Screen heading={goalWords(puzzle.goal)} code={{ plan }}>
+  <Screen heading={kit.goalWords(puzzle)} code={{ plan }}>
     <p>{words.brief}</p>
     {#if progress.isDone(id)}<Note tone="good">{m.puzzle_solved()}</Note>{/if}
     {#snippet actions()}
@@ -74,15 +73,14 @@
 {:else if stage === 'attack'}
   <AttackScreen
     {attempt}
-    intro={flaw === null ? m.puzzle_paxos_how() : m.puzzle_how()}
+    intro={flaw === null && kit.unbreakable ? kit.unbreakable.howWords() : kit.howWords()}
     unaided={flaw === null ? giveUp : undefined}
     won={{ heading: scoreWords(attempt.moves.length, search.win?.length), faulty: flaw?.line, words: words.why }}
-    onunmatched={openDetour}
+    ondetour={openDetour}
   >
     {#snippet onward()}
       <button class="button" onclick={() => attempt.undo(attempt.moves.length)}>{m.puzzle_restart()}</button>
-      <!-- The referee's verdict on an earlier plan would give the repair away. -->
-      {#if hasPromises(plan)}{@render replay()}{/if}
+      {#if !kit.hidesReplay?.(puzzle)}{@render replay()}{/if}
       <button class="button primary" onclick={() => (run.stage = 'choose')}>{m.puzzle_repair()}</button>
     {/snippet}
   </AttackScreen>
@@ -92,7 +90,7 @@
       {#each flaw.repairs as repair (repair)}
         <li>
           <button class="button repair" onclick={() => (run.stage = { repair })}>
-            {repairWords(repair).text}
+            {kit.repairWords(repair).text}
             {#if run.tried.includes(repair) && repair === flaw.right}
               <span class="chip soft-good"><Icon name="check" />{m.puzzle_repair_held()}</span>
             {:else if run.tried.includes(repair)}
@@ -110,19 +108,19 @@
     {/snippet}
   </Screen>
 {:else if typeof stage === 'object'}
-  <RepairTrial {puzzle} attack={attempt.moves} repair={stage.repair} ondone={() => run.tested(stage.repair)} />
-{:else if stage === 'overlap'}
-  <Overlap ondone={() => (run.stage = 'end')} />
+  <RepairTrial {kit} {puzzle} attack={attempt.moves} repair={stage.repair} ondone={() => run.tested(stage.repair)} />
+{:else if stage === 'interlude' && Interlude !== undefined}
+  <Interlude ondone={() => (run.stage = 'end')} />
 {:else}
   <Screen heading={words.earned} code={{ plan: earned, added: changedLines(plan, earned) }}>
     {#if flaw === null}<SearchStatus {search} />
       <p>{words.takeaway}</p>
-      <Recap />
+      {#if kit.unbreakable}<kit.unbreakable.Recap />{/if}
     {:else}<Note tone="good">{words.takeaway}</Note>{/if}
     <p class="wrap-2">
       {#if flaw === null}
         <button class="button" onclick={() => (run.stage = 'attack')}>{m.puzzle_keep_trying()}</button>
-        <button class="button" onclick={openDetour}>{m.puzzle_same_time_open()}</button>
+        {#if detourWords}<button class="button" onclick={openDetour}>{detourWords.open}</button>{/if}
       {:else}
         <button class="button" onclick={() => (run.stage = 'choose')}>{m.puzzle_other_repairs()}</button>
         {#if attempt.isWon}{@render replay()}{/if}

@@ -1,38 +1,36 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { positionsOf, type Move } from '../../shared/paxos/puzzles/position.ts';
-  import { repaired, type Puzzle, type RepairId } from '../../shared/paxos/puzzles/puzzles.ts';
-  import { rematch } from '../../shared/paxos/puzzles/rematch.ts';
+  import type { Puzzle } from '../../shared/puzzles/part.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { changedLines } from '../paxos/words/plan.ts';
-  import { powerWords } from '../paxos/puzzles/words.ts';
-  import { repairWords } from '../paxos/puzzles/texts.ts';
+  import { changedLines } from '../parts/plan-sections.ts';
   import AttackScreen from './AttackScreen.svelte';
   import { Attempt } from './attempt.svelte.ts';
   import FilmScreen from './FilmScreen.svelte';
+  import type { Kit } from './kit.ts';
   import Note from './Note.svelte';
   import { Search } from './search.svelte.ts';
 
   /** Tests a repair: first against the student's own attack, and then, if it is wrong, against a new one. */
   interface Props {
+    kit: Kit;
     puzzle: Puzzle;
-    attack: readonly Move[];
-    repair: RepairId;
+    attack: readonly object[];
+    repair: string;
     ondone: () => void;
   }
-  let { puzzle, attack, repair, ondone }: Props = $props();
+  let { kit, puzzle, attack, repair, ondone }: Props = $props();
 
-  const challenge = $derived(repaired(puzzle, repair));
+  const challenge = $derived(kit.model.repaired(puzzle, repair));
   const isRight = $derived(repair === puzzle.flaw?.right);
-  const added = $derived(changedLines(puzzle.plan, challenge.plan));
-  const { text, verdict: reason } = $derived(repairWords(repair));
-  const { positions, isBroken, attackEnds } = $derived(rematch(puzzle, attack, challenge));
+  const added = $derived(changedLines(kit.planOf(puzzle), kit.planOf(challenge)));
+  const { text, verdict: reason } = $derived(kit.repairWords(repair));
+  const { positions, isBroken, attackEnds } = $derived(kit.model.rematch(puzzle, attack, challenge));
   /** A wrong repair might fail if other letters arrived, so the film must not pick some and then call it safe. */
-  const shown = $derived(!isRight && puzzle.goal.kind === 'split' ? positions.slice(0, attackEnds + 1) : positions);
-  const attempt = new Attempt(untrack(() => challenge));
+  const shown = $derived(isRight || kit.isAboutProgress?.(puzzle) ? positions : positions.slice(0, attackEnds + 1));
+  const attempt = untrack(() => new Attempt(kit, challenge));
   let stage = $state<'rematch' | 'attack' | 'watch'>('rematch');
 
-  const search = new Search();
+  const search = new Search(attempt.kit);
   $effect(() => search.start(challenge));
 </script>
 
@@ -41,6 +39,7 @@
 
 {#if stage === 'rematch'}
   <FilmScreen
+    {kit}
     heading={m.puzzle_rematch()}
     setup={challenge}
     positions={shown}
@@ -51,7 +50,7 @@
     {#snippet verdict()}
       {#if isBroken}{@render failure()}
       {:else if isRight}<Note tone="good"><b>{m.puzzle_attack_fails()}</b> {reason}</Note>
-      {:else}<Note><b>{m.puzzle_attack_fails()}</b> {m.puzzle_repair_weak()} {powerWords(challenge)}</Note>{/if}
+      {:else}<Note><b>{m.puzzle_attack_fails()}</b> {m.puzzle_repair_weak()} {kit.powerWords(challenge)}</Note>{/if}
     {/snippet}
     {#snippet onward()}
       {#if isBroken}{@render another()}
@@ -66,9 +65,10 @@
   </FilmScreen>
 {:else if stage === 'watch'}
   <FilmScreen
+    {kit}
     heading={m.puzzle_new_attack()}
     setup={challenge}
-    positions={positionsOf(challenge, search.win ?? [])}
+    positions={kit.model.positionsOf(challenge, search.win ?? [])}
     {added}
     intro={m.puzzle_your_repair({ repair: text })}
     verdict={failure}
@@ -77,7 +77,7 @@
 {:else}
   <AttackScreen
     {attempt}
-    intro="{m.puzzle_your_repair({ repair: text })} {powerWords(challenge)}"
+    intro="{m.puzzle_your_repair({ repair: text })} {kit.powerWords(challenge)}"
     won={{ heading: m.puzzle_repair_broken(), faulty: added[0], words: reason }}
     onward={another}
     onleave={ondone}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount, type ComponentProps, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import Pseudocode from '../paxos/Pseudocode.svelte';
+  import PlanCard from '../parts/PlanCard.svelte';
 
   /** The layout of every stage of a puzzle. On a phone, the plan folds down to one line while the board is shown. */
   interface Props {
@@ -9,7 +9,7 @@
     /** Stands beside the heading. */
     status?: Snippet;
     /** Left out for a picture that needs the room. */
-    code?: Omit<ComponentProps<typeof Pseudocode>, 'folded'>;
+    code?: Omit<ComponentProps<typeof PlanCard>, 'folded'>;
     board?: Snippet;
     children: Snippet;
     actions: Snippet;
@@ -40,7 +40,7 @@
   <div class="say stack-2">{@render children()}</div>
   {#if code}
     <div class="code">
-      <Pseudocode {...code} {folded} active={folded ? (code.active ?? []).slice(-1) : (code.active ?? [])} />
+      <PlanCard {...code} {folded} active={folded ? (code.active ?? []).slice(-1) : (code.active ?? [])} />
     </div>
   {/if}
   <div class="actions">{@render actions()}</div>

@@ -1,11 +1,12 @@
-<script lang="ts">
-  import { MOST_POSITIONS } from '../../shared/paxos/puzzles/search.ts';
+<script lang="ts" generics="T extends Types">
+  import type { Types } from '../../shared/puzzles/part.ts';
+  import { MOST_POSITIONS } from '../../shared/puzzles/search.ts';
   import { m } from '../i18n/generated/messages.js';
   import Note from './Note.svelte';
   import type { Search } from './search.svelte.ts';
 
   /** The progress or the result of a search for a break. */
-  let { search }: { search: Search } = $props();
+  let { search }: { search: Search<T> } = $props();
 
   const found = $derived(search.result?.found);
 </script>

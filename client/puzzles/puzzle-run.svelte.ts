@@ -2,29 +2,31 @@
  * A student's way through one puzzle: the attack, the repairs that they have tried, and the stage that they are at. The
  * browser remembers it, so a reload or a visit to the replay loses nothing.
  */
-import { startOf } from '../../shared/paxos/puzzles/challenge.ts';
-import { moveId, movesNamed } from '../../shared/paxos/puzzles/position.ts';
-import { PUZZLES, type Puzzle, type PuzzleId, type RepairId } from '../../shared/paxos/puzzles/puzzles.ts';
+import type { Puzzle } from '../../shared/puzzles/part.ts';
+import type { PuzzleId } from '../../shared/puzzles/puzzles.ts';
 import { recall, remember } from '../browser/storage.ts';
 import { Attempt } from './attempt.svelte.ts';
+import type { Kit } from './kit.ts';
 
-export type Stage = 'brief' | 'attack' | 'choose' | { readonly repair: RepairId } | 'overlap' | 'end';
+export type Stage = 'brief' | 'attack' | 'choose' | { readonly repair: string } | 'interlude' | 'end';
 
 export class PuzzleRun {
+  readonly kit: Kit;
   readonly id: PuzzleId;
   readonly puzzle: Puzzle;
   readonly attempt: Attempt;
   stage = $state.raw<Stage>('brief');
-  tried = $state.raw<readonly RepairId[]>([]);
-  /** The side challenge about votes under different numbers, while it is open. */
+  tried = $state.raw<readonly string[]>([]);
+  /** The side challenge, while it is open. */
   detour = $state.raw<Attempt | null>(null);
 
   /** Continues where the student was. A finished puzzle opens at its brief, and a trial at the list of repairs. */
-  constructor(id: PuzzleId) {
+  constructor(kit: Kit, id: PuzzleId) {
+    this.kit = kit;
     this.id = id;
-    this.puzzle = PUZZLES[id];
+    this.puzzle = kit.model.puzzle(id);
     const [stage, moves = '', tried = ''] = (recall(`puzzle:${id}`) ?? '').split(' ');
-    this.attempt = new Attempt(this.puzzle, movesNamed(this.puzzle, moves.split('.'), startOf(this.puzzle)));
+    this.attempt = Attempt.after(kit, this.puzzle, moves.split('.'));
     this.tried = this.puzzle.flaw?.repairs.filter((repair) => tried.split('.').includes(repair)) ?? [];
     if (stage === 'attack' || (stage === 'choose' && this.attempt.isWon)) this.stage = stage;
   }
@@ -41,15 +43,15 @@ export class PuzzleRun {
   }
 
   /** Leaves the trial of a repair. */
-  tested(repair: RepairId): void {
+  tested(repair: string): void {
     this.tried = [...this.tried, repair];
     if (repair !== this.puzzle.flaw?.right) this.stage = 'choose';
-    else this.stage = repair === 'ask_majority' ? 'overlap' : 'end';
+    else this.stage = this.kit.interludeAfter?.(repair) === undefined ? 'end' : 'interlude';
   }
 
   save(): void {
     if (this.stage === 'brief') return;
     const stage = typeof this.stage === 'object' ? 'choose' : this.stage;
-    remember(`puzzle:${this.id}`, [stage, this.attempt.moves.map(moveId).join('.'), this.tried.join('.')].join(' '));
+    remember(`puzzle:${this.id}`, [stage, this.attempt.moveIds.join('.'), this.tried.join('.')].join(' '));
   }
 }

@@ -1,19 +1,23 @@
 /** A search that runs in the worker, as the page sees it. */
 import { createBirpc, type BirpcReturn } from 'birpc';
-import type { Challenge } from '../../shared/paxos/puzzles/challenge.ts';
-import type { Move } from '../../shared/paxos/puzzles/position.ts';
-import type { Analysis, Progress } from '../../shared/paxos/puzzles/search.ts';
+import type { Types } from '../../shared/puzzles/part.ts';
+import type { Analysis, Progress } from '../../shared/puzzles/search.ts';
 import { channelTo } from '../browser/worker-channel.ts';
-import type { SearchListener, SearchWorker } from './search.worker.ts';
+import type { Kit } from './kit.ts';
+import type { SearchListener, SearchWorker } from './search-server.ts';
+
+type Calls = BirpcReturn<SearchWorker, SearchListener>;
 
 const listeners: Partial<Record<number, (progress: Progress) => void>> = {};
-let calls: BirpcReturn<SearchWorker, SearchListener> | null = null;
+/** One worker for each protocol. */
+const workers = new WeakMap<Kit['newWorker'], Calls>();
 let lastId = 0;
 
 /** If the worker dies, its open calls fail, and the next call starts a new one. */
-function connect(): BirpcReturn<SearchWorker, SearchListener> {
-  if (calls !== null && !calls.$closed) return calls;
-  const worker = new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' });
+function connect(newWorker: Kit['newWorker']): Calls {
+  const calls = workers.get(newWorker);
+  if (calls?.$closed === false) return calls;
+  const worker = newWorker();
   const opened = createBirpc<SearchWorker, SearchListener>(
     { progress: (id, progress) => listeners[id]?.(progress) },
     channelTo(worker),
@@ -22,19 +26,25 @@ function connect(): BirpcReturn<SearchWorker, SearchListener> {
     worker.terminate();
     opened.$close();
   });
-  return (calls = opened);
+  workers.set(newWorker, opened);
+  return opened;
 }
 
-export class Search {
+export class Search<T extends Types = Types> {
   /** Null unless it is running. */
   progress = $state.raw<Progress | null>(null);
-  result = $state.raw<Analysis | null>(null);
+  result = $state.raw<Analysis<T['move']> | null>(null);
   /** True if the worker couldn't be loaded, or died. */
   failed = $state(false);
   #id: number | null = null;
+  readonly #newWorker: Kit['newWorker'];
+
+  constructor({ newWorker }: Kit<T>) {
+    this.#newWorker = newWorker;
+  }
 
   /** Searches from the position after these moves, in place of any earlier search. Returns `stop`, for an effect. */
-  start(challenge: Challenge, moves: readonly Move[] = []): () => void {
+  start(challenge: T['challenge'], moves: readonly T['move'][] = []): () => void {
     this.stop();
     const id = (this.#id = lastId += 1);
     this.progress = { searched: 0, depth: 0 };
@@ -45,7 +55,7 @@ export class Search {
       this.result = result;
       this.failed = result === null;
     };
-    connect()
+    connect(this.#newWorker)
       .analyse(id, challenge, moves)
       .then(end, () => end(null));
     return () => this.stop();
@@ -55,6 +65,7 @@ export class Search {
   stop(): void {
     if (this.#id !== null) {
       Reflect.deleteProperty(listeners, this.#id);
+      const calls = workers.get(this.#newWorker);
       if (calls?.$closed === false) void calls.stop.asEvent(this.#id);
     }
     this.#id = null;
@@ -64,7 +75,7 @@ export class Search {
   }
 
   /** The shortest win, once one has been found. */
-  get win(): readonly Move[] | null {
+  get win(): readonly T['move'][] | null {
     return this.result?.found.kind === 'win' ? this.result.found.moves : null;
   }
 }

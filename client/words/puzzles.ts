@@ -7,3 +7,8 @@ type Underscored<Id> = Id extends `${infer Head}-${infer Rest}` ? `${Head}_${Und
 export function puzzleTitle(id: PuzzleId): string {
   return m[`puzzle_${id.replaceAll('-', '_') as Underscored<PuzzleId>}_title`]();
 }
+
+export function scoreWords(count: number, par: number | undefined): string {
+  if (par === undefined) return m.puzzle_won({ count });
+  return count > par ? m.puzzle_won_over({ count: count - par }) : m.puzzle_won_par();
+}

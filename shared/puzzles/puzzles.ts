@@ -1,6 +1,7 @@
 /** The puzzles of all protocols. Load a protocol's `puzzles` part before you check or solve one. */
 import { OUTLINES, partOf, protocolIdOf, type Named, type ProtocolId } from '../protocols.ts';
-import type { PuzzleList } from './part.ts';
+import { startIn, type PuzzleList } from './part.ts';
+import { search } from './search.ts';
 
 export type PuzzleId = (typeof OUTLINES)[number]['puzzles'][number];
 
@@ -25,11 +26,19 @@ export function solvableOf(named: Named): readonly PuzzleId[] {
 }
 
 /** Whether the moves with these ids are all legal, and win the puzzle. */
-export function solves(id: PuzzleId, moves: readonly string[]): boolean {
-  return partOf(protocolOfPuzzle(id), 'puzzles').isSolution(id, moves);
+export function solves(id: PuzzleId, ids: readonly string[]): boolean {
+  const model = partOf(protocolOfPuzzle(id), 'puzzles');
+  const puzzle = model.puzzle(id);
+  const start = startIn(model, puzzle);
+  const moves = model.movesNamed(puzzle, ids, start);
+  return moves.length === ids.length && model.isWon(puzzle, model.positionsOf(puzzle, moves, start).at(-1) ?? start);
 }
 
 /** The ids of the moves of a shortest solution. */
 export function shortestSolution(id: PuzzleId): readonly string[] {
-  return partOf(protocolOfPuzzle(id), 'puzzles').solve(id);
+  const model = partOf(protocolOfPuzzle(id), 'puzzles');
+  const steps = search(model, model.puzzle(id));
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  return step.value.kind === 'win' ? step.value.moves.map(model.moveId) : [];
 }

@@ -2,6 +2,7 @@
 export { outline } from './outline.ts';
 
 export const parts = {
+  puzzles: () => import('./puzzles/model.ts'),
   questions: () => import('./questions/generate.ts'),
   protocol: () => import('./protocol.ts'),
   hosting: () => import('./hosting.ts'),

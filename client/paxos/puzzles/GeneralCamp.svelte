@@ -2,7 +2,7 @@
   import { samePair, type Pair } from '../../../shared/paxos/letters.ts';
   import { acceptorOf } from '../../../shared/game/seats.ts';
   import { hasPromises } from '../../../shared/paxos/puzzles/plan.ts';
-  import { generalIn, opening, type Position, type Setup } from '../../../shared/paxos/puzzles/position.ts';
+  import { generalIn, opening, type Move, type Position, type Setup } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
   import Term from '../../parts/Term.svelte';
@@ -17,7 +17,7 @@
     positions,
     general,
     offer,
-  }: { setup: Setup; positions: readonly Position[]; general: number; offer: Offer } = $props();
+  }: { setup: Setup; positions: readonly Position[]; general: number; offer: Offer<Move> } = $props();
 
   const { plan } = $derived(setup);
   const position = $derived(positions.at(-1) ?? opening(setup));

@@ -5,7 +5,7 @@
     officerIn,
     repliesNeeded,
     wishOf,
-    type Position,
+    type Move, type Position,
     type Setup,
   } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -16,7 +16,7 @@
   import { capitalised } from '../../words/text.ts';
   import MoveButton, { type Offer } from '../../puzzles/MoveButton.svelte';
 
-  let { setup, position, officer, offer }: { setup: Setup; position: Position; officer: number; offer: Offer } =
+  let { setup, position, officer, offer }: { setup: Setup; position: Position; officer: number; offer: Offer<Move> } =
     $props();
 
   const { plan } = $derived(setup);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { acceptorOf, proposerOf } from '../../../shared/game/seats.ts';
-  import { officerIn, opening, type Position, type Setup } from '../../../shared/paxos/puzzles/position.ts';
+  import { officerIn, opening, type Move, type Position, type Setup } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
   import Icon from '../../parts/Icon.svelte';
@@ -8,12 +8,10 @@
   import { ballotLabel, kindWords } from '../words/letters.ts';
   import { proposalLabel, replyLabel } from './words.ts';
   import MoveButton, { type Offer } from '../../puzzles/MoveButton.svelte';
+  import Valley from '../../puzzles/Valley.svelte';
   import { leastHeight, roadsOf, type Road } from './roads.ts';
 
-  let { setup, positions, offer }: { setup: Setup; positions: readonly Position[]; offer: Offer } = $props();
-
-  /** The hills' outline, in a box 100 wide and 10 high. */
-  const RIDGE = 'M0 0V5Q8 10 17 8T33 5T50 8T67 5T83 8T100 4V0Z';
+  let { setup, positions, offer }: { setup: Setup; positions: readonly Position[]; offer: Offer<Move> } = $props();
 
   let width = $state(0);
   let height = $state(0);
@@ -44,25 +42,12 @@
   }
 </script>
 
-<div
-  class="valley"
-  class:moving={isMoving}
-  class:replying={last?.reply !== undefined}
-  style:min-height="{leastHeight(setup.cast)}px"
-  bind:clientWidth={width}
-  bind:clientHeight={height}
+<Valley
+  roads={roads.map((road) => ({ path: road.whole, isIdle: officerIn(position, road.officer).n === 0, isUsed: road === used }))}
+  least={leastHeight(setup.cast)}
+  bind:width
+  bind:height
 >
-  <svg class="roads" aria-hidden="true">
-    {#each roads as road (`${road.officer}-${road.general}`)}
-      <path d={road.whole} class:idle={officerIn(position, road.officer).n === 0} class:used={road === used} />
-    {/each}
-  </svg>
-  {#each ['far', 'near'] as side (side)}
-    <svg class="ridge {side}" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
-      <path d={RIDGE} />
-    </svg>
-  {/each}
-
   {#each roads as road (`${road.officer}-${road.general}`)}
     {@const { officer, general } = road}
     {@const { n, value } = officerIn(position, officer)}
@@ -81,10 +66,10 @@
         {@const kind = value === null ? 'prepare' : 'accept'}
         {@const text = value === null ? ballotLabel(n) : proposalLabel(setup.plan, { n, value })}
         {#key text}
-          <div class="sent">
+          <div class:sent={isMoving} class:late={last?.reply !== undefined}>
             <MoveButton
               offered={letter}
-              look={kind}
+              look={value === null ? 'ask' : 'tell'}
               label={m.puzzle_deliver_label({ letter: `${kindWords(kind)} ${text}`, ...seats })}
             >
               <span class="seal"><Emblem army={officer} /></span>
@@ -115,48 +100,9 @@
       </span>
     {/key}
   {/if}
-</div>
+</Valley>
 
 <style>
-  .valley {
-    position: relative;
-    margin-top: -0.5rem;
-    background: radial-gradient(ellipse at center, var(--valley) 30%, var(--valley-deep));
-    color: var(--on-valley);
-  }
-  .roads {
-    position: absolute;
-    width: 100%;
-    height: 100%;
-    fill: none;
-    stroke: var(--on-valley-2);
-    stroke-width: 1.5;
-    stroke-dasharray: 1 5;
-    stroke-linecap: round;
-  }
-  .idle {
-    stroke: var(--valley-line);
-    opacity: 0.6;
-  }
-  .used {
-    stroke: var(--on-valley);
-    stroke-width: 2;
-    stroke-dasharray: none;
-  }
-  .ridge {
-    position: absolute;
-    width: 100%;
-    fill: var(--paper);
-  }
-  .far {
-    top: -1px;
-    height: 1.3rem;
-  }
-  .near {
-    bottom: -1px;
-    height: 0.6rem;
-    rotate: 180deg;
-  }
   .stop {
     position: absolute;
     translate: -50% -50%;
@@ -195,10 +141,10 @@
     display: none;
   }
   @media (prefers-reduced-motion: no-preference) {
-    .moving .sent {
+    .sent {
       animation: sent 280ms var(--ease) backwards;
     }
-    .moving.replying .sent {
+    .sent.late {
       animation-delay: 520ms;
     }
     @supports (offset-path: path('M0 0')) {
@@ -243,16 +189,6 @@
     }
   }
   @media (forced-colors: active) {
-    .valley {
-      border-block: 1px solid;
-    }
-    .roads,
-    .used {
-      stroke: CanvasText;
-    }
-    .idle {
-      stroke: GrayText;
-    }
     .chosen {
       border: 4px double;
     }

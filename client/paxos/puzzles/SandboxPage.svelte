@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { Types } from '../../../shared/paxos/puzzles/model.ts';
   import { timesChosen } from '../../../shared/paxos/puzzles/position.ts';
   import { challengeOf, queryOf, readQuery, underPaxos, type Sandbox } from '../../../shared/paxos/puzzles/sandbox.ts';
   import { BASE } from '../../browser/base.ts';
@@ -16,6 +17,7 @@
   import Note from '../../puzzles/Note.svelte';
   import PuzzleFrame from '../../puzzles/PuzzleFrame.svelte';
   import ReplayLink from '../../puzzles/ReplayLink.svelte';
+  import kit from './kit.ts';
   import SandboxRules from './SandboxRules.svelte';
   import Screen from '../../puzzles/Screen.svelte';
   import { Search } from '../../puzzles/search.svelte.ts';
@@ -25,13 +27,13 @@
 
   const linked = readQuery(searchOf);
   let sandbox = $state.raw(linked.sandbox);
-  let attempt = $state.raw(new Attempt(challengeOf(linked.sandbox), linked.moves));
+  let attempt = $state.raw(new Attempt(kit, challengeOf(linked.sandbox), linked.moves));
   let stage = $state<'rules' | 'attack'>(linked.moves.length > 0 && linked.isWhole ? 'attack' : 'rules');
   let dialog = $state<'search' | 'share' | null>(null);
   /** The search's break, while it is being shown. */
-  let film = $state.raw<Attempt | null>(null);
+  let film = $state.raw<Attempt<Types> | null>(null);
   let field = $state<HTMLInputElement>();
-  const search = new Search();
+  const search = new Search(kit);
   const copying = new Copying();
 
   const query = $derived(queryOf(sandbox, attempt.moves));
@@ -48,7 +50,7 @@
     if (attempt.isWon || film !== null) progress.finish('sandbox');
   });
 
-  function splitWords({ challenge, moves, position }: Attempt): string {
+  function splitWords({ challenge, moves, position }: Attempt<Types>): string {
     const first = m.sandbox_split({ times: listed(timesChosen(position)) });
     const sound = underPaxos(challenge, moves);
     if (sound === null) return first;
@@ -61,11 +63,11 @@
 
   function change(changed: Sandbox): void {
     sandbox = changed;
-    attempt = new Attempt(challengeOf(changed));
+    attempt = new Attempt(kit, challengeOf(changed));
   }
 
   function watch(): void {
-    film = new Attempt(attempt.challenge, [...played, ...(search.win ?? [])]);
+    film = new Attempt(kit, attempt.challenge, [...played, ...(search.win ?? [])]);
     dialog = null;
   }
 
@@ -74,7 +76,7 @@
     dialog = 'share';
   }
 
-  function keep(shown: Attempt): void {
+  function keep(shown: Attempt<Types>): void {
     [attempt, stage, film] = [shown, 'attack', null];
   }
 </script>
@@ -94,6 +96,7 @@
   {#if film !== null}
     {@const shown = film}
     <FilmScreen
+      {kit}
       heading={m.sandbox_film()}
       setup={shown.challenge}
       positions={shown.positions}
@@ -107,7 +110,7 @@
       {/snippet}
     </FilmScreen>
   {:else if stage === 'rules'}
-    <Screen heading={m.sandbox_heading()} code={{ plan: attempt.challenge.plan }}>
+    <Screen heading={m.sandbox_heading()} code={{ plan: kit.planOf(attempt.challenge) }}>
       {#if !linked.isWhole && sandbox === linked.sandbox}<Note tone="bad">{m.sandbox_link_damaged()}</Note>{/if}
       <p>{m.sandbox_words()}</p>
       <SandboxRules {sandbox} onchange={change} />

@@ -1,20 +1,12 @@
 /** The texts of puzzles and their repairs, in the reader's language. */
 import type { PuzzleId, RepairId } from '../../../shared/paxos/puzzles/puzzles.ts';
 import { m } from '../../i18n/generated/messages.js';
+import type { PuzzleWords } from '../../puzzles/kit.ts';
 
 type Message = () => string;
 
-interface PuzzleTexts {
-  /** Sets the scene, without giving the attack away. */
-  readonly brief: Message;
-  /** What went wrong. It is true of every winning attack. */
-  readonly why?: Message;
-  /** Asks for the repair. */
-  readonly question?: Message;
-  /** The heading and the text of the last screen. */
-  readonly earned: Message;
-  readonly takeaway: Message;
-}
+/** A puzzle without a flaw has no `why` and no `question`. */
+type PuzzleTexts = Record<'brief' | 'earned' | 'takeaway', Message> & Partial<Record<keyof PuzzleWords, Message>>;
 
 const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   'accept-everything': {
@@ -118,7 +110,7 @@ const REPAIRS: Readonly<Record<RepairId, readonly [text: Message, verdict: Messa
   check_numbers: [m.puzzle_fix_check_numbers, m.puzzle_fix_check_numbers_verdict],
 };
 
-export function puzzleWords(id: PuzzleId): Readonly<Record<keyof PuzzleTexts, string>> {
+export function puzzleWords(id: PuzzleId): PuzzleWords {
   const { brief, why, question, earned, takeaway } = PUZZLES[id];
   return { brief: brief(), why: why?.() ?? '', question: question?.() ?? '', earned: earned(), takeaway: takeaway() };
 }

@@ -129,11 +129,6 @@ export function powerWords({ goal, cast: { powers = {} } }: Challenge): string {
   return goal.kind === 'split' ? m.puzzle_power_split() : '';
 }
 
-export function scoreWords(count: number, par: number | undefined): string {
-  if (par === undefined) return m.puzzle_won({ count });
-  return count > par ? m.puzzle_won_over({ count: count - par }) : m.puzzle_won_par();
-}
-
 export function obstacleWords(plan: Plan, obstacle: Obstacle): string {
   if (obstacle.kind !== 'refused')
     return (obstacle.kind === 'adopted' ? m.puzzle_adopted : m.puzzle_will_adopt)(obstacle);

@@ -1,6 +1,8 @@
 /** A plan as pseudocode, in the reader's language. */
 import { hasNumbers, hasPhaseOne, hasPromises, type LineId, type Plan } from '../../../shared/paxos/puzzles/plan.ts';
 import { m } from '../../i18n/generated/messages.js';
+import { terms } from '../../i18n/terms.svelte.ts';
+import type { PlanSection } from '../../parts/plan-sections.ts';
 
 export type PlanRole = 'proposer' | 'acceptor' | 'learner';
 
@@ -104,8 +106,10 @@ export function roleWords(role: PlanRole): { readonly name: string; readonly ter
   }[role];
 }
 
-/** The lines of `plan` that read differently in `before`, or aren't in it. */
-export function changedLines(before: Plan, plan: Plan): readonly LineId[] {
-  const old = new Set(planLines(before).map(({ text }) => text));
-  return planLines(plan).flatMap(({ id, text }) => (old.has(text) ? [] : [id]));
+export function planSections(plan: Plan): readonly PlanSection[] {
+  const lines = planLines(plan);
+  return (['proposer', 'acceptor', 'learner'] as const).map((role) => {
+    const { name, term } = roleWords(role);
+    return { name, term: terms.textbook && role !== 'learner' ? '' : term, lines: lines.filter((line) => line.role === role) };
+  });
 }

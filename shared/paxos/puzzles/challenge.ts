@@ -2,7 +2,6 @@
 import { armiesOf } from '../../game/seats.ts';
 import {
   generalIn,
-  movesNamed,
   officerIn,
   opening,
   play,
@@ -46,13 +45,6 @@ export function isWon(challenge: Challenge, position: Position): boolean {
     case 'choose':
       return position.chosen[0]?.value === goal.value;
   }
-}
-
-/** Whether the moves with these names are all legal, and win the challenge. */
-export function isSolution(challenge: Challenge, ids: readonly string[]): boolean {
-  const start = startOf(challenge);
-  const moves = movesNamed(challenge, ids, start);
-  return moves.length === ids.length && isWon(challenge, positionsOf(challenge, moves, start).at(-1) ?? start);
 }
 
 /**

@@ -7,6 +7,7 @@ import type { ReplyDraft } from '../answer.ts';
 import { samePair, type Pair } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 import { armiesOf, quorumOf } from '../../game/seats.ts';
+import { gameOf } from '../../puzzles/part.ts';
 import { hasPhaseOne, type Plan } from './plan.ts';
 
 /** Who takes part, and what the red army may do besides holding letters back. */
@@ -175,23 +176,8 @@ export function legalMoves(setup: Setup, position: Position): readonly Move[] {
   return moves;
 }
 
-/** The legal move with this name, if there is one. */
-export function legalMove(setup: Setup, position: Position, id: string): Move | undefined {
-  return legalMoves(setup, position).find((move) => moveId(move) === id);
-}
-
-/** The moves with these names, up to the first that isn't legal. */
-export function movesNamed(setup: Setup, ids: readonly string[], from = opening(setup)): readonly Move[] {
-  const moves: Move[] = [];
-  let position = from;
-  for (const id of ids) {
-    const move = legalMove(setup, position, id);
-    if (move === undefined) break;
-    moves.push(move);
-    position = play(setup, position, move);
-  }
-  return moves;
-}
+export const GAME = gameOf({ opening, legalMoves, play, moveId });
+export const { positionsOf, legalMove, movesNamed } = GAME;
 
 function mayStart({ plan, cast }: Setup, position: Position, officer: number): boolean {
   const { n, refused } = officerIn(position, officer);
@@ -221,17 +207,6 @@ export function play(setup: Setup, before: Position, move: Move): Position {
         ? withOfficer(used(position, 'cut'), move.officer, { isCut: true })
         : withGeneral(used(position, 'cut'), move.general, { isCut: true });
   }
-}
-
-/** Every position of a game, from the first to the last. */
-export function positionsOf(setup: Setup, moves: readonly Move[], from = opening(setup)): readonly Position[] {
-  const positions = [from];
-  moves.reduce((before, move) => {
-    const after = play(setup, before, move);
-    positions.push(after);
-    return after;
-  }, from);
-  return positions;
 }
 
 /** An officer's first number is its army's. After that, it takes its next own number above all that are in use. */

@@ -2,6 +2,7 @@
  * The ten puzzles. The first six are cumulative: each plan is the previous one with its right repair, and the last
  * repair gives Paxos. A plan still has every later flaw, so its cast is limited until only its own flaw can be used.
  */
+import type { Flaw } from '../../puzzles/part.ts';
 import { outline } from '../outline.ts';
 import type { Challenge, Goal } from './challenge.ts';
 import type { LineId, Plan } from './plan.ts';
@@ -54,17 +55,9 @@ const REPAIRS = {
 } as const satisfies Readonly<Record<string, Change>>;
 export type RepairId = keyof typeof REPAIRS;
 
-export interface Flaw {
-  /** The line of the plan that the attack exploits. */
-  readonly line: LineId;
-  /** In the order in which they are offered. */
-  readonly repairs: readonly RepairId[];
-  readonly right: RepairId;
-}
-
 export interface Puzzle extends Challenge {
   /** Null for Paxos itself. */
-  readonly flaw: Flaw | null;
+  readonly flaw: Flaw<LineId, RepairId> | null;
 }
 
 const TWO: Cast = { generals: 3, officers: 2 };
@@ -147,10 +140,6 @@ export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {
     flaw: { line: 'wait', repairs: ['count_generals', 'three_letters', 'check_numbers'], right: 'count_generals' },
   },
 };
-
-export function isPuzzleId(id: string | undefined): id is PuzzleId {
-  return PUZZLE_IDS.some((one) => one === id);
-}
 
 /** The challenge of breaking a puzzle's plan after this repair. */
 export function repaired({ plan, cast, goal }: Challenge, repair: RepairId): Challenge {

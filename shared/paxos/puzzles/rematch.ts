@@ -1,5 +1,6 @@
 /** Plays a student's attack again, against a repaired plan. */
 import { armiesOf } from '../../game/seats.ts';
+import type { Rematch } from '../../puzzles/part.ts';
 import { isWon, wayToAgree, type Challenge } from './challenge.ts';
 import {
   generalIn,
@@ -14,19 +15,11 @@ import {
   type Setup,
 } from './position.ts';
 
-export interface Rematch {
-  readonly positions: readonly Position[];
-  /** True if the attack still reaches its goal. */
-  readonly isBroken: boolean;
-  /** The attack is over at this index. If nothing is chosen by then, the rest shows the armies agreeing undisturbed. */
-  readonly attackEnds: number;
-}
-
 /**
  * Moves that the repair has made impossible are left out. If an officer now needs more replies before it proposes, its
  * extra questions get through, first to the generals who have something to report.
  */
-export function rematch(original: Challenge, attack: readonly Move[], repaired: Setup): Rematch {
+export function rematch(original: Challenge, attack: readonly Move[], repaired: Setup): Rematch<Position> {
   let position = opening(repaired);
   const positions = [position];
   const attempt = (move: Move): void => {

@@ -1,0 +1,14 @@
+/** A protocol's plan as pseudocode: the lines that each role follows. */
+export interface PlanSection {
+  readonly name: string;
+  /** The textbook's word for the role. Empty if the name says it already. */
+  readonly term: string;
+  /** A line's `term` is what the textbook calls that step, or empty. */
+  readonly lines: readonly { readonly id: string; readonly text: string; readonly term: string }[];
+}
+
+/** The ids of the lines of `plan` that read differently in `before`, or aren't in it. */
+export function changedLines(before: readonly PlanSection[], plan: readonly PlanSection[]): readonly string[] {
+  const old = new Set(before.flatMap(({ lines }) => lines.map(({ text }) => text)));
+  return plan.flatMap(({ lines }) => lines.flatMap(({ id, text }) => (old.has(text) ? [] : [id])));
+}

@@ -1,0 +1,67 @@
+/** How the page shows Paxos's puzzles. */
+import { hintsFor, obstaclesIn, unmatchedVotes } from '../../../shared/paxos/puzzles/advice.ts';
+import type { Challenge } from '../../../shared/paxos/puzzles/challenge.ts';
+import { puzzles, type Types } from '../../../shared/paxos/puzzles/model.ts';
+import { hasPromises, type LineId } from '../../../shared/paxos/puzzles/plan.ts';
+import type { Position } from '../../../shared/paxos/puzzles/position.ts';
+import { SAME_TIME, type PuzzleId, type RepairId } from '../../../shared/paxos/puzzles/puzzles.ts';
+import { m } from '../../i18n/generated/messages.js';
+import type { Kit } from '../../puzzles/kit.ts';
+import { planSections } from '../words/plan.ts';
+import Board from './Board.svelte';
+import ChosenTimes from './ChosenTimes.svelte';
+import Overlap from './Overlap.svelte';
+import Recap from './Recap.svelte';
+import { puzzleWords, repairWords } from './texts.ts';
+import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
+
+/** Without hints, it says what stops the officer who has just moved, or else the next one to start. */
+function remark(challenge: Challenge, position: Position, unaided: boolean): ReturnType<NonNullable<Kit['remark']>> {
+  const { plan, goal } = challenge;
+  const mover = position.last?.chose === undefined ? position.last?.move.officer : undefined;
+  const obstacles = unaided && position.chosen.length > 0 ? obstaclesIn(challenge, position) : [];
+  const obstacle = obstacles.find(({ officer }) => mover === undefined || officer === mover);
+  if (obstacle !== undefined) return { text: obstacleWords(plan, obstacle) };
+  const unmatched = unmatchedVotes(position);
+  if (unmatched === null || goal.kind === 'choose') return null;
+  return { text: m.puzzle_unmatched(unmatched[0]), detour: hasPromises(plan) ? m.puzzle_unmatched_why() : undefined };
+}
+
+const kit: Kit<Types> = {
+  model: puzzles,
+  newWorker: () => new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' }),
+  Board,
+  Status: ChosenTimes,
+  planOf: ({ plan }) => planSections(plan),
+  linesRun: ({ plan }, { last }) => linesRun(plan, last),
+  matters: ({ last }) => last?.reply?.kind === 'reject' || (last?.proposed?.from ?? null) !== null,
+  hints: (challenge, position, solution, faulty) =>
+    hintsFor(challenge, position, solution, faulty as LineId | undefined).map((hint) => ({
+      text: hintWords(challenge.plan, hint),
+      line: hint.kind === 'line' ? hint.line : undefined,
+      move: hint.kind === 'move' ? hint.move : undefined,
+    })),
+  puzzleWords: (id) => puzzleWords(id as PuzzleId),
+  repairWords: (repair) => repairWords(repair as RepairId),
+  howWords: m.puzzle_how,
+  goalWords: ({ goal }, position) => goalWords(goal, position),
+  powerWords,
+  turnWords,
+  lossWords,
+  remark,
+  isAboutProgress: ({ goal }) => goal.kind !== 'split',
+  hidesReplay: ({ plan }) => !hasPromises(plan),
+  interludeAfter: (repair) => (repair === 'ask_majority' ? Overlap : undefined),
+  detour: {
+    challenge: SAME_TIME,
+    words: () => ({
+      open: m.puzzle_same_time_open(),
+      intro: m.puzzle_same_time_intro(),
+      won: m.puzzle_same_time_won(),
+      why: m.puzzle_same_time_why(),
+    }),
+  },
+  unbreakable: { howWords: m.puzzle_paxos_how, hasTried: ({ chosen }) => chosen.length > 0, Recap },
+};
+
+export default kit;

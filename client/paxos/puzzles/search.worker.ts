@@ -1,0 +1,4 @@
+import { serveSearches } from '../../puzzles/search-server.ts';
+import { puzzles } from '../../../shared/paxos/puzzles/model.ts';
+
+serveSearches(puzzles);

@@ -1,0 +1,30 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { PuzzleId } from '../../shared/puzzles/puzzles.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { puzzleTitle } from '../words/puzzles.ts';
+  import type { Kit } from './kit.ts';
+  import { PuzzleRun } from './puzzle-run.svelte.ts';
+  import PuzzleFrame from './PuzzleFrame.svelte';
+  import PuzzleStages from './PuzzleStages.svelte';
+  import { Search } from './search.svelte.ts';
+
+  /** One puzzle, from its brief to its summary. A different puzzle creates a new component. */
+  let { kit, id }: { kit: Kit; id: PuzzleId } = $props();
+
+  const run = untrack(() => new PuzzleRun(kit, id));
+  $effect(() => run.save());
+
+  const search = new Search(run.kit);
+  $effect(() => search.start(run.puzzle));
+
+  const score = $derived.by(() => {
+    const par = search.win?.length;
+    if (run.stage !== 'attack' || run.detour !== null)
+      return run.stage === 'brief' && par ? m.puzzle_par({ par }) : '';
+    const count = run.attempt.moves.length;
+    return par === undefined ? m.puzzle_moves({ count }) : m.puzzle_moves_par({ count, par });
+  });
+</script>
+
+<PuzzleFrame title={puzzleTitle(id)} {score}><PuzzleStages {run} {search} /></PuzzleFrame>

@@ -1,0 +1,91 @@
+import type { Component } from 'svelte';
+import type { Model, Types } from '../../shared/puzzles/part.ts';
+import type { PlanSection } from '../parts/plan-sections.ts';
+
+export interface BoardProps<T extends Types> {
+  setup: T['challenge'];
+  /** The game so far. The board shows the last position. */
+  positions: readonly T['position'][];
+  /** Left out while the student only watches. */
+  onmove?: ((move: T['move']) => void) | undefined;
+  hinted?: T['move'] | undefined;
+}
+
+/** A hint may also point at a line of the plan, or at a move on the board. */
+export interface Hint<T extends Types> {
+  readonly text: string;
+  readonly line?: string | undefined;
+  readonly move?: T['move'] | undefined;
+}
+
+export interface PuzzleWords {
+  /** Sets the scene, without giving the attack away. */
+  readonly brief: string;
+  /** What went wrong. It is true of every winning attack. */
+  readonly why: string;
+  /** Asks for the repair. */
+  readonly question: string;
+  /** The heading and the text of the last screen. */
+  readonly earned: string;
+  readonly takeaway: string;
+}
+
+/** How a protocol shows its puzzles. It is the page's `puzzles` part. */
+export interface Kit<T extends Types = Types> {
+  readonly model: Model<T>;
+  /** Starts a worker that calls `serveSearches` with the model. */
+  readonly newWorker: () => Worker;
+  readonly Board: Component<BoardProps<T>>;
+  /** A few words beside the heading on how things stand. */
+  readonly Status: Component<{ position: T['position'] }>;
+
+  readonly planOf: (challenge: T['challenge']) => readonly PlanSection[];
+  /** The lines of the plan that the last move ran. The last one matters most. */
+  readonly linesRun: (challenge: T['challenge'], position: T['position']) => readonly string[];
+  /** Whether a film should stay longer on the last move. */
+  readonly matters: (position: T['position']) => boolean;
+  /** Each gives away more of the solution than the one before. */
+  readonly hints: (
+    challenge: T['challenge'],
+    position: T['position'],
+    solution: readonly T['move'][],
+    faulty: string | undefined,
+  ) => readonly Hint<T>[];
+
+  readonly puzzleWords: (id: string) => PuzzleWords;
+  /** What a repair does, and why it holds or fails. */
+  readonly repairWords: (repair: string) => { readonly text: string; readonly verdict: string };
+  /** How to make a move. */
+  readonly howWords: () => string;
+  readonly goalWords: (challenge: T['challenge'], position?: T['position']) => string;
+  /** The goal and the powers of an attack on a repair, which may differ from the puzzle's. */
+  readonly powerWords: (challenge: T['challenge']) => string;
+  /** Tells the last move. */
+  readonly turnWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
+  /** Why a game can't be won. Its last position is the first lost one. */
+  readonly lossWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
+
+  /** A note under the last move. `unaided`: the student gets no hints. `detour`: the label of a link to the detour. */
+  readonly remark?: (
+    challenge: T['challenge'],
+    position: T['position'],
+    unaided: boolean,
+  ) => { readonly text: string; readonly detour?: string | undefined } | null;
+  /** Whether the goal is to stop the armies from deciding, where by default it is to split them. */
+  readonly isAboutProgress?: (challenge: T['challenge']) => boolean;
+  /** Whether the referee's verdict on an attack would give the repair away. */
+  readonly hidesReplay?: (challenge: T['challenge']) => boolean;
+  /** A screen that follows the right repair. */
+  readonly interludeAfter?: (repair: string) => Component<{ ondone: () => void }> | undefined;
+  /** A side challenge. */
+  readonly detour?: {
+    readonly challenge: T['challenge'];
+    readonly words: () => Readonly<Record<'open' | 'intro' | 'won' | 'why', string>>;
+  };
+  /** For a puzzle whose plan is sound. The student may give up once they have tried. */
+  readonly unbreakable?: {
+    readonly howWords: () => string;
+    readonly hasTried: (position: T['position']) => boolean;
+    readonly Recap: Component;
+  };
+}

@@ -1,0 +1,4 @@
+import { serveSearches } from '../../puzzles/search-server.ts';
+import { puzzles } from '../../../shared/two-phase-commit/puzzles/model.ts';
+
+serveSearches(puzzles);

@@ -1,0 +1,70 @@
+/** Breadth-first search for the shortest win. Pars, hints and "you can't win from here" all come from it. */
+import { startIn, type Model, type Types } from './part.ts';
+
+export type Found<Move = object> =
+  | { readonly kind: 'win'; readonly moves: readonly Move[]; readonly searched: number }
+  /** `none`: every position was tried. `limit`: the search stopped early. */
+  | { readonly kind: 'none' | 'limit'; readonly searched: number };
+
+export interface Progress {
+  readonly searched: number;
+  /** There is no win in this many moves or fewer. */
+  readonly depth: number;
+}
+
+/** A move with those before it. Positions share the beginnings of their paths. */
+interface Path<Move> {
+  readonly move: Move;
+  readonly before: Path<Move> | null;
+}
+
+/** The most positions that a search visits. It fits in a phone's memory. */
+export const MOST_POSITIONS = 300_000;
+const REPORT_EVERY = 1000;
+
+/** Yields its progress regularly, so that the caller can show it or give up. */
+export function* search<T extends Types>(model: Model<T>, challenge: T['challenge'], from = startIn(model, challenge), limit = MOST_POSITIONS): Generator<Progress, Found<T['move']>> {
+  type Reached = readonly [T['position'], Path<T['move']> | null];
+  const { legalMoves, play, isWon, keyOf, isHopeless = () => false } = model;
+  if (isWon(challenge, from)) return { kind: 'win', moves: [], searched: 1 };
+  const seen = new Set([keyOf(challenge, from)]);
+  let frontier: readonly Reached[] = isHopeless(challenge, from) ? [] : [[from, null]];
+  for (let depth = 0; frontier.length > 0; depth += 1) {
+    const next: Reached[] = [];
+    for (const [position, before] of frontier) {
+      for (const move of legalMoves(challenge, position)) {
+        const after = play(challenge, position, move);
+        const key = keyOf(challenge, after);
+        if (key === null || seen.has(key)) continue;
+        seen.add(key);
+        const path = { move, before };
+        if (isWon(challenge, after)) return { kind: 'win', moves: movesOf(path), searched: seen.size };
+        if (seen.size >= limit) return { kind: 'limit', searched: seen.size };
+        if (seen.size % REPORT_EVERY === 0) yield { searched: seen.size, depth };
+        if (!isHopeless(challenge, after)) next.push([after, path]);
+      }
+    }
+    frontier = next;
+  }
+  return { kind: 'none', searched: seen.size };
+}
+
+function movesOf<Move>(path: Path<Move> | null): readonly Move[] {
+  return path === null ? [] : [...movesOf(path.before), path.move];
+}
+
+export interface Analysis<Move = object> {
+  readonly found: Found<Move>;
+  /** If there is no win: how many moves must be undone to get one back, or null if there never was one. */
+  readonly undo: number | null;
+}
+
+/** Searches from the last of a game's positions. If that one is lost, it looks for the move that lost it. */
+export function* analyse<T extends Types>(model: Model<T>, challenge: T['challenge'], positions: readonly T['position'][]): Generator<Progress, Analysis<T['move']>> {
+  const [now = startIn(model, challenge), ...earlier] = positions.toReversed();
+  const found = yield* search(model, challenge, now);
+  for (const [index, position] of found.kind === 'none' ? earlier.entries() : []) {
+    if ((yield* search(model, challenge, position)).kind === 'win') return { found, undo: index + 1 };
+  }
+  return { found, undo: null };
+}
