@@ -11,5 +11,6 @@ process.exitCode = await runPackage('vitest/vitest.mjs', [
   'test/scenarios/scenes',
   'test/two-phase-commit/scenes',
   'test/puzzles/puzzles',
+  'test/puzzles/two-phase-commit',
   '--update',
 ]);

@@ -28,10 +28,16 @@ export const PAGES: Pages = {
   '/lessons/:id': () => comes(() => import('./LessonPage.svelte')),
   '/lessons/edit': () => along(() => import('../paxos/lessons/edit/OwnLessonsPage.svelte'), lessonsOf({})),
   '/lessons/edit/:id': () => along(() => import('../paxos/lessons/edit/EditLessonPage.svelte'), lessonsOf({})),
-  '/puzzles/:id': () => comes(() => import('./PuzzlePage.svelte')),
+  '/puzzles/:id': () => {
+    void Promise.allSettled([pagePart({}, 'puzzles')]);
+    return comes(() => import('./PuzzlePage.svelte'));
+  },
   '/sandbox': () => comes(() => import('../paxos/puzzles/SandboxPage.svelte')),
   '/glossary': () => comes(() => import('./GlossaryPage.svelte')),
-  '/practice': () => comes(() => import('./PracticePage.svelte')),
+  '/practice': () => {
+    void Promise.allSettled([pagePart({}, 'questions'), loadPart({}, 'questions')]);
+    return comes(() => import('./PracticePage.svelte'));
+  },
   '/lab': () => comes(() => import('./LabPage.svelte')),
   '/lab/replay': () => comes(() => import('./LabReplayPage.svelte')),
   '/replay': () => comes(() => import('./LibraryPage.svelte')),

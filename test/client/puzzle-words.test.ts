@@ -6,7 +6,8 @@ import { hintsFor } from '../../shared/paxos/puzzles/advice.ts';
 import { startOf } from '../../shared/paxos/puzzles/challenge.ts';
 import { positionsOf } from '../../shared/paxos/puzzles/position.ts';
 import { PUZZLES, repaired } from '../../shared/paxos/puzzles/puzzles.ts';
-import { analyse } from '../../shared/paxos/puzzles/search.ts';
+import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
+import { analyse } from '../../shared/puzzles/search.ts';
 import { finish, movesIn, randomMoves, shortestWin } from '../support/puzzles.ts';
 import { seedsFrom } from '../support/seeds.ts';
 
@@ -31,7 +32,7 @@ test.each(CHALLENGES)('%s: every move, hint and loss is told', (_, challenge) =>
       expect(turnWords(challenge, positions.slice(0, index + 1))).toMatch(SENTENCE);
       if (last.move.kind !== 'cut') expect(lines).toContain(linesRun(plan, last).at(-1));
     }
-    const { undo } = finish(analyse(challenge, positions));
+    const { undo } = finish(analyse(model, challenge, positions));
     if (undo === null) continue;
     expect(lossWords(challenge, positions.slice(0, positions.length - undo + 1))).toMatch(SENTENCE);
   }
@@ -51,7 +52,7 @@ describe('a lost game is explained by the rule at work', () => {
     ['memory-only', 'r01', 'Your only raid is spent, and that general forgot nothing that you can use.'],
   ] as const)('%s after %s', (id, moves, words) => {
     const positions = positionsOf(PUZZLES[id], movesIn(PUZZLES[id], moves));
-    expect(finish(analyse(PUZZLES[id], positions)).undo).toBe(1);
+    expect(finish(analyse(model, PUZZLES[id], positions)).undo).toBe(1);
     expect(lossWords(PUZZLES[id], positions)).toBe(words);
   });
 });

@@ -11,7 +11,8 @@ import { legalMoves, play, positionsOf, timesChosen } from '../../shared/paxos/p
 import { PUZZLE_IDS, PUZZLES, repaired, SAME_TIME, type PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
 import { recordOf } from '../../shared/paxos/puzzles/record.ts';
 import { rematch } from '../../shared/paxos/puzzles/rematch.ts';
-import { analyse, search } from '../../shared/paxos/puzzles/search.ts';
+import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
+import { analyse, search } from '../../shared/puzzles/search.ts';
 import { endOf, finish, movesIn, randomMoves, randomWin, shortestWin, solve } from '../support/puzzles.ts';
 import { isLong, seedsFrom } from '../support/seeds.ts';
 
@@ -90,7 +91,7 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
   test('after any opening, undoing as advised and following the last hint wins', () => {
     for (const seed of seedsFrom(1, 20)) {
       const positions = positionsOf(puzzle, randomMoves(puzzle, seed, 8));
-      const { undo } = finish(analyse(puzzle, positions));
+      const { undo } = finish(analyse(model, puzzle, positions));
       let position = positions.at(-1 - (undo ?? 0)) ?? startOf(puzzle);
       if (undo !== null) expect(solve(puzzle, positions.at(-undo)).kind).toBe('none');
       for (let left = shortestWin(puzzle, position).length; left > 0; left -= 1) {
@@ -164,7 +165,7 @@ describe('Paxos', () => {
 });
 
 test('a search reports its progress, and stops at its limit', () => {
-  const steps = search(PUZZLES.paxos, startOf(PUZZLES.paxos), 1200);
+  const steps = search(model, PUZZLES.paxos, startOf(PUZZLES.paxos), 1200);
   expect(steps.next().value).toMatchObject({ searched: 1000 });
   expect(steps.next().value).toEqual({ kind: 'limit', searched: 1200 });
 });

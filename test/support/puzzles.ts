@@ -1,7 +1,9 @@
 /** Ways to play puzzles in tests. */
-import { isWon, startOf, type Challenge } from '../../shared/paxos/puzzles/challenge.ts';
-import { legalMove, legalMoves, play, type Move, type Position } from '../../shared/paxos/puzzles/position.ts';
-import { search, type Found } from '../../shared/paxos/puzzles/search.ts';
+import { startOf, type Challenge } from '../../shared/paxos/puzzles/challenge.ts';
+import { legalMove, play, type Move, type Position } from '../../shared/paxos/puzzles/position.ts';
+import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
+import { startIn, type Model, type Types } from '../../shared/puzzles/part.ts';
+import { search, type Found } from '../../shared/puzzles/search.ts';
 import { prngOf } from './prng.ts';
 
 export function finish<Result>(steps: Generator<unknown, Result>): Result {
@@ -11,7 +13,7 @@ export function finish<Result>(steps: Generator<unknown, Result>): Result {
   }
 }
 
-export const solve = (challenge: Challenge, from = startOf(challenge)): Found => finish(search(challenge, from));
+export const solve = (challenge: Challenge, from = startOf(challenge)): Found<Move> => finish(search(model, challenge, from));
 
 export function shortestWin(challenge: Challenge, from?: Position): readonly Move[] {
   const found = solve(challenge, from);
@@ -32,18 +34,21 @@ export function movesIn(challenge: Challenge, ids: string): readonly Move[] {
 }
 
 /** Random legal moves, until the game is won, no move is left or there are `most` of them. */
-export function randomMoves(challenge: Challenge, seed: number, most: number): readonly Move[] {
+export function randomGameOf<T extends Types>(game: Model<T>, challenge: T['challenge'], seed: number, most: number) {
   const random = prngOf(seed);
-  const moves: Move[] = [];
-  let position = startOf(challenge);
-  while (moves.length < most && !isWon(challenge, position)) {
-    const move = random.pickFrom(legalMoves(challenge, position));
+  const moves: T['move'][] = [];
+  let position = startIn(game, challenge);
+  while (moves.length < most && !game.isWon(challenge, position)) {
+    const move = random.pickFrom(game.legalMoves(challenge, position));
     if (move === undefined) break;
     moves.push(move);
-    position = play(challenge, position, move);
+    position = game.play(challenge, position, move);
   }
   return moves;
 }
+
+export const randomMoves = (challenge: Challenge, seed: number, most: number): readonly Move[] =>
+  randomGameOf(model, challenge, seed, most);
 
 /** A student's win: a random opening, as much of it as leaves a win, and then the search's finish. */
 export function randomWin(challenge: Challenge, seed: number): readonly Move[] {

@@ -38,6 +38,7 @@ export interface Move {
 
 export interface Camp {
   readonly state: NotebookState;
+  readonly hasPromised: boolean;
   /** A raided camp stays down, and the letters to and from it are captured. */
   readonly isDown: boolean;
   /** It has already asked in vain once. */
@@ -60,7 +61,7 @@ export interface Position {
   readonly asked: number;
 }
 
-const FRESH: Camp = { state: 'working', isDown: false, hasWaited: false, letter: null, vote: null };
+const FRESH: Camp = { state: 'working', hasPromised: false, isDown: false, hasWaited: false, letter: null, vote: null };
 
 export const seatAt = (camp: number): Seat => (camp === 0 ? OFFICER : acceptorOf(camp));
 export const campIn = ({ camps }: Position, camp: number): Camp => camps[camp] ?? FRESH;
@@ -131,7 +132,7 @@ function deliver({ ready }: Challenge, before: Position, general: number): Posit
   const { id: re, to: by } = letter;
   const reply: Reply = { id: `vote-${general}`, from: by, to: OFFICER, kind: agrees ? 'yes' : 'no', re };
   const voted = recorded(withCamp(position, general, notebook), { type: 'answered', by, re, notebook, reply });
-  return withCamp(voted, general, { vote: reply });
+  return withCamp(voted, general, { vote: reply, hasPromised: agrees });
 }
 
 function hear({ plan, ready }: Challenge, before: Position, general: number, isYes: boolean): Position {

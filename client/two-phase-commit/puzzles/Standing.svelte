@@ -1,0 +1,18 @@
+<script lang="ts">
+  import { isBlocked, isSplit, type Position } from '../../../shared/two-phase-commit/puzzles/position.ts';
+  import { m } from '../../i18n/generated/messages.js';
+
+  let { position }: { position: Position } = $props();
+</script>
+
+<p class="small">
+  {#if isSplit(position)}<b class="chip fault-text">{m.tpc_puzzle_split()}</b>
+  {:else if isBlocked(position)}<b class="chip">{m.tpc_outcome_blocked()}</b>
+  {:else if position.powers.raid > 0}<span class="quiet">{m.tpc_puzzle_raids_left({ count: position.powers.raid })}</span>{/if}
+</p>
+
+<style>
+  p {
+    flex: none;
+  }
+</style>

@@ -1,0 +1,56 @@
+/** How the page shows two-phase commit's puzzles. */
+import { puzzles, type PuzzleId, type RepairId, type Types } from '../../../shared/two-phase-commit/puzzles/model.ts';
+import { m } from '../../i18n/generated/messages.js';
+import type { Kit, PuzzleWords } from '../../puzzles/kit.ts';
+import Board from './Board.svelte';
+import Standing from './Standing.svelte';
+import { hints, linesRun, lossWords, planOf, turnWords } from './words.ts';
+
+const PUZZLES: Readonly<Record<PuzzleId, () => PuzzleWords>> = {
+  'majority-commit': () => ({
+    brief: m.tpc_puzzle_majority_commit_brief(),
+    why: m.tpc_puzzle_majority_commit_why(),
+    question: m.tpc_puzzle_majority_commit_question(),
+    earned: m.tpc_puzzle_majority_commit_earned(),
+    takeaway: m.tpc_puzzle_majority_commit_takeaway(),
+  }),
+  'leave-after-yes': () => ({
+    brief: m.tpc_puzzle_leave_after_yes_brief(),
+    why: m.tpc_puzzle_leave_after_yes_why(),
+    question: m.tpc_puzzle_leave_after_yes_question(),
+    earned: m.tpc_puzzle_leave_after_yes_earned(),
+    takeaway: m.tpc_puzzle_leave_after_yes_takeaway(),
+  }),
+};
+
+const REPAIRS: Readonly<Record<RepairId, readonly [text: () => string, verdict: () => string]>> = {
+  quiet_majority: [m.tpc_puzzle_fix_quiet_majority, m.tpc_puzzle_fix_quiet_majority_verdict],
+  every_yes: [m.tpc_puzzle_fix_every_yes, m.tpc_puzzle_fix_every_yes_verdict],
+  count_letters: [m.tpc_puzzle_fix_count_letters, m.tpc_puzzle_fix_count_letters_verdict],
+  wait_longer: [m.tpc_puzzle_fix_wait_longer, m.tpc_puzzle_fix_wait_longer_verdict],
+  attack_anyway: [m.tpc_puzzle_fix_attack_anyway, m.tpc_puzzle_fix_attack_anyway_verdict],
+  keep_waiting: [m.tpc_puzzle_fix_keep_waiting, m.tpc_puzzle_fix_keep_waiting_verdict],
+};
+
+const kit: Kit<Types> = {
+  model: puzzles,
+  newWorker: () => new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' }),
+  Board,
+  Status: Standing,
+  planOf,
+  linesRun,
+  matters: ({ move, acts }) => move?.kind === 'time-out' || acts.some(({ type }) => type === 'wrote'),
+  hints,
+  puzzleWords: (id) => PUZZLES[id as PuzzleId](),
+  repairWords(repair) {
+    const [text, verdict] = REPAIRS[repair as RepairId];
+    return { text: text(), verdict: verdict() };
+  },
+  howWords: m.tpc_puzzle_how,
+  goalWords: () => m.tpc_puzzle_goal(),
+  powerWords: ({ powers }) => (powers.copy > 0 ? m.puzzle_power_copy({ count: powers.copy }) : m.tpc_puzzle_power()),
+  turnWords,
+  lossWords,
+};
+
+export default kit;
