@@ -19,7 +19,7 @@ import * as paxos from './paxos-keys.ts';
  */
 const CHECKS = {
   paxos: { rightOptions: paxos.rightOptions, inGames: paxos.QUESTIONS_IN_GAMES, digest: 'b868a765e98159c0' },
-  'two-phase-commit': { rightOptions: commit.rightOptions, inGames: [], digest: 'DIGEST2' },
+  'two-phase-commit': { rightOptions: commit.rightOptions, inGames: [], digest: 'd1db9372192883a3' },
 };
 
 describe.each(OUTLINES)('$id', ({ id: protocol, rules, misconceptions, topics, ownGameTopics }) => {
