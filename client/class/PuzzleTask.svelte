@@ -1,24 +1,22 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { Solve } from '../../shared/class/warm-up.ts';
-  import { startOf } from '../../shared/paxos/puzzles/challenge.ts';
-  import { moveId, movesNamed } from '../../shared/paxos/puzzles/position.ts';
-  import { PUZZLES, type PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
+  import type { PuzzleId } from '../../shared/puzzles/puzzles.ts';
   import { tabMemory } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Refusal } from '../net/retry-when-busy.ts';
   import AttackScreen from '../puzzles/AttackScreen.svelte';
   import { Attempt } from '../puzzles/attempt.svelte.ts';
+  import type { Kit } from '../puzzles/kit.ts';
   import Note from '../puzzles/Note.svelte';
   import Screen from '../puzzles/Screen.svelte';
   import { Search } from '../puzzles/search.svelte.ts';
-  import { goalWords, scoreWords } from '../paxos/puzzles/words.ts';
-  import { puzzleTitle } from '../words/puzzles.ts';
-  import { puzzleWords } from '../paxos/puzzles/texts.ts';
+  import { puzzleTitle, scoreWords } from '../words/puzzles.ts';
   import { refusalWords } from '../words/refusals.ts';
 
   /** A puzzle whose solution goes to the server, as a warm-up or homework. A different puzzle creates a new component. */
   interface Props {
+    kit: Kit;
     id: PuzzleId;
     /** Says whose puzzle this is, so that a reload restores the right moves. */
     owner: string;
@@ -30,27 +28,27 @@
     /** The control that leaves the puzzle. */
     leave?: Snippet;
   }
-  let { id, owner, eyebrow, solved, send, leave }: Props = $props();
+  let { kit, id, owner, eyebrow, solved, send, leave }: Props = $props();
 
-  const puzzle = untrack(() => PUZZLES[id]);
+  const puzzle = untrack(() => kit.model.puzzle(id));
   const key = untrack(() => `puzzle/${owner}/${id}`);
   const saved = tabMemory.recall(key)?.split('.') ?? [];
-  const attempt = new Attempt(puzzle, movesNamed(puzzle, saved, startOf(puzzle)));
-  const search = new Search();
+  const attempt = untrack(() => Attempt.after(kit, puzzle, saved));
+  const search = new Search(attempt.kit);
 
   let begun = $state(attempt.moves.length > 0);
   let refusal = $state.raw<Refusal | null>(null);
 
-  const words = $derived(puzzleWords(id));
+  const words = $derived(kit.puzzleWords(id));
   const status = $derived(refusal === null ? (solved ? m.quiz_solution_sent() : '') : refusalWords(refusal));
 
   async function handIn(): Promise<void> {
-    refusal = await send({ type: 'solve', puzzle: id, moves: attempt.moves.map(moveId) });
+    refusal = await send({ type: 'solve', puzzle: id, moves: attempt.moveIds });
   }
 
   $effect(() => search.start(puzzle));
   $effect(() => {
-    tabMemory.remember(key, attempt.moves.map(moveId).join('.'));
+    tabMemory.remember(key, attempt.moveIds.join('.'));
   });
   $effect(() => {
     if (attempt.isWon) untrack(() => void handIn());
@@ -61,7 +59,7 @@
 {#if begun}
   <AttackScreen
     {attempt}
-    intro={m.puzzle_how()}
+    intro={kit.howWords()}
     won={{
       heading: scoreWords(attempt.moves.length, search.win?.length),
       faulty: puzzle.flaw?.line,
@@ -75,9 +73,9 @@
     {/snippet}
   </AttackScreen>
 {:else}
-  <Screen heading={m.assign_about({ what: eyebrow, title: puzzleTitle(id) })} code={{ plan: puzzle.plan }}>
+  <Screen heading={m.assign_about({ what: eyebrow, title: puzzleTitle(id) })} code={{ plan: kit.planOf(puzzle) }}>
     <p>{words.brief}</p>
-    <p class="bold">{goalWords(puzzle.goal)}</p>
+    <p class="bold">{kit.goalWords(puzzle)}</p>
     {#if solved}<Note tone="good">{m.quiz_solution_sent()}</Note>{/if}
     {#snippet actions()}
       {@render leave?.()}

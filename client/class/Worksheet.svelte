@@ -2,8 +2,9 @@
   import { onDestroy, untrack } from 'svelte';
   import type { Task } from '../../shared/class/assignments.ts';
   import type { WorksheetCommand, WorksheetView } from '../../shared/class/worksheets.ts';
-  import type { PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
+  import { protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
+  import Part from '../parts/Part.svelte';
   import { Connection } from '../net/connection.svelte.ts';
   import { openSocket } from '../net/open-socket.ts';
   import { withRetry, type Refusal } from '../net/retry-when-busy.ts';
@@ -54,11 +55,15 @@
 {:else if sheet === null}
   <p class="muted waiting-note" role="status">{m.assignment_looking()}</p>
 {:else if puzzle !== null}
-  <PuzzleTask id={puzzle} owner={token} eyebrow={m.homework_heading()} solved={sheet.solved.includes(puzzle)} {send}>
-    {#snippet leave()}<button class="button" onclick={() => (puzzle = null)}>
-        {m.homework_all_puzzles()}
-      </button>{/snippet}
-  </PuzzleTask>
+  {@const id = puzzle}
+  <Part of={protocolOfPuzzle(id)} name="puzzles">
+    {#snippet children(kit)}
+      <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} solved={sheet.solved.includes(id)} {send}>
+        {#snippet leave()}<button class="button" onclick={() => (puzzle = null)}>
+            {m.homework_all_puzzles()}
+          </button>{/snippet}
+      </PuzzleTask>{/snippet}
+  </Part>
 {:else}
   {@const { quiz, solved } = sheet}
   <div class="sheet page-body stack-3">

@@ -76,33 +76,33 @@
       <section class="stack-2" aria-labelledby="concepts-heading">
         <h2 class="heading-4" id="concepts-heading">{m.practice_concepts()}</h2>
         {#each OUTLINES as { id: protocol } (protocol)}
-        <h3 class="heading-3" id="concepts-{protocol}">{castOf({ protocol }).title()}</h3>
-        <ul class="stack-2" aria-labelledby="concepts-{protocol}">
-          {#each standingsOf(progress.kept, { protocol }) as { concept, level, right, wrong, mistakes } (concept)}
-            <li>
-              <button class="button" onclick={() => void start({ protocol }, concept)}>
-                <span>
-                  {conceptWords(concept)}
-                  {#if level === 'weak' && wrong === 0 && mistakes > 0}
-                    <small class="muted">{m.practice_broke_rule()}</small>
-                  {:else if level !== 'new'}
-                    <small class="muted">{m.practice_recent({ right, count: right + wrong })}</small>
-                  {/if}
-                </span>
-                <span class="chip" class:soft-good={level === 'solid'} class:weak={level === 'weak'}>
-                  {#if level === 'solid'}<Icon name="check" />{/if}{LEVEL_WORDS[level]()}
-                </span>
+          <h3 class="heading-3" id="concepts-{protocol}">{castOf({ protocol }).title()}</h3>
+          <ul class="stack-2" aria-labelledby="concepts-{protocol}">
+            {#each standingsOf(progress.kept, { protocol }) as { concept, level, right, wrong, mistakes } (concept)}
+              <li>
+                <button class="button" onclick={() => void start({ protocol }, concept)}>
+                  <span>
+                    {conceptWords(concept)}
+                    {#if level === 'weak' && wrong === 0 && mistakes > 0}
+                      <small class="muted">{m.practice_broke_rule()}</small>
+                    {:else if level !== 'new'}
+                      <small class="muted">{m.practice_recent({ right, count: right + wrong })}</small>
+                    {/if}
+                  </span>
+                  <span class="chip" class:soft-good={level === 'solid'} class:weak={level === 'weak'}>
+                    {#if level === 'solid'}<Icon name="check" />{/if}{LEVEL_WORDS[level]()}
+                  </span>
+                </button>
+              </li>
+            {/each}
+          </ul>
+          {#if protocol !== protocolIdOf(latest)}
+            <p>
+              <button class="button" onclick={() => void start({ protocol })}>
+                {m.practice_mixed({ count: SET_SIZE, protocol: castOf({ protocol }).title() })}
               </button>
-            </li>
-          {/each}
-        </ul>
-        {#if protocol !== protocolIdOf(latest)}
-          <p>
-            <button class="button" onclick={() => void start({ protocol })}>
-              {m.practice_mixed({ count: SET_SIZE, protocol: castOf({ protocol }).title() })}
-            </button>
-          </p>
-        {/if}
+            </p>
+          {/if}
         {/each}
         <p class="muted small">{m.practice_solid_means({ count: SOLID_STREAK })}</p>
       </section>

@@ -1,8 +1,10 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
+  import { protocolOfPuzzle } from '../../shared/puzzles/puzzles.ts';
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { tabMemory } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';
+  import Part from '../parts/Part.svelte';
   import { seatLabel } from '../words/judge.ts';
   import { formatCode } from '../net/credentials.ts';
   import DebriefPages from './DebriefPages.svelte';
@@ -151,13 +153,16 @@
       {:else if puzzle !== null}
         <Later part={() => import('../class/PuzzleTask.svelte')}>
           {#snippet children(PuzzleTask)}
-            <PuzzleTask
-              id={puzzle}
-              owner="{view.code}/{view.student}"
-              eyebrow={m.plan_warm_up()}
-              solved={Boolean(view.warmUp?.moves)}
-              send={model.study}
-            />
+            <Part of={protocolOfPuzzle(puzzle)} name="puzzles">
+              {#snippet children(kit)}<PuzzleTask
+                  {kit}
+                  id={puzzle}
+                  owner="{view.code}/{view.student}"
+                  eyebrow={m.plan_warm_up()}
+                  solved={Boolean(view.warmUp?.moves)}
+                  send={model.study}
+                />{/snippet}
+            </Part>
           {/snippet}
         </Later>
       {:else if room === undefined}

@@ -32,6 +32,8 @@ export const cast: Cast = {
 };
 
 export const parts = {
+  questions: () => import('./questions/presenter.ts'),
+  puzzles: () => import('./puzzles/kit.ts'),
   diagram: () => import('./diagram.ts'),
   replay: () => import('./replay/replay.ts'),
   player: () => import('./table/player-game.ts'),

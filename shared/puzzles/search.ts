@@ -23,7 +23,12 @@ export const MOST_POSITIONS = 300_000;
 const REPORT_EVERY = 1000;
 
 /** Yields its progress regularly, so that the caller can show it or give up. */
-export function* search<T extends Types>(model: Model<T>, challenge: T['challenge'], from = startIn(model, challenge), limit = MOST_POSITIONS): Generator<Progress, Found<T['move']>> {
+export function* search<T extends Types>(
+  model: Model<T>,
+  challenge: T['challenge'],
+  from = startIn(model, challenge),
+  limit = MOST_POSITIONS,
+): Generator<Progress, Found<T['move']>> {
   type Reached = readonly [T['position'], Path<T['move']> | null];
   const { legalMoves, play, isWon, keyOf, isHopeless = () => false } = model;
   if (isWon(challenge, from)) return { kind: 'win', moves: [], searched: 1 };
@@ -60,7 +65,11 @@ export interface Analysis<Move = object> {
 }
 
 /** Searches from the last of a game's positions. If that one is lost, it looks for the move that lost it. */
-export function* analyse<T extends Types>(model: Model<T>, challenge: T['challenge'], positions: readonly T['position'][]): Generator<Progress, Analysis<T['move']>> {
+export function* analyse<T extends Types>(
+  model: Model<T>,
+  challenge: T['challenge'],
+  positions: readonly T['position'][],
+): Generator<Progress, Analysis<T['move']>> {
   const [now = startIn(model, challenge), ...earlier] = positions.toReversed();
   const found = yield* search(model, challenge, now);
   for (const [index, position] of found.kind === 'none' ? earlier.entries() : []) {

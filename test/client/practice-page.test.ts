@@ -10,6 +10,7 @@ import { nextSet, standingsOf } from '../../client/practice/standing.ts';
 import type { Concept } from '../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import type { Question } from '../../shared/paxos/questions/question.ts';
+import { protocolOfTopic } from '../../shared/questions/concepts.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -90,6 +91,7 @@ describe('the Practice page', () => {
 
   test('asks five questions on a linked concept, and then shows the score and the standing', async () => {
     open('/practice?concept=chosen');
+    await screen.findByRole('group', { name: 'Answers' });
     let right = 0;
     for (const number of [1, 2, 3, 4, 5]) {
       expect(screen.getByText(`Question ${number} of 5 · When a time is chosen`)).toBeTruthy();
@@ -107,8 +109,27 @@ describe('the Practice page', () => {
   test('ignores an unknown concept, and records nothing for a set that is stopped at once', async () => {
     open('/practice?concept=nonsense');
     await press(/Promising/);
-    expect(screen.getByText('Question 1 of 5 · Promising')).toBeTruthy();
+    expect(await screen.findByText('Question 1 of 5 · Promising')).toBeTruthy();
     await press('Stop');
-    expect(screen.getAllByText('not tried')).toHaveLength(9);
+    expect(screen.getAllByText('not tried')).toHaveLength(14);
+  });
+
+  test.each([
+    ['Start 5 questions', 'paxos'],
+    ['Two-phase commit: 5 mixed questions', 'two-phase-commit'],
+  ])('“%s” keeps to %s, and so does the next set', async (name, protocol) => {
+    progress.answered('chosen', false);
+    progress.answered('blocking', false);
+    const answered = vi.spyOn(progress, 'answered');
+    open('/practice');
+    for (const start of [name, '5 more questions']) {
+      await press(start);
+      await screen.findByRole('group', { name: 'Answers' });
+      for (const number of [1, 2, 3, 4, 5]) {
+        await fireEvent.click(options()[0] ?? document.body);
+        await press(number < 5 ? 'Next question' : 'See results');
+      }
+    }
+    expect(answered.mock.calls.map(([concept]) => protocolOfTopic(concept).protocol)).toEqual(Array(10).fill(protocol));
   });
 });

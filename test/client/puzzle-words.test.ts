@@ -2,13 +2,15 @@
 import { describe, expect, test } from 'vitest';
 import { planLines } from '../../client/paxos/words/plan.ts';
 import { hintWords, linesRun, lossWords, turnWords } from '../../client/paxos/puzzles/words.ts';
+import commitKit from '../../client/two-phase-commit/puzzles/kit.ts';
 import { hintsFor } from '../../shared/paxos/puzzles/advice.ts';
 import { startOf } from '../../shared/paxos/puzzles/challenge.ts';
 import { positionsOf } from '../../shared/paxos/puzzles/position.ts';
 import { PUZZLES, repaired } from '../../shared/paxos/puzzles/puzzles.ts';
 import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
 import { analyse } from '../../shared/puzzles/search.ts';
-import { finish, movesIn, randomMoves, shortestWin } from '../support/puzzles.ts';
+import { PUZZLES as COMMIT_PUZZLES } from '../../shared/two-phase-commit/puzzles/model.ts';
+import { finish, movesIn, randomGameOf, randomMoves, shortestWin } from '../support/puzzles.ts';
 import { seedsFrom } from '../support/seeds.ts';
 
 const SENTENCE = /^(?!.*(undefined|null|NaN|[Gg]eneral 0|[Oo]fficer 0|#0|generals? [,.]))[A-Z0-9#].*[.?]$/;
@@ -54,5 +56,24 @@ describe('a lost game is explained by the rule at work', () => {
     const positions = positionsOf(PUZZLES[id], movesIn(PUZZLES[id], moves));
     expect(finish(analyse(model, PUZZLES[id], positions)).undo).toBe(1);
     expect(lossWords(PUZZLES[id], positions)).toBe(words);
+  });
+});
+
+describe.each(Object.entries(COMMIT_PUZZLES))('%s', (_, puzzle) => {
+  const { model: game, hints, linesRun: linesOf, planOf } = commitKit;
+  const { line, repairs } = puzzle.flaw;
+
+  test.each([null, ...repairs])('with the repair %s, every move, hint and loss is told', (repair) => {
+    const challenge = repair === null ? puzzle : game.repaired(puzzle, repair);
+    const lines = planOf(challenge).flatMap((section) => section.lines.map(({ id }) => id));
+    for (const seed of seedsFrom(1, 40)) {
+      const positions = game.positionsOf(challenge, randomGameOf(game, challenge, seed, seed * 3));
+      const told = positions.slice(1).map((__, index) => commitKit.turnWords(challenge, positions.slice(0, index + 2)));
+      const { found, undo } = finish(analyse(game, challenge, positions.slice(0, 3)));
+      if (undo !== null) told.push(commitKit.lossWords(challenge, positions.slice(0, 4 - undo)));
+      if (found.kind === 'win') told.push(...hints(challenge, positions[2], found.moves, line).map(({ text }) => text));
+      for (const sentence of told) expect(sentence).toMatch(SENTENCE);
+      expect(lines).toEqual(expect.arrayContaining(positions.flatMap((position) => linesOf(challenge, position))));
+    }
   });
 });

@@ -3,16 +3,15 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { explanationWords, misconceptionWords, optionWords, questionWords } from '../../client/words/questions.ts';
 import { settingWords, shownLetterWords } from '../../client/paxos/questions/words.ts';
-import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
-import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
-import type { Question } from '../../shared/paxos/questions/question.ts';
+import { ALL_CONCEPTS } from '../../shared/questions/concepts.ts';
+import { generateQuestion, type Question } from '../../shared/questions/question.ts';
 import { isLong } from '../support/seeds.ts';
 
 afterEach(() => {
   language.choose('en');
 });
 
-const QUESTIONS = CONCEPTS.flatMap((concept) =>
+const QUESTIONS = ALL_CONCEPTS.flatMap((concept) =>
   Array.from({ length: isLong ? 2000 : 200 }, (_, seed) => generateQuestion(concept, String(seed))),
 );
 const textsOf = (question: Question): readonly string[] =>
@@ -42,7 +41,7 @@ function expectedScore(questions: readonly Question[], rate: (typeof STRATEGIES)
 }
 
 describe.each(['en', 'zh'] as const)('in %s', (locale) => {
-  test.each([...CONCEPTS, 'all concepts'])('no fixed strategy scores above 40 per cent on %s', (concept) => {
+  test.each([...ALL_CONCEPTS, 'all concepts'])('no fixed strategy scores above 40 per cent on %s', (concept) => {
     language.choose(locale);
     const questions = QUESTIONS.filter((question) => concept === 'all concepts' || question.concept === concept);
     const scores = Object.entries(STRATEGIES).map(([name, rate]) => [name, expectedScore(questions, rate)] as const);

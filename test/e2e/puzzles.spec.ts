@@ -151,3 +151,27 @@ test('the most crowded board and the longest plan have room', async ({ page }) =
   await expect(page.getByRole('checkbox').first()).toBeVisible();
   await lookAround(page, 'sandbox-rules');
 });
+
+test('leaving after yes splits the armies, the repair blocks, and Practice asks about it', async ({ page }) => {
+  await page.goto('/puzzles/leave-after-yes');
+  await expect(page.getByText('Par 10')).toBeVisible();
+  await button(page, 'Attack this plan').click();
+  await move(page, 'd1 t1');
+  await expect(page.getByText('You can’t win from here.')).toBeVisible();
+  await button(page, /^Undo the last/).click();
+  await move(page, 'd2 d3 v1 v2 v3 d1 r0 r1 t2');
+  await expect(page.getByRole('heading', { name: 'You did it, on par!' })).toBeVisible();
+
+  await button(page, 'Replay').click();
+  await page.getByRole('link', { name: 'Back to the puzzle' }).click();
+  await button(page, 'Repair the plan').click();
+  await button(page, /^Stay prepared/).click();
+  await button(page, 'Skip to the result').click();
+  await expect(page.getByText('Blocked', { exact: true })).toBeVisible();
+  await button(page, 'Keep this repair').click();
+  await expect(page.getByText('This is why two-phase commit blocks')).toBeVisible();
+
+  await page.goto('/practice?concept=blocking');
+  await page.locator('[data-option]').first().click();
+  await expect(button(page, 'Next question')).toBeVisible();
+});

@@ -96,7 +96,9 @@ describe('in two-phase commit', () => {
         commit
           .gamesThatFit(position)
           .filter((game) =>
-            witness.every((one) => game[one.seat]?.state === one.state && game[one.seat]?.sent.includes('yes') === one.promised),
+            witness.every(
+              (one) => game[one.seat]?.state === one.state && game[one.seat]?.sent.includes('yes') === one.promised,
+            ),
           )
           .map((game) => commit.isTrueIn(prompt as Statement, game)),
       );

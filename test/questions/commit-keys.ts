@@ -97,7 +97,9 @@ function isRight({ prompt, position }: Question, option: Option): boolean {
     case 'decisions':
       return option.decisions.join() === allowed.join();
     case 'move':
-      return mayWrite(position, option.state) && (option.sends === null || WRITTEN_FIRST[option.sends] === option.state);
+      return (
+        mayWrite(position, option.state) && (option.sends === null || WRITTEN_FIRST[option.sends] === option.state)
+      );
     case 'protocols':
       return option.commit === allowed.length > 0 && option.paxos === paxosGoesOn(position);
     case 'verdict': {

@@ -184,12 +184,12 @@ describe('keys about knowledge', () => {
   });
 });
 
-  test('a duel is safe, can go on for ever, and ends when one officer stops', () => {
-    const duels = QUESTIONS.filter(({ prompt }) => prompt.form.startsWith('duel'));
-    expect([...new Set(duels.map(({ prompt, key }) => `${prompt.form} ${key}`))].sort()).toEqual([
-      'duel-forever yes',
-      'duel-must-end no',
-      'duel-recovers yes',
-      'duel-two-times no',
-    ]);
-  });
+test('a duel is safe, can go on for ever, and ends when one officer stops', () => {
+  const duels = QUESTIONS.filter(({ prompt }) => prompt.form.startsWith('duel'));
+  expect([...new Set(duels.map(({ prompt, key }) => `${prompt.form} ${key}`))].sort()).toEqual([
+    'duel-forever yes',
+    'duel-must-end no',
+    'duel-recovers yes',
+    'duel-two-times no',
+  ]);
+});

@@ -13,7 +13,8 @@ export function finish<Result>(steps: Generator<unknown, Result>): Result {
   }
 }
 
-export const solve = (challenge: Challenge, from = startOf(challenge)): Found<Move> => finish(search(model, challenge, from));
+export const solve = (challenge: Challenge, from = startOf(challenge)): Found<Move> =>
+  finish(search(model, challenge, from));
 
 export function shortestWin(challenge: Challenge, from?: Position): readonly Move[] {
   const found = solve(challenge, from);

@@ -1,9 +1,10 @@
 <script lang="ts">
+  import { protocolOfPuzzle } from '../../../shared/puzzles/puzzles.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import Part from '../../parts/Part.svelte';
   import { puzzleTitle } from '../../words/puzzles.ts';
-  import { puzzleWords } from '../../paxos/puzzles/texts.ts';
 
   /** How many have solved the warm-up, and the control that puts the shortest solution on the projector. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
@@ -14,7 +15,9 @@
 <section class="card stack-3 pad-4" aria-labelledby="warm-up-heading">
   <h2 class="heading-5" id="warm-up-heading">{puzzleTitle(puzzle)}</h2>
   <p class="bold">{m.quiz_solved({ count: solved, all: view.students.length })}</p>
-  <p class="readable muted">{puzzleWords(puzzle).why}</p>
+  <Part of={protocolOfPuzzle(puzzle)} name="puzzles">
+    {#snippet children(kit)}<p class="readable muted">{kit.puzzleWords(puzzle).why}</p>{/snippet}
+  </Part>
   <p>
     <button
       class="button"

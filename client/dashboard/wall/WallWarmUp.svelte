@@ -1,50 +1,50 @@
 <script lang="ts">
-  import { movesNamed, positionsOf } from '../../../shared/paxos/puzzles/position.ts';
-  import { PUZZLES } from '../../../shared/paxos/puzzles/puzzles.ts';
+  import { protocolOfPuzzle } from '../../../shared/puzzles/puzzles.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import Part from '../../parts/Part.svelte';
   import FilmScreen from '../../puzzles/FilmScreen.svelte';
   import Note from '../../puzzles/Note.svelte';
-  import { goalWords } from '../../paxos/puzzles/words.ts';
-  import { puzzleWords } from '../../paxos/puzzles/texts.ts';
 
   /** How many have solved the warm-up. When the instructor asks for it, a student's solution plays instead. */
   let { view }: { view: DeskView } = $props();
 
   const { puzzle: id, solved, shown } = $derived(view.warmUp);
-  const puzzle = $derived(PUZZLES[id]);
   const all = $derived(view.students.length);
   // A string, so that the film doesn't restart whenever the view changes.
   const moves = $derived(shown?.moves.join(' ') ?? '');
-  const positions = $derived(positionsOf(puzzle, movesNamed(puzzle, moves.split(' '))));
 </script>
 
-{#if shown === null}
-  <div class="alone">
-    <div class="count">
-      <h1>{m.plan_warm_up()}</h1>
-      <p role="status">{m.quiz_solved({ count: solved, all })}</p>
-      <div class="bar" aria-hidden="true"><div style:width="{(100 * solved) / Math.max(1, all)}%"></div></div>
-    </div>
-    <div class="brief">
-      <p>{puzzleWords(id).brief}</p>
-      <p class="bold">{goalWords(puzzle.goal)}</p>
-    </div>
-  </div>
-{:else}
-  <div class="film">
-    <h1 class="hidden">{m.plan_warm_up()}</h1>
-    <FilmScreen
-      heading={m.quiz_solution_by({ name: shown.name ?? m.room_nameless() })}
-      setup={puzzle}
-      {positions}
-      intro={goalWords(puzzle.goal)}
-    >
-      {#snippet verdict()}<Note tone="good">{puzzleWords(id).why}</Note>{/snippet}
-      {#snippet onward()}{/snippet}
-    </FilmScreen>
-  </div>
-{/if}
+<Part of={protocolOfPuzzle(id)} name="puzzles">
+  {#snippet children(kit)}{@const puzzle = kit.model.puzzle(id)}
+    {#if shown === null}
+      <div class="alone">
+        <div class="count">
+          <h1>{m.plan_warm_up()}</h1>
+          <p role="status">{m.quiz_solved({ count: solved, all })}</p>
+          <div class="bar" aria-hidden="true"><div style:width="{(100 * solved) / Math.max(1, all)}%"></div></div>
+        </div>
+        <div class="brief">
+          <p>{kit.puzzleWords(id).brief}</p>
+          <p class="bold">{kit.goalWords(puzzle)}</p>
+        </div>
+      </div>
+    {:else}
+      <div class="film">
+        <h1 class="hidden">{m.plan_warm_up()}</h1>
+        <FilmScreen
+          {kit}
+          heading={m.quiz_solution_by({ name: shown.name ?? m.room_nameless() })}
+          setup={puzzle}
+          positions={kit.model.positionsOf(puzzle, kit.model.movesNamed(puzzle, moves.split(' ')))}
+          intro={kit.goalWords(puzzle)}
+        >
+          {#snippet verdict()}<Note tone="good">{kit.puzzleWords(id).why}</Note>{/snippet}
+          {#snippet onward()}{/snippet}
+        </FilmScreen>
+      </div>
+    {/if}{/snippet}
+</Part>
 
 <style>
   .alone {

@@ -5,6 +5,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { terms } from '../../i18n/terms.svelte.ts';
   import { progress } from '../../lessons/progress.svelte.ts';
+  import { loadPresenter } from '../../questions/load.ts';
   import QuestionCard from '../../questions/QuestionCard.svelte';
   import { questionWords } from '../../words/questions.ts';
   import { attemptIn, questionsOf, type Attempt } from './exam.ts';
@@ -23,6 +24,9 @@
 
   const stored = attemptIn(recall(KEY));
   let attempt = $state.raw(stored);
+  // The questions' words load while the student reads the rules.
+  void Promise.allSettled([loadPresenter({})]);
+
   let index = $state(Math.min(stored?.answers.length ?? 0, CONCEPTS.length - 1));
 
   const seed = $derived(attempt?.seed);

@@ -26,7 +26,13 @@
   const position = $derived(positions.at(-1) ?? opening(setup));
 </script>
 
-<BoardFrame legal={legalMoves(setup, position)} {moveId} {onmove} {hinted} focusAfter={({ officer }: Move) => [`d${officer ?? ''}`, 's']}>
+<BoardFrame
+  legal={legalMoves(setup, position)}
+  {moveId}
+  {onmove}
+  {hinted}
+  focusAfter={({ officer }: Move) => [`d${officer ?? ''}`, 's']}
+>
   {#snippet generals(offer)}
     {#each armiesOf(setup.cast.generals) as general (general)}
       <GeneralCamp {setup} {positions} {general} {offer} />

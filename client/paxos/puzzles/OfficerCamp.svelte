@@ -5,7 +5,8 @@
     officerIn,
     repliesNeeded,
     wishOf,
-    type Move, type Position,
+    type Move,
+    type Position,
     type Setup,
   } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../../i18n/generated/messages.js';

@@ -43,7 +43,11 @@
 </script>
 
 <Valley
-  roads={roads.map((road) => ({ path: road.whole, isIdle: officerIn(position, road.officer).n === 0, isUsed: road === used }))}
+  roads={roads.map((road) => ({
+    path: road.whole,
+    isIdle: officerIn(position, road.officer).n === 0,
+    isUsed: road === used,
+  }))}
   least={leastHeight(setup.cast)}
   bind:width
   bind:height

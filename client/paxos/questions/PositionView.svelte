@@ -31,13 +31,19 @@
   });
 
   const rows = $derived<readonly Row[]>([
-    ...(notebook === null ? [] : [{ look: 'notebook', label: m.question_notebook(), text: notebookWords(notebook) } as const]),
+    ...(notebook === null
+      ? []
+      : [{ look: 'notebook', label: m.question_notebook(), text: notebookWords(notebook) } as const]),
     ...letterRows.map(({ letter, text, to }): Row =>
-      letter.from === seat ? { look: 'sent', label: sentWords(letter, to), text } : { look: 'received', from: letter.from, text },
+      letter.from === seat
+        ? { look: 'sent', label: sentWords(letter, to), text }
+        : { look: 'received', from: letter.from, text },
     ),
-    ...(isProposer(seat) ? (votes ?? []) : []).map(
-      (vote): Row => ({ look: 'sent', label: m.question_own_vote(), text: m.letter_accepted(vote) }),
-    ),
+    ...(isProposer(seat) ? (votes ?? []) : []).map((vote): Row => ({
+      look: 'sent',
+      label: m.question_own_vote(),
+      text: m.letter_accepted(vote),
+    })),
   ]);
 
   function sentWords(letter: Letter, to: readonly Seat[]): string {

@@ -110,6 +110,10 @@ export function planSections(plan: Plan): readonly PlanSection[] {
   const lines = planLines(plan);
   return (['proposer', 'acceptor', 'learner'] as const).map((role) => {
     const { name, term } = roleWords(role);
-    return { name, term: terms.textbook && role !== 'learner' ? '' : term, lines: lines.filter((line) => line.role === role) };
+    return {
+      name,
+      term: terms.textbook && role !== 'learner' ? '' : term,
+      lines: lines.filter((line) => line.role === role),
+    };
   });
 }

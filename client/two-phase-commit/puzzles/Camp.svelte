@@ -52,7 +52,9 @@
     {#each POWERS as [kind, name] (kind)}
       {@const offered = offer({ kind, camp })}
       {#if offered?.press}
-        <MoveButton {offered} look="power" label={capitalised(moveWords({ kind, camp }, position))}>{name()}</MoveButton>
+        <MoveButton {offered} look="power" label={capitalised(moveWords({ kind, camp }, position))}>
+          {name()}
+        </MoveButton>
       {/if}
     {/each}
   </div>

@@ -8,7 +8,9 @@
 <p class="small">
   {#if isSplit(position)}<b class="chip fault-text">{m.tpc_puzzle_split()}</b>
   {:else if isBlocked(position)}<b class="chip">{m.tpc_outcome_blocked()}</b>
-  {:else if position.powers.raid > 0}<span class="quiet">{m.tpc_puzzle_raids_left({ count: position.powers.raid })}</span>{/if}
+  {:else if position.powers.raid > 0}<span class="quiet">
+      {m.tpc_puzzle_raids_left({ count: position.powers.raid })}
+    </span>{/if}
 </p>
 
 <style>

@@ -67,7 +67,8 @@ export function linesRun(_: Challenge, position: Position): readonly LineId[] {
   if (move === null) return ['prepare'];
   if (move.kind === 'raid') return [];
   if (move.kind === 'deliver') return [acts.some(({ type }) => type === 'answered') ? 'vote' : 'follow'];
-  if (move.kind !== 'time-out' || move.camp === 0) return [campIn(position, 0).state === 'aborted' ? 'abort' : 'commit'];
+  if (move.kind !== 'time-out' || move.camp === 0)
+    return [campIn(position, 0).state === 'aborted' ? 'abort' : 'commit'];
   if (!campIn(position, move.camp).hasPromised) return ['unvoted'];
   return informant(position) === null ? ['ask', 'doubt'] : ['ask'];
 }
@@ -125,7 +126,9 @@ export function moveWords({ kind, camp }: Move, position: Position): string {
   const { letter, vote } = campIn(position, camp);
   if (kind === 'deliver') return m.tpc_puzzle_move_deliver({ who, letter: letter?.kind ?? '' });
   if (kind === 'vote') return m.tpc_puzzle_move_vote({ who, letter: vote?.kind ?? '' });
-  return { copy: m.tpc_puzzle_move_copy, 'time-out': m.tpc_puzzle_move_time_out, raid: m.tpc_puzzle_move_raid }[kind]({ who });
+  return { copy: m.tpc_puzzle_move_copy, 'time-out': m.tpc_puzzle_move_time_out, raid: m.tpc_puzzle_move_raid }[kind]({
+    who,
+  });
 }
 
 export function hints(

@@ -1,6 +1,12 @@
 /** The text of two-phase commit's generated questions, in the reader's language. */
 import type { Misconception } from '../../../shared/two-phase-commit/concepts.ts';
-import type { Option, PosedQuestion, Prompt, Question, Reason } from '../../../shared/two-phase-commit/questions/question.ts';
+import type {
+  Option,
+  PosedQuestion,
+  Prompt,
+  Question,
+  Reason,
+} from '../../../shared/two-phase-commit/questions/question.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { listed } from '../../words/text.ts';
 import { cast } from '../parts.ts';
@@ -62,8 +68,8 @@ const REASONS: Readonly<Record<Reason['code'], Message>> = {
   'votes-missing': m.tpc_question_why_votes_missing,
   'vote-no': m.tpc_question_why_vote_no,
   'votes-burnt': m.tpc_question_why_votes_burnt,
-  'committed': m.tpc_question_why_committed,
-  'unvoted': m.tpc_question_why_unvoted,
+  committed: m.tpc_question_why_committed,
+  unvoted: m.tpc_question_why_unvoted,
   'in-doubt': m.tpc_question_why_in_doubt,
   'told-commit': m.tpc_question_why_told_commit,
   'told-abort': m.tpc_question_why_told_abort,
@@ -86,7 +92,7 @@ const REASONS: Readonly<Record<Reason['code'], Message>> = {
   'know-in-doubt': m.tpc_question_why_know_in_doubt,
   'know-own-word': m.tpc_question_why_know_own_word,
   'know-maybe-told': m.tpc_question_why_know_maybe_told,
-  'blocked': m.tpc_question_why_blocked,
+  blocked: m.tpc_question_why_blocked,
   'blocked-majority': m.tpc_question_why_blocked_majority,
   'blocked-minority': m.tpc_question_why_blocked_minority,
   'free-majority': m.tpc_question_why_free_majority,

@@ -65,4 +65,3 @@ function rankIn({ generals, officers }: Position): (n: number) => number {
   numbers.sort((a, b) => a - b);
   return (n) => numbers.indexOf(n);
 }
-

@@ -85,7 +85,13 @@ function recordOf(challenge: Challenge, moves: readonly Move[], id: string): Ses
 }
 
 function keyOf(_: Challenge, { camps, yes, powers }: Position): string {
-  const states = camps.map(({ state, isDown, hasWaited, letter, vote }) => [state, isDown, hasWaited, letter?.kind, vote?.kind]);
+  const states = camps.map(({ state, isDown, hasWaited, letter, vote }) => [
+    state,
+    isDown,
+    hasWaited,
+    letter?.kind,
+    vote?.kind,
+  ]);
   return JSON.stringify([states, yes.toSorted((a, b) => a - b), powers]);
 }
 

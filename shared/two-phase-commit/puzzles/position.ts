@@ -106,7 +106,12 @@ function play(challenge: Challenge, before: Position, move: Move): Position {
     case 'deliver':
       return deliver(challenge, position, camp);
     case 'vote':
-      return hear(challenge, withCamp(position, camp, { vote: null }), camp, campIn(position, camp).vote?.kind === 'yes');
+      return hear(
+        challenge,
+        withCamp(position, camp, { vote: null }),
+        camp,
+        campIn(position, camp).vote?.kind === 'yes',
+      );
     case 'copy':
       return hear(challenge, used(position, kind), camp, true);
     case 'time-out':
@@ -200,7 +205,10 @@ function decide(before: Position, camp: number, decision: Decision): Position {
 function broadcast(before: Position, kind: 'prepare' | Decision): Position {
   return generalsIn(before).reduce((position, general) => {
     const letter = { id: `${kind}-${general}`, from: OFFICER, to: seatAt(general), kind } as const;
-    const sent = recorded(withCamp(capture(position, general, 'letter'), general, { letter }), { type: 'sent', letter });
+    const sent = recorded(withCamp(capture(position, general, 'letter'), general, { letter }), {
+      type: 'sent',
+      letter,
+    });
     return campIn(sent, general).isDown ? capture(sent, general, 'letter') : sent;
   }, before);
 }

@@ -8,10 +8,11 @@ import { progress } from '../../../client/lessons/progress.svelte.ts';
 import { roomCredentials } from '../../../client/net/credentials.ts';
 import { classCredentials } from '../../../client/net/student-credentials.ts';
 import { loadPresenter } from '../../../client/questions/load.ts';
+import { OUTLINES } from '../../../shared/protocols.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { loadPageParts } from './page-parts.ts';
 
-await loadPresenter({});
+await Promise.all(OUTLINES.map(({ id }) => loadPresenter({ protocol: id })));
 
 await loadPageParts('player', 'words', 'diagram', 'mistakes');
 
