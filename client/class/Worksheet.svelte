@@ -56,9 +56,10 @@
   <p class="muted waiting-note" role="status">{m.assignment_looking()}</p>
 {:else if puzzle !== null}
   {@const id = puzzle}
+  {@const solved = sheet.solved.includes(id)}
   <Part of={protocolOfPuzzle(id)} name="puzzles">
     {#snippet children(kit)}
-      <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} solved={sheet.solved.includes(id)} {send}>
+      <PuzzleTask {kit} {id} owner={token} eyebrow={m.homework_heading()} {solved} {send}>
         {#snippet leave()}<button class="button" onclick={() => (puzzle = null)}>
             {m.homework_all_puzzles()}
           </button>{/snippet}

@@ -29,13 +29,14 @@ export const PAGES: Pages = {
   '/lessons/edit': () => along(() => import('../paxos/lessons/edit/OwnLessonsPage.svelte'), lessonsOf({})),
   '/lessons/edit/:id': () => along(() => import('../paxos/lessons/edit/EditLessonPage.svelte'), lessonsOf({})),
   '/puzzles/:id': () => {
-    void Promise.allSettled([pagePart({}, 'puzzles')]);
+    prefetchParts({}, 'puzzles');
     return comes(() => import('./PuzzlePage.svelte'));
   },
   '/sandbox': () => comes(() => import('../paxos/puzzles/SandboxPage.svelte')),
   '/glossary': () => comes(() => import('./GlossaryPage.svelte')),
   '/practice': () => {
-    void Promise.allSettled([pagePart({}, 'questions'), loadPart({}, 'questions')]);
+    prefetchParts({}, 'questions');
+    void Promise.allSettled([loadPart({}, 'questions')]);
     return comes(() => import('./PracticePage.svelte'));
   },
   '/lab': () => comes(() => import('./LabPage.svelte')),

@@ -1,6 +1,6 @@
 /** The warm-up: every student solves the meeting's puzzle alone, and the instructor shows the shortest solution. */
-import { isSolution } from '../paxos/puzzles/challenge.ts';
-import { PUZZLE_IDS, PUZZLES, type PuzzleId } from '../paxos/puzzles/puzzles.ts';
+import { PUZZLE_IDS, PUZZLES } from '../paxos/puzzles/puzzles.ts';
+import { solves, type PuzzleId } from '../puzzles/puzzles.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import type { ClassState } from './state.ts';
@@ -50,7 +50,7 @@ export interface OwnWarmUp {
 
 export function decideWarmUp(state: ClassState, { puzzle, moves }: Solve, student: Student): ClassDecision {
   if (!isOn(state) || puzzle !== puzzleOf(state)) return { ok: false, code: 'not-offered' };
-  if (!isSolution(PUZZLES[puzzle], moves)) return { ok: false, code: 'not-solved' };
+  if (!solves(puzzle, moves)) return { ok: false, code: 'not-solved' };
   const best = state.warmUp.solutions.get(student);
   if (best !== undefined && best.length <= moves.length) return { ok: true, events: [] };
   return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, [student], true)] };

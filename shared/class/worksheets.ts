@@ -2,8 +2,7 @@
  * Worksheets: a person's work on an assignment of generated questions or puzzles. Unlike a lesson, it needs no room, and
  * each person has only one, which they can continue until the assignment closes.
  */
-import { isSolution } from '../paxos/puzzles/challenge.ts';
-import { PUZZLES, type PuzzleId } from '../paxos/puzzles/puzzles.ts';
+import { solves, type PuzzleId } from '../puzzles/puzzles.ts';
 import { assignmentIn, isTaking, MOST_ATTEMPTS, type Person, type Task } from './assignments.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
@@ -108,7 +107,7 @@ export function decideWorksheet(
 
 function decideSolve(task: Task, { assignment, person, solved }: Worksheet, { puzzle, moves }: Solve): ClassDecision {
   if (task.kind !== 'puzzles' || !task.puzzles.includes(puzzle)) return { ok: false, code: 'not-offered' };
-  if (!isSolution(PUZZLES[puzzle], moves)) return { ok: false, code: 'not-solved' };
+  if (!solves(puzzle, moves)) return { ok: false, code: 'not-solved' };
   return { ok: true, events: solved.includes(puzzle) ? [] : [{ type: 'solved', assignment, person, puzzle }] };
 }
 

@@ -10,10 +10,7 @@ import { adviceForOfficer, hintsOn } from '../paxos/play/help.ts';
 import type { PlayerEvent } from '../paxos/play/redact.ts';
 import { newView, viewEvent, type PlayerView } from '../paxos/play/view.ts';
 import { isAcceptor } from '../game/seats.ts';
-import { startOf } from '../paxos/puzzles/challenge.ts';
-import { moveId } from '../paxos/puzzles/position.ts';
-import { PUZZLES, type PuzzleId } from '../paxos/puzzles/puzzles.ts';
-import { search } from '../paxos/puzzles/search.ts';
+import { shortestSolution } from '../puzzles/puzzles.ts';
 import { Dice } from '../game/dice.ts';
 import type { StudentView } from '../wire/class-view.ts';
 import type { RoomView } from '../wire/room-view.ts';
@@ -158,7 +155,7 @@ export class SimulatedStudent {
       return {
         kind: 'other',
         key: puzzle,
-        run: () => this.#study({ type: 'solve', puzzle, moves: solutionOf(puzzle) }),
+        run: () => this.#study({ type: 'solve', puzzle, moves: shortestSolution(puzzle) }),
       };
     }
     const move = this.#move();
@@ -244,11 +241,4 @@ export class SimulatedStudent {
   #newId(): string {
     return `${this.#options.token.slice(0, 12)}-${Math.round(this.#now)}-${(this.#commands += 1)}`;
   }
-}
-
-function solutionOf(id: PuzzleId): readonly string[] {
-  const steps = search(PUZZLES[id], startOf(PUZZLES[id]));
-  let step = steps.next();
-  while (step.done !== true) step = steps.next();
-  return step.value.kind === 'win' ? step.value.moves.map(moveId) : [];
 }

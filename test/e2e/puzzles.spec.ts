@@ -154,11 +154,11 @@ test('the most crowded board and the longest plan have room', async ({ page }) =
 
 test('leaving after yes splits the armies, the repair blocks, and Practice asks about it', async ({ page }) => {
   await page.goto('/puzzles/leave-after-yes');
-  await expect(page.getByText('Par 10')).toBeVisible();
+  await expect(page.getByText('Par: 10 moves')).toBeVisible();
   await button(page, 'Attack this plan').click();
   await move(page, 'd1 t1');
   await expect(page.getByText('You can’t win from here.')).toBeVisible();
-  await button(page, /^Undo the last/).click();
+  await button(page, 'Go back 1 move').click();
   await move(page, 'd2 d3 v1 v2 v3 d1 r0 r1 t2');
   await expect(page.getByRole('heading', { name: 'You did it, on par!' })).toBeVisible();
 
