@@ -122,6 +122,32 @@ describe('the red table', () => {
     await tick();
   }
 
+  test('raids a camp, shows for how long it is down, and ends the raid with the same button', async () => {
+    open(() => 12_000);
+    const button = screen.getByRole('button', { name: 'Raid general 2' });
+    await fireEvent.click(button);
+    await take({ at: 2000, type: 'crashed', seat: 'A2' });
+    expect(button.closest('li')?.textContent).toContain('down for 20 s more');
+    await fireEvent.click(button);
+    expect(ordered).toEqual([
+      { type: 'raid', seat: 'A2' },
+      { type: 'recover', seat: 'A2' },
+    ]);
+    await take({ at: 13_000, type: 'recovered', seat: 'A2' });
+    expect(screen.queryByText(/down for \d+ s more/)).toBeNull();
+  });
+
+  test('offers no raids in a lesson, but shows the scene’s', async () => {
+    open(undefined, { lesson: { id: 'unknown', own: null, played: 'unknown', saboteurs: [] } });
+    expect(screen.queryByRole('region', { name: 'Raids' })).toBeNull();
+    await take({ at: 2000, type: 'crashed', seat: 'P1' });
+    const raids = within(screen.getByRole('region', { name: 'Raids' }));
+    expect([raids.getByRole('listitem').textContent, raids.queryByRole('button')]).toEqual([
+      expect.stringMatching(/officer 1\s*raided/),
+      null,
+    ]);
+  });
+
   const names = () => screen.queryAllByRole('button').map((button) => button.getAttribute('aria-label'));
   const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
 

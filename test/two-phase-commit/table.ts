@@ -6,7 +6,8 @@ import { CALM_VALLEY } from '../../shared/game/network.ts';
 import { protocol } from '../../shared/two-phase-commit/protocol.ts';
 import { headerOf } from './scene.ts';
 
-export function newTable(settings = {}) {
+/** `onseen` gets each event that a seat sees. */
+export function newTable(settings = {}, onseen = () => {}) {
   const header = { ...headerOf('live'), seed: 'seed', valley: CALM_VALLEY, level: 'exam', ...settings };
   const state = newGame(protocol, header);
   const seats = protocol.outline.seats(header.armies);
@@ -30,7 +31,9 @@ export function newTable(settings = {}) {
       for (const event of decision.events) {
         for (const seat of seats) {
           const seen = seenBy(event, { role: 'player', seat });
-          if (seen !== null) protocol.viewEvent(views[seat], seen);
+          if (seen === null) continue;
+          protocol.viewEvent(views[seat], seen);
+          onseen(seat, seen);
         }
         evolve(protocol, state, event);
         events.push(event);

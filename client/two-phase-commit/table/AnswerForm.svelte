@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { PlayerCommand } from '../../../shared/two-phase-commit/events.ts';
   import { REPLIES, statesOf, type Letter } from '../../../shared/two-phase-commit/letters.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -18,20 +19,24 @@
     play: PlayerGame;
     letter: Letter;
     drafts: FormDrafts;
-    submission: Submission;
+    submissionOf: (name: string) => Submission;
     connected: boolean;
     paused: boolean;
     onsent: (command: PlayerCommand) => void;
   }
-  let { play, letter, drafts, submission, connected, paused, onsent }: Props = $props();
+  let { play, letter: open, drafts, submissionOf, connected, paused, onsent }: Props = $props();
 
   const BLANK = { state: '', reply: '' };
   const id = $props.id();
 
-  const name = $derived(`answer ${letter.id}`);
+  // Another letter makes another form, and the table has none to pass while this one is being removed.
+  const letter = untrack(() => open);
+  const name = `answer ${letter.id}`;
+  const submission = untrack(() => submissionOf(name));
+  const replies = REPLIES[letter.kind];
+
   const sheet = $derived(drafts.read(name, BLANK));
   const states = $derived(statesOf(play.seat).filter((state) => state !== play.view.notebook.state));
-  const replies = $derived(REPLIES[letter.kind]);
   let tried = $state(false);
   const missing = $derived(tried && sheet.reply === '');
 

@@ -193,7 +193,7 @@
   {#if card === 'sealed' && next !== undefined}
     {#key next.id}<SealedCard letter={next} onopen={() => read(next.id)} />{/key}
   {:else if card === 'letter' && answering !== null}
-    {#key answering.id}<AnswerForm {...form} letter={answering} submission={submissionOf(answering.id)} />{/key}
+    {#key answering.id}<AnswerForm {...form} letter={answering} {submissionOf} />{/key}
   {:else if task !== 'prepare' || card !== 'move'}
     {#if open?.reply}<p class="muted">{m.general_answered_with({ reply: open.reply.kind })}</p>{/if}
     <Notebook {play} />
