@@ -10,6 +10,7 @@ const HOME = 'pages/HomePage.svelte';
 const GAME = ['pages/RoomPage', 'pages/RoomPages', 'paxos/table/PlayerTable'];
 /** Paxos's lazy parts share files with the pages that load them, so that they cost no further request. */
 const DIAGRAM = ['paxos/diagram.ts', '../shared/paxos/protocol.ts'];
+const LESSONS = ['../shared/paxos/lessons/lessons.ts'];
 const REPLAY = ['pages/ReplayPage', 'pages/OpenSession', 'paxos/replay/replay.ts', ...DIAGRAM];
 
 type Graph = Rolldown.ChunkingContext;
@@ -56,7 +57,7 @@ export const chunkGroups = (): Rolldown.CodeSplittingGroup[] => [
   groupOf('first', (graph) => [neededBy(['index.html', HOME], graph), besideHome(graph)]),
   // A game needs these four. The first page fetches them while nothing else is to do.
   group('rules', GAME, [...REPLAY, 'paxos/replay/why/WhyPanel']),
-  group('lessons', GAME, ['pages/LessonPage']),
+  group('lessons', [...GAME, ...LESSONS], ['pages/LessonPage', ...LESSONS]),
   group('room', ['pages/RoomPage', 'pages/RoomPages']),
   group('table', GAME),
   group(

@@ -3,9 +3,10 @@
   import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
   import type { Role } from '../../shared/lessons/goals.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { terms } from '../i18n/terms.svelte.ts';
+  import { castOf } from '../protocols.ts';
   import Said from './Said.svelte';
   import SeatPicture from './SeatPicture.svelte';
-  import TermKey from './TermKey.svelte';
 
   /** Introduces a lesson's starting situation, without revealing the outcome. */
   interface Props {
@@ -31,11 +32,13 @@
     </p>
   </header>
   <div class="story card">
-    <SeatPicture armies={lesson.armies} {role} />
+    <SeatPicture setting={lesson} {role} />
     {#each lesson.before as paragraph, i (i)}<p><Said text={paragraph} /></p>{/each}
   </div>
   {@render children()}
-  <TermKey paxos={lesson.letters !== 'announcements'} />
+  <div class="small muted stack-1 screen-only">
+    {#each castOf(lesson).key(lesson, terms.textbook) as words (words)}<p>{words}</p>{/each}
+  </div>
   {@render below?.()}
 </article>
 

@@ -1,13 +1,14 @@
 <script lang="ts">
   import type { Role } from '../../shared/lessons/goals.ts';
-  import { armyOf } from '../../shared/game/seats.ts';
+  import type { Setting } from '../../shared/game/header.ts';
   import { m } from '../i18n/generated/messages.js';
   import RedCamp from '../map/RedCamp.svelte';
   import Ground from '../map/Ground.svelte';
   import { outlookOf } from '../map/outlook.ts';
+  import { castOf } from '../protocols.ts';
 
   /** A picture of the valley from this role's position. */
-  let { armies, role }: { armies: number; role: Role | null } = $props();
+  let { setting, role }: { setting: Setting; role: Role | null } = $props();
 
   /** In pixels. */
   const HEIGHT = 136;
@@ -16,6 +17,7 @@
 
   let width = $state(0);
   const frame = $derived({ width: (width || 358) / SCALE, height: HEIGHT / SCALE });
+  const { army } = $derived(castOf(setting));
 </script>
 
 <div class="picture screen-only" bind:clientWidth={width}>
@@ -27,7 +29,7 @@
         <text x={-66} y={6}>{m.valley_you()}</text>
       </g>
     {:else}
-      <Ground outlook={outlookOf(armies, role === null ? 1 : armyOf(role), frame, false)} {frame} />
+      <Ground outlook={outlookOf(setting.armies, army(role ?? 'P1'), frame, false, army('P1') === 0)} {frame} />
     {/if}
   </svg>
 </div>

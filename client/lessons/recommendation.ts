@@ -9,13 +9,13 @@ import { hasLessons } from './load.ts';
  */
 export function toPractise(
   mistakes: Readonly<Partial<Record<RuleId, number>>>,
-): { readonly rule: RuleId; readonly lesson: Lesson | null } | null {
+): { readonly protocol: string; readonly rule: RuleId; readonly lesson: Lesson | null } | null {
   const worst = Math.max(0, ...Object.values(mistakes));
   for (const { id: protocol, rules } of worst === 0 ? [] : OUTLINES) {
     const rule = rules.find(({ id }) => mistakes[id] === worst)?.id;
     if (rule === undefined) continue;
     const lessons = hasLessons({ protocol }) ? partOf({ protocol }, 'lessons').builtIn : [];
-    return { rule, lesson: lessons.find(({ cards }) => cards.some(({ cites }) => cites === rule)) ?? null };
+    return { protocol, rule, lesson: lessons.find(({ cards }) => cards.some(({ cites }) => cites === rule)) ?? null };
   }
   return null;
 }

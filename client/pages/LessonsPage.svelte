@@ -7,6 +7,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import Page from '../parts/Page.svelte';
+  import { hasPagePart } from '../protocols.ts';
   import { chapterTitle } from '../words/course.ts';
   import { toPractise } from '../lessons/recommendation.ts';
   import { progress } from '../lessons/progress.svelte.ts';
@@ -48,7 +49,9 @@
           {m[`rule_${practise.rule}_right` as const]()}
         </p>
         <p class="wrap-2">
-          <a class="button" href="/retry"><Icon name="duel" />{m.retry_practise()}</a>
+          {#if hasPagePart(practise, 'mistakes')}<a class="button" href="/retry">
+              <Icon name="duel" />{m.retry_practise()}
+            </a>{/if}
           {#if practise.lesson !== null}
             <a class="button" href="/lessons/{practise.lesson.id}"><Said text={practise.lesson.title} /></a>
           {/if}

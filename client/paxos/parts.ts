@@ -12,6 +12,10 @@ export const cast: Cast = {
   role: (seat) => (isAcceptor(seat) ? m.lobby_general() : m.lobby_officer()),
   titled: (seat, name) => (isAcceptor(seat) ? m.valley_general({ name }) : m.valley_officer({ name })),
   term: (seat) => (isAcceptor(seat) ? 'acceptor' : 'proposer'),
+  key({ letters }, textbook) {
+    if (letters === 'announcements') return textbook ? [] : [m.terms_key_announcements()];
+    return [...(textbook ? [] : [m.terms_key()]), m.terms_key_phases()];
+  },
   army: armyOf,
   quadrant: (quadrant) =>
     ({ sound: m.quadrant_sound, stuck: m.quadrant_stuck, lucky: m.quadrant_lucky, fatal: m.quadrant_fatal })[

@@ -15,6 +15,7 @@ export const cast: Cast = {
   role: (seat) => (isAcceptor(seat) ? m.tpc_role_general() : m.tpc_role_officer()),
   titled: (seat, name) => (isAcceptor(seat) ? m.tpc_titled_general({ name }) : m.tpc_titled_officer({ name })),
   term: (seat) => (isAcceptor(seat) ? 'participant' : 'coordinator'),
+  key: (_, textbook) => (textbook ? [] : [m.terms_key_commit()]),
   army: (seat: Seat) => (isAcceptor(seat) ? armyOf(seat) : 0),
   quadrant: (quadrant) =>
     ({

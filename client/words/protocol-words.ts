@@ -2,6 +2,8 @@
 import type { Letter } from '../../shared/game/message-log.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Quadrant, Verdict, Violation } from '../../shared/game/verdict.ts';
+import type { Verdict, Violation } from '../../shared/game/verdict.ts';
+import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import type { TermId } from './terms.ts';
 import type { PlayerHeader } from '../../shared/game/header.ts';
 
@@ -28,6 +30,8 @@ export interface Cast {
   readonly titled: (seat: Seat, name: string) => string;
   /** The textbook's word for the role. */
   readonly term: (seat: Seat) => TermId;
+  /** Introduces the textbook's terms before a lesson. `textbook`: the page already uses them. */
+  readonly key: (lesson: LessonForPlayers, textbook: boolean) => readonly string[];
   /** The army whose camp, colour and seal the seat has. It is 0 for an officer who camps alone. */
   readonly army: (seat: Seat) => number;
   /** A few words for how a game went. */

@@ -1,7 +1,7 @@
 /** The headline of a lesson's ending reports the player's goals, whatever happened in the battle. */
 import { beforeEach, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { lessonHeadline, type Played } from '../../client/words/lesson-result.ts';
+import { lessonHeadline, type Played } from '../../client/paxos/lessons/headline.ts';
 import { attackWords, redHeadline, unconfirmedWords } from '../../client/paxos/words/outcome.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';

@@ -1,5 +1,5 @@
 /** The first screen of each lesson: its page, where the way in is in sight, and its table, with little on it. */
-import { LADDER } from '../support/built-in-lessons.ts';
+import { ALL_LESSONS, LADDER } from '../support/built-in-lessons.ts';
 import { isAcceptor } from '../../shared/game/seats.ts';
 import { expect, test } from './fixtures.ts';
 import { inSight, isWhollyInSight } from './table/in-sight.ts';
@@ -12,10 +12,13 @@ const LOCALES = ['en-US', 'zh-CN'] as const;
 /** On the first screen of a table. */
 const MOST = { 'en-US': 45, 'zh-CN': 90, controls: 8 } as const;
 
+/** A sample of Paxos's lessons, and all of the others. */
+const LESSONS = [...sampleOf(LADDER), ...ALL_LESSONS.filter(({ protocol }) => protocol !== undefined)];
+
 test.use({ ...NARROW, viewport: PHONE });
 
 test('the way into each lesson is in sight, and so is the way into the course on the home page', async ({ page }) => {
-  for (const path of ['/', ...sampleOf(LADDER).map(({ id }) => `/lessons/${id}`)]) {
+  for (const path of ['/', ...LESSONS.map(({ id }) => `/lessons/${id}`)]) {
     await page.goto(path);
     const start = page.getByRole(path === '/' ? 'link' : 'button', {
       name: /^(Start|开始|Start the course|开始学习)$/,
@@ -33,7 +36,7 @@ test('the way into each lesson is in sight, and so is the way into the course on
 
 test('the table of each lesson begins with few words and few controls', async ({ page }) => {
   // The red army's table fills by itself, as messengers set out.
-  for (const { id } of sampleOf(LADDER).filter(({ seats }) => seats[0] !== 'red')) {
+  for (const { id } of LESSONS.filter(({ seats }) => seats[0] !== 'red')) {
     await page.goto(`/lessons/${id}`);
     await page.getByRole('button', { name: /^(Start|开始)$/ }).click();
     await page.waitForURL(/\/room\//);

@@ -5,7 +5,7 @@
   import { readRecord } from '../../../shared/paxos/play/record.ts';
   import { sessionIndexOf, type SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
   import { lessonPlayed } from '../../lessons/lesson-at.ts';
-  import LessonDebrief from '../../pages/LessonDebrief.svelte';
+  import LessonDebrief from '../lessons/LessonDebrief.svelte';
   import type { EndingProps } from '../../table/protocol-parts.ts';
   import { battleHeadline, redHeadline } from '../words/outcome.ts';
   import Ending from './Ending.svelte';

@@ -25,7 +25,7 @@
   import TableDrawers from './TableDrawers.svelte';
   import { adviceFor, isDue, taskOf, timeOuts, type Option } from './turn.ts';
   import { answerPrompt, doneWords, knowledgeWords, movePrompt, timeOutWords, waitPrompt } from './voice.ts';
-  import { noteChoice, noteShown } from '../../lessons/choices.ts';
+  import { noteChoice } from '../../lessons/choices.ts';
 
   /** The table of the officer or a general. It shows one card at a time. */
   let {
@@ -141,7 +141,6 @@
 
   function write(command: PlayerCommand): void {
     play.aided?.({ type: 'helped', re: command.type === 'answer' ? command.re : null });
-    noteShown(lesson?.decisions ?? [], play.header.id, play.view, command);
     if (command.type === 'write') drafts.write('move', { option: command.entry.state });
     else if (command.type === 'send') drafts.write('move', { option: command.kind, to: command.to.join(' ') });
     else {

@@ -1,10 +1,39 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
+  import Debrief from '../../lessons/Debrief.svelte';
+  import { lessonPlayed } from '../../lessons/lesson-at.ts';
   import type { EndingProps } from '../../table/protocol-parts.ts';
+  import { goalsHeadline } from '../../words/lesson-result.ts';
+  import type { Headline } from '../../words/protocol-words.ts';
   import Ending from './Ending.svelte';
   import { headlineOf } from './story.ts';
 
-  let { view, verdict, lead }: EndingProps<Verdict> = $props();
+  let { model, view, verdict, lead, next }: EndingProps<Verdict> = $props();
+
+  const lesson = $derived(lessonPlayed(view));
+  const seat = $derived(model.play?.seat ?? null);
+  const outcome = $derived(headlineOf(verdict, view.you.role === 'red'));
+  /** A split matters more than which goal was missed. */
+  const split = $derived(verdict.outcome === 'broken' ? outcome.words : undefined);
 </script>
 
-<Ending headline={headlineOf(verdict, view.you.role === 'red')} {verdict} {lead} />
+{#if lesson !== null && view.game !== null}
+  <Debrief
+    {model}
+    {view}
+    {lesson}
+    {verdict}
+    session={view.game.session}
+    role={seat}
+    headlineOf={(goals, acted) =>
+      seat === null ? outcome : goalsHeadline({ lesson, goals, acted }, outcome.words, split)}
+    {next}
+  >
+    {#snippet ending(headline: Headline, result: Snippet, story: Snippet)}
+      <Ending {headline} {verdict} lead={result} children={story} />
+    {/snippet}
+  </Debrief>
+{:else}
+  <Ending headline={outcome} {verdict} {lead} />
+{/if}

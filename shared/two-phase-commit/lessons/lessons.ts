@@ -14,7 +14,7 @@ import { yesIsAPromise } from './yes-is-a-promise.ts';
 
 export const lessons: Lessons = {
   builtIn: [allOrNone, yesIsAPromise, theNotebook, oneRaid],
-  concepts: { decide: 'unanimity', 'time-out': 'doubt' } satisfies Record<string, Concept>,
+  concepts: { decide: 'unanimity', tell: 'recovery', 'time-out': 'doubt' } satisfies Record<string, Concept>,
   movesIn: (events: readonly RecordEvent[]) => (events as readonly GameEvent[]).flatMap(movesBehind),
   actIn(move: PlayerCommand, { seat }: PlayerView) {
     return move.type === 'answer' ? null : actBy(seat, move.type === 'send' ? move.kind : null);
@@ -25,7 +25,8 @@ export const lessons: Lessons = {
 
 /** Any move that a seat makes unasked can be a decision, except for the officer's call for votes. */
 function actBy(seat: Seat, sends: LetterKind | null): Act | null {
-  return sends === 'prepare' ? null : { act: isProposer(seat) ? 'decide' : 'time-out' };
+  if (!isProposer(seat)) return { act: 'time-out' };
+  return sends === 'prepare' ? null : { act: sends === null ? 'decide' : 'tell' };
 }
 
 function movesBehind(event: GameEvent): readonly Moved[] {

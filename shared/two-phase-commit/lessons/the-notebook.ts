@@ -47,7 +47,7 @@ export const theNotebook: Lesson = {
       ask('recovery'),
     ],
   },
-  decisions: [{ by: 'P1', act: 'decide' }],
+  decisions: [{ by: 'P1', act: 'tell' }],
   goals: [{ kind: 'committed' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
   cards: [
     {

@@ -1,0 +1,134 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { LessonForPlayers } from '../../../shared/lessons/for-players.ts';
+  import { clockOf, type Reached } from '../../../shared/lessons/goals.ts';
+  import type { Clock } from '../../../shared/lessons/part.ts';
+  import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
+  import { scoreOf } from '../../../shared/paxos/lessons/score.ts';
+  import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
+  import type { RoomView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import Debrief from '../../lessons/Debrief.svelte';
+  import { roleIn } from '../../lessons/lesson-at.ts';
+  import { progress } from '../../lessons/progress.svelte.ts';
+  import Fold from '../../parts/Fold.svelte';
+  import { stopsBefore } from '../../play/red-army-view.ts';
+  import type { RoomModel } from '../../play/room-model.svelte.ts';
+  import { redGoalOf } from '../../red/red-goal.ts';
+  import { seatLabel } from '../../words/judge.ts';
+  import type { Headline } from '../../words/protocol-words.ts';
+  import { capitalised } from '../../words/text.ts';
+  import Ending from '../film/Ending.svelte';
+  import AnswerLines from './AnswerLines.svelte';
+  import { answers as kept } from './answers.ts';
+  import { lessonHeadline } from './headline.ts';
+  import LessonScore from './LessonScore.svelte';
+
+  /** Adds Paxos's own parts to a lesson's debrief: the film, the red army's score, saboteurs and fixed questions. */
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    /** The lesson that was played. */
+    lesson: LessonForPlayers;
+    verdict: Verdict;
+    session: string;
+    /** Null if this player may not have the record. Undefined while it loads. */
+    index: SessionIndex | null | undefined;
+    /** The game time at which a time was first chosen, if the record shows one. */
+    chosenAt: number | null;
+    /** The headline for a reader whom the lesson gives no goals. */
+    headline: Headline;
+    /** What a guest or a class does next. */
+    children: Snippet;
+  }
+  let { model, view, lesson, verdict, session, index, chosenAt, headline: general, children }: Props = $props();
+
+  /**
+   * The player's seat in the finished game, even if the player has changed seats since. The red army has goals only in
+   * a lesson about preventing agreement.
+   */
+  const role = $derived.by(() => {
+    const played = model.play?.seat ?? roleIn(view);
+    return played === 'red' && redGoalOf(lesson, view) === null ? null : played;
+  });
+  const plain = $derived(lesson.letters === 'announcements');
+
+  const clock = $derived.by((): Clock | null => {
+    if (index) return clockOf(index.events);
+    const end = view.game?.now ?? 0;
+    const stopped = (before: number): number | null => (model.red ? stopsBefore(model.red.march, before) : null);
+    // Without the record, the end of the game settles the goal unless a time was chosen and the game outlasted it.
+    return verdict.chosen.length === 0 || end < (delay ?? 0) ? { at: () => end, end, stopped } : null;
+  });
+  const answers = $derived(kept.of(session));
+
+  /** How long the red army must keep everyone undecided; null if that is not the player's goal. */
+  const delay = $derived(role === 'red' ? (lesson.goals.find((goal) => goal.kind === 'delay')?.for ?? null) : null);
+  const budget = $derived(lesson.goals.find((goal) => goal.kind === 'delay')?.budget ?? null);
+  /** The red army held out for long enough, but stopped too many messengers. */
+  const overBudget = $derived(
+    delay !== null &&
+      budget !== null &&
+      clock !== null &&
+      (chosenAt ?? clock.end) >= delay &&
+      (clock.stopped(delay) ?? 0) > budget,
+  );
+  const score = $derived(delay === null || !index ? null : scoreOf(index, delay));
+
+  const headlineOf = (goals: readonly Reached[], acted: boolean): Headline =>
+    role === null ? general : lessonHeadline({ lesson, role, verdict, goals, acted, chosenAt, overBudget });
+
+  /** A lone host in the red army's role is only a spectator, unless the lesson has a delay goal. */
+  const counts = $derived(role !== 'red' || (delay !== null && Boolean(index)));
+</script>
+
+<Debrief
+  {model}
+  {view}
+  {lesson}
+  {verdict}
+  {session}
+  {role}
+  {headlineOf}
+  next={children}
+  {clock}
+  lastAnswer={answers.at(-1)?.right}
+  alwaysTold={plain || delay !== null}
+  {counts}
+  stopped={score?.stopped ?? null}
+  retries={!plain}
+>
+  {#snippet ending(headline: Headline, lead: Snippet, story: Snippet)}
+    <Ending
+      {headline}
+      {verdict}
+      {index}
+      seat={model.play?.seat ?? null}
+      {plain}
+      {lead}
+      intended={headline.won === true && lesson.headline !== undefined && verdict.outcome === 'undecided'}
+    >
+      {#if delay !== null && index}
+        <LessonScore {score} {delay} {budget} best={progress.climbed(lesson.id)?.fewest ?? null} />
+      {/if}
+      {#each view.lesson?.saboteurs ?? [] as { seat, rule } (seat)}
+        <p class="saboteur">
+          <b>{capitalised(seatLabel(seat))}</b>
+          {m.lesson_saboteur({ rule, name: m[`rule_${rule}_name` as const]() })}
+          {m.lesson_secret_words()}
+        </p>
+      {/each}
+      {@render story()}
+      {#if answers.length > 0}<Fold heading={m.lesson_answers()} kept><AnswerLines {answers} /></Fold>{/if}
+    </Ending>
+  {/snippet}
+</Debrief>
+
+<style>
+  .saboteur {
+    padding: var(--s-2) var(--s-3);
+    border-left: 4px solid var(--violation);
+    background: var(--violation-soft);
+    line-height: 1.4;
+  }
+</style>
