@@ -1,0 +1,65 @@
+/** The last lesson: one raid under each protocol, and then both replays side by side. */
+import type { Page } from '@playwright/test';
+import { sameRaid } from '../../shared/paxos/lessons/ladder/same-raid.ts';
+import { expect, test } from './fixtures.ts';
+import { optionsOn, recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
+import { lookAround } from './table/look.ts';
+import { Person } from './table/person.ts';
+import { RuleFollower } from './table/rule-follower.ts';
+
+/** Names that survive minifying: from two-phase commit's rules, view and table, its lessons and its verdict. */
+const TWO_PHASE_COMMIT = ['sentBeforeRaid', 'Blocked, and right to wait', 'tpc_prompt_wait()', 'tpc_story_blocked()'];
+
+test.use({ viewport: { width: 390, height: 844 }, locale: 'en-US' });
+
+async function choose(page: Page, ...choices: readonly RegExp[]): Promise<void> {
+  const form = page.locator('.desk').getByRole('form');
+  for (const choice of choices) await form.locator('label').filter({ hasText: choice }).click();
+  await form.locator('button[type=submit]').click();
+}
+
+test('two-phase commit blocks, Paxos carries on without downloading it, and the replays are compared', async ({
+  page,
+  context,
+}) => {
+  let scripts: Promise<string>[] = [];
+  context.on('response', (response) => {
+    if (response.url().endsWith('.js')) scripts.push(response.text().catch(() => ''));
+  });
+  const downloaded = async (): Promise<readonly string[]> => {
+    const code = (await Promise.all(scripts)).join();
+    return TWO_PHASE_COMMIT.filter((name) => code.includes(name));
+  };
+
+  await recordGame(page);
+  await startLesson(page, 'one-raid');
+  await page.getByRole('button', { name: /^Open the letter/ }).last().click();
+  await choose(page, /prepared/i, /^\s*yes/);
+  await choose(page, /Ask the others/);
+  await choose(page, /Keep waiting/);
+  await optionsOn(page).first().waitFor();
+  await (await rightOption(page)).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Continue' }).click();
+  await expect(page.getByRole('heading', { name: 'Blocked, and right to wait' })).toBeVisible();
+  expect(await downloaded()).toEqual(TWO_PHASE_COMMIT);
+  await page.getByRole('link', { name: /The same raid under Paxos/ }).click();
+  await page.waitForURL('/lessons/same-raid');
+
+  // A new document has to fetch all of its code again.
+  await page.goto('about:blank');
+  scripts = [];
+  await startLesson(page, 'same-raid');
+  await new RuleFollower(new Person(page, 'Player'), sameRaid, 'P2').play();
+  await expect(verdictOn(page)).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'The majority carried on' })).toBeVisible();
+  await expect(page.locator('.film')).not.toBeEmpty();
+  expect([scripts.length > 5, await downloaded()]).toEqual([true, []]);
+
+  await page.getByRole('link', { name: /side by side/ }).click();
+  for (const protocol of ['Two-phase commit', 'Paxos']) {
+    const side = page.getByRole('region', { name: `${protocol}: your game` });
+    await expect(side.locator('svg').first()).toBeVisible();
+  }
+  await expect(page.getByText('That is what Paxos gives up.')).toBeVisible();
+  await lookAround(page, 'side-by-side');
+});
