@@ -2,7 +2,6 @@
 import type { Letter } from '../../shared/game/message-log.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Quadrant, Verdict, Violation } from '../../shared/game/verdict.ts';
-import type { Verdict, Violation } from '../../shared/game/verdict.ts';
 import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import type { TermId } from './terms.ts';
 import type { PlayerHeader } from '../../shared/game/header.ts';
