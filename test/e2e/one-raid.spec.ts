@@ -33,7 +33,10 @@ test('two-phase commit blocks, Paxos carries on without downloading it, and the 
 
   await recordGame(page);
   await startLesson(page, 'one-raid');
-  await page.getByRole('button', { name: /^Open the letter/ }).last().click();
+  await page
+    .getByRole('button', { name: /^Open the letter/ })
+    .last()
+    .click();
   await choose(page, /prepared/i, /^\s*yes/);
   await choose(page, /Ask the others/);
   await choose(page, /Keep waiting/);
@@ -52,7 +55,7 @@ test('two-phase commit blocks, Paxos carries on without downloading it, and the 
   await new RuleFollower(new Person(page, 'Player'), sameRaid, 'P2').play();
   await expect(verdictOn(page)).toBeVisible();
   await expect(page.getByRole('heading', { name: 'The majority carried on' })).toBeVisible();
-  await expect(page.locator('.film')).not.toBeEmpty();
+  await expect(page.locator('.film svg').first()).toBeVisible();
   expect([scripts.length > 5, await downloaded()]).toEqual([true, []]);
 
   await page.getByRole('link', { name: /side by side/ }).click();

@@ -4,6 +4,7 @@
   import type { PlayerHeader } from '../../../shared/paxos/play/header.ts';
   import { readRecord } from '../../../shared/paxos/play/record.ts';
   import { sessionIndexOf, type SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
+  import { loadProtocol } from '../../../shared/protocols.ts';
   import { lessonPlayed } from '../../lessons/lesson-at.ts';
   import LessonDebrief from '../lessons/LessonDebrief.svelte';
   import type { EndingProps } from '../../table/protocol-parts.ts';
@@ -29,7 +30,7 @@
   });
 
   async function fetch(): Promise<void> {
-    const reply = await model.record();
+    const [reply] = await Promise.all([model.record(), loadProtocol({})]);
     const read = reply.ok ? readRecord(reply.text) : null;
     fetched = read?.ok === true ? sessionIndexOf(read.record) : null;
   }
