@@ -3,7 +3,7 @@ import type { Role } from '../lessons/goals.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Result } from '../lessons/result.ts';
 import { askingSteps } from '../lessons/scene-questions.ts';
-import type { PuzzleId } from '../paxos/puzzles/puzzles.ts';
+import type { PuzzleId } from '../puzzles/puzzles.ts';
 import { CONCEPTS, type Concept } from '../paxos/questions/concepts.ts';
 
 /** Each keeps a lesson of up to 12 KiB, and the class is held in memory. */
