@@ -1,9 +1,11 @@
 /** The page's registry of protocols. Every part loads on demand, so that a page downloads only the protocol that it shows. */
 import type { Component } from 'svelte';
 import type { Lesson } from '../shared/lessons/lesson.ts';
+import type { Slide } from '../shared/class/plan.ts';
 import { protocolIdOf, type Named } from '../shared/protocols.ts';
 import type { PlayerLog } from '../shared/replay/perspective.ts';
 import type { DiagramPart } from './diagram/diagram-part.ts';
+import type { ClassWords, DashboardPart } from './class/protocol-parts.ts';
 import * as paxos from './paxos/parts.ts';
 import type { Kit } from './puzzles/kit.ts';
 import type { Presenter } from './questions/presenter.ts';
@@ -27,6 +29,10 @@ export interface Parts {
   readonly replay: ReplayPart;
   /** The rules that a player broke, in mistakes that can be retried. */
   readonly mistakes?: (log: PlayerLog) => readonly string[];
+  readonly classWords: ClassWords;
+  readonly dashboard: DashboardPart;
+  /** The picture on a slide of the briefing. */
+  readonly slide: Component<{ slide: Slide }>;
   readonly questions: Presenter;
   /** Prints a lesson, for playing it on paper. */
   readonly lessonSheet?: Component<{ lesson: Lesson }>;

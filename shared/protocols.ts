@@ -3,6 +3,7 @@
  * downloads only the protocol that it plays.
  */
 import type { GenericSchema } from 'valibot';
+import type { Teaching } from './class/part.ts';
 import type { Setting } from './game/header.ts';
 import type { Outline, Protocol } from './game/protocol.ts';
 import type { Forking, Hosting } from './room/hosting.ts';
@@ -12,12 +13,14 @@ import * as paxos from './paxos/parts.ts';
 import type { Model } from './puzzles/part.ts';
 import type { Questions } from './questions/part.ts';
 import * as twoPhaseCommit from './two-phase-commit/parts.ts';
+import type { Severity } from './game/verdict.ts';
 
 /** What a protocol supplies, with its types erased. The layer that uses a part defines its interface. */
 interface Parts {
   readonly protocol: Protocol;
   readonly lessons: Lessons;
   readonly lessonFiles?: LessonFiles;
+  readonly teaching: Teaching;
   readonly questions: Questions;
   readonly puzzles: Model;
   readonly hosting: Hosting;
@@ -32,6 +35,10 @@ export const OUTLINES = REGISTRY.map(({ outline }) => outline);
 
 export type ProtocolId = (typeof OUTLINES)[number]['id'];
 export type RuleId = (typeof OUTLINES)[number]['rules'][number]['id'];
+
+export const ALL_RULES = OUTLINES.flatMap(({ rules }): readonly { id: RuleId; severity: Severity }[] => rules);
+
+export const severityOf = (rule: RuleId): Severity => ALL_RULES.find(({ id }) => id === rule)?.severity ?? 'odd';
 
 /** Anything that may name a protocol: a header, a room's settings, a lesson or a verdict. Without a name, it is Paxos. */
 export type Named = Pick<Setting, 'protocol'>;

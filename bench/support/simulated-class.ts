@@ -11,7 +11,7 @@ import { STAGES } from '../../shared/class/discussion.ts';
 import { PLANS } from '../../shared/class/plan.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import type { Concept } from '../../shared/paxos/questions/concepts.ts';
+import type { Concept } from '../../shared/questions/concepts.ts';
 import { Dice } from '../../shared/game/dice.ts';
 import { questionSet } from '../../shared/class/assignments.ts';
 import type { Habit } from '../../shared/simulation/habits.ts';
@@ -76,11 +76,8 @@ async function startServer(seed: string) {
   return { clock, connect, stop };
 }
 
-export async function teachClass(
-  all: readonly Habit[],
-  seed: string,
-  minutes: 20 | 50,
-): Promise<readonly StudentResult[]> {
+/** Opens a class with one simulated student for each habit. They arrive once time passes. */
+export async function openSimulatedClass(all: readonly Habit[], seed: string, minutes: 20 | 50) {
   const { clock, connect, stop } = await startServer(seed);
   const tokenOf = (who: string): string => createHash('sha256').update(`${seed} ${who}`).digest('hex').slice(0, 32);
   const desk = connect();
@@ -92,8 +89,8 @@ export async function teachClass(
   let commands = 0;
   const teach = (command: Requests['teach']['command']) => ask('teach', { id: `command-${(commands += 1)}`, command });
 
-  const [plan, token] = [PLANS[minutes], tokenOf('instructor')];
-  const { code } = await ask('openClass', { token, plan: [...plan] });
+  const token = tokenOf('instructor');
+  const { code } = await ask('openClass', { token, plan: [...PLANS[minutes]] });
   const view = async (): Promise<DeskView> => (await ask('enterClass', { code, token })).class as DeskView;
   await view();
   const students = new Dice(seed).shuffled(all).map((habit, i) => {
@@ -132,14 +129,28 @@ export async function teachClass(
     }
   }
 
+  /** Takes every step of the meeting's plan, and spends its minutes there. */
+  async function followPlan(): Promise<void> {
+    for (const [index, { kind, minutes: length }] of (await view()).plan.steps.entries()) {
+      if (index > 0) await teach({ type: 'step', from: index - 1, to: index });
+      const seconds = 60 * (length ?? 0);
+      await (kind === 'discuss' ? discuss(seconds) : pass(seconds, kind === 'missions'));
+    }
+  }
+
+  return { ask, teach, view, pass, followPlan, students, stop };
+}
+
+export async function teachClass(
+  all: readonly Habit[],
+  seed: string,
+  minutes: 20 | 50,
+): Promise<readonly StudentResult[]> {
+  const { ask, teach, view, pass, followPlan, students, stop } = await openSimulatedClass(all, seed, minutes);
   const nameIn = (marks: MarksView['marks'], names: readonly (readonly [string, string | null])[]) =>
     new Map(names.map(([who, name]) => [name, marks[who]]));
 
-  for (const [index, { kind, minutes: length }] of plan.entries()) {
-    if (index > 0) await teach({ type: 'step', from: index - 1, to: index });
-    const seconds = 60 * (length ?? 0);
-    await (kind === 'discuss' ? discuss(seconds) : pass(seconds, kind === 'missions'));
-  }
+  await followPlan();
   const meeting = await ask('marks', { scope: { meeting: 1 } });
   const afterHour = nameIn(
     meeting.marks,

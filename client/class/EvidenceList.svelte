@@ -4,8 +4,10 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import QuestionCard from '../questions/QuestionCard.svelte';
-  import { moveWords, outcomeWords } from '../words/marks.ts';
+  import { outcomeWords } from '../words/marks.ts';
   import { misconceptionWords, questionWords } from '../words/questions.ts';
+  import { protocolOfTopic } from '../../shared/questions/concepts.ts';
+  import { classPart } from './load-parts.ts';
 
   /** First attempts, each with its move or question. */
   let { evidence }: { evidence: readonly EvidenceView[] } = $props();
@@ -17,7 +19,7 @@
 </script>
 
 <ol class="stack-3">
-  {#each evidence as { outcome, misconception, source }, i (i)}
+  {#each evidence as { concept, outcome, misconception, source }, i (i)}
     <li class="stack-1">
       <p>
         <span class="chip" class:soft-good={outcome === 'right'}>
@@ -26,7 +28,7 @@
       </p>
       {#if source.kind === 'move'}
         {@const { rule, stopped } = source}
-        <p>{moveWords(source)}</p>
+        <p>{classPart(protocolOfTopic(concept), 'classWords')?.move(source)}</p>
         {#if rule !== null}
           <p class="muted">
             {stopped ? m.marks_stopped({ rule }) : m.marks_broke({ rule })}

@@ -1,15 +1,19 @@
 <script lang="ts">
-  import { armyOf, isProposer, type Seat } from '../../shared/game/seats.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Emblem from '../parts/Emblem.svelte';
   import Icon from '../parts/Icon.svelte';
-  import { seatLabel } from '../words/judge.ts';
   import { missionBriefing, missionTitle } from '../words/missions.ts';
+  import type { Named } from '../../shared/protocols.ts';
+  import { castOf } from '../protocols.ts';
+  import { classPart } from './load-parts.ts';
 
   /**
    * Announces the student's new seat until they act in it. From the second game on, every student has a different seat.
    */
   interface Props {
+    /** The meeting's protocol. */
+    of: Named;
     seat: Seat;
     /** True if the game is running and another player has already acted in this seat. */
     taken: boolean;
@@ -17,15 +21,18 @@
     mission?: number;
     onclose: () => void;
   }
-  let { seat, taken, mission, onclose }: Props = $props();
+  let { of, seat, taken, mission, onclose }: Props = $props();
 </script>
 
 <div>
   <p class="line-2">
-    <Emblem army={armyOf(seat)} />
-    <b>{m.class_now_player({ who: seatLabel(seat) })}</b>
-    <span>{isProposer(seat) ? m.class_now_officer() : m.class_now_general()}</span>
-    {#if mission !== undefined}<span><strong>{missionTitle(mission)}</strong> {missionBriefing(mission)}</span>{/if}
+    <Emblem army={castOf(of).army(seat)} />
+    <b>{m.class_now_player({ who: castOf(of).label(seat) })}</b>
+    <span>{classPart(of, 'classWords')?.job(seat)}</span>
+    {#if mission !== undefined}<span>
+        <strong>{missionTitle(of, mission)}</strong>
+        {missionBriefing(of, mission)}
+      </span>{/if}
     {#if taken}<span>{m.class_now_taken()}</span>{/if}
   </p>
   <button class="bare-button" aria-label={m.room_refusal_close()} onclick={onclose}><Icon name="close" /></button>

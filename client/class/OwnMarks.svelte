@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
+  import { ALL_CONCEPTS } from '../../shared/questions/concepts.ts';
   import type { WorkView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Fold from '../parts/Fold.svelte';
@@ -33,7 +33,7 @@
     </div>
   </dl>
   {#if weakest !== undefined}<p>{m.marks_own_weakest({ concept: conceptWords(weakest) })}</p>{/if}
-  {#each CONCEPTS as concept (concept)}
+  {#each ALL_CONCEPTS as concept (concept)}
     {@const count = marks.byConcept[concept]}
     {#if count !== undefined}
       <Fold heading={conceptWords(concept)} beside={m.marks_right_of(count)}>

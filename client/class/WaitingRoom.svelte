@@ -7,9 +7,16 @@
   import Icon from '../parts/Icon.svelte';
   import Term from '../parts/Term.svelte';
   import PersonName from '../room/PersonName.svelte';
+  import { castOf } from '../protocols.ts';
+  import { classPart } from './load-parts.ts';
 
   /** `children`: what the student can do meanwhile. */
   let { view, children }: { view: StudentView; children?: Snippet } = $props();
+
+  const ROLES = ['P1', 'A1'] as const;
+
+  const cast = $derived(castOf(view));
+  const words = $derived(classPart(view, 'classWords'));
 </script>
 
 <section class="stack-3">
@@ -24,9 +31,10 @@
   <p class="muted large">{view.step === 'brief' ? m.class_waiting_brief() : m.class_waiting_words()}</p>
   <section class="stack-1">
     <h2 class="heading-4">{m.class_waiting_game()}</h2>
-    <p>{m.wall_task()} {m.class_waiting_captured()}</p>
-    <p class="capital"><b>{m.lobby_officer()}</b><Term of="proposer" />: {m.class_waiting_officer()}</p>
-    <p class="capital"><b>{m.lobby_general()}</b><Term of="acceptor" />: {m.class_waiting_general()}</p>
+    <p>{words?.task()} {m.class_waiting_captured()}</p>
+    {#each ROLES as seat (seat)}
+      <p class="capital"><b>{cast.role(seat)}</b><Term of={cast.term(seat)} />: {words?.role(seat)}</p>
+    {/each}
   </section>
   <p><a class="button" href="/replay"><Icon name="play" />{m.library_mine()}</a></p>
 </section>

@@ -1,6 +1,6 @@
 /** A worker that runs the server's host code in the browser, for solo games. No data leaves the browser. */
 import { sha256 } from '../../shared/game/chance.ts';
-import { judgeGame } from '../../shared/host/base/judge-game.ts';
+import { judge, readRecord } from '../../shared/judge/judge.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { createHost } from '../../shared/host/host.ts';
@@ -46,7 +46,7 @@ async function start(): Promise<AloneDeps> {
     wallTime: Date.now,
     ids: { code: newAloneCode, session: newToken, seed: newToken, tokenHash, sha256 },
     chance: Math.random,
-    judge: (text) => Promise.resolve(judgeGame(text)),
+    judge: (text) => Promise.resolve({ judged: judge(readRecord(text)), summary: null }),
     limits: LIMITS,
     log: { error: (facts, sentence) => console.error(sentence, facts), warn: nothing },
     metrics: NO_METRICS,

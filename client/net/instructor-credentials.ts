@@ -8,6 +8,7 @@ import { once } from './join-requests.ts';
 import { openSocket } from './open-socket.ts';
 import { saveFile } from '../browser/save-file.ts';
 import { askToPersist, forget, recall, remember } from '../browser/storage.ts';
+import type { ClassSettings } from '../../shared/class/events.ts';
 
 /** The replacement tokens that this page has requested, by code. Another tab may delete the stored ones. */
 const asked = new Map<string, string>();
@@ -77,10 +78,16 @@ export function arriveAt(code: string): Credential | null {
 let unanswered: string | null = null;
 
 /** `password` is the server's. */
-export async function openClass(password: string, plan: readonly PlanStep[] = PLANS[50]): Promise<Reply<'openClass'>> {
+export async function openClass(
+  password: string,
+  plan: readonly PlanStep[] = PLANS[50],
+  settings?: ClassSettings,
+): Promise<Reply<'openClass'>> {
   const token = (unanswered ??= newToken());
   const secrets = password === '' ? {} : { password };
-  const reply = await once((connection) => connection.request('openClass', { token, plan: [...plan], ...secrets }));
+  const reply = await once((connection) =>
+    connection.request('openClass', { token, plan: [...plan], ...(settings && { settings }), ...secrets }),
+  );
   if (!reply.ok) return reply;
   unanswered = null;
   askToPersist();

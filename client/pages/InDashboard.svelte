@@ -25,6 +25,9 @@
   import { BoardView } from '../dashboard/rooms/board-view.svelte.ts';
   import { gameWords } from '../dashboard/sessions/session-words.ts';
   import { DashboardAddress } from '../dashboard/dashboard-address.ts';
+  import { protocolIdOf } from '../../shared/protocols.ts';
+  import { provideCast } from '../parts/cast.ts';
+  import { classPart } from '../class/load-parts.ts';
 
   interface Props {
     place: Credential;
@@ -49,6 +52,11 @@
   let seenAt = $state(0);
 
   const view = $derived(model.view?.role === 'instructor' ? model.view : null);
+  provideCast(() => view?.settings.room ?? {});
+  // Loads the protocol's part together with the first boards, which need it.
+  $effect.pre(() => {
+    if (view !== null) classPart(view.settings.room, 'dashboard');
+  });
   const trouble = $derived(model.trouble);
   const lost = $derived(trouble === 'removed' || trouble?.code === 'bad-token');
 
@@ -162,6 +170,7 @@
               {#snippet children(Rehearsal)}<Rehearsal
                   code={place.code}
                   real={rehearsed}
+                  protocol={protocolIdOf(view.settings.room)}
                   present={view.students.length}
                 />{/snippet}
             </Later>

@@ -25,6 +25,7 @@
   import WallGame from '../dashboard/wall/WallGame.svelte';
   import WallSeats from '../dashboard/wall/WallSeats.svelte';
   import WallTicket from '../dashboard/wall/WallTicket.svelte';
+  import { provideCast } from '../parts/cast.ts';
 
   /** The projector view for the class. It follows the dashboard and has no controls. */
   let { place }: { place: Credential } = $props();
@@ -37,6 +38,7 @@
   const clock = new Ticking(() => performance.now());
 
   const view = $derived(model.view?.role === 'instructor' ? model.view : null);
+  provideCast(() => view?.settings.room ?? {});
   const cursor = $derived(model.debrief.cursor);
   const orders = $derived(clock.now > 0 ? lastOrdersLeft(model.rooms) : null);
   const scene = $derived(sceneShown(view?.plan.scene ?? 'code', cursor !== null));
@@ -125,10 +127,10 @@
       <WallCode {view} />
     {:else if scene === 'brief'}
       <Later part={() => import('../dashboard/wall/WallBrief.svelte')}>
-        {#snippet children(WallBrief)}<WallBrief slide={slideOf(view.plan)} />{/snippet}
+        {#snippet children(WallBrief)}<WallBrief of={view.settings.room} slide={slideOf(view.plan)} />{/snippet}
       </Later>
     {:else if scene === 'ticket'}
-      <WallTicket ticket={view.ticket} left={timeLeft(view.plan, clock.now - seenAt)} />
+      <WallTicket of={view.settings.room} ticket={view.ticket} left={timeLeft(view.plan, clock.now - seenAt)} />
     {:else if scene === 'warm-up'}
       <Later part={() => import('../dashboard/wall/WallWarmUp.svelte')}>
         {#snippet children(WallWarmUp)}<WallWarmUp {view} />{/snippet}
@@ -144,6 +146,7 @@
       </div>
     {:else if scene === 'game' || scene === 'missions' || scene === 'question' || scene === 'result'}
       <WallGame
+        {model}
         {view}
         progress={missionProgress(view, (code) => model.rooms.get(code)?.view ?? null)}
         left={timeLeft(view.plan, clock.now - seenAt)}

@@ -5,7 +5,6 @@
   import { tabMemory } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';
   import Part from '../parts/Part.svelte';
-  import { seatLabel } from '../words/judge.ts';
   import { formatCode } from '../net/credentials.ts';
   import DebriefPages from './DebriefPages.svelte';
   import LineNotice from '../room/LineNotice.svelte';
@@ -22,6 +21,7 @@
   import NudgeNotice from '../class/NudgeNotice.svelte';
   import { stumbles } from '../class/stumbles.ts';
   import WaitingRoom from '../class/WaitingRoom.svelte';
+  import { castOf } from '../protocols.ts';
 
   let { model, view, onswitch }: { model: ClassModel; view: StudentView; onswitch: () => void } = $props();
 
@@ -46,7 +46,7 @@
     const number = view.roomNumber ?? 0;
     if (role === 'red') return m.class_placed_red({ number });
     if (seat === null || role === 'watcher') return m.class_placed_watcher({ number });
-    const who = seatLabel(seat);
+    const who = castOf(view).label(seat);
     return role === 'partner' ? m.class_placed_partner({ who, number }) : m.class_placed_player({ who, number });
   });
 
@@ -115,7 +115,7 @@
 
 {#snippet said(offer: Snippet)}
   <ResumedNotice credentials={classCredentials} code={view.code} name={view.name} {onswitch} />
-  {#if newSeat !== null}<NewSeat {...newSeat} onclose={() => tell('known')} />{/if}
+  {#if newSeat !== null}<NewSeat of={view} {...newSeat} onclose={() => tell('known')} />{/if}
   {@render offer()}
   <!-- A nudge applies only to a running game. -->
   {#if room?.view?.phase !== 'over'}

@@ -16,7 +16,7 @@
   <p class="eyebrow">{castOf(view).title()}</p>
   <Part of={view} name="rules">{#snippet children(HowToPlay)}<HowToPlay {armies} />{/snippet}</Part>
   {#if mission !== null}
-    <h3 class="heading-4">{missionTitle(mission.number)}</h3>
-    <p>{missionBriefing(mission.number)} {m.lobby_rules_missions()}</p>
+    <h3 class="heading-4">{missionTitle(view, mission.number)}</h3>
+    <p>{missionBriefing(view, mission.number)} {m.lobby_rules_missions()}</p>
   {/if}
 </section>

@@ -7,6 +7,7 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { missionBriefing, missionTitle } from '../words/missions.ts';
   import { castHere } from '../parts/cast.ts';
+  import { outlineOf } from '../../shared/protocols.ts';
 
   /** Shown with a mission's result: what comes next, in which seat, and when. */
   let { model, view, mission }: { model: RoomModel; view: RoomView; mission: MissionView } = $props();
@@ -23,10 +24,11 @@
 
 <div class="card stack-2 pad-4">
   <p class="eyebrow" role="timer">{seconds === null ? m.mission_next() : m.mission_next_in({ seconds })}</p>
-  <h2 class="heading-5">{missionTitle(mission.number + 1)}</h2>
+  <h2 class="heading-5">{missionTitle(view, mission.number + 1)}</h2>
   <p>
-    {missionBriefing(mission.number + 1)}
-    {#if own?.partners.length === 0}
+    {missionBriefing(view, mission.number + 1)}
+    <!-- Where the game grows with the company, a latecomer can still change the seats. -->
+    {#if own?.partners.length === 0 && outlineOf(view).seating === undefined}
       <b>{m.mission_next_seat({ who: cast.label(rotatedSeat(own.seat, view.armies, programs)) })}</b>
     {/if}
   </p>

@@ -1,6 +1,8 @@
 /** The name and briefing of each mission. Each call reads the current language, so callers redraw. */
 import { missionAt, type Mission } from '../../shared/room/missions.ts';
 import { m } from '../i18n/generated/messages.js';
+import type { Named } from '../../shared/protocols.ts';
+import { loadedPart } from '../protocols.ts';
 
 const WORDS: Readonly<Record<Mission, readonly [name: () => string, briefing: () => string]>> = {
   rivals: [m.mission_rivals, m.mission_rivals_words],
@@ -9,10 +11,15 @@ const WORDS: Readonly<Record<Mission, readonly [name: () => string, briefing: ()
   storm: [m.mission_storm, m.mission_storm_words],
 };
 
-export function missionTitle(number: number): string {
-  return m.mission_title({ number, name: WORDS[missionAt(number)][0]() });
+function wordsOf(named: Named, number: number): (typeof WORDS)[Mission] {
+  const own = loadedPart(named, 'words')?.missions;
+  return own?.[number - 1] ?? own?.at(-1) ?? WORDS[missionAt(number)];
 }
 
-export function missionBriefing(number: number): string {
-  return WORDS[missionAt(number)][1]();
+export function missionTitle(named: Named, number: number): string {
+  return m.mission_title({ number, name: wordsOf(named, number)[0]() });
+}
+
+export function missionBriefing(named: Named, number: number): string {
+  return wordsOf(named, number)[1]();
 }

@@ -54,6 +54,8 @@ export interface Words {
   readonly notebook: (notebook: object) => string;
   /** Describes an event of one of the protocol's own types. `eventWords` handles the engine's. */
   readonly move?: (event: { readonly type: string }) => string | null;
+  /** Replaces the standard missions' names and briefings. The last one repeats. */
+  readonly missions?: readonly (readonly [name: () => string, briefing: () => string])[];
   /** A few words for one of the verdict's outcomes. */
   readonly outcome: (outcome: string) => string;
   /** One sentence on how the game went, and whether the rules were kept. */

@@ -1,12 +1,10 @@
 /** Summarizes each person's activity in a game. The summary has all that grading needs and is small enough to keep. */
-import type { GameEvent } from '../paxos/play/events.ts';
-import type { Stage } from '../paxos/play/script.ts';
-import type { SessionRecord } from '../paxos/play/record.ts';
-import { hasActed, startOfPlay } from '../lessons/decisions.ts';
-import type { Violation } from '../paxos/finding.ts';
-import { causeOf, type RuleId } from '../paxos/rules.ts';
-import { isRequest } from '../paxos/letters.ts';
-import { isProposer, type Seat } from '../game/seats.ts';
+import type { SessionRecord } from '../game/record.ts';
+import type { Violation } from '../game/verdict.ts';
+import type { GameHeader } from '../game/header.ts';
+import { partOf, type RuleId } from '../protocols.ts';
+import { hasActed } from '../lessons/decisions.ts';
+import type { Seat } from '../game/seats.ts';
 import type { Member } from '../room/events.ts';
 import type { Sight } from '../room/state.ts';
 import { actRows, isSeating } from './acts-spreadsheet.ts';
@@ -28,7 +26,7 @@ export interface GameActivity {
 }
 
 /** `violations`: the judge's findings for this record. */
-export function activityIn(record: SessionRecord, violations: readonly Violation[]): GameActivity {
+export function activityIn(record: SessionRecord, violations: readonly Violation<RuleId>[]): GameActivity {
   const { header, events } = record;
   const people = new Map<string, { seat: Seat; player: Member; acted: boolean; rules: Set<RuleId> }>();
   for (const event of events) {
@@ -38,43 +36,22 @@ export function activityIn(record: SessionRecord, violations: readonly Violation
   }
   const unsafe = violations.filter(({ severity, root }) => root && severity === 'unsafe');
   // Skip violations that the lesson asks of a saboteur, and those that the player could not know about.
-  const stage = header['stage'] as Stage | undefined;
+  const { isStaged, isUnknowable, hadTask } = partOf(header, 'teaching').marking;
   for (const { seat, player, bot, broken } of actRows(record, unsafe)) {
     const person = people.get(`${seat} ${player}`);
     if (bot || person === undefined) continue;
     person.acted = true;
     for (const { rule } of broken) {
-      if (stage?.[seat]?.breaks !== rule && causeOf(rule) !== 'hidden') person.rules.add(rule);
+      if (!isStaged?.(header as GameHeader, seat, rule) && !isUnknowable?.(rule)) person.rules.add(rule);
     }
   }
   // A player who could only wait is not graded for this game.
-  const graded = [...people.values()].filter(({ seat, acted }) => acted || hadTask(record, stage, seat));
+  const graded = [...people.values()].filter(({ seat, acted }) => acted || hadTask(record, seat));
   return {
     lasted: events.at(-1)?.at ?? 0,
     seats: graded.map(({ rules, ...person }) => ({ ...person, broken: rules.size })),
     red: { acted: hasActed('red', record), broken: 0 },
   };
-}
-
-/** A general has a task once a request arrives. An officer has one unless the lesson makes it only wait at first. */
-function hadTask({ header, events }: SessionRecord, stage: Stage | undefined, seat: Seat): boolean {
-  const played = events as readonly GameEvent[];
-  if (isProposer(seat)) {
-    if (header['scene'] !== undefined) {
-      return played.some((event) => event.type === 'cued' && event.seat === seat && event.cue.task !== 'obey');
-    }
-    const part = stage?.[seat];
-    return (
-      part?.then !== 'rest' || (part.cues ?? []).some(({ when, do: act }) => when === null && act.type !== 'order')
-    );
-  }
-  const requests = new Set<string>();
-  const start = startOfPlay({ events });
-  for (const event of played) {
-    if (event.type === 'sent' && event.letter.to === seat && isRequest(event.letter)) requests.add(event.letter.id);
-    if (event.type === 'delivered' && event.seq > start && requests.has(event.letter)) return true;
-  }
-  return false;
 }
 
 export interface StudentActivity extends Activity {

@@ -1,11 +1,8 @@
 /** The acts of a game as rows for a spreadsheet, one for each act of each player. Players are named by pseudonym. */
-import { isProtocolEvent, type SessionRecord } from '../paxos/play/record.ts';
-import type { RecordEvent } from '../game/record.ts';
-import type { ProtocolEvent } from '../paxos/events.ts';
-import type { Violation } from '../paxos/finding.ts';
-import type { Letter } from '../paxos/letters.ts';
-import type { Notebook } from '../paxos/notebook.ts';
-import type { RuleId } from '../paxos/rules.ts';
+import type { SessionRecord, RecordEvent } from '../game/record.ts';
+import type { Violation } from '../game/verdict.ts';
+import { isRain, type GameEvent } from '../game/events.ts';
+import type { RuleId } from '../protocols.ts';
 import type { Seat } from '../game/seats.ts';
 
 export interface Broken {
@@ -23,22 +20,15 @@ export interface ActRow {
   readonly player: string | null;
   /** A bot or a student's program acted. */
   readonly bot: boolean;
-  readonly act: 'sent' | 'answered' | 'wrote' | 'claimed' | 'ordered';
-  /** The letter sent with this act, or null. A general may answer without a letter. */
-  readonly letter: Letter | null;
-  /** The letter that it answers. */
-  readonly re: string | null;
-  /** The ballot number of a letter or a claim. */
-  readonly n: number | null;
-  /** The value of a letter, a claim or an order. */
-  readonly value: string | null;
-  /** The general's notebook after the act. */
-  readonly notebook: Notebook | null;
+  readonly event: RecordEvent;
   readonly broken: readonly Broken[];
 }
 
 /** `violations`: the judge's findings for this record. */
-export function actRows({ header, events }: SessionRecord, violations: readonly Violation[]): readonly ActRow[] {
+export function actRows(
+  { header, events }: SessionRecord,
+  violations: readonly Violation<RuleId>[],
+): readonly ActRow[] {
   const said = new Map<number, Broken[]>();
   // What the world did is nobody's move, and what follows from it is nobody's mistake.
   for (const { seq, rule, root, world } of violations) {
@@ -54,43 +44,20 @@ export function actRows({ header, events }: SessionRecord, violations: readonly 
   const rows: ActRow[] = [];
   for (const event of events) {
     if (isSeating(event)) seated.set(event.seat, { player: event.player, bot: event.bot || event.program === true });
-    if (!isProtocolEvent(event)) continue;
-    const act = actOf(event);
-    if (act === null) continue;
-    const { player, bot } = seated.get(act.seat) ?? unseated;
-    rows.push({ seq: event.seq, at: event.at, player, bot, ...act, broken: said.get(event.seq) ?? [] });
+    const seat = moverOf(event);
+    if (seat === null) continue;
+    const { player, bot } = seated.get(seat) ?? unseated;
+    rows.push({ seq: event.seq, at: event.at, seat, player, bot, event, broken: said.get(event.seq) ?? [] });
   }
   return rows;
 }
 
-type Act = Omit<ActRow, 'seq' | 'at' | 'player' | 'bot' | 'broken'>;
-
-const NOTHING = { letter: null, re: null, n: null, value: null, notebook: null } as const;
-
-function actOf(event: ProtocolEvent): Act | null {
-  switch (event.type) {
-    case 'sent':
-      return { ...NOTHING, seat: event.letter.from, act: 'sent', letter: event.letter, ...contentOf(event.letter) };
-    case 'answered': {
-      const { by, re, notebook, reply } = event;
-      return { ...NOTHING, seat: by, act: 'answered', letter: reply, re, ...contentOf(reply), notebook };
-    }
-    case 'wrote':
-      return event.world === true ? null : { ...NOTHING, seat: event.by, act: 'wrote', notebook: event.notebook };
-    case 'claimed':
-      return { ...NOTHING, seat: event.by, act: 'claimed', n: event.n, value: event.value };
-    case 'ordered':
-      return { ...NOTHING, seat: event.by, act: 'ordered', value: event.value };
-    case 'delivered':
-    case 'captured':
-    case 'ended':
-      return null;
-  }
-}
-
-function contentOf(letter: Letter | null): { readonly n: number | null; readonly value: string | null } {
-  if (letter === null) return { n: null, value: null };
-  return { n: 'n' in letter ? letter.n : null, value: 'value' in letter ? letter.value : null };
+/** The seat whose move this is. Null for what the valley, the weather, the room or the host does. */
+export function moverOf(any: RecordEvent): Seat | null {
+  const event = any as GameEvent;
+  if (event.type === 'sent') return event.letter.from;
+  // A protocol's own moves name their seat in the same way.
+  return 'by' in event && !isRain(event) ? event.by : null;
 }
 
 interface Seating extends RecordEvent {

@@ -4,7 +4,7 @@ import type { Lesson } from '../lessons/lesson.ts';
 import type { Result } from '../lessons/result.ts';
 import { askingSteps } from '../lessons/scene-questions.ts';
 import type { PuzzleId } from '../puzzles/puzzles.ts';
-import { CONCEPTS, type Concept } from '../paxos/questions/concepts.ts';
+import { conceptsOf, type Concept } from '../questions/concepts.ts';
 
 /** Each keeps a lesson of up to 12 KiB, and the class is held in memory. */
 export const MOST_ASSIGNMENTS = 20;
@@ -22,7 +22,7 @@ export type Task =
 export const MOST_SET_QUESTIONS = 40;
 
 /** A generated set that is long enough to visit each concept once, and then to return to those in doubt. */
-export function questionSet(concepts: readonly Concept[] = CONCEPTS): Task {
+export function questionSet(concepts: readonly Concept[] = conceptsOf({})): Task {
   return { kind: 'questions', concepts, count: Math.max(6, 2 * concepts.length) };
 }
 

@@ -59,7 +59,8 @@ export type ClassCommand =
   | DiscussionCommand
   | { readonly type: 'show' }
   | { readonly type: 'thaw' }
-  | { readonly type: 'plan'; readonly steps: readonly PlanStep[] }
+  /** With a `protocol`, the meeting also changes to that protocol. */
+  | { readonly type: 'plan'; readonly steps: readonly PlanStep[]; readonly protocol?: string }
   /** Goes to a step of the plan and runs its commands. Does nothing if the class is no longer at `from`. */
   | { readonly type: 'step'; readonly from: number; readonly to: number }
   /** Shows this slide of the briefing, counted from 0. */
@@ -154,6 +155,8 @@ export type ClassRefusal =
   | 'no-such-option'
   /** A replay could give away the answer to the open question. */
   | 'answer-hidden'
+  /** The meeting has begun, so its protocol can't change. */
+  | 'meeting-begun'
   /** The plan has no such step. */
   | 'unknown-step'
   /** The class has no such lesson. */

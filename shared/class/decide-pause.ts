@@ -1,8 +1,8 @@
 /** Decides the pause: the games stop, every student guesses what has been chosen, and the class then sees the truth. */
 import type { Student, Guess } from './events.ts';
-import { gradeGuess } from './grade-guess.ts';
 import { askThatIsOn, type ClassState } from './state.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from './decision.ts';
+import { partOf } from '../protocols.ts';
 
 /** Shows the ground truth if the games are over. Otherwise closes the question, so the last orders can be given. */
 export function show(state: ClassState, { playing }: DecisionContext): ClassDecision {
@@ -30,6 +30,7 @@ export function freeze(
   { truths, moments }: DecisionContext,
 ): ClassDecision {
   if (askThatIsOn(state)) return refuse('frozen');
+  if (partOf(state.settings.room, 'teaching').pause === undefined) return refuse('not-offered');
   if (rooms.some((room) => !state.rooms.includes(room))) return refuse('not-in-class');
   const asked = [...new Set(rooms)].flatMap((room) => {
     const truth = truths[room]?.();
@@ -56,7 +57,14 @@ export function decideGuess(state: ClassState, guess: Guess, by: Student): Class
   if (ask === null || ask.closed) return refuse('not-frozen');
   const place = state.students.get(by)?.place ?? null;
   const truth = ask.truths[place?.room ?? ''];
-  if (place === null || truth === undefined) return refuse('not-asked');
+  const { pause } = partOf(state.settings.room, 'teaching');
+  if (place === null || truth === undefined || pause === undefined) return refuse('not-asked');
   if (JSON.stringify(ask.guesses.get(by)?.guess) === JSON.stringify(guess)) return done();
-  return done({ type: 'guessed', ask: ask.number, student: by, guess, grades: gradeGuess(guess, truth, place.seat) });
+  return done({
+    type: 'guessed',
+    ask: ask.number,
+    student: by,
+    guess,
+    grades: pause.gradeGuess(guess, truth, place.seat),
+  });
 }

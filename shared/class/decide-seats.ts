@@ -1,11 +1,24 @@
 /** Decides who sits where: arrivals, seating, moves and the rotation between rounds. */
-import { seatsOf } from '../game/seats.ts';
+import type { Seat } from '../game/seats.ts';
 import type { ClassRefusal } from './commands.ts';
 import type { ClassEvent, SeatPlace, Student } from './events.ts';
-import { isOnMissions, latecomerPlace } from './missions.ts';
-import { newRooms, nextSeats, spread, type Board } from './seating.ts';
+import { isOnMissions, latecomerPlace, FEWEST_IN_NEW_ROOM, placesIn } from './missions.ts';
+import {
+  newRooms,
+  nextSeats,
+  spread,
+  COMPANY,
+  isSeatedByCompany,
+  seatCompany,
+  seatsIn,
+  type Board,
+  type SeatingRules,
+} from './seating.ts';
 import { askThatIsOn, type ClassState } from './state.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from './decision.ts';
+import { outlineOf } from '../protocols.ts';
+import { placeAfter } from '../room/seating.ts';
+import type { RoomSettings } from '../room/settings.ts';
 
 /** A student who arrives during a play step takes a bot's seat. Only the instructor opens another room. */
 export function arrive(state: ClassState, token: string, student = `s${state.arrived + 1}`): ClassDecision {
@@ -20,11 +33,18 @@ export function arrive(state: ClassState, token: string, student = `s${state.arr
 
 /** How many new rooms it takes to seat the waiting students, or `all` of them. */
 export function roomsToSeat(state: ClassState, all: boolean): number {
-  return newRooms(toSeat(state, all).length, boardsOf(state, all), seatingRules(state));
+  const [waiting, boards] = [toSeat(state, all).length, boardsOf(state, all)];
+  if (!isSeatedByCompany(state.settings.room)) return newRooms(waiting, boards, seatingRules(state));
+  if (waiting < FEWEST_IN_NEW_ROOM && boards.length > 0) return 0;
+  return Math.max(Math.floor(waiting / COMPANY.usual), Math.ceil(waiting / COMPANY.most));
 }
 
-function seatingRules({ settings }: ClassState) {
-  return { armies: settings.room.armies, leftovers: settings.leftovers };
+function seatingRules({ settings: { room, leftovers } }: ClassState): SeatingRules {
+  const { seats, armies } = outlineOf(room);
+  // A latecomer joins a player until the next game, on one of the seats that every company has.
+  return isSeatedByCompany(room)
+    ? { seats: seats(armies.least), leftovers: 'pairs' }
+    : { seats: seats(room.armies), leftovers };
 }
 
 function toSeat({ students }: ClassState, all: boolean): readonly Student[] {
@@ -37,7 +57,7 @@ function boardsOf({ rooms, students, settings }: ClassState, all: boolean): read
   const taken = [...students.values()].flatMap(({ place }) => (place?.role === 'player' ? [place] : []));
   return rooms.map((room) => ({
     room,
-    free: seatsOf(settings.room.armies).filter(
+    free: seatsIn(settings.room, students.values(), room).filter(
       (seat) => !taken.some((place) => place.room === room && place.seat === seat),
     ),
   }));
@@ -48,10 +68,11 @@ export function seat(state: ClassState, all: boolean, { fresh, playing }: Decisi
   if (all && playing.size > 0) return refuse('game-on');
   const students = toSeat(state, all);
   if (students.length === 0) return refuse('nobody-waits');
-  const seats = seatsOf(state.settings.room.armies);
+  const { seats } = seatingRules(state);
   const boards = [...boardsOf(state, all), ...fresh.map((room): Board => ({ room, free: seats }))];
   if (boards.length === 0) return done();
-  const places = spread(students, boards, seatingRules(state));
+  const isByCompany = isSeatedByCompany(state.settings.room) && fresh.length > 0;
+  const places = isByCompany ? companies(state, students, fresh) : spread(students, boards, seatingRules(state));
   return done(
     ...(all ? state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })) : []),
     ...fresh.map((room): ClassEvent => ({ type: 'roomed', room })),
@@ -59,12 +80,26 @@ export function seat(state: ClassState, all: boolean, { fresh, playing }: Decisi
   );
 }
 
+/** Deals the students out over these new rooms. */
+function companies(
+  { settings }: ClassState,
+  students: readonly Student[],
+  rooms: readonly string[],
+): ReadonlyMap<Student, SeatPlace> {
+  return new Map(
+    rooms.flatMap((room, i) => {
+      const company = students.filter((_, k) => k % rooms.length === i).map((student) => [student, null] as const);
+      return [...seatCompany(settings.room, room, new Map(company), false)];
+    }),
+  );
+}
+
 /** The reason why the student cannot be moved there, or null. */
 function against({ rooms, students, settings }: ClassState, student: Student, place: SeatPlace): ClassRefusal | null {
   if (!rooms.includes(place.room)) return 'not-in-class';
   if (place.seat === null) return againstSeatless(students, student, place);
-  if (place.role === 'watcher' || place.role === 'red' || !seatsOf(settings.room.armies).includes(place.seat))
-    return 'no-such-seat';
+  const seats = seatsIn(settings.room, students.values(), place.room);
+  if (place.role === 'watcher' || place.role === 'red' || !seats.includes(place.seat)) return 'no-such-seat';
   const others = [...students].filter(([other, { place: theirs }]) => other !== student && isSameSeat(theirs, place));
   const first = others.some(([, { place: theirs }]) => theirs?.role === 'player');
   if (place.role === 'player') return first ? 'place-taken' : null;
@@ -117,18 +152,25 @@ function promoted({ students }: ClassState, student: Student, to: SeatPlace | nu
 
 export function nextRound(state: ClassState, rotate: boolean): ClassDecision {
   if (askThatIsOn(state)) return refuse('frozen');
-  const { armies } = state.settings.room;
-  const places = [...state.students.values()].flatMap(({ place }) => place ?? []);
-  const turns = new Map(
-    state.rooms.map((room) => {
-      const seats = places.flatMap((one) => (one.room === room && one.role === 'player' ? (one.seat ?? []) : []));
-      return [room, nextSeats(seats, armies)] as const;
-    }),
-  );
-  const moves = [...state.students].flatMap(([student, { place }]): ClassEvent[] => {
-    if (!rotate || place === null || place.seat === null) return [];
-    const seat = turns.get(place.room)?.get(place.seat) ?? place.seat;
-    return [{ type: 'placed', student, place: { ...place, seat } }];
+  const { room: settings } = state.settings;
+  const moves = state.rooms.flatMap((room) => {
+    const places = placesIn(state, room);
+    if (isSeatedByCompany(settings)) return [...seatCompany(settings, room, places, rotate)];
+    return rotate ? rotated(settings, places) : [];
   });
-  return done({ type: 'round', round: state.round + 1 }, ...moves);
+  return done(
+    { type: 'round', round: state.round + 1 },
+    ...moves.map(([student, place]): ClassEvent => ({ type: 'placed', student, place })),
+  );
+}
+
+function rotated(settings: RoomSettings, places: ReadonlyMap<Student, SeatPlace>): readonly [Student, SeatPlace][] {
+  const { seats, seating } = outlineOf(settings);
+  const taken = [...places.values()].flatMap(({ role, seat }) => (role === 'player' ? (seat ?? []) : []));
+  const swapped = seating === undefined ? nextSeats(taken, settings.armies) : null;
+  const next = (seat: Seat): Seat =>
+    swapped === null ? placeAfter(seat, seats(settings.armies)) : (swapped.get(seat) ?? seat);
+  return [...places].flatMap(([student, place]) =>
+    place.seat === null ? [] : [[student, { ...place, seat: next(place.seat) }]],
+  );
 }

@@ -1,10 +1,10 @@
 /** Turns a command from the instructor or a student into events of the class's log, or a refusal code. */
 import { lessonWith } from '../lessons/built-in.ts';
 import type { ClassCommand, StudentCommand } from './commands.ts';
-import type { ClassEvent, Student } from './events.ts';
+import type { ClassEvent, Student, ClassSettings } from './events.ts';
 import { assignmentIn, MOST_ASSIGNMENTS, type Homework } from './assignments.ts';
 import { decideDiscussion, decideVote, opening } from './discussion.ts';
-import { decideMarking } from './marking.ts';
+import { decideMarking, sessionsIn } from './marking.ts';
 import { endMeeting, isStudent } from './meetings.ts';
 import { SLIDES } from './plan.ts';
 import { commandsFor } from './plan-step-commands.ts';
@@ -15,6 +15,8 @@ import { closeWarmUp, decideShowSolution, decideWarmUp } from './warm-up.ts';
 import { decideGuess, freeze, show, thaw } from './decide-pause.ts';
 import { leaving, move, nextRound, roomsToSeat, seat, swap } from './decide-seats.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from './decision.ts';
+import { protocolIdOf } from '../protocols.ts';
+import { defaultSettings } from '../room/settings.ts';
 
 /** Each is up to 12 KiB, and the class is held in memory. */
 export const MOST_LESSONS = 20;
@@ -37,7 +39,7 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
   const { playing } = context;
   switch (command.type) {
     case 'settle':
-      return playing.size > 0 ? refuse('game-on') : done({ type: 'settled', settings: command.settings });
+      return settle(state, command.settings, context);
     case 'next-meeting':
       return nextMeeting(state, command.from);
     case 'lock':
@@ -100,9 +102,7 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
     case 'thaw':
       return thaw(state, context);
     case 'plan':
-      return state.plan.at < command.steps.length
-        ? done({ type: 'planned', steps: command.steps })
-        : refuse('unknown-step');
+      return plan(state, command, context);
     case 'step': {
       // A duplicate request (a double press, or two pages at once) takes only one step.
       if (state.plan.at !== command.from) return done();
@@ -128,6 +128,28 @@ export function decideStudent(state: ClassState, command: StudentCommand, by: St
   if (command.type === 'hand-in')
     return done(...decideHandIn(state.sheets, command, by, sheetKey(state.code, enrolled.token)));
   return decideGuess(state, command.guess, by);
+}
+
+/** A meeting is about one protocol, so that can change only before it begins. The rooms then close, because seats differ. */
+function settle(state: ClassState, settings: ClassSettings, { playing }: DecisionContext): ClassDecision {
+  if (playing.size > 0) return refuse('game-on');
+  const settled: ClassEvent = { type: 'settled', settings };
+  if (protocolIdOf(settings.room) === protocolIdOf(state.settings.room)) return done(settled);
+  const hasBegun = state.plan.since !== null || sessionsIn(state, { meeting: state.meeting }).length > 0;
+  if (hasBegun) return refuse('meeting-begun');
+  return done(...state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })), settled);
+}
+
+function plan(
+  state: ClassState,
+  command: Extract<ClassCommand, { type: 'plan' }>,
+  context: DecisionContext,
+): ClassDecision {
+  if (state.plan.at >= command.steps.length) return refuse('unknown-step');
+  const planned: ClassEvent = { type: 'planned', steps: command.steps };
+  if (command.protocol === undefined || command.protocol === protocolIdOf(state.settings.room)) return done(planned);
+  const settled = settle(state, { ...state.settings, room: defaultSettings(command) }, context);
+  return settled.ok ? done(...settled.events, planned) : settled;
 }
 
 function nextMeeting(state: ClassState, from: number): ClassDecision {

@@ -1,7 +1,7 @@
 /** A discussion by peer instruction: students vote alone, talk to a neighbour, vote again, and then see the answer. */
-import type { RuleId } from '../paxos/rules.ts';
+import type { RuleId } from '../protocols.ts';
+import type { PosedQuestion, Question } from '../questions/question.ts';
 import type { Seat } from '../game/seats.ts';
-import type { PosedQuestion, Question } from '../paxos/questions/question.ts';
 import type { ClassCommand } from './commands.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';

@@ -1,7 +1,6 @@
 /** The log of a class: students, rooms, seats and questions. Names are stored elsewhere. */
 import type { Seat } from '../game/seats.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import type { Deduction } from '../paxos/questions/deductions.ts';
 import type { Member } from '../room/events.ts';
 import type { RoomSettings } from '../room/settings.ts';
 import type { Role } from '../lessons/goals.ts';
@@ -80,7 +79,8 @@ export interface GroundTruth {
   readonly deduced?: Readonly<Partial<Record<Seat, SeatDeduction>>>;
 }
 
-export interface SeatDeduction extends Deduction {
+/** What one seat's letters prove. Null where they leave it open. */
+export interface SeatDeduction extends Pick<Guess, 'chosen' | 'value' | 'open'> {
   /** The seats whose announcements this seat has received. */
   readonly toldBy: readonly Seat[];
 }

@@ -2,12 +2,12 @@
  * The evidence behind the marks: each student's first attempts, and the activities that they were offered. It is stored in
  * the class's log, so it outlives the games.
  */
-import type { PlayerCommand } from '../paxos/play/commands.ts';
-import type { Letter } from '../paxos/letters.ts';
-import type { RuleId } from '../paxos/rules.ts';
+import type { Move } from '../game/commands.ts';
+import type { Letter } from '../game/message-log.ts';
 import type { Seat } from '../game/seats.ts';
-import type { Concept, Misconception, Topic } from '../paxos/questions/concepts.ts';
-import type { Question } from '../paxos/questions/question.ts';
+import type { RuleId } from '../protocols.ts';
+import type { Concept, Misconception, Topic } from '../questions/concepts.ts';
+import type { Question } from '../questions/question.ts';
 
 /** A decision in a game. It holds enough to describe the move after the game has been deleted. */
 export interface MoveSource {
@@ -18,13 +18,18 @@ export interface MoveSource {
   readonly seat: Seat;
   /** Identifies the decision within its game. */
   readonly decision: string;
-  readonly command: PlayerCommand;
-  /** The request that a general answered. */
+  readonly command: Move;
+  /** The letter that the move answered. */
   readonly letter?: Letter;
   /** The rule that the move broke. */
   readonly rule: RuleId | null;
   /** The referee stopped the move, so it is not in the game's record. */
   readonly stopped: boolean;
+}
+
+/** The id of the letter that a move answers, if any. */
+export function answeredBy(move: Move): string | null {
+  return 're' in move && typeof move.re === 'string' ? move.re : null;
 }
 
 /** A generated question. `option` is null while it is unanswered, and the answer then replaces this evidence. */

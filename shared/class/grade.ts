@@ -2,7 +2,7 @@
 import type { Result } from '../lessons/result.ts';
 import type { StudentActivity } from './activity-by-person.ts';
 import type { GuessGrades, Student } from './events.ts';
-import { QUESTIONS } from './grade-guess.ts';
+import { QUESTIONS } from './guess-grades.ts';
 
 /** What each part of a class's grade is worth. */
 export const WEIGHTS = { part: 40, answers: 40, rules: 20 } as const;

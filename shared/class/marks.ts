@@ -1,5 +1,5 @@
 /** A student's two marks, computed from their stored work. docs/grades.md explains the rule to instructors. */
-import { CONCEPTS, type Concept } from '../paxos/questions/concepts.ts';
+import { ALL_CONCEPTS, type Concept } from '../questions/concepts.ts';
 import { isUnanswered, NO_WORK, type Evidence, type Work } from './evidence.ts';
 
 /** The mark that the `grade` column of an export carries. */
@@ -39,7 +39,7 @@ export function outcomeOf(evidence: Evidence): AttemptOutcome {
 
 /** Every concept weighs the same, so that many routine moves on one concept cannot outweigh the others. */
 export function marksOf({ evidence, activities }: Work = NO_WORK): Marks {
-  const counts = CONCEPTS.map((concept) => [concept, countOf(evidence, concept)] as const).filter(
+  const counts = ALL_CONCEPTS.map((concept) => [concept, countOf(evidence, concept)] as const).filter(
     ([, { asked }]) => asked > 0,
   );
   const points = counts.reduce((sum, [, { right, wrong, asked }]) => sum + (right - PENALTY * wrong) / asked, 0);

@@ -2,7 +2,7 @@
  * The meetings of a class. `ClassState.students` holds only those who have come to the current meeting, so nothing
  * seats, asks or marks the others. They wait in `absent` with their identities until they open the class again.
  */
-import { CONCEPTS, type Concept } from '../paxos/questions/concepts.ts';
+import { ALL_CONCEPTS, type Concept } from '../questions/concepts.ts';
 import type { Student } from './events.ts';
 import { workIn } from './evidence.ts';
 import type { Grade } from './grade.ts';
@@ -10,10 +10,11 @@ import { joinWork, marksOf, type MarkKind } from './marks.ts';
 import { FIRST_PLAN, MOST_MINUTES, PLANS, type PlanStep } from './plan.ts';
 import type { ClassState } from './state.ts';
 import { NO_WARM_UP } from './warm-up.ts';
+import { protocolField, type Named } from '../protocols.ts';
 
 export type MarkPair = Readonly<Record<MarkKind, number>>;
 
-export interface Meeting {
+export interface Meeting extends Named {
   /** When its first step was taken, in milliseconds since 1970. Null if none was. */
   readonly began: number | null;
   /** Only the students who were offered something to do. */
@@ -81,7 +82,11 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
       return {
         ...withAbsent(state, [...state.students.keys()]),
         meeting: event.meeting + 1,
-        term: { ...term, ended: [...term.ended, { began: term.began, marks: event.marks }], began: null },
+        term: {
+          ...term,
+          ended: [...term.ended, { ...protocolField(state.settings.room), began: term.began, marks: event.marks }],
+          began: null,
+        },
         rooms: [],
         asks: [],
         warmUp: NO_WARM_UP,
@@ -113,7 +118,7 @@ export function conceptsToRevisit({ portfolio, meeting }: ClassState): readonly 
     const count = byConcept[concept];
     return count === undefined ? 0 : (count.wrong + count.helped) / count.asked;
   };
-  return CONCEPTS.filter((concept) => missed(concept) >= 1 / 4)
+  return ALL_CONCEPTS.filter((concept) => missed(concept) >= 1 / 4)
     .toSorted((a, b) => missed(b) - missed(a))
     .slice(0, 3);
 }

@@ -1,8 +1,9 @@
 /** A class's missions: which one each room is seated for, and how seats change from one to the next. */
-import { seatsOf } from '../game/seats.ts';
 import { rotatedSeat } from '../room/missions.ts';
 import type { ClassEvent, SeatPlace, Student } from './events.ts';
 import type { ClassState } from './state.ts';
+import { outlineOf } from '../protocols.ts';
+import { COMPANY, isSeatedByCompany, seatCompany } from './seating.ts';
 
 /** The room is seated for this mission. It starts the mission as long as its last game is still `after`. */
 export interface MissionSet {
@@ -38,7 +39,7 @@ export function needsRooms(state: ClassState): boolean {
 export function latecomerPlace(state: ClassState): SeatPlace | null {
   const [place] = state.rooms
     .map((room) => placesIn(state, room))
-    .filter(({ size }) => size < 2 * state.settings.room.armies + MOST_EXTRA)
+    .filter(({ size }) => size < usualSize(state) + MOST_EXTRA)
     .toSorted((a, b) => a.size - b.size)
     .flatMap((places) => leastShared(places) ?? []);
   return place ?? null;
@@ -47,10 +48,8 @@ export function latecomerPlace(state: ClassState): SeatPlace | null {
 export function decideNextMission(state: ClassState, { room, after, present }: NextMission): readonly ClassEvent[] {
   const last = state.missions.get(room);
   if (!isOnMissions(state) || !state.rooms.includes(room) || last?.after === after) return [];
-  const { armies } = state.settings.room;
-  const places = withLatecomers(state, room, present);
-  if (places.size === 0) return [];
-  const next = after === null ? places : rotated(places, armies);
+  const next = nextPlaces(state, room, present, after !== null);
+  if (next.size === 0) return [];
   return [
     ...[...next]
       .filter(([student, place]) => place !== state.students.get(student)?.place)
@@ -61,10 +60,25 @@ export function decideNextMission(state: ClassState, { room, after, present }: N
 
 type Places = ReadonlyMap<Student, SeatPlace>;
 
+function nextPlaces(state: ClassState, room: string, present: readonly Student[], rotate: boolean): Places {
+  const { room: settings } = state.settings;
+  if (outlineOf(settings).seating === undefined) {
+    const places = withLatecomers(state, room, present);
+    return rotate ? rotated(places, settings.armies) : places;
+  }
+  const company = new Map<Student, SeatPlace | null>(placesIn(state, room));
+  for (const student of waitingIn(state)) {
+    if (company.size < COMPANY.most && present.includes(student)) company.set(student, null);
+  }
+  return seatCompany(settings, room, company, rotate);
+}
+
 /** Gives the free seats to those in the room who have none, and then to waiting students. */
 function withLatecomers(state: ClassState, room: string, present: readonly Student[]): Places {
   const places = placesIn(state, room);
-  const free = seatsOf(state.settings.room.armies).filter((seat) => holders(places, seat, 'player').length === 0);
+  const free = outlineOf(state.settings.room)
+    .seats(state.settings.room.armies)
+    .filter((seat) => holders(places, seat, 'player').length === 0);
   const seatless = [...places].filter(([, { role }]) => role === 'partner' || role === 'watcher');
   const waiting = waitingIn(state).filter((student) => present.includes(student));
   // A waiting student for whom no room has a seat shares one, at most one in each room.
@@ -106,7 +120,7 @@ function holders(places: Places, seat: SeatPlace['seat'], role: SeatPlace['role'
   return [...places].filter(([, place]) => place.seat === seat && place.role === role).map(([student]) => student);
 }
 
-function placesIn({ students }: ClassState, room: string): Map<Student, SeatPlace> {
+export function placesIn({ students }: ClassState, room: string): Map<Student, SeatPlace> {
   return new Map([...students].flatMap(([student, { place }]) => (place?.room === room ? [[student, place]] : [])));
 }
 
@@ -115,6 +129,10 @@ function waitingIn({ students }: ClassState): readonly Student[] {
 }
 
 function freeSeatCount(state: ClassState): number {
-  const seats = 2 * state.settings.room.armies;
+  const seats = usualSize(state);
   return state.rooms.reduce((sum, room) => sum + Math.max(0, seats - placesIn(state, room).size), 0);
+}
+
+function usualSize({ settings: { room } }: ClassState): number {
+  return isSeatedByCompany(room) ? COMPANY.usual : outlineOf(room).seats(room.armies).length;
 }

@@ -1,5 +1,5 @@
 /** Chooses the concept of a student's next question from the evidence so far. */
-import type { Concept } from '../paxos/questions/concepts.ts';
+import type { Concept } from '../questions/concepts.ts';
 import { Dice } from '../game/dice.ts';
 import { isUnanswered, type Evidence } from './evidence.ts';
 

@@ -1,11 +1,12 @@
 /** Expands a step of the plan into commands that the instructor could also give one by one. */
 import { lessonWith } from '../lessons/built-in.ts';
 import { settingsOf } from '../lessons/settings-of.ts';
-import { ROOM_DEFAULTS } from '../room/settings.ts';
+import { defaultSettings } from '../room/settings.ts';
 import type { ClassCommand } from './commands.ts';
 import { needsRooms } from './missions.ts';
 import { nextGame } from './plan.ts';
 import { askThatIsOn, type ClassState } from './state.ts';
+import { protocolIdOf } from '../protocols.ts';
 
 /** The commands run in this order, and a refused one is skipped. `playing`: a game is running in some room. */
 export function commandsFor(state: ClassState, to: number, playing: boolean): readonly ClassCommand[] {
@@ -45,12 +46,12 @@ function lessonAt({ plan, lessons, settings }: ClassState, from: number): readon
   if (id === null) {
     const { lesson, level } = settings.room;
     if (lesson === undefined && level === 'guided') return [];
-    const room = { ...ROOM_DEFAULTS, armies: settings.room.armies, level: 'guided' } as const;
+    const room = { ...defaultSettings(settings.room), armies: settings.room.armies, level: 'guided' } as const;
     return [{ type: 'settle', settings: { ...settings, room } }];
   }
   if (id === undefined || settings.room.lesson?.id === id) return [];
   const own = lessons.get(id);
   const lesson = own ?? lessonWith(id);
-  if (lesson === null) return [];
+  if (lesson === null || protocolIdOf(lesson) !== protocolIdOf(settings.room)) return [];
   return [{ type: 'settle', settings: { ...settings, room: settingsOf(lesson, own !== undefined) } }];
 }

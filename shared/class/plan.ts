@@ -1,4 +1,5 @@
 /** The plan of a class: its steps, one after the other, and what the projector shows at each. */
+import { OUTLINES, protocolIdOf, type Named } from '../protocols.ts';
 
 /** The steps of a prepared plan, in their usual order, and then those that run a single game in every room. */
 export const STEP_KINDS = [
@@ -16,8 +17,8 @@ export const STEP_KINDS = [
 ] as const;
 export type StepKind = (typeof STEP_KINDS)[number];
 
-/** The slides of a `brief` step. */
-export const SLIDES = ['problem', 'roles', 'prepare', 'accept', 'adopt', 'purpose'] as const;
+/** The slides of a `brief` step. Every protocol's briefing follows this outline. */
+export const SLIDES = ['problem', 'roles', 'phase-1', 'phase-2', 'failure', 'purpose'] as const;
 export type Slide = (typeof SLIDES)[number];
 
 export interface PlanStep {
@@ -111,6 +112,11 @@ export const PLANS = {
     step('end', null),
   ],
 } as const satisfies Readonly<Record<string, readonly PlanStep[]>>;
+
+/** The lengths of the plans that are prepared for this protocol, shortest first. */
+export function preparedLengths(named: Named): readonly Exclude<keyof typeof PLANS, 'free'>[] {
+  return OUTLINES.find(({ id }) => id === protocolIdOf(named))?.classLengths ?? [];
+}
 
 /** The plan of a class that has set none. Stored logs and programs refer to these steps by index, so they never change. */
 export const FIRST_PLAN: Plan = {

@@ -4,7 +4,7 @@
  */
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { RuleId } from '../paxos/rules.ts';
+import type { RuleId } from '../protocols.ts';
 
 export interface SheetLesson {
   /** How often the lesson was played to the end. */

@@ -4,9 +4,8 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { CONCEPTS, type Concept, type Misconception } from '../paxos/questions/concepts.ts';
-import { generateQuestion } from '../paxos/questions/generate.ts';
-import type { PosedQuestion, Question } from '../paxos/questions/question.ts';
+import { conceptsOf, type Concept, type Misconception } from '../questions/concepts.ts';
+import { generateQuestion, type PosedQuestion, type Question } from '../questions/question.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from './evidence.ts';
@@ -161,7 +160,7 @@ export function quizView(state: ClassState, quiz: Quiz): QuizView {
 
 export function ticketView(state: ClassState): TicketView {
   const byStudent = [...state.students.keys()].map((student) => answersTo(state, ticketOf(state, student)));
-  const revisit = CONCEPTS.map((concept) => {
+  const revisit = conceptsOf(state.settings.room).map((concept) => {
     const answers = byStudent.flat().filter((one) => one.concept === concept);
     const beliefs = answers.flatMap(({ misconception }) => misconception ?? []);
     const count = (belief: Misconception): number => beliefs.filter((one) => one === belief).length;
@@ -177,7 +176,14 @@ export function ticketView(state: ClassState): TicketView {
 
 function ticketOf(state: ClassState, student: Student): Quiz {
   const scope = { meeting: state.meeting };
-  return { purpose: 'ticket', scope, who: student, student, concepts: CONCEPTS, size: ticketSize(state) };
+  return {
+    purpose: 'ticket',
+    scope,
+    who: student,
+    student,
+    concepts: conceptsOf(state.settings.room),
+    size: ticketSize(state),
+  };
 }
 
 function ticketSize({ plan: { steps } }: ClassState): number {

@@ -1,18 +1,12 @@
 /** How students are spread over rooms, and how they change roles between rounds. */
-import {
-  acceptorOf,
-  armyOf,
-  isAcceptor,
-  isProposer,
-  proposerOf,
-  seatsOf,
-  type Proposer,
-  type Seat,
-} from '../game/seats.ts';
+import { acceptorOf, armyOf, isAcceptor, isProposer, proposerOf, type Proposer, type Seat } from '../game/seats.ts';
+import { outlineOf } from '../protocols.ts';
+import { seatingFor } from '../room/seating.ts';
+import type { RoomSettings } from '../room/settings.ts';
 import type { SeatPlace, Student } from './events.ts';
 
 export interface SeatingRules {
-  readonly armies: number;
+  readonly seats: readonly Seat[];
   /** How to handle the extra students when their number is not a multiple of a room's seats. */
   readonly leftovers: Leftovers;
 }
@@ -27,8 +21,8 @@ export interface Board {
 }
 
 /** The number of new rooms that the students need after the free seats in `boards` are filled. */
-export function newRooms(students: number, boards: readonly Board[], { armies, leftovers }: SeatingRules): number {
-  const seats = 2 * armies;
+export function newRooms(students: number, boards: readonly Board[], rules: SeatingRules): number {
+  const [seats, leftovers] = [rules.seats.length, rules.leftovers];
   const over = students - boards.reduce((sum, { free }) => sum + free.length, 0);
   if (over <= 0) return 0;
   // With bots, each student gets a seat alone. Without bots, no seat may stay empty unless there is only one room.
@@ -44,9 +38,8 @@ export function newRooms(students: number, boards: readonly Board[], { armies, l
 export function spread(
   students: readonly Student[],
   boards: readonly Board[],
-  { armies, leftovers }: SeatingRules,
+  { seats, leftovers }: SeatingRules,
 ): ReadonlyMap<Student, SeatPlace> {
-  const seats = seatsOf(armies);
   const free = boards.map((board) => ({ room: board.room, seats: [...board.free] }));
   const places = new Map<Student, SeatPlace>();
   let over = 0;
@@ -89,4 +82,61 @@ export function nextSeats(seats: readonly Seat[], armies: number): ReadonlyMap<S
     next.set(general, seat);
   }
   return next;
+}
+
+/** Whether each room's game grows with its company. Otherwise, and in a lesson, all rooms have the same seats. */
+export function isSeatedByCompany(settings: RoomSettings): boolean {
+  return settings.lesson === undefined && outlineOf(settings).seating !== undefined;
+}
+
+/** A company of this size has no red army, so everybody plays. It grows to `most` to take in those who are left over. */
+export const COMPANY = { usual: 4, most: 6 };
+
+/** Anything that has a place or waits for one. */
+type Placed = Iterable<{ readonly place: SeatPlace | null }>;
+
+/** The settings of one of a class's rooms. `students` are those of the whole class. */
+export function settingsIn(settings: RoomSettings, students: Placed, room: string): RoomSettings {
+  if (!isSeatedByCompany(settings)) return settings;
+  const places = [...students].flatMap(({ place }) => (place?.room === room ? [place] : []));
+  const seated = places.map(({ seat }) => (seat === null ? 0 : armyOf(seat)));
+  return { ...settings, armies: Math.max(seatingFor(settings, places.length)?.armies ?? 0, ...seated) };
+}
+
+export function seatsIn(settings: RoomSettings, students: Placed, room: string): readonly Seat[] {
+  return outlineOf(settings).seats(settingsIn(settings, students, room).armies);
+}
+
+/**
+ * Gives everybody in a company a place in the game that fits their number. Those who have such a place keep it, or with
+ * `rotate` move on to the next one. If there are too many people, the last places are beside a player.
+ */
+export function seatCompany(
+  settings: RoomSettings,
+  room: string,
+  company: ReadonlyMap<Student, SeatPlace | null>,
+  rotate: boolean,
+): ReadonlyMap<Student, SeatPlace> {
+  const sights = seatingFor(settings, company.size)?.places ?? [];
+  const seats = sights.filter((sight) => sight !== 'red');
+  const slots = Array.from({ length: Math.max(sights.length, company.size) }, (_, i): SeatPlace => {
+    const sight = sights[i];
+    if (sight === undefined) return { room, seat: seats[(i - sights.length) % seats.length] ?? null, role: 'partner' };
+    return sight === 'red' ? { room, seat: null, role: 'red' } : { room, seat: sight, role: 'player' };
+  });
+  const holders = slots.map((): Student | null => null);
+  const unplaced = [...company].filter(([student, place]) => {
+    const own = slots.findIndex(
+      ({ seat, role }, i) => holders[i] === null && seat === place?.seat && role === place.role,
+    );
+    if (own !== -1) holders[own] = student;
+    return own === -1;
+  });
+  for (const [student] of unplaced) holders[holders.indexOf(null)] = student;
+  return new Map(
+    slots.flatMap((slot, i) => {
+      const student = holders.at(rotate ? i - 1 : i) ?? null;
+      return student === null ? [] : [[student, slot] as const];
+    }),
+  );
 }

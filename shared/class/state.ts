@@ -1,8 +1,7 @@
 /** The state of a class, computed by folding its event log. */
-import { seatsOf } from '../game/seats.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Member } from '../room/events.ts';
-import { ROOM_DEFAULTS } from '../room/settings.ts';
+import { ROOM_DEFAULTS, type RoomSettings } from '../room/settings.ts';
 import { attemptsAt, type Assignment, type AssignmentTerms, type Attempt } from './assignments.ts';
 import { evolveDiscussions, type Discussion } from './discussion.ts';
 import { evolvePortfolio, type Portfolio } from './evidence.ts';
@@ -16,6 +15,7 @@ import { evolveQuizzes, type Quizzes } from './quiz.ts';
 import { evolveWarmUp, NO_WARM_UP, type WarmUp } from './warm-up.ts';
 import { evolveWorksheets, type Worksheet } from './worksheets.ts';
 import type { ClassEvent, ClassSettings, GradedGuess, Moment, SeatPlace, Student, GroundTruth } from './events.ts';
+import { seatsIn } from './seating.ts';
 
 export const CLASS_DEFAULTS: ClassSettings = { room: ROOM_DEFAULTS, leftovers: 'bots' };
 
@@ -171,7 +171,7 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'relinked':
       return { ...state, link: event.link };
     case 'settled':
-      return { ...state, settings: event.settings, students: seatedIn(state.students, event.settings.room.armies) };
+      return { ...state, settings: event.settings, students: seatedIn(state.students, event.settings.room) };
     case 'locked':
       return { ...state, locked: event.on };
     case 'listed':
@@ -333,12 +333,12 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
 }
 
 /** Students on the seats of removed armies go back to waiting. */
-function seatedIn(students: ClassState['students'], armies: number): ClassState['students'] {
-  const seats = seatsOf(armies);
+function seatedIn(students: ClassState['students'], room: RoomSettings): ClassState['students'] {
   return new Map(
     [...students].map(([student, enrolled]) => {
       const { place } = enrolled;
-      const gone = place !== null && place.seat !== null && !seats.includes(place.seat);
+      const gone =
+        place !== null && place.seat !== null && !seatsIn(room, students.values(), place.room).includes(place.seat);
       return [student, gone ? { ...enrolled, place: null } : enrolled];
     }),
   );

@@ -1,7 +1,7 @@
 /** Lists the players who broke each rule in a game, for a class's counts per round. Bots are left out. */
-import type { SessionRecord } from '../paxos/play/record.ts';
-import type { Violation } from '../paxos/finding.ts';
-import { RULES, type RuleId } from '../paxos/rules.ts';
+import type { SessionRecord } from '../game/record.ts';
+import type { Violation } from '../game/verdict.ts';
+import { outlineOf, type RuleId } from '../protocols.ts';
 import { actRows } from './acts-spreadsheet.ts';
 
 /** How many games one request may ask for. The judge may have to read each of them again. */
@@ -14,7 +14,7 @@ export interface RuleBreak {
 }
 
 /** `violations`: the judge's findings for this record. The result is in rule order and omits unbroken rules. */
-export function ruleBreaksOf(record: SessionRecord, violations: readonly Violation[]): readonly RuleBreak[] {
+export function ruleBreaksOf(record: SessionRecord, violations: readonly Violation<RuleId>[]): readonly RuleBreak[] {
   const byRule = new Map<RuleId, Map<string, string | null>>();
   for (const { seat, player, bot, broken } of actRows(record, violations)) {
     if (bot) continue;
@@ -23,7 +23,8 @@ export function ruleBreaksOf(record: SessionRecord, violations: readonly Violati
       byRule.set(rule, people.set(player ?? `seat ${seat}`, player));
     }
   }
-  return RULES.flatMap(({ id }) => {
+  return outlineOf(record.header).rules.flatMap((rule) => {
+    const id = rule.id as RuleId;
     const people = byRule.get(id);
     return people === undefined ? [] : [{ rule: id, by: [...people.values()] }];
   });

@@ -1,12 +1,10 @@
 /** The warm-up: every student solves the meeting's puzzle alone, and the instructor shows the shortest solution. */
-import { PUZZLE_IDS, PUZZLES } from '../paxos/puzzles/puzzles.ts';
-import { solves, type PuzzleId } from '../puzzles/puzzles.ts';
+import { protocolIdOf } from '../protocols.ts';
+import { solvableOf, solves, type PuzzleId } from '../puzzles/puzzles.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import type { ClassState } from './state.ts';
 
-/** The puzzles that have a solution. Paxos itself cannot be broken. */
-export const SOLVABLE: readonly PuzzleId[] = PUZZLE_IDS.filter((id) => PUZZLES[id].flaw !== null);
 export const MOST_MOVES = 200;
 
 export interface WarmUp {
@@ -93,9 +91,13 @@ function isOn({ plan }: ClassState): boolean {
   return plan.steps[plan.at]?.kind === 'warm-up';
 }
 
-/** Each meeting has the next puzzle of the course. */
-function puzzleOf({ meeting }: ClassState): PuzzleId {
-  return SOLVABLE[(meeting - 1) % SOLVABLE.length] ?? PUZZLE_IDS[0];
+/** Each meeting on a protocol has that protocol's next puzzle. */
+function puzzleOf({ settings: { room }, term }: ClassState): PuzzleId {
+  const puzzles = solvableOf(room);
+  const earlier = term.ended.filter((meeting) => protocolIdOf(meeting) === protocolIdOf(room)).length;
+  const puzzle = puzzles[earlier % puzzles.length];
+  if (puzzle === undefined) throw new RangeError(`${protocolIdOf(room)} has no puzzle for a warm-up`);
+  return puzzle;
 }
 
 function participation({ meeting }: ClassState, who: readonly Student[], done: boolean): ClassEvent {

@@ -4,6 +4,7 @@ import type { Syllabus } from '../questions/part.ts';
 import { CONCEPTS, MISCONCEPTIONS, OWN_GAME_TOPICS, RULE_CONCEPTS, TOPICS } from './questions/concepts.ts';
 import { MAX_ARMIES, MIN_ARMIES, proposersOf, seatsOf } from '../game/seats.ts';
 import { RULES } from './rules.ts';
+import type { ClassLengths } from '../class/part.ts';
 
 export const outline = {
   id: 'paxos',
@@ -18,6 +19,7 @@ export const outline = {
     wishes: Object.fromEntries(proposersOf(armies).map((officer, i) => [officer, wishes[i] ?? '06:00'])),
   }),
   rules: RULES,
+  classLengths: [20, 50, 90],
   concepts: CONCEPTS,
   topics: TOPICS,
   ownGameTopics: OWN_GAME_TOPICS,
@@ -36,4 +38,4 @@ export const outline = {
     'count-copies',
   ],
   unbreakable: ['paxos'],
-} as const satisfies Outline & Syllabus & PuzzleList;
+} as const satisfies Outline & ClassLengths & Syllabus & PuzzleList;

@@ -5,6 +5,7 @@ export const parts = {
   protocol: () => import('./protocol.ts'),
   lessons: () => import('./lessons/lessons.ts'),
   lessonFiles: () => import('./lessons/files/check.ts'),
+  teaching: () => import('./class/teaching.ts'),
   questions: () => import('./questions/generate.ts'),
   puzzles: () => import('./puzzles/model.ts'),
   hosting: () => import('./room/hosting.ts'),

@@ -21,6 +21,8 @@ export interface HostedGame<T extends Types = ErasedTypes> {
   readonly newBot: (view: T['view'], table: BotTable<T['view']>) => BotPolicy<T['move']>;
   /** Whether this seat is holding up a mission. */
   readonly isMoveDue?: (seat: Seat) => boolean;
+  /** The seat that the mission raids at this moment, if any. It names each raid only once. */
+  readonly takeRaid?: () => Seat | null;
   /** Only the game of a version-1 lesson has one. */
   readonly script?: Script<T['event']>;
 }

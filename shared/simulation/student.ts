@@ -4,12 +4,11 @@
  */
 import { roundOf } from '../class/discussion.ts';
 import { PREDICTION_DELAY_MS, type QuizCommand, type QuizView } from '../class/quiz.ts';
-import { generalBot } from '../paxos/play/bots/general-bot.ts';
-import type { PlayerCommand } from '../paxos/play/commands.ts';
-import { adviceForOfficer, hintsOn } from '../paxos/play/help.ts';
-import type { PlayerEvent } from '../paxos/play/redact.ts';
-import { newView, viewEvent, type PlayerView } from '../paxos/play/view.ts';
-import { isAcceptor } from '../game/seats.ts';
+import { answeredBy } from '../class/evidence.ts';
+import type { Move } from '../game/commands.ts';
+import type { PlayerEvent } from '../game/redact.ts';
+import type { PlayerView } from '../game/view.ts';
+import { loadPart, partOf, protocolOf, type Named } from '../protocols.ts';
 import { shortestSolution } from '../puzzles/puzzles.ts';
 import { Dice } from '../game/dice.ts';
 import type { StudentView } from '../wire/class-view.ts';
@@ -45,6 +44,11 @@ interface Task {
   readonly run: () => Promise<unknown>;
 }
 
+/** Loads what simulated students need to attend a meeting on this protocol. */
+export async function loadForSimulation(named: Named): Promise<void> {
+  await Promise.all((['protocol', 'teaching', 'puzzles'] as const).map((name) => loadPart(named, name)));
+}
+
 export class SimulatedStudent {
   readonly #socket: StudentSocket;
   readonly #options: StudentOptions;
@@ -63,6 +67,8 @@ export class SimulatedStudent {
   #stopped: string | null = null;
   /** The assignments that the student has opened. Null until the first question of one has been fetched. */
   readonly #homework = new Map<number, QuizView | null>();
+  /** The last game in which the student has raided. */
+  #raided: string | null = null;
   #commands = 0;
   #isBusy = false;
 
@@ -120,7 +126,8 @@ export class SimulatedStudent {
       if (!answer.ok) return;
       this.#seeRoom(answer.room);
       const { game, you } = answer.room;
-      this.#game = game && you.seat && { session: game.session, view: newView(game.header, you.seat), events: 0 };
+      this.#game = game &&
+        you.seat && { session: game.session, view: protocolOf(game.header).newView(game.header, you.seat), events: 0 };
       if (answer.log !== null) this.#seeLog(answer.log);
     });
   }
@@ -134,7 +141,7 @@ export class SimulatedStudent {
     const game = this.#game;
     if (game?.session !== session) return;
     if (from !== game.events) this.#game = null;
-    else for (const event of events) viewEvent(game.view, event as PlayerEvent);
+    else for (const event of events) protocolOf(game.view.header).viewEvent(game.view, event as PlayerEvent);
     game.events += events.length;
   }
 
@@ -158,7 +165,7 @@ export class SimulatedStudent {
         run: () => this.#study({ type: 'solve', puzzle, moves: shortestSolution(puzzle) }),
       };
     }
-    const move = this.#move();
+    const move = this.#move() ?? this.#raid();
     if (move !== null || this.#room?.phase === 'over') this.#waitingSince = this.#now;
     if (move !== null) return move;
     if (quiz?.purpose === 'prediction' && this.#now - this.#waitingSince < PREDICTION_DELAY_MS) return null;
@@ -170,19 +177,33 @@ export class SimulatedStudent {
     if (game === null || room?.game?.session !== game.session || room.phase !== 'playing') return null;
     const { view } = game;
     if (view.ended || !room.game.running || this.#class?.place?.role !== 'player') return null;
-    const right = isAcceptor(view.seat) ? generalBot(view) : adviceForOfficer(view, this.#now - this.#behind, true);
+    const right = partOf(view.header, 'teaching').playing.nextMove(view, this.#now - this.#behind);
     if (right === null) return null;
-    const key = `${game.session} ${right.type} ${right.type === 'answer' ? right.re : view.sent.length}`;
+    const key = `${game.session} ${right.type} ${answeredBy(right) ?? view.sent.length}`;
     return { kind: 'move', key, run: () => this.#attempt(view, right, key) };
   }
 
+  /** The red army raids one seat in each game. */
+  #raid(): Task | null {
+    const room = this.#room;
+    const session = room?.phase === 'playing' && room.game?.running === true ? room.game.session : null;
+    if (room === null || session === null || session === this.#raided || this.#class?.place?.role !== 'red')
+      return null;
+    const run = (): Promise<unknown> => {
+      this.#raided = session;
+      const command = { type: 'raid', seat: this.#dice.pick(room.seats).seat } as const;
+      return this.#ask('act', { id: this.#newId(), command });
+    };
+    return { kind: 'move', key: `raid ${session}`, run };
+  }
+
   /** Like the page, reports help and objections. One warning in four is ignored, where the level allows that. */
-  async #attempt(view: PlayerView, right: PlayerCommand, key: string): Promise<void> {
+  async #attempt(view: PlayerView, right: Move, key: string): Promise<void> {
     const { habit } = this.#options;
     const report = (command: Requests['arrange']['command']) => this.#ask('arrange', { id: this.#newId(), command });
-    if (habit === 'help-only') await report({ type: 'helped', re: right.type === 'answer' ? right.re : null });
+    if (habit === 'help-only') await report({ type: 'helped', re: answeredBy(right) });
     const command = this.#stopped === key ? right : moveFor(habit, view, right, this.#dice);
-    if (command !== right && hintsOn(view, command).length > 0) {
+    if (command !== right && partOf(view.header, 'teaching').playing.warningOn(view, command) !== null) {
       this.#stopped = key;
       await report({ type: 'stopped', command });
       if (view.header.level === 'guided' || this.#dice.below(4) > 0) return;

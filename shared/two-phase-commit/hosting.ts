@@ -5,13 +5,15 @@ import { nextMove, patienceIn } from './help.ts';
 import type { GameState } from './moves.ts';
 import { MOVE } from './schemas.ts';
 import type { PlayerView } from './view.ts';
+import { missionIn } from './missions.ts';
 
 /** People read and think before they answer, so bots wait at least this long for them, in milliseconds of game time. */
 const PATIENCE_WITH_PEOPLE = 45_000;
 
 export const hosting: Hosting<{ move: PlayerCommand; event: GameEvent; view: PlayerView; state: GameState }> = {
   move: MOVE,
-  forGame: () => ({
+  forGame: (state) => ({
+    ...missionIn(state),
     newBot(view, { settings, company, soloView }) {
       const patience = patienceIn(settings.valley, settings.pace);
       const least = (): number => (company() || soloView() !== null ? PATIENCE_WITH_PEOPLE : 0);

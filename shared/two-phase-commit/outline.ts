@@ -5,6 +5,7 @@ import type * as Engine from '../game/verdict.ts';
 import type { PuzzleList } from '../puzzles/part.ts';
 import type { Syllabus } from '../questions/part.ts';
 import { CONCEPTS, MISCONCEPTIONS, RULE_CONCEPTS } from './concepts.ts';
+import type { ClassLengths } from '../class/part.ts';
 
 /** The coordinator. */
 export const OFFICER = 'P1';
@@ -38,6 +39,7 @@ export const outline = {
   // Three or four people are the officer and the generals. A fifth commands the red army, and the next ones add generals.
   seating: (people: number) => ({ armies: Math.min(5, Math.max(2, people - (people < 5 ? 1 : 2))), red: people >= 5 }),
   rules: RULES,
+  classLengths: [20],
   concepts: CONCEPTS,
   topics: CONCEPTS,
   ownGameTopics: [],
@@ -45,4 +47,4 @@ export const outline = {
   ruleConcepts: RULE_CONCEPTS satisfies Record<RuleId, string>,
   puzzles: ['majority-commit', 'leave-after-yes'],
   unbreakable: [],
-} as const satisfies Outline & Syllabus & PuzzleList;
+} as const satisfies Outline & ClassLengths & Syllabus & PuzzleList;

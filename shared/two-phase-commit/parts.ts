@@ -5,6 +5,7 @@ export const parts = {
   puzzles: () => import('./puzzles/model.ts'),
   questions: () => import('./questions/generate.ts'),
   protocol: () => import('./protocol.ts'),
+  teaching: () => import('./teaching.ts'),
   hosting: () => import('./hosting.ts'),
   settingsSchema: () => import('./settings-schema.ts'),
   lessons: () => import('./lessons/lessons.ts'),

@@ -12,8 +12,8 @@ import type { Role } from '../lessons/goals.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Result } from '../lessons/result.ts';
 import type { PlanStep, StepKind, WallScene } from '../class/plan.ts';
-import type { Concept } from '../paxos/questions/concepts.ts';
-import type { RuleId } from '../paxos/rules.ts';
+import type { RuleId } from '../protocols.ts';
+import type { Concept } from '../questions/concepts.ts';
 import type { Seat } from '../game/seats.ts';
 import type { ClassSettings, Guess, GuessGrades, SeatPlace, Student, GroundTruth } from '../class/events.ts';
 
@@ -275,6 +275,8 @@ export interface StudentView {
   readonly code: string;
   readonly student: Student;
   readonly name: string | null;
+  /** The meeting's protocol, left out for Paxos. */
+  readonly protocol?: string;
   readonly round: number;
   /** The kind of the plan's current step. */
   readonly step: StepKind;

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { numberOrNone } from '../game/schemas.ts';
 import type { Sheet } from '../class/progress-sheets.ts';
-import { RULES } from '../paxos/rules.ts';
+import { outlineOf } from '../protocols.ts';
 
 const MOST_LESSONS = 60;
 const count = v.pipe(numberOrNone, v.maxValue(1_000_000));
@@ -25,7 +25,7 @@ const lesson = v.strictObject({
 
 const sheet: v.GenericSchema<unknown, Sheet> = v.strictObject({
   lessons: v.pipe(v.custom<object>(hasLessonIds), v.record(v.string(), lesson)),
-  mistakes: v.strictObject(Object.fromEntries(RULES.map(({ id }) => [id, v.exactOptional(count)]))),
+  mistakes: v.strictObject(Object.fromEntries(outlineOf({}).rules.map(({ id }) => [id, v.exactOptional(count)]))),
 });
 
 export const HAND_IN = v.strictObject({ type: v.literal('hand-in'), sheet: v.nullable(sheet), named: v.boolean() });

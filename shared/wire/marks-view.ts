@@ -3,9 +3,8 @@ import { outcomeOf, marksOf, type AttemptOutcome, type Marks } from '../class/ma
 import { NO_WORK, type Evidence, type MoveSource, type Work } from '../class/evidence.ts';
 import type { Grade } from '../class/grade.ts';
 import type { Subject } from '../class/discussion.ts';
-import type { Concept, Misconception } from '../paxos/questions/concepts.ts';
-import { isAboutOwnGame, questionAbout } from '../paxos/questions/generate.ts';
-import type { Question } from '../paxos/questions/question.ts';
+import { isAboutOwnGame, type Concept, type Misconception } from '../questions/concepts.ts';
+import { generateQuestion, type Question } from '../questions/question.ts';
 
 /** Everyone's marks in a meeting or an assignment. */
 export interface MarksView {
@@ -58,5 +57,5 @@ function sourceView({ source }: Evidence, discussions: readonly Subject[]): Evid
   }
   const { topic, seed } = source;
   if (option === null || isAboutOwnGame(topic)) return { kind: 'question', answered: null };
-  return { kind: 'question', answered: { question: questionAbout(topic, seed), option } };
+  return { kind: 'question', answered: { question: generateQuestion(topic, seed), option } };
 }

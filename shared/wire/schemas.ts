@@ -4,21 +4,20 @@
  */
 import * as v from 'valibot';
 import { isEngineCommand, type Move } from '../game/commands.ts';
-import { isKnown, OUTLINES, partOf, type Named } from '../protocols.ts';
+import { isKnown, OUTLINES, partOf, ALL_RULES, type Named } from '../protocols.ts';
 import { letterId, milliseconds, number, numberOrNone, some, seat } from '../game/schemas.ts';
-import { time } from '../paxos/play/command-schemas.ts';
+import { customLessonIn } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { lessonId, LONGEST_TITLE, MOST_QUESTIONS } from '../lessons/schema.ts';
-import { customLessonIn } from '../lessons/built-in.ts';
-import { RULES } from '../paxos/rules.ts';
+import { ALL_SOLVABLE } from '../puzzles/puzzles.ts';
 import { MAX_ARMIES } from '../game/seats.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';
 import { CODE, plainCode } from '../room/typed-text.ts';
 import type { RoomCommand } from '../room/commands.ts';
 import { SPEEDS, type RoomSettings } from '../room/settings.ts';
-import { CONCEPTS } from '../paxos/questions/concepts.ts';
+import { ALL_CONCEPTS } from '../questions/concepts.ts';
 import { MOST_SET_QUESTIONS } from '../class/assignments.ts';
-import { MOST_MOVES, SOLVABLE } from '../class/warm-up.ts';
+import { MOST_MOVES } from '../class/warm-up.ts';
 import type { ClassCommand, StudentCommand } from '../class/commands.ts';
 import { MARK_KINDS } from '../class/marks.ts';
 import { STAGES } from '../class/discussion.ts';
@@ -109,7 +108,7 @@ const place: v.GenericSchema<unknown, SeatPlace> = v.strictObject({
 });
 const guess: v.GenericSchema<unknown, Guess> = v.strictObject({
   chosen: v.nullable(v.boolean()),
-  value: v.nullable(time),
+  value: v.nullable(v.pipe(v.string('time'), v.regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'time'))),
   open: v.nullable(v.boolean()),
   known: some(seat),
   unopened: v.exactOptional(v.literal(true)),
@@ -143,10 +142,10 @@ const choiceOf = <Item extends string>(items: readonly Item[]) =>
 const task = v.variant('kind', [
   v.strictObject({
     kind: v.literal('questions'),
-    concepts: choiceOf(CONCEPTS),
+    concepts: choiceOf(ALL_CONCEPTS),
     count: v.pipe(number, v.maxValue(MOST_SET_QUESTIONS)),
   }),
-  v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(SOLVABLE) }),
+  v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(ALL_SOLVABLE) }),
 ]);
 
 const shortId = v.pipe(v.string(), v.maxLength(60));
@@ -156,7 +155,7 @@ const WORK_COMMANDS = [
   v.strictObject({ type: v.literal('pick'), question: shortId, option: shortId }),
   v.strictObject({
     type: v.literal('solve'),
-    puzzle: v.picklist(SOLVABLE),
+    puzzle: v.picklist(ALL_SOLVABLE),
     moves: v.pipe(v.array(shortId), v.maxLength(MOST_MOVES), v.readonly()),
   }),
 ] as const;
@@ -193,7 +192,11 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
   }),
   v.strictObject({ type: v.literal('drop-assignment'), assignment: number }),
   v.strictObject({ type: v.picklist(['show', 'thaw']) }),
-  v.strictObject({ type: v.literal('plan'), steps: planSteps }),
+  v.strictObject({
+    type: v.literal('plan'),
+    steps: planSteps,
+    protocol: v.exactOptional(v.picklist(OUTLINES.map(({ id }) => id))),
+  }),
   v.strictObject({ type: v.literal('step'), from: numberOrNone, to: numberOrNone }),
   v.strictObject({ type: v.literal('slide'), slide: numberOrNone }),
   v.strictObject({ type: v.literal('hold-wall'), scene: v.nullable(v.picklist(WALL_SCENES)) }),
@@ -299,7 +302,13 @@ export const REQUESTS = {
   study: v.strictObject({ id: commandId, command: studentCommand }),
   /** From a student: the rule that repeatedly blocks this student. Null once it no longer does. */
   stuck: v.strictObject({
-    on: v.nullable(v.strictObject({ session, rule: v.picklist(RULES.map(({ id }) => id)), since: numberOrNone })),
+    on: v.nullable(
+      v.strictObject({
+        session,
+        rule: v.picklist(ALL_RULES.map(({ id }) => id)),
+        since: numberOrNone,
+      }),
+    ),
   }),
   /** Replaces the instructor's link. The old link stops working. */
   relink: v.strictObject({ token }),

@@ -4,6 +4,7 @@ import { readRecord, type SessionRecord } from '../../shared/paxos/play/record.t
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import type { Violation } from '../../shared/paxos/finding.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
+import { teaching } from '../../shared/paxos/class/teaching.ts';
 
 const HEADER = { format: 'three-armies.record/1', id: 'r1', armies: 3 };
 
@@ -36,15 +37,16 @@ describe('the acts of a game as rows', () => {
       { type: 'ended' },
     );
     expect(
-      rowsOf(record).map(({ seq, at, seat, act, letter, re, n, value, notebook }) => [
-        ...[seq, at, seat, act, letter?.kind ?? null, letter?.to ?? null, re, n, value, notebook?.promised ?? null],
-      ]),
+      rowsOf(record).map(({ seq, at, seat, event }) => {
+        const { number, value, notebook_promised } = teaching.columns.cellsOf(event);
+        return [seq, at, seat, event.type, number, value, notebook_promised];
+      }),
     ).toEqual([
-      [1, 0, 'P1', 'sent', 'prepare', 'A2', null, 1, null, null],
-      [4, 4500, 'A2', 'answered', 'promise', 'P1', 'L0', 1, null, 1],
-      [6, 7500, 'A2', 'wrote', null, null, null, null, null, 2],
-      [7, 9000, 'P1', 'claimed', null, null, null, 1, '06:00', null],
-      [8, 10500, 'A2', 'ordered', null, null, null, null, null, null],
+      [1, 0, 'P1', 'sent', 1, '', ''],
+      [4, 4500, 'A2', 'answered', 1, '', 1],
+      [6, 7500, 'A2', 'wrote', '', '', 2],
+      [7, 9000, 'P1', 'claimed', 1, '06:00', ''],
+      [8, 10500, 'A2', 'ordered', '', 'hold', ''],
     ]);
   });
 

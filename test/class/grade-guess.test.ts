@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Guess, GroundTruth } from '../../shared/class/events.ts';
-import { countGrades, gradeGuess as gradeAgainst, isAllRight, QUESTIONS } from '../../shared/class/grade-guess.ts';
+import { countGrades, isAllRight, QUESTIONS } from '../../shared/class/guess-grades.ts';
+import { gradeGuess as gradeAgainst } from '../../shared/paxos/class/grade-guess.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { withDeductions } from '../support/guesses.ts';
 

@@ -7,8 +7,8 @@ const fresh = (count: number, armies: number): readonly Board[] =>
   Array.from({ length: count }, (_, i) => ({ room: `R${i + 1}`, free: seatsOf(armies) }));
 
 function seated(count: number, armies: number, leftovers: Leftovers) {
-  const boards = fresh(newRooms(count, [], { armies, leftovers }), armies);
-  const places = [...spread(students(count), boards, { armies, leftovers }).values()];
+  const boards = fresh(newRooms(count, [], { seats: seatsOf(armies), leftovers }), armies);
+  const places = [...spread(students(count), boards, { seats: seatsOf(armies), leftovers }).values()];
   const perRoom = boards.map(({ room }) => places.filter((place) => place.room === room));
   return { places, perRoom };
 }
@@ -27,17 +27,17 @@ describe('new rooms', () => {
     ['pairs', 40, 6],
     ['watch', 13, 2],
   ] as const)('%s: %i students need %i', (leftovers, count, rooms) => {
-    expect(newRooms(count, [], { armies: 3, leftovers })).toBe(rooms);
+    expect(newRooms(count, [], { seats: seatsOf(3), leftovers })).toBe(rooms);
   });
 
   test('none while seats of other rooms are free', () => {
     const boards: readonly Board[] = [{ room: 'R1', free: ['A2', 'A3'] }];
     for (const leftovers of ['bots', 'pairs', 'watch'] as const) {
-      expect(newRooms(2, boards, { armies: 3, leftovers })).toBe(0);
+      expect(newRooms(2, boards, { seats: seatsOf(3), leftovers })).toBe(0);
     }
-    expect(newRooms(3, boards, { armies: 3, leftovers: 'bots' })).toBe(1);
-    expect(newRooms(3, boards, { armies: 3, leftovers: 'pairs' })).toBe(0);
-    expect(newRooms(8, boards, { armies: 3, leftovers: 'pairs' })).toBe(1);
+    expect(newRooms(3, boards, { seats: seatsOf(3), leftovers: 'bots' })).toBe(1);
+    expect(newRooms(3, boards, { seats: seatsOf(3), leftovers: 'pairs' })).toBe(0);
+    expect(newRooms(8, boards, { seats: seatsOf(3), leftovers: 'pairs' })).toBe(1);
   });
 });
 
@@ -68,7 +68,7 @@ test('late arrivals fill the emptiest rooms first', () => {
     { room: 'R1', free: ['A3'] },
     { room: 'R2', free: ['A1', 'A2', 'A3'] },
   ];
-  const places = spread(students(4), boards, { armies: 3, leftovers: 'bots' });
+  const places = spread(students(4), boards, { seats: seatsOf(3), leftovers: 'bots' });
   expect([...places.values()].map(({ room, seat }) => `${room} ${seat}`)).toEqual(['R2 A1', 'R2 A2', 'R1 A3', 'R2 A3']);
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { inOrder, needingHelp, peopleOf, type Person, type SeenRoom } from '../../client/dashboard/people/people.ts';
-import { follow, newTrace, STILL_MS, summaryOf } from '../../client/dashboard/rooms/room-summary.ts';
+import { follow, newTrace, summaryOf } from '../../client/dashboard/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../shared/diagram/watched-game.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import type { Stage } from '../../shared/paxos/play/script.ts';
@@ -9,6 +9,7 @@ import type { AskView, StudentOfClass } from '../../shared/wire/class-view.ts';
 import type { SeatView } from '../../shared/wire/room-view.ts';
 import { hostedRoom } from './support/board.ts';
 import { answerOf } from '../support/guesses.ts';
+import { STILL_MS } from '../../client/class/protocol-parts.ts';
 
 const LATE = STILL_MS + 5000;
 

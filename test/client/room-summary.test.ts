@@ -6,7 +6,6 @@ import {
   summaryOf,
   follow,
   newTrace,
-  STILL_MS,
   type RoomSummary,
   type SummaryFold,
 } from '../../client/dashboard/rooms/room-summary.ts';
@@ -14,6 +13,7 @@ import { newWatchedGame, watchEvent, type WatchedGame } from '../../shared/diagr
 import { exampleText } from '../support/example-text.ts';
 import { headerFor, newPlay, playWithBots } from '../support/play.ts';
 import { hostedRoom } from './support/board.ts';
+import { STILL_MS } from '../../client/class/protocol-parts.ts';
 
 const SETTINGS = { armies: 3, acceptRule: 'textbook', tent: 'separate' } as const;
 const EVERYONE = Object.fromEntries(seatsOf(3).map((seat) => [seat, {}]));
@@ -69,7 +69,6 @@ describe('what becomes of a game', () => {
     expect(told.outcome).toEqual({ kind: 'chosen', value: [...play.state.referee.chosenValues][0] });
     expect([told.phase, told.slips]).toEqual(['over', []]);
     expect(told.knowing.length).toBeGreaterThan(0);
-    expect(told.letters).toBe(play.state.referee.messages.letters.size);
   });
 
   test('two chosen times are a broken agreement, in the order in which they were chosen', () => {
@@ -93,7 +92,7 @@ describe('what becomes of a game', () => {
     follow(trace, witnessed);
     watchEvent(witnessed, prepare(0, 2));
     follow(trace, witnessed);
-    expect([trace.read, [...trace.numbers], trace.bids.length]).toEqual([2, [1, 2], 2]);
+    expect([trace.read, summaryOf(hostedRoom('ROOM01', {}), witnessed, trace, 0).numbers]).toEqual([2, 2]);
   });
 
   test('a room that plays without a game to be seen yet has no outcome', () => {
@@ -122,9 +121,9 @@ describe('a room is stuck', () => {
   test('not while a messenger walks; one that is held up does not count as walking', () => {
     const late = 10 * STILL_MS;
     const walking = summary([prepare(0, 1), departs(0, 1, late + 1)], late);
-    expect([walking.outcome?.kind, walking.walking, walking.held]).toEqual(['undecided', 1, 0]);
+    expect([walking.outcome?.kind, walking.held]).toEqual(['undecided', 0]);
     const held = summary([prepare(0, 1), departs(0, 1, null)], late);
-    expect([held.outcome?.kind, held.walking, held.held]).toEqual(['stuck', 1, 1]);
+    expect([held.outcome?.kind, held.held]).toEqual(['stuck', 1]);
   });
 
   test('when more numbers were tried since the last vote than each officer needs once', () => {

@@ -1,6 +1,6 @@
 /** What the dashboard says about a room of students while a scene runs. */
 import { describe, expect, test } from 'vitest';
-import { follow, newTrace, STILL_MS, summaryOf } from '../../client/dashboard/rooms/room-summary.ts';
+import { follow, newTrace, summaryOf } from '../../client/dashboard/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../shared/diagram/watched-game.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import { nextArrival } from '../../shared/game/delivery.ts';
@@ -14,6 +14,7 @@ import { gameHeader } from '../../shared/room/settings.ts';
 import { act, newPlay, take, viewOf } from '../support/play.ts';
 import { hostedRoom } from './support/board.ts';
 import { builtIn } from './support/lessons.ts';
+import { STILL_MS } from '../../client/class/protocol-parts.ts';
 
 /** Yields the dashboard's summary whenever the students have dawdled for a minute. Then one of them moves. */
 function* dawdling(id: string, people: readonly Seat[] = seatsOf(3)) {

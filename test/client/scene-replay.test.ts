@@ -6,7 +6,7 @@ import paxos from '../../client/paxos/diagram.ts';
 import { loadPageParts } from './support/page-parts.ts';
 import { markTitle } from '../../client/diagram/picture-words.ts';
 import Ending from '../../client/paxos/film/Ending.svelte';
-import { factsOf } from '../../client/dashboard/sessions/game-facts.ts';
+import { factsOf } from '../../client/paxos/class/game-facts.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
 import VerdictSheet from '../../client/paxos/judge/VerdictSheet.svelte';
 import ReplayDesk from '../../client/replay/ReplayDesk.svelte';

@@ -13,8 +13,8 @@ const GAME = { round: 2, room: 'K7Q4MX', session: 'abc', at: null, lesson: null,
 const SETTING = { ...GAME, players: { m3: 's7' } };
 
 const WROTE: ActRow = {
-  ...{ seq: 7, at: 1500, seat: 'A2', player: 'm3', bot: false, act: 'wrote', letter: null, re: null },
-  ...{ n: null, value: null, notebook: { promised: 4, accepted: null }, broken: [] },
+  ...{ seq: 7, at: 1500, seat: 'A2', player: 'm3', bot: false, broken: [] },
+  event: { type: 'wrote', notebook: { promised: 4, accepted: null } },
 };
 
 const cells = (csv: string) =>
@@ -36,15 +36,14 @@ describe('the acts as CSV', () => {
       { rule: 'G5', root: true },
     ] as const;
     const promise: ActRow = {
-      ...{
-        ...WROTE,
-        act: 'answered',
+      ...WROTE,
+      broken,
+      event: {
+        type: 'answered',
         re: 'L1',
-        n: 4,
-        broken,
         notebook: { promised: 4, accepted: { n: 1, value: '06:00' } },
+        reply: { id: 'L2', from: 'A2', to: 'P1', kind: 'promise', n: 4, accepted: { n: 1, value: '06:00' }, re: 'L1' },
       },
-      letter: { id: 'L2', from: 'A2', to: 'P1', kind: 'promise', n: 4, accepted: { n: 1, value: '06:00' }, re: 'L1' },
     };
     expect(cells(csvOfRows([promise]))).toEqual([
       {
@@ -68,7 +67,9 @@ describe('the acts as CSV', () => {
   });
 
   test('an order to hold is not an order without a word', () => {
-    expect(cells(csvOfRows([{ ...WROTE, act: 'ordered', notebook: null }]))[0]).toMatchObject({ value: 'hold' });
+    expect(cells(csvOfRows([{ ...WROTE, event: { type: 'ordered', value: null } }]))[0]).toMatchObject({
+      value: 'hold',
+    });
     expect(cells(csvOfRows([WROTE]))[0]).toMatchObject({ value: '' });
   });
 
@@ -88,8 +89,14 @@ describe('the acts as CSV', () => {
     (evil) => {
       const letter = { id: evil, from: 'A2', to: 'P1', kind: 'accepted', n: 1, value: evil, re: evil } as const;
       const row: ActRow = {
-        ...{ ...WROTE, player: evil, letter, re: evil, value: evil },
-        notebook: { promised: 1, accepted: { n: 1, value: evil } },
+        ...WROTE,
+        player: evil,
+        event: {
+          type: 'answered',
+          re: evil,
+          reply: letter,
+          notebook: { promised: 1, accepted: { n: 1, value: evil } },
+        },
       };
       const csv = csvOf(
         [[{ round: 1, room: evil, session: evil, lesson: evil, players: { [evil]: evil } }, [row]]],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { goalIn, type GoalState, type RoomFacts } from '../../client/paxos/class/room-goal.ts';
-import { factsOf } from '../../client/dashboard/sessions/game-facts.ts';
-import { worthShowing, type Showable } from '../../client/dashboard/sessions/worth-showing.ts';
+import { goalIn, type RoomFacts } from '../../client/paxos/class/room-goal.ts';
+import { factsOf } from '../../client/paxos/class/game-facts.ts';
+import { worthOf, type Showable } from '../../client/paxos/class/worth-showing.ts';
 import { isProtocolEvent, readRecord, type SessionRecord } from '../../shared/paxos/play/record.ts';
 import type { RecordEvent } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
@@ -11,6 +11,8 @@ import { exampleText } from '../support/example-text.ts';
 import { stopWords } from '../../client/paxos/replay/stop-words.ts';
 import { stopsOf } from '../../shared/paxos/replay/tour.ts';
 import { exampleSession } from './support/replays.ts';
+
+const worthShowing = (games) => games.map((game) => ({ game, ...worthOf(game) })).toSorted((a, b) => a.rank - b.rank);
 
 function recordOf(name: string): SessionRecord {
   const read = readRecord(exampleText(name));

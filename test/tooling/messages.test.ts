@@ -222,6 +222,7 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
   'class-full': [],
   'unknown-lesson': [],
   'unknown-step': [],
+  'meeting-begun': [],
   'too-many-lessons': [],
   'unknown-assignment': [],
   'assignment-closed': [],

@@ -1,7 +1,8 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { questionSet, type Task } from '../../../shared/class/assignments.ts';
-  import { SOLVABLE } from '../../../shared/class/warm-up.ts';
-  import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
+  import { ALL_SOLVABLE, solvableOf } from '../../../shared/puzzles/puzzles.ts';
+  import { conceptsOf } from '../../../shared/questions/concepts.ts';
   import { LONGEST_TITLE } from '../../../shared/lessons/schema.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -33,12 +34,15 @@
 
   let open = $state(false);
   let kind = $state<(typeof KINDS)[number][0]>('lesson');
-  let concepts = $state([...CONCEPTS]);
-  let puzzles = $state(SOLVABLE.slice(0, 3));
+  // Homework can be on either protocol, and starts out on the meeting's.
+  let concepts = $state(untrack(() => [...conceptsOf(view.settings.room)]));
+  let puzzles = $state(untrack(() => solvableOf(view.settings.room).slice(0, 3)));
   let chosen = $state<string | null>(null);
   const picked = $derived(choices.find(({ value }) => value === chosen) ?? choices[0] ?? null);
   const task = $derived<Task>(
-    kind === 'puzzles' ? { kind, puzzles: SOLVABLE.filter((id) => puzzles.includes(id)) } : questionSet([...concepts]),
+    kind === 'puzzles'
+      ? { kind, puzzles: ALL_SOLVABLE.filter((id) => puzzles.includes(id)) }
+      : questionSet([...concepts]),
   );
   /** Null while nothing is chosen. */
   const homework = $derived.by(() => {
@@ -77,9 +81,9 @@
       {/each}
     </div>
     {#if kind === 'questions'}
-      <TaskChoice legend={m.assign_concepts()} items={CONCEPTS} words={conceptWords} bind:chosen={concepts} />
+      <TaskChoice legend={m.assign_concepts()} itemsOf={conceptsOf} words={conceptWords} bind:chosen={concepts} />
     {:else if kind === 'puzzles'}
-      <TaskChoice legend={m.assign_kind_puzzles()} items={SOLVABLE} words={puzzleTitle} bind:chosen={puzzles} />
+      <TaskChoice legend={m.assign_kind_puzzles()} itemsOf={solvableOf} words={puzzleTitle} bind:chosen={puzzles} />
     {:else}
       <label class="muted small" for="{uid}-lesson">{m.assign_lesson()}</label>
       <select

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { severityOf } from '../../../shared/paxos/rules.ts';
-  import type { Outcome } from '../../../shared/paxos/lessons/lesson.ts';
+  import { severityOf } from '../../../shared/protocols.ts';
+  import type { Outcome } from '../../../shared/lessons/lesson.ts';
   import type { LessonAssignmentView, AttemptView, RosterEntry } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { dateWords } from '../../words/dates.ts';

@@ -1,6 +1,6 @@
 /** Exports progress sheets as CSV, with a row per lesson played and per rule broken. docs/grades.md lists the columns. */
 import type { SheetView } from '../../../shared/class/progress-sheets.ts';
-import { RULES } from '../../../shared/paxos/rules.ts';
+import { ALL_RULES } from '../../../shared/protocols.ts';
 import { csvText } from '../csv-text.ts';
 
 const COLUMNS = ['sheet', 'name', 'what', 'id', 'step', 'times', 'goals_reached', 'goals', 'done', 'done_at'] as const;
@@ -43,7 +43,7 @@ function rowsOf({ key, name, sheet }: SheetView): readonly Cells[] {
       },
     ];
   });
-  const broken = RULES.flatMap(({ id }): Cells[] => {
+  const broken = ALL_RULES.flatMap(({ id }): Cells[] => {
     const times = sheet.mistakes[id] ?? 0;
     return times === 0 ? [] : [{ ...blank, what: 'mistake', id, times }];
   });

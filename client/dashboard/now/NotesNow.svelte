@@ -6,11 +6,12 @@
   import Fold from '../../parts/Fold.svelte';
   import Later from '../../parts/Later.svelte';
   import NoteList from '../plan/NoteList.svelte';
-  import { NOTES } from '../plan/notes.ts';
-  import { SLIDE_TITLES, STEP_NAMES, slideOf } from '../plan/plan-words.ts';
+  import { notesFor } from '../plan/notes.ts';
+  import { STEP_NAMES, slideOf } from '../plan/plan-words.ts';
+  import type { Lecture } from '../../class/protocol-parts.ts';
 
   /** The notes for the current step. During the briefing, the current slide and a list of all slides go with them. */
-  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+  let { model, view, lecture }: { model: ClassModel; view: DeskView; lecture: Lecture } = $props();
 
   const step = $derived(view.plan.steps[view.plan.at]?.kind ?? 'arrive');
   const slide = $derived(slideOf(view.plan));
@@ -23,17 +24,17 @@
   <Fold
     level={2}
     heading={m.notes_heading()}
-    beside={step === 'brief' ? SLIDE_TITLES[slide]() : STEP_NAMES[step]()}
+    beside={step === 'brief' ? lecture.slides[slide].title() : STEP_NAMES[step]()}
     bind:open
   >
-    <NoteList notes={NOTES[step === 'brief' ? slide : step]} />
+    <NoteList notes={step === 'brief' ? lecture.slides[slide].notes : notesFor(step, lecture)} />
     <button class="all bare-button" type="button" onclick={() => (readsAll = true)}>{m.notes_all()}</button>
   </Fold>
   {#if step === 'brief'}
     <div class="stack-2">
       <div class="preview" inert>
         <Later part={() => import('../wall/WallBrief.svelte')}>
-          {#snippet children(WallBrief)}<WallBrief {slide} />{/snippet}
+          {#snippet children(WallBrief)}<WallBrief of={view.settings.room} {slide} />{/snippet}
         </Later>
       </div>
       <div class="slides" role="group" aria-label={m.plan_wall_brief()}>
@@ -43,7 +44,7 @@
             class:primary={one === slide}
             type="button"
             aria-pressed={one === slide}
-            aria-label={m.plan_slide({ number: i + 1, title: SLIDE_TITLES[one]() })}
+            aria-label={m.plan_slide({ number: i + 1, title: lecture.slides[one].title() })}
             onclick={() => void model.teach({ type: 'slide', slide: i })}
           >
             {i + 1}
@@ -55,7 +56,7 @@
 </div>
 {#if readsAll}
   <Later part={() => import('../plan/PlanSheet.svelte')}>
-    {#snippet children(PlanSheet)}<PlanSheet {view} onclose={() => (readsAll = false)} />{/snippet}
+    {#snippet children(PlanSheet)}<PlanSheet {view} {lecture} onclose={() => (readsAll = false)} />{/snippet}
   </Later>
 {/if}
 

@@ -13,6 +13,7 @@
   import type { FirstShow } from './first-show.svelte.ts';
   import SeatsNow from './SeatsNow.svelte';
   import WhoIsHere from './WhoIsHere.svelte';
+  import { classPart } from '../../class/load-parts.ts';
 
   /** Shows the content for the class's current step. */
   interface Props {
@@ -33,6 +34,7 @@
   }
   let { model, view, look, first, ontab, onroom, onlead, lists, access }: Props = $props();
 
+  const lecture = $derived(classPart(view.settings.room, 'dashboard')?.lecture);
   const step = $derived(view.plan.steps[view.plan.at]?.kind ?? 'arrive');
 </script>
 
@@ -53,7 +55,7 @@
   </Later>
 {/if}
 <Later part={() => import('./NotesNow.svelte')}>
-  {#snippet children(NotesNow)}<NotesNow {model} {view} />{/snippet}
+  {#snippet children(NotesNow)}{#if lecture !== undefined}<NotesNow {model} {view} {lecture} />{/if}{/snippet}
 </Later>
 {#if step === 'arrive'}
   {@render access()}

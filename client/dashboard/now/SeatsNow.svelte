@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { seatsOf } from '../../../shared/game/seats.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import SeatName from '../../parts/SeatName.svelte';
   import { sittersAt, waitingIn } from '../seats/seat-commands.ts';
   import { nameWords, roomWords } from '../seats/seat-options.ts';
+  import { seatsIn } from '../../../shared/class/seating.ts';
 
   /** The seating, as the wall shows it. */
   interface Props {
@@ -14,7 +14,6 @@
   }
   let { view, onchange }: Props = $props();
 
-  const seats = $derived(seatsOf(view.settings.room.armies));
   const waiting = $derived(waitingIn(view));
 </script>
 
@@ -30,7 +29,7 @@
       <li class="card stack-1 pad-4">
         <h3 class="heading-4">{roomWords(view, room)}</h3>
         <ul>
-          {#each seats as seat (seat)}
+          {#each seatsIn(view.settings.room, view.students, room) as seat (seat)}
             {@const names = sittersAt(view, room, seat).map(nameWords)}
             <li class="row-2">
               <SeatName who={seat} /><span class="who" class:quiet={names.length === 0}>

@@ -2,11 +2,11 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import { seatLabel } from '../../words/judge.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { capitalised } from '../../words/text.ts';
   import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
   import type { Said, Stuck } from './people.ts';
+  import { castHere } from '../../parts/cast.ts';
 
   /** A button for the one action that helps this student. */
   interface Props {
@@ -27,7 +27,8 @@
 
   const { trouble, room, seat } = $derived(one);
   const name = $derived(one.name ?? m.room_nameless());
-  const where = $derived({ who: seatLabel(seat), number: room.number });
+  const cast = castHere();
+  const where = $derived({ who: cast.label(seat), number: room.number });
   const card = $derived(cards.find(({ code }) => code === room.code));
   const before = $derived(card?.reminded.get(trouble.key));
   const done = $derived(before !== undefined && trouble.ms - before < AGAIN_MS);
@@ -47,7 +48,7 @@
     const refusal = await card.model.arrange({ type: 'bot', seat: who, on: true });
     const words = () =>
       refusal === null
-        ? m.board_seat_bot_for({ who: capitalised(seatLabel(who)), name: called })
+        ? m.board_seat_bot_for({ who: capitalised(cast.label(who)), name: called })
         : refusalWords(refusal);
     onsaid({ words, shown: false, gone: refusal === null });
   }

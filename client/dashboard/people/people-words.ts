@@ -2,20 +2,7 @@
 import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import type { Doing, Person, Trouble } from './people.ts';
-import { UNDONE } from '../rooms/undone-words.ts';
-import type { TaskKind } from '../../paxos/class/seat-task.ts';
-
-const SENTENCES: Readonly<Record<TaskKind, () => string>> = {
-  letter: m.people_stuck_letter,
-  first: m.people_stuck_first,
-  again: m.people_stuck_again,
-  accept: m.people_stuck_accept,
-  claim: m.people_stuck_claim,
-  announce: m.people_stuck_announce,
-  order: m.people_stuck_order,
-  write: m.people_stuck_write,
-  question: m.people_stuck_question,
-};
+import { undoneWords } from '../rooms/card-words.ts';
 
 const DOES: Readonly<Record<Doing, () => string>> = {
   reads: m.people_does_reads,
@@ -35,7 +22,7 @@ const DOES: Readonly<Record<Doing, () => string>> = {
 export function troubleWords(trouble: Trouble): string {
   switch (trouble.kind) {
     case 'task':
-      return SENTENCES[trouble.todo]();
+      return undoneWords(trouble)[1];
     case 'away':
       return trouble.missed ? m.people_stuck_missed() : m.people_stuck_away();
     case 'outbids':
@@ -48,7 +35,7 @@ export function troubleWords(trouble: Trouble): string {
 export function doingWords({ doing, trouble }: Person): string {
   switch (trouble?.kind) {
     case 'task':
-      return UNDONE[trouble.todo]();
+      return undoneWords(trouble)[0];
     case 'outbids':
       return m.people_short_outbids({ who: seatLabel(trouble.over) });
     case 'errs':

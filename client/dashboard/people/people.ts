@@ -1,12 +1,12 @@
 /** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
 import { answersOf } from '../../../shared/class/grade.ts';
-import type { RuleId } from '../../../shared/paxos/rules.ts';
+import { protocolField, type Named, type RuleId } from '../../../shared/protocols.ts';
+import { STILL_MS } from '../../class/protocol-parts.ts';
 import { armyOf, isAcceptor, type Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
-import { STILL_MS, type RoomSummary } from '../rooms/room-summary.ts';
+import type { RoomSummary } from '../rooms/room-summary.ts';
 import { offered, type SortableRoom } from '../rooms/sort-rooms.ts';
-import type { TaskKind } from '../../paxos/class/seat-task.ts';
 
 /** A room's state as this page last read it. */
 export interface SeenRoom extends SortableRoom {
@@ -37,7 +37,7 @@ export type Trouble = {
   readonly ms: number;
   /** Stable while the trouble stays the same. */ readonly key: string;
 } & (
-  | { readonly kind: 'task'; readonly todo: TaskKind }
+  | ({ readonly kind: 'task'; readonly todo: string } & Named)
   /** `missed`: the others cannot go on without this seat. */
   | { readonly kind: 'away'; readonly missed: boolean }
   | { readonly kind: 'outbids'; readonly over: Seat }
@@ -105,7 +105,8 @@ function troubleAt(
   }
   const task = idle.find((one) => one.seat === seat);
   if (task !== undefined) {
-    return { kind: 'task', todo: task.todo, ms: room.now - task.since, key: key(task.todo, task.since) };
+    const { todo, since } = task;
+    return { kind: 'task', ...protocolField(task), todo, ms: room.now - since, key: key(todo, since) };
   }
   if (outbidding?.seat !== seat) return null;
   const { over, since } = outbidding;

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { m } from '../../i18n/generated/messages.js';
-  import type { Notes } from './notes.ts';
+  import type { Notes } from '../../class/protocol-parts.ts';
 
   let { notes }: { notes: Notes } = $props();
 </script>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { PLANS } from '../../../shared/class/plan.ts';
+  import { PLANS, preparedLengths } from '../../../shared/class/plan.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -11,6 +11,8 @@
   import { formatMinutes, startTimes, timeLeft } from './step-times.ts';
   import { STEP_NAMES, stepWords } from './plan-words.ts';
   import WallChoice from './WallChoice.svelte';
+  import { OUTLINES, protocolIdOf } from '../../../shared/protocols.ts';
+  import { castOf } from '../../protocols.ts';
 
   /** Shows the class's current step and the Next button. On a phone it is a top strip and a footer. */
   interface Props {
@@ -23,8 +25,6 @@
   }
   let { model, view, seenAt, onnext, onresults }: Props = $props();
 
-  const LENGTHS = [20, 50, 90, 'free'] as const;
-
   let edits = $state(false);
   /** On a phone the plan is folded. */
   let unfolded = $state(false);
@@ -35,7 +35,9 @@
   const here = $derived(plan.steps[plan.at]);
   const left = $derived(timeLeft(plan, since));
   const begun = $derived(plan.elapsed !== null);
-  const chosen = $derived(LENGTHS.find((one) => JSON.stringify(PLANS[one]) === JSON.stringify(plan.steps)) ?? null);
+  const protocol = $derived(protocolIdOf(view.settings.room));
+  const lengths = $derived([...preparedLengths(view.settings.room), 'free'] as const);
+  const chosen = $derived(lengths.find((one) => JSON.stringify(PLANS[one]) === JSON.stringify(plan.steps)) ?? null);
   const hours = $derived(
     new Intl.DateTimeFormat(language.locale, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }),
   );
@@ -48,6 +50,13 @@
     if (left === null) return '';
     return left >= 0 ? formatMinutes(left) : m.plan_over({ minutes: Math.ceil(-left / 60_000) });
   });
+
+  /** Changes the meeting's protocol, and takes its prepared plan of the same length, or else its shortest. */
+  function choose(id: string): void {
+    const offered = preparedLengths({ protocol: id });
+    const length = offered.find((one) => one === chosen) ?? offered[0] ?? 'free';
+    if (id !== protocol) void model.teach({ type: 'plan', steps: PLANS[length], protocol: id });
+  }
 </script>
 
 <section aria-label={m.plan_title()}>
@@ -60,6 +69,15 @@
           ></span>{/each}
       </span>
     </button>
+    {#if !begun}
+      <div class="lengths protocols" class:unfolded role="group" aria-label={m.plan_protocol()}>
+        {#each OUTLINES as { id } (id)}
+          <button class="bare-button" type="button" aria-pressed={id === protocol} onclick={() => choose(id)}>
+            {castOf({ protocol: id }).title()}
+          </button>
+        {/each}
+      </div>
+    {/if}
     <header class:unfolded>
       {#if begun}
         <b class="minutes">
@@ -67,14 +85,18 @@
         </b>
       {:else}
         <div class="lengths" role="group" aria-label={m.plan_length()}>
-          {#each LENGTHS as length (length)}
+          {#each lengths as length (length)}
             <button
               class="bare-button"
               type="button"
               aria-pressed={length === chosen}
               onclick={() => void model.teach({ type: 'plan', steps: PLANS[length] })}
             >
-              {length === 'free' ? m.plan_free() : length === 90 ? m.lesson_minutes({ minutes: length }) : length}
+              {length === 'free'
+                ? m.plan_free()
+                : length === lengths.at(-2)
+                  ? m.lesson_minutes({ minutes: length })
+                  : length}
             </button>
           {/each}
         </div>
@@ -137,6 +159,10 @@
   .lengths {
     display: flex;
     gap: 0 0.6rem;
+  }
+  .protocols {
+    flex-wrap: wrap;
+    padding: var(--s-2) var(--s-4) 0;
   }
   .lengths button,
   .change {
@@ -278,6 +304,7 @@
       background: var(--lantern);
     }
     header:not(.unfolded),
+    .protocols:not(.unfolded),
     ol:not(.unfolded) {
       display: none;
     }

@@ -6,11 +6,12 @@
   import Dialog from '../../parts/Dialog.svelte';
   import PrintButton from '../../parts/PrintButton.svelte';
   import NoteList from './NoteList.svelte';
-  import { NOTES } from './notes.ts';
-  import { SLIDE_TITLES, STEP_NAMES } from './plan-words.ts';
+  import { notesFor } from './notes.ts';
+  import { STEP_NAMES } from './plan-words.ts';
+  import type { Lecture } from '../../class/protocol-parts.ts';
 
   /** The whole plan with its notes, to read beforehand or to print on one page. A repeated step's notes appear once. */
-  let { view, onclose }: { view: DeskView; onclose: () => void } = $props();
+  let { view, lecture, onclose }: { view: DeskView; lecture: Lecture; onclose: () => void } = $props();
 
   const { steps } = $derived(view.plan);
   const kinds = $derived([...new Set(steps.map(({ kind }) => kind))]);
@@ -33,14 +34,14 @@
     {#each kinds as kind (kind)}
       {#each kind === 'brief' ? SLIDES : [] as slide, i (slide)}
         <section>
-          <h3 class="heading-4">{m.plan_slide({ number: i + 1, title: SLIDE_TITLES[slide]() })}</h3>
-          <NoteList notes={NOTES[slide]} />
+          <h3 class="heading-4">{m.plan_slide({ number: i + 1, title: lecture.slides[slide].title() })}</h3>
+          <NoteList notes={lecture.slides[slide].notes} />
         </section>
       {/each}
       {#if kind !== 'brief'}
         <section>
           <h3 class="heading-4">{STEP_NAMES[kind]()}</h3>
-          <NoteList notes={NOTES[kind]} />
+          <NoteList notes={notesFor(kind, lecture)} />
         </section>
       {/if}
     {/each}

@@ -6,6 +6,7 @@ import type { IconName } from '../../parts/drawings.ts';
 import { votedWords } from '../../words/discussion.ts';
 import { titleWith } from '../lessons/lesson-titles.ts';
 import type { NextPress } from './next-press.ts';
+import { classPart } from '../../class/load-parts.ts';
 
 export const STEP_NAMES: Readonly<Record<StepKind, () => string>> = {
   arrive: m.plan_arrive,
@@ -19,15 +20,6 @@ export const STEP_NAMES: Readonly<Record<StepKind, () => string>> = {
   ask: m.plan_ask,
   'look-back': m.plan_look,
   end: m.plan_end,
-};
-
-export const SLIDE_TITLES: Readonly<Record<Slide, () => string>> = {
-  problem: m.slide_problem_title,
-  roles: m.slide_roles_title,
-  prepare: m.slide_prepare_title,
-  accept: m.slide_accept_title,
-  adopt: m.slide_adopt_title,
-  purpose: m.slide_purpose_title,
 };
 
 export function slideOf({ slide }: Pick<PlanView, 'slide'>): Slide {
@@ -86,7 +78,10 @@ export interface PressWords {
 }
 
 /** The texts and icon of the Next button. */
-export function pressWords({ does }: NextPress, { plan, discussion, students, lessons }: DeskView): PressWords {
+export function pressWords(
+  { does }: NextPress,
+  { plan, discussion, students, lessons, settings }: DeskView,
+): PressWords {
   switch (does) {
     case 'arrive':
       return { name: m.plan_arrive(), hint: '', icon: 'person' };
@@ -95,7 +90,7 @@ export function pressWords({ does }: NextPress, { plan, discussion, students, le
     case 'slide':
       return {
         name: m.plan_next_slide({ number: plan.slide + 2, count: SLIDES.length }),
-        hint: SLIDE_TITLES[slideOf({ slide: plan.slide + 1 })](),
+        hint: classPart(settings.room, 'dashboard')?.lecture.slides[slideOf({ slide: plan.slide + 1 })].title() ?? '',
         icon: 'forward',
       };
     case 'warm-up':

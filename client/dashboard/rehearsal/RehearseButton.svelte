@@ -20,7 +20,7 @@
     event.preventDefault();
     if (isOpening) return;
     isOpening = true;
-    const reply = await openRehearsal(view.code, view.plan.steps, password);
+    const reply = await openRehearsal(view, password);
     isOpening = false;
     if (reply.ok) await goToDesk(reply.code);
     else refusal = reply;

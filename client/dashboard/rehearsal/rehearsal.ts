@@ -1,8 +1,9 @@
 /** A rehearsal is a separate class, so that its simulated students never appear among the real ones. */
-import type { PlanStep } from '../../../shared/class/plan.ts';
 import { forget, recall, remember } from '../../browser/storage.ts';
 import { forgetOwnClass, openClass } from '../../net/instructor-credentials.ts';
 import type { Reply } from '../../net/response.ts';
+import { defaultSettings } from '../../../shared/room/settings.ts';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
 
 const keyOf = (code: string): string => `rehearsal/${code}`;
 
@@ -12,11 +13,10 @@ export function rehearsedIn(code: string): string | null {
 }
 
 export async function openRehearsal(
-  real: string,
-  plan: readonly PlanStep[],
+  { code: real, plan, settings }: Pick<DeskView, 'code' | 'plan' | 'settings'>,
   password: string,
 ): Promise<Reply<'openClass'>> {
-  const reply = await openClass(password, plan);
+  const reply = await openClass(password, plan.steps, { ...settings, room: defaultSettings(settings.room) });
   if (reply.ok) {
     remember(keyOf(reply.code), real);
     forgetOwnClass(reply.code);

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { questionSet } from '../../../shared/class/assignments.ts';
-  import type { Concept } from '../../../shared/paxos/questions/concepts.ts';
+  import type { Concept } from '../../../shared/questions/concepts.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { conceptWords } from '../../words/questions.ts';

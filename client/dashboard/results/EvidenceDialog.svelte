@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Scope } from '../../../shared/class/evidence.ts';
-  import type { Concept } from '../../../shared/paxos/questions/concepts.ts';
+  import type { Concept } from '../../../shared/questions/concepts.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import EvidenceList from '../../class/EvidenceList.svelte';
   import { m } from '../../i18n/generated/messages.js';

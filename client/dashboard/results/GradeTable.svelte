@@ -3,7 +3,7 @@
   import type { Scope } from '../../../shared/class/evidence.ts';
   import type { Part, Standing } from '../../../shared/class/grade.ts';
   import { MARK_KINDS } from '../../../shared/class/marks.ts';
-  import { CONCEPTS, type Concept } from '../../../shared/paxos/questions/concepts.ts';
+  import { ALL_CONCEPTS, type Concept } from '../../../shared/questions/concepts.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { MarksView } from '../../../shared/wire/marks-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -81,7 +81,7 @@
 
   const rows = $derived(loaded === null ? [] : withMarks(people, loaded, view.marking.gradeBy));
   const legacy = $derived(loaded?.legacy === true);
-  const concepts = $derived(CONCEPTS.filter((concept) => rows.some(({ marks }) => marks?.byConcept[concept])));
+  const concepts = $derived(ALL_CONCEPTS.filter((concept) => rows.some(({ marks }) => marks?.byConcept[concept])));
   const weakest = $derived(classWeakest(rows));
   const busy = $derived(loaded === null || waiting !== null);
 

@@ -1,6 +1,6 @@
 /** Summarizes an assignment's attempts: each person's best attempt, and the rules broken. */
 import { isBetter } from '../../../shared/class/grade.ts';
-import type { RuleId } from '../../../shared/paxos/rules.ts';
+import type { RuleId } from '../../../shared/protocols.ts';
 import type { LessonAssignmentView, AttemptView } from '../../../shared/wire/class-view.ts';
 
 /** Each person's best attempt, or the earliest of equals. Ignores unfinished attempts. */

@@ -3,7 +3,8 @@ import Papa from 'papaparse';
 import type { Part } from '../../../shared/class/grade.ts';
 import { identifierKey, identifiersOf } from '../../../shared/class/roster.ts';
 import type { Marks } from '../../../shared/class/marks.ts';
-import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
+import { OUTLINES } from '../../../shared/protocols.ts';
+import { conceptsOf, type Concept } from '../../../shared/questions/concepts.ts';
 import { nameKey } from '../../../shared/room/names.ts';
 import { csvText, FORMULA } from '../csv-text.ts';
 import type { GradeRow } from './grade-rows.ts';
@@ -79,8 +80,8 @@ const PARTS: Readonly<Record<Part['what'], readonly [count: string, all: string 
 };
 
 /** A concept's cell is the percentage of right first attempts. It is empty if the student was not asked about it. */
-function markCells(marks: Marks | undefined): Readonly<Record<string, string | number>> {
-  const shares = CONCEPTS.map((concept) => {
+function markCells(concepts: readonly Concept[], marks: Marks | undefined): Readonly<Record<string, string | number>> {
+  const shares = concepts.map((concept) => {
     const count = marks?.byConcept[concept];
     return [concept, count === undefined ? '' : Math.round((100 * count.right) / count.asked)] as const;
   });
@@ -92,9 +93,17 @@ function markCells(marks: Marks | undefined): Readonly<Record<string, string | n
   };
 }
 
+/** All the concepts of each protocol that anybody was asked about. */
+function conceptsIn(rows: readonly GradeRow[]): readonly Concept[] {
+  const isAsked = (concept: Concept): boolean => rows.some(({ marks }) => marks?.byConcept[concept] !== undefined);
+  const asked = OUTLINES.flatMap(({ concepts }): readonly Concept[] => (concepts.some(isAsked) ? concepts : []));
+  return asked.length > 0 ? asked : conceptsOf({});
+}
+
 /** `parts`: the parts of the earlier grading rule, whose columns stay. */
 export function gradesCsv(rows: readonly GradeRow[], parts: readonly Part['what'][]): string {
   const columns = parts.flatMap((what) => [`${what}_points`, ...PARTS[what].filter((one) => one !== null)]);
+  const concepts = conceptsIn(rows);
   const usernames = rows.some(({ username }) => username !== null) ? ['username'] : [];
   return csvText(
     [
@@ -106,10 +115,10 @@ export function gradesCsv(rows: readonly GradeRow[], parts: readonly Part['what'
       ...columns,
       'seconds',
       ...usernames,
-      ...Object.keys(markCells(undefined)),
+      ...Object.keys(markCells(concepts, undefined)),
     ],
     rows.map(({ name, id, email, username, marks, grade: { grade, standing, parts: own, lasted } }) => ({
-      ...markCells(marks),
+      ...markCells(concepts, marks),
       username: username ?? '',
       ...{ name: name ?? '', id: id ?? '', email: email ?? '', grade, state: standing, seconds: lasted / 1000 },
       ...Object.fromEntries(

@@ -4,7 +4,7 @@ import { indexRoster, matchRoster, whichStudent, type StudentKey } from '../../.
 import type { MarkKind, Marks } from '../../../shared/class/marks.ts';
 import type { Identifiers, RosterEntry } from '../../../shared/class/roster.ts';
 import type { LessonAssignmentView, AttemptView, DeskView, WorksheetResult } from '../../../shared/wire/class-view.ts';
-import { CONCEPTS, type Concept } from '../../../shared/paxos/questions/concepts.ts';
+import { ALL_CONCEPTS, type Concept } from '../../../shared/questions/concepts.ts';
 import type { MarksView } from '../../../shared/wire/marks-view.ts';
 import { bestAttempts } from './best-attempts.ts';
 
@@ -110,7 +110,7 @@ export function withMarks(
 
 /** The concept that is the weakest of the most students. Null if nobody missed anything. */
 export function classWeakest(rows: readonly GradeRow[]): { readonly concept: Concept; readonly count: number } | null {
-  const counts = CONCEPTS.map((concept) => ({
+  const counts = ALL_CONCEPTS.map((concept) => ({
     concept,
     count: rows.filter(({ marks }) => marks?.weakest.includes(concept)).length,
   }));

@@ -3,17 +3,21 @@
   import Icon from '../../parts/Icon.svelte';
   import { FILTERS, SORTS, type Filter, type Sort } from './sort-rooms.ts';
   import OutcomeMark from './OutcomeMark.svelte';
+  import { classPart } from '../../class/load-parts.ts';
+  import type { Named } from '../../../shared/protocols.ts';
 
   interface Props {
+    /** The meeting's protocol. */
+    of: Named;
     counts: Readonly<Record<Filter, number>>;
     filter: Filter;
     sort: Sort;
   }
-  let { counts, filter = $bindable(), sort = $bindable() }: Props = $props();
+  let { of, counts, filter = $bindable(), sort = $bindable() }: Props = $props();
 
   const uid = $props.id();
 
-  const WORDS: Readonly<Record<Filter, () => string>> = {
+  const WORDS: Readonly<Record<Filter, () => string>> = $derived({
     all: m.board_filter_all,
     attention: m.board_filter_attention,
     playing: m.board_filter_playing,
@@ -22,7 +26,8 @@
     stuck: m.board_filter_stuck,
     broken: m.board_filter_broken,
     away: m.board_filter_away,
-  };
+    ...classPart(of, 'dashboard')?.rooms.filters,
+  });
   const SORT_WORDS: Readonly<Record<Sort, () => string>> = {
     number: m.board_sort_number,
     attention: m.board_sort_attention,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import type { GoalState } from '../../paxos/class/room-goal.ts';
+  import type { GoalState } from '../../class/protocol-parts.ts';
 
   /** Shows whether the lesson's goal was reached. Shows nothing while the goal is open. */
   let { goal }: { goal: GoalState | null } = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Icon from '../../parts/Icon.svelte';
-  import type { Outcome } from './room-summary.ts';
+  import type { Outcome } from '../../class/protocol-parts.ts';
 
   /** Each outcome has a shape of its own. */
   let { kind }: { kind: Outcome['kind'] } = $props();

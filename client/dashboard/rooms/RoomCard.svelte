@@ -1,20 +1,19 @@
 <script lang="ts">
   import Thumbnail from '../../diagram/Thumbnail.svelte';
   import { m } from '../../i18n/generated/messages.js';
-  import { seatLabel } from '../../words/judge.ts';
   import { lessonAt } from '../../lessons/lesson-at.ts';
   import Said from '../../lessons/Said.svelte';
   import { formatCode } from '../../net/credentials.ts';
   import Icon from '../../parts/Icon.svelte';
   import { formatGameTime } from '../../words/events.ts';
   import { offered } from './sort-rooms.ts';
-  import { UNDONE } from './undone-words.ts';
-  import { lineWords, outcomeWords, slipWords } from './card-words.ts';
+  import { lineWords, outcomeWords, slipWords, undoneWords } from './card-words.ts';
   import GoalMark from './GoalMark.svelte';
   import OutcomeMark from './OutcomeMark.svelte';
   import type { RoomCardModel } from './room-card-model.svelte.ts';
   import SeatChips from './SeatChips.svelte';
   import { capitalised } from '../../words/text.ts';
+  import { castHere } from '../../parts/cast.ts';
 
   interface Props {
     card: RoomCardModel;
@@ -26,6 +25,7 @@
   }
   let { card, selected, wall = false, onselect, onopen }: Props = $props();
 
+  const cast = castHere();
   const uid = $props.id();
 
   const view = $derived(card.model.view);
@@ -91,13 +91,14 @@
       {#each awayLong as { seat, seconds } (seat)}
         {@const time = formatGameTime(seconds * 1000)}
         <p class="note gone small">
-          <Icon name="away" />{m.board_away_for({ seat: capitalised(seatLabel(seat)), time })}
+          <Icon name="away" />{m.board_away_for({ seat: capitalised(cast.label(seat)), time })}
         </p>
       {/each}
-      {#each summary.idle as { seat, todo, since } (seat)}
+      {#each summary.idle as task (task.seat)}
+        {@const { seat, since } = task}
         {@const time = formatGameTime(card.now - since)}
         <p class="note small">
-          <Icon name="bell" />{m.board_idle({ seat: capitalised(seatLabel(seat)), what: UNDONE[todo](), time })}
+          <Icon name="bell" />{m.board_idle({ seat: capitalised(cast.label(seat)), what: undoneWords(task)[0], time })}
         </p>
       {/each}
     {/if}

@@ -146,7 +146,12 @@
           {everywhere}
           onselect={(all) => (look.selected = all ? shown.map(({ code }) => code) : [])}
         />
-        <BoardFilters counts={counts(look.cards)} bind:filter={look.filter} bind:sort={look.sort} />
+        <BoardFilters
+          of={view.settings.room}
+          counts={counts(look.cards)}
+          bind:filter={look.filter}
+          bind:sort={look.sort}
+        />
       {/if}
       <ul class="rooms">
         {#each shown as card (card.code)}

@@ -1,19 +1,19 @@
 <script lang="ts">
-  import { armiesOf, armyOf } from '../../../shared/game/seats.ts';
   import type { RoomView, SeatView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { seatLabel } from '../../words/judge.ts';
   import Icon from '../../parts/Icon.svelte';
+  import { castOf } from '../../protocols.ts';
 
   /** Who sits where, army by army. */
   let { view }: { view: RoomView } = $props();
 
-  const byArmy = $derived(
-    armiesOf(view.armies).flatMap((army) => view.seats.filter(({ seat }) => armyOf(seat) === army)),
-  );
+  const cast = $derived(castOf(view));
+  const byArmy = $derived(view.seats.toSorted((a, b) => cast.army(a.seat) - cast.army(b.seat)));
+  /** Then each row is one army. */
+  const isPaired = $derived(view.seats.length === 2 * view.armies);
 
   function words({ seat, member, name: known, bot, program, here }: SeatView): string {
-    const who = seatLabel(seat);
+    const who = cast.label(seat);
     const name = known ?? m.room_nameless();
     if (member === null)
       return bot || view.phase !== 'playing' ? m.board_seat_bot({ who }) : m.board_seat_empty({ who });
@@ -23,7 +23,10 @@
   }
 </script>
 
-<div class="heads small muted" aria-hidden="true"><span>{m.lobby_officer()}</span><span>{m.lobby_general()}</span></div>
+{#if isPaired}<div class="heads small muted" aria-hidden="true">
+    <span>{m.lobby_officer()}</span><span>{m.lobby_general()}</span>
+  </div>
+{/if}
 <ul>
   {#each byArmy as one (one.seat)}
     <li
@@ -33,7 +36,7 @@
       class:empty={one.member === null && !one.bot}
       title={words(one)}
     >
-      <b class="a{armyOf(one.seat)}" aria-hidden="true">{armyOf(one.seat)}</b>
+      <b class="a{cast.army(one.seat)}" aria-hidden="true">{isPaired ? cast.army(one.seat) : cast.sign(one.seat)}</b>
       <span class="name" aria-hidden="true">
         {#if one.bot}<Icon name="bot" />{:else if one.member !== null && !one.here}<Icon
             name="away"

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { severityOf } from '../../../shared/paxos/rules.ts';
+  import { severityOf } from '../../../shared/protocols.ts';
   import type { PlayedGame } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import RuleMark from '../../parts/RuleMark.svelte';

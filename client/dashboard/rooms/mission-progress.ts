@@ -3,8 +3,8 @@ import { MISSIONS } from '../../../shared/room/missions.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 
-/** After this many missions, everyone has been both general and officer. */
-const BOTH_ROLES = 2;
+/** After this many missions, a room has seen the main idea, and everyone has changed seats. */
+const ENOUGH = 2;
 
 export interface RoomProgress {
   /** The room's number in its class. */
@@ -30,13 +30,13 @@ export function missionProgress(
 }
 
 export type MissionAdvice =
-  /** `behind`: the numbers of the rooms in which not everyone has played both roles. */
+  /** `behind`: the numbers of the rooms that have not played enough yet. */
   { readonly kind: 'wait'; readonly behind: readonly number[] } | { readonly kind: 'may' | 'time' | 'done' };
 
 /** `left`: milliseconds left in the step, or null if it has no time limit. */
 export function missionAdvice(progress: readonly RoomProgress[], left: number | null): MissionAdvice {
   if (left !== null && left <= 0) return { kind: 'time' };
-  const behind = progress.filter(({ finished }) => finished < BOTH_ROLES).map(({ room }) => room);
+  const behind = progress.filter(({ finished }) => finished < ENOUGH).map(({ room }) => room);
   if (behind.length > 0) return { kind: 'wait', behind };
   return { kind: progress.every(({ finished }) => finished >= MISSIONS.length) ? 'done' : 'may' };
 }

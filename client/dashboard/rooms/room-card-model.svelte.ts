@@ -7,9 +7,9 @@ import type { Seat } from '../../../shared/game/seats.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
-import type { WatchedGame as PaxosGame } from '../../../shared/paxos/notation.ts';
 import { awayNow, goneSince, type Away, type GoneSince, type SortableRoom } from './sort-rooms.ts';
 import { summaryOf, follow, newTrace, type RoomSummary, type SummaryFold } from './room-summary.ts';
+import { protocolIdOf } from '../../../shared/protocols.ts';
 
 const DRAW_MS = 1000;
 const TURNS = 4;
@@ -55,12 +55,13 @@ export class RoomCardModel implements SortableRoom {
     const view: RoomView = past ? { ...held, phase: 'lobby', game: null } : held;
     const watched = past ? null : (this.model.watch?.game ?? null);
     // The game changed, or the same game is read again from its beginning.
-    if (watched !== this.#watched) this.#trace = newTrace((view.settings ?? {}) as never);
+    if (watched !== this.#watched)
+      this.#trace = newTrace({ ...view.settings, protocol: protocolIdOf(view.game?.header ?? view) });
     this.#watched = watched;
-    if (watched !== null) follow(this.#trace, watched as unknown as PaxosGame);
+    if (watched !== null) follow(this.#trace, watched);
     this.now = past ? 0 : this.model.now();
     this.drawn = this.#draw(watched, at);
-    const summary = kept(this.summary, summaryOf(view, watched as PaxosGame | null, this.#trace, this.now));
+    const summary = kept(this.summary, summaryOf(view, watched, this.#trace, this.now));
     this.summary = summary;
     this.#gone = goneSince(this.#gone, summary.away, (seat) => at - awayFor(seat) * 1000);
     this.away = kept(this.away, awayNow(this.#gone, at));

@@ -1,5 +1,5 @@
 /** Sorts, filters and counts rooms for the board. */
-import { severityOf } from '../../../shared/paxos/rules.ts';
+import { severityOf } from '../../../shared/protocols.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { RoomSummary } from './room-summary.ts';
 

@@ -1,6 +1,6 @@
 /** Counts, per rule and round, the people who broke the rule at least once. */
 import type { RuleBreak } from '../../../shared/class/violations-by-person.ts';
-import { RULES, type RuleId } from '../../../shared/paxos/rules.ts';
+import { ALL_RULES, type RuleId } from '../../../shared/protocols.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
 
 /** By session. */
@@ -32,7 +32,7 @@ export function violationsByRound(known: RuleBreaksByGame, played: readonly Play
     // A student who plays twice in a round counts once. Each unknown player counts separately.
     return new Set(by.filter((one) => one !== null)).size + by.filter((one) => one === null).length;
   };
-  const rows = RULES.map(({ id }) => ({ rule: id, people: rounds.map((round) => count(id, round)) })).filter(
+  const rows = ALL_RULES.map(({ id }) => ({ rule: id, people: rounds.map((round) => count(id, round)) })).filter(
     ({ people }) => people.some((n) => n > 0),
   );
   return { rounds, rows, most: Math.max(1, ...rows.flatMap(({ people }) => people)) };

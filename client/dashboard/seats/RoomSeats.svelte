@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../../shared/game/seats.ts';
+  import type { Seat } from '../../../shared/game/seats.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -7,10 +7,12 @@
   import Icon from '../../parts/Icon.svelte';
   import { formatCode } from '../../net/credentials.ts';
   import SureButton from '../../parts/SureButton.svelte';
-  import { inRole, sittersAt } from './seat-commands.ts';
+  import { camps, inRole, sittersAt } from './seat-commands.ts';
   import type { StudentDrag } from './drag.svelte.ts';
   import { roomWords } from './seat-options.ts';
   import DropTarget from './DropTarget.svelte';
+  import { seatsIn } from '../../../shared/class/seating.ts';
+  import { castOf } from '../../protocols.ts';
 
   interface Props {
     model: ClassModel;
@@ -23,6 +25,7 @@
 
   const uid = $props.id();
 
+  const settings = $derived(view.settings.room);
   const inside = $derived(model.rooms.get(room)?.view ?? null);
   const playing = $derived(inside?.phase === 'playing');
   const roster = $derived(view.roster.length > 0);
@@ -46,11 +49,10 @@
     {/if}
   </header>
   <ul class="stack-1">
-    {#each armiesOf(view.settings.room.armies) as army (army)}
+    {#each camps(settings, seatsIn(settings, view.students, room)) as [army, seats] (army)}
       <li class="stack-1">
         <span class="a{army}"><Emblem {army} /></span>
-        {@render spot(proposerOf(army), m.seat_officer({ army }))}
-        {@render spot(acceptorOf(army), m.seat_general({ army }))}
+        {#each seats as seat (seat)}{@render spot(seat, castOf(settings).label(seat))}{/each}
       </li>
     {/each}
   </ul>

@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { ClassSettings } from '../../../shared/class/events.ts';
-  import type { Leftovers } from '../../../shared/class/seating.ts';
+  import { isSeatedByCompany, type Leftovers } from '../../../shared/class/seating.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Choice from '../../parts/Choice.svelte';
   import SureButton from '../../parts/SureButton.svelte';
   import { waitingIn } from './seat-commands.ts';
+  import { outlineOf } from '../../../shared/protocols.ts';
 
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
@@ -64,8 +65,10 @@
     </SureButton>
   </div>
   {#if asking && waiting > 0}<p>{m.now_seat_later()}</p>{/if}
-  <Choice legend={m.desk_armies_legend()} options={armies} />
-  <Choice legend={m.desk_left_legend()} options={leftovers} />
+  {#if outlineOf(settings.room).seating === undefined}
+    <Choice legend={m.desk_armies_legend()} options={armies} />
+    <Choice legend={m.desk_left_legend()} options={leftovers} />
+  {:else if isSeatedByCompany(settings.room)}<p>{m.desk_companies()}</p>{/if}
   <div class="acts line-2">
     <button class="button" onclick={() => void model.teach({ type: 'next-round', rotate })}>
       {m.desk_next_round()}
@@ -74,7 +77,9 @@
       <input class="small-tick-box" type="checkbox" bind:checked={rotate} />{m.desk_rotate()}
     </label>
   </div>
-  <p class="small quiet">{m.desk_rotate_hint()}</p>
+  <p class="small quiet">
+    {outlineOf(settings.room).seating === undefined ? m.desk_rotate_hint() : m.desk_rotate_on_hint()}
+  </p>
   <div class="acts line-2">
     <button class="button" onclick={() => void model.teach({ type: 'lock', on: !view.locked })}>
       {view.locked ? m.desk_unlock() : m.desk_lock()}

@@ -3,6 +3,8 @@ import type { ClassCommand } from '../../../shared/class/commands.ts';
 import type { SeatPlace, Student } from '../../../shared/class/events.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
+import type { Named } from '../../../shared/protocols.ts';
+import { castOf } from '../../protocols.ts';
 
 export type Target =
   | { readonly to: 'seat'; readonly room: string; readonly seat: Seat }
@@ -64,4 +66,14 @@ export function waitingIn({ students }: DeskView): readonly StudentOfClass[] {
 
 function isSame(a: SeatPlace | null, b: SeatPlace | null): boolean {
   return a === null || b === null ? a === b : a.room === b.room && a.seat === b.seat && a.role === b.role;
+}
+
+/** The seats grouped by camp, in the order of the armies. An officer who camps alone comes first. */
+export function camps(
+  named: Named,
+  seats: readonly Seat[],
+): readonly (readonly [army: number, seats: readonly Seat[]])[] {
+  const { army } = castOf(named);
+  const armies = [...new Set(seats.map(army))].toSorted((a, b) => a - b);
+  return armies.map((one) => [one, seats.filter((seat) => army(seat) === one)]);
 }

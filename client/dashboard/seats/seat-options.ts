@@ -1,10 +1,10 @@
 /** Labels for the seats and roles in a class, and the options for moving one student. */
 import type { SeatPlace } from '../../../shared/class/events.ts';
-import { seatsOf } from '../../../shared/game/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
 import { inRole, playerAt, type Target } from './seat-commands.ts';
+import { seatsIn } from '../../../shared/class/seating.ts';
+import { castOf } from '../../protocols.ts';
 
 export interface SeatOption {
   readonly label: string;
@@ -28,11 +28,11 @@ export function roomWords({ rooms }: DeskView, room: string): string {
 
 export function placeWords(view: DeskView, place: SeatPlace | null): string {
   if (place === null) return m.desk_waits();
-  return m.desk_place({ room: roomWords(view, place.room), as: roleWords(place) });
+  return m.desk_place({ room: roomWords(view, place.room), as: roleWords(view, place) });
 }
 
-function roleWords({ role, seat }: SeatPlace): string {
-  const who = seat === null ? '' : seatLabel(seat);
+function roleWords(view: DeskView, { role, seat }: SeatPlace): string {
+  const who = seat === null ? '' : castOf(view.settings.room).label(seat);
   switch (role) {
     case 'player':
       return who;
@@ -51,10 +51,10 @@ export function placesFor(view: DeskView, { student, place }: StudentOfClass): r
     room,
     label: roomWords(view, room),
     options: [
-      ...seatsOf(view.settings.room.armies).flatMap((seat): SeatOption[] => {
+      ...seatsIn(view.settings.room, view.students, room).flatMap((seat): SeatOption[] => {
         if (place?.room === room && place.seat === seat) return [];
         const player = playerAt(view, room, seat);
-        const who = seatLabel(seat);
+        const who = castOf(view.settings.room).label(seat);
         const label = player === undefined ? who : m.desk_beside({ who, name: nameWords(player) });
         return [{ label, target: { to: 'seat', room, seat } }];
       }),

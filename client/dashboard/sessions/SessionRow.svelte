@@ -16,7 +16,6 @@
   import SureButton from '../../parts/SureButton.svelte';
   import { goToReplay } from '../../browser/navigation.ts';
   import GoalMark from '../rooms/GoalMark.svelte';
-  import { goalOfGame } from './session-goal.ts';
   import type { NameOf } from './acts-csv.ts';
   import { actsCsv, nameFor } from './exports.ts';
   import type { CachedGame } from './games-cache.svelte.ts';
@@ -74,7 +73,7 @@
       <span class="chip"><Icon name="play" />{m.keep_on()}</span>
     {:else if fetched !== null}
       {@const { verdict, extent } = fetched.judged}
-      <GoalMark goal={goalOfGame(goals, fetched)} />
+      <GoalMark goal={fetched.review?.(goals).goal ?? null} />
       <QuadrantChip of={verdict} quadrant={verdict.quadrant} />
       <span>{violationsWords(verdict.violations.length)}</span>
       <span class="chip">{m.armies_count({ armies: extent.armies })}</span>

@@ -3,14 +3,13 @@
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import { seatLabel } from '../../words/judge.ts';
   import GoalMark from '../rooms/GoalMark.svelte';
   import { namesOf } from './current-names.ts';
-  import type { Mistake } from './game-facts.ts';
+  import type { Mistake } from '../../class/protocol-parts.ts';
+  import { castHere } from '../../parts/cast.ts';
   import type { GamesCache } from './games-cache.svelte.ts';
-  import { goalOfGame, goalsOf } from './session-goal.ts';
+  import { goalsOf } from './session-goal.ts';
   import type { SessionsModel } from './sessions-model.ts';
-  import { worthShowing, type Reason } from './worth-showing.ts';
 
   /** Ranks one round's games by how much they are worth showing, and gives the reason for each. */
   interface Props {
@@ -26,6 +25,7 @@
   }
   let { cache, view, rooms, games, shows = null, onlead }: Props = $props();
 
+  const cast = castHere();
   const uid = $props.id();
 
   $effect(() => {
@@ -34,23 +34,25 @@
 
   const coming = $derived(games.some(({ session }) => (cache.entries.get(session)?.state ?? 'coming') === 'coming'));
   const listed = $derived(
-    worthShowing(
-      games.flatMap(({ session, room, lesson }) => {
+    games
+      .flatMap(({ session, room, lesson }) => {
         const entry = cache.entries.get(session);
-        if (entry?.state !== 'fetched') return [];
-        const { judged, facts, players } = entry;
-        const goal = goalOfGame(goalsOf(lesson, rooms), entry);
-        const { verdict, extent } = judged;
+        if (entry?.state !== 'fetched' || entry.review === null) return [];
         return [
-          { session, verdict, facts, goal, armies: extent.armies, players, number: view.rooms.indexOf(room) + 1 },
+          {
+            ...entry.review(goalsOf(lesson, rooms)),
+            session,
+            players: entry.players,
+            number: view.rooms.indexOf(room) + 1,
+          },
         ];
-      }),
-    ),
+      })
+      .toSorted((a, b) => a.rank - b.rank),
   );
   $effect(() => {
     const best = coming ? undefined : listed[0];
     if (shows === null || best === undefined) return;
-    const timer = setTimeout(() => onlead(best.game.session, best.from), shows);
+    const timer = setTimeout(() => onlead(best.session, best.from), shows);
     return () => clearTimeout(timer);
   });
   const nameOf = $derived(namesOf(view.students));
@@ -58,39 +60,7 @@
   /** The student's name, or the seat's label if the name is unknown. */
   function who({ player, by }: Mistake, players: Readonly<Record<string, string>>): string {
     const student = player !== null && Object.hasOwn(players, player) ? players[player] : undefined;
-    return (student === undefined ? null : nameOf(student)) ?? seatLabel(by);
-  }
-
-  function why(reason: Reason, players: Readonly<Record<string, string>>): string {
-    switch (reason.kind) {
-      case 'broken':
-        return reason.mistake === null ? m.worth_broken() : m.worth_broken_by({ who: who(reason.mistake, players) });
-      case 'deadlock':
-        return m.worth_deadlock({ numbers: reason.numbers });
-      case 'undecided':
-        return m.worth_undecided();
-      case 'missed':
-        return m.worth_missed({ value: reason.value });
-      case 'stranger':
-        return m.worth_stranger({ value: reason.value });
-      case 'duel':
-        return m.worth_duel({ numbers: reason.numbers });
-      case 'harmless': {
-        const name = who(reason.mistake, players);
-        if (reason.value === null) return m.worth_harmless_undecided({ who: name });
-        return m.worth_harmless({ who: name, value: reason.value });
-      }
-      case 'contested':
-        return m.worth_contested({ numbers: reason.numbers, value: reason.value });
-      case 'clean':
-        return m.worth_clean({ value: reason.value });
-      case 'planned':
-        return m.worth_planned();
-      case 'reused':
-        return m.worth_reused();
-      case 'silent':
-        return m.worth_silent();
-    }
+    return (student === undefined ? null : nameOf(student)) ?? cast.label(by);
   }
 </script>
 
@@ -100,14 +70,14 @@
     <p class="quiet">{m.keep_coming()}</p>
   {:else}
     <ol>
-      {#each listed as { game, reason, from }, i (game.session)}
-        {@const mistake = 'mistake' in reason ? reason.mistake : null}
+      {#each listed as game, i (game.session)}
+        {@const { mistake, from } = game}
         {@const room = game.number === 0 ? m.worth_closed_room() : m.board_room({ number: game.number })}
         <li>
           <span class="rank" aria-hidden="true">{i + 1}</span>
           <div>
             <h3><span>{room}</span> <GoalMark goal={game.goal} /></h3>
-            <p>{why(reason, game.players)}</p>
+            <p>{game.why(mistake === null ? '' : who(mistake, game.players))}</p>
             {#if mistake !== null}
               <p class="small rule">
                 <Icon name="warn" />{m.people_broken({ rule: m[`rule_${mistake.rule}_name` as const]() })}

@@ -4,9 +4,11 @@ import type { RosterEntry } from '../../../shared/class/roster.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { csvText } from '../csv-text.ts';
 import { identifierCells, identifierColumns } from '../../words/identities.ts';
+import { letterSentBy, type GameEvent } from '../../../shared/game/events.ts';
+import { OUTLINES, partOf, protocolIdOf, type Named } from '../../../shared/protocols.ts';
 
 /** The data that all acts of a game share: where it was played, and by whom. */
-export interface Setting {
+export interface Setting extends Named {
   readonly round: number;
   readonly room: string;
   readonly session: string;
@@ -25,57 +27,50 @@ export interface NameOf {
 
 const COLUMNS = [
   ...['round', 'room', 'session', 'lesson', 'event', 'seconds', 'seat', 'player', 'student', 'name', 'bot', 'act'],
-  ...[
-    'letter',
-    'letter_id',
-    'answers',
-    'to',
-    'number',
-    'value',
-    'reported_number',
-    'reported_value',
-    'rejecter_promised',
-  ],
-  ...['notebook_promised', 'notebook_number', 'notebook_value', 'broken_roots', 'broken_consequences'],
-] as const;
-type Column = (typeof COLUMNS)[number];
-type Cells = Readonly<Record<Column, string | number>>;
+  ...['letter', 'letter_id', 'answers', 'to'],
+];
+const RULE_COLUMNS = ['broken_roots', 'broken_consequences'];
 
+type Cells = Readonly<Record<string, string | number>>;
+
+/** The games' protocols must have loaded their `teaching` parts. A second protocol's columns follow the first's rules. */
 export function csvOf(games: readonly (readonly [Setting, readonly ActRow[]])[], nameOf: NameOf | null): string {
   const entries = nameOf?.entries ?? new Map<string, RosterEntry>();
-  const columns = COLUMNS.filter((column) => column !== 'name' || nameOf !== null);
-  const data = games.flatMap(([setting, rows]) => rows.map((row) => cellsOf(setting, row, nameOf)));
+  const played = OUTLINES.filter(({ id }) => games.some(([setting]) => protocolIdOf(setting) === id));
+  const [own = [], ...others] = (games.length === 0 ? [{}] : played.map(({ id }) => ({ protocol: id }))).map(
+    (named) => partOf(named, 'teaching').columns.names,
+  );
+  const all = [...COLUMNS, ...own, ...RULE_COLUMNS, ...others.flat()];
+  const columns = all.filter((column) => column !== 'name' || nameOf !== null);
+  const blank = Object.fromEntries(all.map((column) => [column, '']));
+  const data = games.flatMap(([setting, rows]) =>
+    rows.map((row): Cells => ({ ...blank, ...cellsOf(setting, row, nameOf) })),
+  );
   return csvText<string>(
     [...columns, ...identifierColumns(entries)],
-    data.map((cells) => ({ ...cells, ...identifierCells(entries.get(String(cells.student))) })),
+    data.map((cells) => ({ ...cells, ...identifierCells(entries.get(String(cells['student']))) })),
   );
 }
 
-function cellsOf({ round, room, session, lesson, players }: Setting, row: ActRow, nameOf: NameOf | null): Cells {
-  const { letter, player, notebook, act, value } = row;
+function cellsOf(setting: Setting, row: ActRow, nameOf: NameOf | null): Cells {
+  const { round, room, session, lesson, players } = setting;
+  const { player } = row;
+  const event = row.event as GameEvent;
+  const letter = letterSentBy(event);
   // When a bot stands in, the seat still belongs to the player, but the act does not.
   const student = player === null || row.bot || !Object.hasOwn(players, player) ? null : (players[player] ?? null);
-  const reported = letter?.kind === 'promise' ? letter.accepted : null;
   return {
     ...{ round, room, session, lesson: lesson ?? '', event: row.seq, seconds: row.at / 1000, seat: row.seat },
     player: player ?? '',
     student: student ?? '',
     name: (student === null ? null : nameOf?.(student)) ?? '',
     bot: row.bot ? 'yes' : 'no',
-    act,
+    act: event.type,
     letter: letter?.kind ?? '',
     letter_id: letter?.id ?? '',
-    answers: row.re ?? '',
+    answers: event.type === 'answered' ? event.re : '',
     to: letter?.to ?? '',
-    number: row.n ?? '',
-    // An order without a time means "hold".
-    value: value ?? (act === 'ordered' ? 'hold' : ''),
-    reported_number: reported?.n ?? '',
-    reported_value: reported?.value ?? '',
-    rejecter_promised: letter?.kind === 'reject' ? letter.promised : '',
-    notebook_promised: notebook?.promised ?? '',
-    notebook_number: notebook?.accepted?.n ?? '',
-    notebook_value: notebook?.accepted?.value ?? '',
+    ...partOf(setting, 'teaching').columns.cellsOf(event),
     broken_roots: rulesOf(row.broken, true),
     broken_consequences: rulesOf(row.broken, false),
   };

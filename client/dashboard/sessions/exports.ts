@@ -1,8 +1,9 @@
 /** File exports of played games: their records, their verdicts, and one table of all acts. */
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
-import { readRecord } from '../../../shared/paxos/play/record.ts';
-import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
+import type { Verdict, Violation } from '../../../shared/game/verdict.ts';
+import { readRecord } from '../../../shared/judge/judge.ts';
+import { protocolField, type RuleId } from '../../../shared/protocols.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { safeName } from '../../browser/save-file.ts';
@@ -26,7 +27,10 @@ export function actsCsv(games: readonly JudgedGame[], nameOf: NameOf | null): st
   return csvOf(
     games.map(({ game, text, verdict, players }) => {
       const read = readRecord(text);
-      return [{ ...game, players }, read.ok ? actRows(read.record, verdict.violations) : []];
+      return [
+        { ...game, ...protocolField(verdict), players },
+        read.ok ? actRows(read.record, verdict.violations as readonly Violation<RuleId>[]) : [],
+      ];
     }),
     nameOf,
   );

@@ -4,9 +4,11 @@
  */
 import { SvelteMap } from 'svelte/reactivity';
 import { HELP_LEVELS, type HelpLevel } from '../../../shared/game/header.ts';
-import { readRecord } from '../../../shared/paxos/play/record.ts';
+import { openRecord } from '../../../shared/judge/judge.ts';
+import { loadPart } from '../../../shared/protocols.ts';
+import type { DashboardPart } from '../../class/protocol-parts.ts';
+import { pagePart } from '../../protocols.ts';
 import type { Players, VerdictFrame } from '../../../shared/wire/wire.ts';
-import { factsOf, type GameFacts } from './game-facts.ts';
 import type { SessionsModel } from './sessions-model.ts';
 import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
 import { valleyIn, type Valley } from './valley-words.ts';
@@ -22,7 +24,8 @@ export interface Fetched {
   /** How long it was played, in milliseconds of game time. */
   readonly lasted: number;
   readonly judged: VerdictFrame;
-  readonly facts: GameFacts;
+  /** Null if the record can't be read. */
+  readonly review: ReturnType<DashboardPart['review']> | null;
   readonly players: Players;
 }
 
@@ -34,10 +37,6 @@ export type CachedGame =
   | { readonly state: 'refused'; readonly refusal: Refusal };
 
 const AT_ONCE = 2;
-const NO_FACTS: GameFacts = {
-  ...{ silent: true, numbers: 0, firsts: [], chosenAt: null, mistake: null },
-  before: { mistake: null, reuse: null, chosen: null, second: null, number: null, end: null },
-};
 
 export class GamesCache {
   readonly entries = new SvelteMap<string, CachedGame>();
@@ -86,15 +85,23 @@ export class GamesCache {
     );
     if (!reply.ok) return { state: 'refused', refusal: reply };
     const { text, verdict, ended, players } = reply;
-    return verdict === null ? { state: 'unjudged' } : { ...fetched(text, verdict), ended, players };
+    // If the protocol's code fails to load, the user can try again.
+    const game = verdict && (await fetched(text, verdict).catch(() => null));
+    return game === null ? { state: 'unjudged' } : { ...game, ended, players };
   }
 }
 
-function fetched(text: string, judged: VerdictFrame): Omit<Fetched, 'ended' | 'players'> {
-  const read = readRecord(text);
+/** Also loads what the exports need to read the game. */
+async function fetched(text: string, judged: VerdictFrame): Promise<Omit<Fetched, 'ended' | 'players'>> {
+  const { verdict } = judged;
+  const [read, part] = await Promise.all([
+    openRecord(text),
+    pagePart(verdict, 'dashboard'),
+    loadPart(verdict, 'teaching'),
+  ]);
   const { header, events } = read.ok ? read.record : { header: null, events: [] };
-  const facts = read.ok ? factsOf(read.record, judged.verdict) : NO_FACTS;
+  const review = read.ok ? part.default.review(read.record, verdict) : null;
   const level = HELP_LEVELS.find((one) => one === header?.['level']) ?? null;
   const valley = valleyIn(header?.['valley']);
-  return { state: 'fetched', text, level, valley, lasted: events.at(-1)?.at ?? 0, judged, facts };
+  return { state: 'fetched', text, level, valley, lasted: events.at(-1)?.at ?? 0, judged, review };
 }

@@ -1,34 +1,16 @@
 <script lang="ts">
   import type { Slide } from '../../../shared/class/plan.ts';
-  import { broadcast } from '../../course/opening-messages.ts';
-  import OpeningPicture from '../../course/OpeningPicture.svelte';
-  import { m } from '../../i18n/generated/messages.js';
-  import { SLIDE_TITLES } from '../plan/plan-words.ts';
-  import SlideRound from '../../paxos/class/SlideRound.svelte';
+  import type { Named } from '../../../shared/protocols.ts';
+  import { classPart } from '../../class/load-parts.ts';
+  import Part from '../../parts/Part.svelte';
 
   /** A slide of the briefing. It is laid out at one size and scaled to fit, so the dashboard's preview is exact. */
-  let { slide }: { slide: Slide } = $props();
+  let { of, slide }: { of: Named; slide: Slide } = $props();
 
   const WIDTH = 1280;
   const HEIGHT = 720;
 
-  const POINTS = {
-    problem: [m.slide_problem_agree, m.slide_problem_letters, m.slide_problem_goal],
-    purpose: [m.slide_purpose_replicas, m.slide_purpose_log, m.slide_purpose_systems],
-  };
-  const MESSAGES = {
-    problem: [
-      ...broadcast(1, '06:00', (to) => (to === 1 ? 'delivered' : 'lost')).filter(({ to }) => to !== 3),
-      ...broadcast(2, '07:00', () => 'delivered').filter(({ to }) => to === 3),
-    ],
-    purpose: broadcast(1, '06:00', () => 'delivered'),
-  };
-  const ROLES = [
-    [m.term_officer, m.terms_proposer, m.term_officer_means],
-    [m.term_general, m.terms_acceptor, m.term_general_means],
-    [m.term_number, m.terms_ballot, m.term_number_means],
-    [m.term_majority, m.terms_quorum, m.slide_roles_majority],
-  ] as const;
+  const text = $derived(classPart(of, 'dashboard')?.lecture.slides[slide]);
 
   let width = $state(0);
   let height = $state(0);
@@ -41,31 +23,23 @@
     style:height="{HEIGHT}px"
     style:scale={Math.min(width / WIDTH, height / HEIGHT)}
   >
-    <h1>{SLIDE_TITLES[slide]()}</h1>
-    {#if slide === 'problem' || slide === 'purpose'}
-      <div class="picture">
-        <OpeningPicture
-          valley={slide === 'problem'}
-          messages={MESSAGES[slide]}
-          pick={null}
-          chosen={false}
-          red={m.term_red()}
-        />
-      </div>
-      <ul>
-        {#each POINTS[slide] as point (point)}<li>{point()}</li>{/each}
-      </ul>
-    {:else if slide === 'roles'}
+    <h1>{text?.title()}</h1>
+    {#if text?.terms === undefined}
+      <Part {of} name="slide">{#snippet children(Picture)}<Picture {slide} />{/snippet}</Part>
+      {#if text?.points !== undefined}
+        <ul>
+          {#each text.points as point (point)}<li>{point()}</li>{/each}
+        </ul>
+      {/if}
+    {:else}
       <dl>
-        {#each ROLES as [story, textbook, meaning] (story)}
+        {#each text.terms as [story, textbook, meaning] (story)}
           <div class="card">
             <dt><b>{story()}</b> <i>{textbook()}</i></dt>
             <dd>{meaning()}</dd>
           </div>
         {/each}
       </dl>
-    {:else}
-      {#key slide}<SlideRound part={slide} />{/key}
     {/if}
   </div>
 </div>
@@ -91,9 +65,6 @@
   h1 {
     grid-column: 1 / -1;
     font: 700 54px / 1.2 var(--font-display);
-  }
-  .picture {
-    align-self: center;
   }
   ul {
     display: grid;

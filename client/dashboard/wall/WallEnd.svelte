@@ -6,13 +6,12 @@
   import Said from '../../lessons/Said.svelte';
   import WallHomework from './WallHomework.svelte';
   import WallTerms from './WallTerms.svelte';
-
-  /** Takeaways that apply to every game. */
-  const WITHOUT_LESSON = [m.wall_remember_promise, m.wall_remember_report, m.wall_remember_chosen];
+  import { classPart } from '../../class/load-parts.ts';
 
   /** The takeaways, beside the open homework or else the textbook's terms. A class of single games gets those of its last lesson. */
   let { view }: { view: DeskView } = $props();
 
+  const takeaways = $derived(classPart(view.settings.room, 'dashboard')?.lecture.takeaways ?? []);
   const last = $derived(view.played.findLast(({ assignment }) => assignment === undefined));
   const isPrepared = $derived(view.plan.steps.some(({ kind }) => kind === 'missions'));
   const cards = $derived(isPrepared ? [] : (lessonWith(last?.lesson ?? '')?.cards.slice(0, 3) ?? []));
@@ -27,7 +26,7 @@
       <ol>
         {#each cards as { text }, i (i)}<li><Said {text} /></li>
         {:else}
-          {#each WITHOUT_LESSON as words, i (i)}<li>{words()}</li>{/each}
+          {#each takeaways as words, i (i)}<li>{words()}</li>{/each}
         {/each}
       </ol>
       <p>{m.wall_thanks()}</p>
@@ -35,7 +34,7 @@
       <h1>{m.wall_thanks()}</h1>
     {/if}
   </div>
-  {#if homework.length > 0}<WallHomework {view} {homework} />{:else}<WallTerms />{/if}
+  {#if homework.length > 0}<WallHomework {view} {homework} />{:else}<WallTerms of={view.settings.room} />{/if}
 </div>
 
 <style>

@@ -1,20 +1,23 @@
 <script lang="ts">
-  import { quorumOf } from '../../../shared/game/seats.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Hill from '../../map/Hill.svelte';
   import { titleIn } from '../lessons/lesson-titles.ts';
   import type { RoomProgress } from '../rooms/mission-progress.ts';
   import { formatMinutes } from '../plan/step-times.ts';
+  import { classPart } from '../../class/load-parts.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import Later from '../../parts/Later.svelte';
 
   /** Shows the task and the time left. In missions it also shows how far each room is, but no outcome. */
   interface Props {
+    model: ClassModel;
     view: DeskView;
     /** Milliseconds left in this step; null if the step is not timed. */
     left: number | null;
     progress: readonly RoomProgress[];
   }
-  let { view, left, progress }: Props = $props();
+  let { model, view, left, progress }: Props = $props();
 
   /** More rooms than this are listed in smaller type. */
   const MANY = 10;
@@ -39,6 +42,9 @@
   ] as const;
 
   const { armies, lesson } = $derived(view.settings.room);
+  const part = $derived(classPart(view.settings.room, 'dashboard'));
+  const [heading = '', ...lines] = $derived(part?.lecture.task(armies) ?? []);
+  const tally = $derived(part?.rooms.tally);
 </script>
 
 <div class="night">
@@ -48,9 +54,13 @@
   <div class="task">
     {#if lesson !== undefined}<p class="lesson">{titleIn(lesson)}</p>{/if}
     {#if left !== null && left > 0}<p class="clock" role="timer">{formatMinutes(left)}</p>{/if}
-    <h1>{m.wall_task()}</h1>
-    <p>{m.wall_task_quorum({ quorum: quorumOf(armies), armies })}</p>
-    <p>{m.wall_task_roles()}</p>
+    <h1>{heading}</h1>
+    {#each lines as line (line)}<p>{line}</p>{/each}
+    {#if tally !== undefined}
+      <Later part={() => import('./WallTally.svelte')}>
+        {#snippet children(WallTally)}<WallTally {model} {view} {tally} />{/snippet}
+      </Later>
+    {/if}
     {#if progress.length > 0}
       <ul class:many={progress.length > MANY}>
         {#each progress as { room, mission } (room)}

@@ -13,8 +13,8 @@
   import type { Viewpoint } from '../../replay/track.ts';
   import { VerdictOn } from '../../replay/verdict.svelte.ts';
   import { formatGameTime } from '../../words/events.ts';
-  import { seatLabel } from '../../words/judge.ts';
   import { tellHalts } from '../../replay/debrief/tell-halts.svelte.ts';
+  import { castOf } from '../../protocols.ts';
 
   /** Shows the presented game up to the moment under discussion. */
   let { line, session, name }: { line: DebriefFollow; session: FullSession; name: string } = $props();
@@ -40,7 +40,7 @@
 
 <div class="paper">
   <p>
-    <span>{as === 'all' ? name : m.wall_eyes({ name, who: seatLabel(as) })}</span>
+    <span>{as === 'all' ? name : m.wall_eyes({ name, who: castOf(session.index.header).label(as) })}</span>
     {#if head.seq > 0}<span>{m.wall_moment({ time: formatGameTime(head.moment) })}</span>{/if}
     {#if line.cursor !== null && !line.goesOn}<span>{m.talk_end()}</span>{/if}
   </p>

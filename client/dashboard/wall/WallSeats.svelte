@@ -1,11 +1,13 @@
 <script lang="ts">
-  import { acceptorOf, armiesOf, proposerOf, type Seat } from '../../../shared/game/seats.ts';
+  import type { Seat } from '../../../shared/game/seats.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import SeatName from '../../parts/SeatName.svelte';
-  import { sittersAt, waitingIn } from '../seats/seat-commands.ts';
-  import { nameWords } from '../seats/seat-options.ts';
+  import { camps, sittersAt, waitingIn } from '../seats/seat-commands.ts';
+  import { nameWords, roomWords } from '../seats/seat-options.ts';
   import WallName from './WallName.svelte';
+  import { seatsIn } from '../../../shared/class/seating.ts';
+  import { castOf } from '../../protocols.ts';
 
   /** The seating table. Students' phones show the same room and seat. */
   let { view }: { view: DeskView } = $props();
@@ -15,7 +17,11 @@
   /** A room with more seats than this takes two rows. */
   const MOST_COLUMNS = 6;
 
-  const seats = $derived(armiesOf(view.settings.room.armies).flatMap((army) => [proposerOf(army), acceptorOf(army)]));
+  const seatsOfRoom = (room: string): readonly Seat[] => seatsIn(view.settings.room, view.students, room);
+  /** The seats of the largest room. */
+  const seats = $derived(
+    camps(view.settings.room, [...new Set(view.rooms.flatMap(seatsOfRoom))]).flatMap(([, some]) => some),
+  );
   const columns = $derived(seats.length <= MOST_COLUMNS ? seats.length : Math.ceil(seats.length / 2));
   const lines = $derived(
     view.rooms.flatMap((room, i) => {
@@ -34,7 +40,8 @@
     width: (width * 0.9) / Math.max(1, columns) - 12,
     height: (height * 0.9) / Math.max(1, lines.length) - 2,
   });
-  const others = $derived(view.students.filter(({ place }) => place !== null && place.seat === null));
+  const others = $derived(view.students.filter(({ place }) => place?.role === 'watcher'));
+  const red = $derived(view.students.filter(({ place }) => place?.role === 'red'));
 
   function nameAt(room: string, seat: Seat): string {
     return sittersAt(view, room, seat).map(nameWords).join(' + ');
@@ -59,10 +66,10 @@
             <th scope="row">{line.number === null ? '' : m.desk_room({ number: line.number })}</th>
             {#each line.seats as seat (seat)}
               {@const name = nameAt(line.room, seat)}
-              <td data-army={seat.slice(1)} style:height="{cell.height}px">
+              <td data-army={castOf(view.settings.room).army(seat)} style:height="{cell.height}px">
                 {#if seats.length > MOST_COLUMNS}<small><SeatName who={seat} /></small>{/if}
                 {#if name === ''}
-                  <span class="bot">{m.lobby_bot()}</span>
+                  {#if seatsOfRoom(line.room).includes(seat)}<span class="bot">{m.lobby_bot()}</span>{/if}
                 {:else}
                   <WallName {name} width={cell.width} height={cell.height * 0.9} most={cell.width / SHORT} />
                 {/if}
@@ -73,6 +80,13 @@
       </tbody>
     </table>
   </div>
+  {#if red.length > 0}
+    <p>
+      {m.desk_red()}: {red
+        .map((one) => `${nameWords(one)} (${roomWords(view, one.place?.room ?? '')})`)
+        .join(m.list_comma())}
+    </p>
+  {/if}
   {#if others.length > 0}<p>{m.wall_watch({ names: others.map(nameWords).join(m.list_comma()) })}</p>{/if}
   {#if waitingIn(view).length > 0}
     <p>{m.wall_waits({ names: waitingIn(view).map(nameWords).join(m.list_comma()) })}</p>

@@ -1,25 +1,18 @@
 <script lang="ts">
   import { m } from '../../i18n/generated/messages.js';
+  import type { Named } from '../../../shared/protocols.ts';
+  import { classPart } from '../../class/load-parts.ts';
 
-  /** Maps the story's words to Paxos. It states no rule, because it is shown while students answer questions. */
-  const TERMS = [
-    [m.term_officer, m.term_officer_paxos],
-    [m.term_general, m.term_general_paxos],
-    [m.term_time, m.term_time_paxos],
-    [m.term_number, m.terms_ballot],
-    [m.term_majority, m.term_majority_paxos],
-    [m.term_notebook, m.term_notebook_paxos],
-    [m.term_prepare, m.term_prepare_paxos],
-    [m.term_promise, m.term_promise_paxos],
-    [m.term_accept, m.term_accept_paxos],
-    [m.term_accepted, m.term_accepted_paxos],
-  ] as const;
+  /** Maps the story's words to the textbook's. */
+  let { of }: { of: Named } = $props();
+
+  const terms = $derived(classPart(of, 'dashboard')?.lecture.terms);
 </script>
 
 <table>
-  <thead><tr><th scope="col">{m.glossary_army()}</th><th scope="col">{m.glossary_paxos()}</th></tr></thead>
+  <thead><tr><th scope="col">{m.glossary_army()}</th><th scope="col">{terms?.heading()}</th></tr></thead>
   <tbody>
-    {#each TERMS as [story, paxos] (story)}<tr><td>{story()}</td><td><b>{paxos()}</b></td></tr>{/each}
+    {#each terms?.rows ?? [] as [story, textbook] (story)}<tr><td>{story()}</td><td><b>{textbook()}</b></td></tr>{/each}
   </tbody>
 </table>
 

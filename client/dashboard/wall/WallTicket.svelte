@@ -3,9 +3,10 @@
   import { m } from '../../i18n/generated/messages.js';
   import { formatMinutes } from '../plan/step-times.ts';
   import WallTerms from './WallTerms.svelte';
+  import type { Named } from '../../../shared/protocols.ts';
 
   /** `left`: the milliseconds left in this step, or null if it is not timed. */
-  let { ticket, left }: { ticket: TicketView; left: number | null } = $props();
+  let { of, ticket, left }: { of: Named; ticket: TicketView; left: number | null } = $props();
 </script>
 
 <div class="ticket">
@@ -15,7 +16,7 @@
     <p>{m.wall_ticket()}</p>
     <p class="bold" role="status">{m.quiz_finished({ count: ticket.finished, all: ticket.students })}</p>
   </div>
-  <div class="terms"><WallTerms /></div>
+  <div class="terms"><WallTerms {of} /></div>
 </div>
 
 <style>

@@ -14,8 +14,8 @@
   /** Officer 1 never reaches general 3, and officer 2 never reaches general 1. */
   const GAME = positionsOf(SETUP, movesNamed(SETUP, 's10 d11 d12 d11 d12 s20 d23 d22'.split(' ')));
   /** The first and last position of each part. */
-  const PARTS = { prepare: [0, 3], accept: [3, 5], adopt: [5, 8] } as const;
-  const RULES = { prepare: m.slide_prepare_rule, accept: m.slide_accept_rule, adopt: m.slide_adopt_rule };
+  const PARTS = { 'phase-1': [0, 3], 'phase-2': [3, 5], failure: [5, 8] } as const;
+  const RULES = { 'phase-1': m.slide_prepare_rule, 'phase-2': m.slide_accept_rule, failure: m.slide_adopt_rule };
 
   const [first, last] = $derived(PARTS[part]);
   let at: number = $derived(prefersReducedMotion.current ? last : first);

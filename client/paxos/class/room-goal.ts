@@ -1,9 +1,7 @@
 /** Decides whether a room has reached its lesson's goals. Goals for a single player are ignored. */
 import type { Goal } from '../../../shared/paxos/lessons/lesson.ts';
-import type { RuleId } from '../../../shared/paxos/rules.ts';
-
-/** open: the goal can still be reached or missed. */
-export type GoalState = 'reached' | 'missed' | 'open';
+import type { RuleId } from '../../../shared/protocols.ts';
+import type { GoalState } from '../../class/protocol-parts.ts';
 
 export interface RoomFacts {
   /** In order. */

@@ -8,21 +8,13 @@ import { answerCue, dueCue, isOver, type Part } from '../../../shared/paxos/play
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import { isAcceptor, quorumOf, type Seat } from '../../../shared/game/seats.ts';
 import type { SeatViews } from './seat-views.ts';
+import type { Task } from '../../class/protocol-parts.ts';
 
 /**
  * letter: answer a letter. first: ask for promises. again: retry with a higher ballot number. accept: write the time.
  * question: answer the lesson's question.
  */
-export type TaskKind = 'letter' | 'first' | 'again' | 'accept' | 'claim' | 'announce' | 'order' | 'write' | 'question';
-
-export interface Task {
-  readonly seat: Seat;
-  readonly todo: TaskKind;
-  /** Since this game time. */
-  readonly since: number;
-  /** True if the task is to begin a round, which any other officer may also do. */
-  readonly begins: boolean;
-}
+type TaskKind = 'letter' | 'first' | 'again' | 'accept' | 'claim' | 'announce' | 'order' | 'write' | 'question';
 
 const ANY_TIME = '06:00';
 

@@ -14,7 +14,7 @@ import type { RuleSettings } from '../../../shared/paxos/settings.ts';
 import type { RoomSettings } from '../../../shared/paxos/room/settings.ts';
 
 /** What a lesson asks of its seats: a scene, or the scripts of a version-1 lesson. */
-export type Plot = Pick<RoomSettings, 'scene' | 'stage'>;
+type Plot = Pick<RoomSettings, 'scene' | 'stage'>;
 
 /** Mutated in place by its single owner. */
 export interface SeatViews {

@@ -2,6 +2,8 @@
 import { ruleBreaksOf, type RuleBreak } from '../../class/violations-by-person.ts';
 import { activityIn, type GameActivity } from '../../class/activity-by-person.ts';
 import { judge, readRecord, type Judged } from '../../judge/judge.ts';
+import type { Violation } from '../../game/verdict.ts';
+import type { RuleId } from '../../protocols.ts';
 
 /** The facts about a game that are requested for whole classes. */
 export interface GameSummary {
@@ -11,24 +13,24 @@ export interface GameSummary {
 
 export interface JudgedGame {
   readonly judged: Judged;
-  /** Null where the record cannot be judged. */
+  /** Null where the record cannot be judged, and on a host that has no classes. */
   readonly summary: GameSummary | null;
 }
 
 /** Judges a record without blocking other requests. Resolves to null if judging failed. */
 export type JudgeGame = (text: string) => Promise<JudgedGame | null>;
 
-/** The record's protocol must have been loaded. */
+/** The record's protocol must have been loaded, with its `teaching` part. */
 export function judgeGame(text: string): JudgedGame {
   const read = readRecord(text);
   const judged = judge(read);
   if (!read.ok || !judged.ok) return { judged, summary: null };
-  const { violations } = judged.verdict;
+  const violations = judged.verdict.violations as readonly Violation<RuleId>[];
   return {
     judged,
     summary: {
-      ruleBreaks: ruleBreaksOf(read.record as never, violations as never),
-      activity: activityIn(read.record as never, violations as never),
+      ruleBreaks: ruleBreaksOf(read.record, violations),
+      activity: activityIn(read.record, violations),
     },
   };
 }

@@ -11,11 +11,11 @@ import {
   type Attempt,
   type Person,
 } from '../../class/assignments.ts';
-import { gradeAnswers } from '../../paxos/class/grade-answers.ts';
+import { readRecord } from '../../judge/judge.ts';
+import { partOf } from '../../protocols.ts';
 import { likeliest, UNLISTED, type Introduction, type StudentKey } from '../../class/identify.ts';
 import { findGame } from '../../class/state.ts';
 import { worksheetWith, type Worksheet } from '../../class/worksheets.ts';
-import { readRecord } from '../../paxos/play/record.ts';
 import { hasActed } from '../../lessons/decisions.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import type { Role } from '../../lessons/goals.ts';
@@ -216,7 +216,8 @@ export class Attempts {
     const answers =
       'scene' in lesson
         ? markScene(read.record, attempt.role)
-        : gradeAnswers(read.record, attempt.role, lesson.questions as never, replies);
+        : (partOf(read.record.header, 'teaching').gradeReplies?.(read.record, attempt.role, lesson, replies).marks ??
+          []);
     const result = {
       ...resultOf(lesson, attempt.role, judged.verdict, read.record, answers),
       ended: (await verdicts.lastAt(session)) ?? wallTime(),

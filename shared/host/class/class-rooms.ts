@@ -11,12 +11,18 @@ import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Attempt } from '../../class/assignments.ts';
 import type { Refused } from '../../wire/refusal.ts';
+import { isSeatedByCompany, settingsIn } from '../../class/seating.ts';
+import type { RoomSettings } from '../../room/settings.ts';
 
 /** A value that matches no token's hash. */
 const NOBODY = '';
 
 /** Milliseconds for the last orders, if a game is still running when the class moves on. */
 const LAST_ORDERS = 30_000;
+
+export function settingsFor({ settings, students }: ClassState, room: string): RoomSettings {
+  return settingsIn(settings.room, students.values(), room);
+}
 
 export class ClassRooms {
   /** The rooms whose last load failed. */
@@ -97,7 +103,13 @@ export class ClassRooms {
     }
     room.classControl.rekeyHost(state.link);
     // A room that started a game just before the settings changed gets them when that game is over.
-    if (room.state.settings.armies !== state.settings.room.armies) room.classControl.settle(state.settings.room);
+    const settings = settingsFor(state, code);
+    const { armies, protocol } = room.state.settings;
+    if (armies !== settings.armies || protocol !== settings.protocol) {
+      // A company that has grown or shrunk keeps its mission, and whatever else was set for its room.
+      const isResized = isSeatedByCompany(settings) && isSeatedByCompany(room.state.settings);
+      room.classControl.settle(isResized ? { ...room.state.settings, armies: settings.armies } : settings);
+    }
     const wanted = [...state.students].flatMap(([student, { token, place }]) =>
       place?.room === code ? [{ student, token, as: place.role, seat: place.seat }] : [],
     );
@@ -133,7 +145,7 @@ export class ClassRooms {
     if (!isOnMissions(decided)) {
       if (!classControl.hasMission || decided.settings.room.mission !== undefined) return;
       classControl.end();
-      classControl.settle(decided.settings.room);
+      classControl.settle(settingsFor(decided, code));
       return;
     }
     if (!isOnMissions(state) || !room.missions.isReady) return;

@@ -15,6 +15,7 @@ import { assignmentViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { AdmissionRequests } from '../base/admission-requests.ts';
+import { protocolField } from '../../protocols.ts';
 
 /** What the views are built from. */
 interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled'> {
@@ -120,6 +121,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     code,
     student,
     name: names.of(student),
+    ...protocolField(state.settings.room),
     round: state.round,
     step: state.plan.steps[state.plan.at]?.kind ?? 'arrive',
     more: state.plan.steps.slice(state.plan.at + 1).some(({ kind }) => isPlayStep(kind)),

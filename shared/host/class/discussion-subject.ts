@@ -3,8 +3,9 @@ import { discussionsOfMeeting, type Subject } from '../../class/discussion.ts';
 import { workIn } from '../../class/evidence.ts';
 import { candidatesIn, mostInstructive, type Candidate } from '../../class/instructive-moments.ts';
 import type { ClassState, Played } from '../../class/state.ts';
-import type { GameEvent } from '../../paxos/play/events.ts';
-import type { GameHeader } from '../../paxos/play/header.ts';
+import type { GameEvent } from '../../game/events.ts';
+import type { GameHeader } from '../../game/header.ts';
+import { protocolIdOf } from '../../protocols.ts';
 import { sightsIn } from '../../room/state.ts';
 import { sessionStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
@@ -34,7 +35,9 @@ export async function nextSubject(deps: Deps, state: ClassState): Promise<Subjec
   }
   // Students never see the hash of the instructor's link, so they cannot generate the question to find its key.
   const seed = `${state.link} ${state.discussions.length}`;
-  return withPartners(deps, state, mostInstructive(candidates.flat(), discussionsOfMeeting(state), seed));
+  const { room } = state.settings;
+  const own = candidates.flat().filter(({ game }) => protocolIdOf(game.header) === protocolIdOf(room));
+  return withPartners(deps, state, mostInstructive(own, discussionsOfMeeting(state), seed, room));
 }
 
 /** Empty for a game that is still running, because its letters are still secret. */

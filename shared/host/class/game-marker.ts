@@ -1,14 +1,14 @@
 /** Marks the finished games of a class. The evidence goes into the class's log, so that it outlives the records. */
 import { activityByStudent } from '../../class/activity-by-person.ts';
-import { workIn, type Evidence, type EvidenceEvent, type Scope } from '../../class/evidence.ts';
+import { workIn, type EvidenceEvent, type Scope } from '../../class/evidence.ts';
 import { evidenceIn, type PersonInGame } from '../../class/game-evidence.ts';
-import { gradeAnswers } from '../../paxos/class/grade-answers.ts';
+import type { SessionRecord } from '../../game/record.ts';
+import { readRecord } from '../../judge/judge.ts';
+import { partOf } from '../../protocols.ts';
 import type { Played } from '../../class/state.ts';
-import { readRecord, type SessionRecord } from '../../paxos/play/record.ts';
 import { hasActed } from '../../lessons/decisions.ts';
-import { classDecisions, missionDecisions } from '../../paxos/lessons/decisions.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
-import type { Member, Reply } from '../../room/events.ts';
+import type { Member } from '../../room/events.ts';
 import { sightsIn, type RoomState } from '../../room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassLog } from './class-log.ts';
@@ -70,8 +70,7 @@ export class GameMarker {
     const { members, lessons } = this.#log.decided;
     const students = members.get(room.code) ?? new Map<Member, string>();
     const lesson = id === null ? null : (lessons.get(id) ?? lessonWith(id));
-    const withoutLesson = record.header['mission'] === undefined ? classDecisions : missionDecisions;
-    const decisions = lesson === null ? withoutLesson(record.header.armies) : (lesson.decisions ?? []);
+    const decisions = lesson === null ? null : (lesson.decisions ?? []);
     const observed = [...evidenceIn(record, room.aids, decisions)].flatMap(([member, { evidence }]) => {
       const who = students.get(member);
       return who === undefined || evidence.length === 0 ? [] : [{ type: 'observed', scope, who, evidence } as const];
@@ -98,8 +97,8 @@ export class GameMarker {
     const { lesson } = assignment;
     const { person: who, role } = attempt;
     const [own = NOBODY] = evidenceIn(record, room.aids, lesson.decisions ?? []).values();
-    const marks = 'scene' in lesson ? [] : gradeAnswers(record, role, lesson.questions as never, room.replies);
-    const evidence = [...own.evidence, ...room.replies.flatMap((reply) => replyEvidence(room, reply, marks))];
+    const replied = partOf(record.header, 'teaching').gradeReplies?.(record, role, lesson, room.replies);
+    const evidence = [...own.evidence, ...(replied?.evidence ?? [])];
     const acted = hasActed(role, record);
     const isFirst = (workIn(portfolio, scope).get(who)?.evidence.length ?? 0) === 0;
     return [
@@ -111,19 +110,3 @@ export class GameMarker {
 }
 
 const NOBODY: PersonInGame = { evidence: [], leftEarly: false };
-
-/** The fixed questions of a version-1 lesson are all about what the player can know in their own game. */
-function replyEvidence(
-  { session }: RoomState,
-  { question, answer }: Reply,
-  marks: ReturnType<typeof gradeAnswers>,
-): readonly Evidence[] {
-  const mark = marks[question] ?? null;
-  const source = {
-    kind: 'question',
-    topic: 'is-chosen',
-    seed: `${session} ${question}`,
-    option: String(answer),
-  } as const;
-  return mark === null ? [] : [{ concept: 'knowing', right: mark === 'right', helped: false, source }];
-}

@@ -1,5 +1,5 @@
 /** Compares a class's answers to the questions in one game with the ground truth. The results are anonymous. */
-import { countGrades } from '../../class/grade-guess.ts';
+import { countGrades } from '../../class/guess-grades.ts';
 import type { ClassState } from '../../class/state.ts';
 import type { DebriefAsk } from '../../wire/debrief.ts';
 import { tallyOf } from './class-views.ts';

@@ -9,7 +9,7 @@ import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Room } from '../room/room.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import { ClassPresence } from './class-presence.ts';
-import { ClassRooms } from './class-rooms.ts';
+import { ClassRooms, settingsFor } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
 import { GameMarker } from './game-marker.ts';
 import { nextSubject } from './discussion-subject.ts';
@@ -93,7 +93,7 @@ export class Teaching {
     const { settings } = this.#log.decided;
     if (settings !== before.settings) {
       this.#log.writer.pay(payer, this.#rooms.sizeOfSettings(rooms.length));
-      for (const room of [...rooms, ...fresh]) room.classControl.settle(settings.room);
+      for (const room of [...rooms, ...fresh]) room.classControl.settle(settingsFor(this.#log.decided, room.code));
     }
     const ask = askThatIsOn(this.#log.decided);
     if (ask === null || ask.number === askThatIsOn(before)?.number) return;

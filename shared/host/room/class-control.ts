@@ -3,12 +3,12 @@ import type { Moment, GroundTruth } from '../../class/events.ts';
 import { reconcileMembers, type DesiredMember } from '../../room/reconcile-members.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import type { Member } from '../../room/events.ts';
-import { missionSettings } from '../../room/missions.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 import { memberWith, type Sight } from '../../room/state.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import type { Answer } from '../base/stream-writer.ts';
 import type { PendingOwner, UncommittedRoom } from './uncommitted-room.ts';
+import { partOf } from '../../protocols.ts';
 
 interface ControlledRoom extends Pick<PendingOwner, 'deps' | 'changed'> {
   readonly stalled: boolean;
@@ -75,7 +75,8 @@ export class ClassControl {
 
   /** Starts a mission with bots on the empty seats. */
   async beginMission(number: number): Promise<void> {
-    this.settle(missionSettings(number, this.#pending.state.settings.armies));
+    const { settings } = this.#pending.state;
+    this.settle(partOf(settings, 'teaching').missionSettings(number, settings.armies));
     await this.begin(this.#room.deps.ids.session());
   }
 

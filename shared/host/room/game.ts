@@ -1,6 +1,5 @@
 /** One running game: its log, its game time, and each viewer's stream. */
 import { sessionStream } from '../base/stream-names.ts';
-import { groundTruthOf } from '../../paxos/class/ground-truth.ts';
 import type { GroundTruth } from '../../class/events.ts';
 import type { Sha256 } from '../../game/chance.ts';
 import type { Actor, Command } from '../../game/commands.ts';
@@ -204,8 +203,10 @@ export class Game {
 
   /** The current ground truth, whether or not any player knows it. */
   get truth(): GroundTruth {
-    const { seq, referee } = this.#state;
-    if (this.#truth?.seq !== seq) this.#truth = { seq, truth: groundTruthOf(referee as never, this.header as never) };
+    const { seq } = this.#state;
+    const { pause } = partOf(this.header, 'teaching');
+    if (pause === undefined) throw new RangeError(`${this.protocol.outline.id} has no pause`);
+    if (this.#truth?.seq !== seq) this.#truth = { seq, truth: pause.truthOf(this.#state) };
     return this.#truth.truth;
   }
 

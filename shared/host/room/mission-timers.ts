@@ -1,5 +1,5 @@
 /**
- * The timers of a room that plays missions: a bot covers for a player who holds up the game, and the next mission
+ * The timers of a room that plays missions: a bot covers for a player who holds up the game, a planned raid strikes, and the next mission
  * follows the result. They keep nothing durable, so after a restart both waits begin again.
  */
 import type { Seat } from '../../game/seats.ts';
@@ -93,6 +93,8 @@ export class MissionTimers {
     this.#stopChecking = null;
     const { game, state } = this.#pending;
     if (game !== null && !game.still && !this.#room.waiting) {
+      const raided = game.hosted.takeRaid?.() ?? null;
+      if (raided !== null) this.#raid(raided);
       for (const [seat, { member, bot }] of state.chairs) {
         if (member === null || bot || game.hosted.isMoveDue?.(seat) !== true) {
           this.#dueSince.delete(seat);
@@ -116,6 +118,12 @@ export class MissionTimers {
       this.#room.arrange(state.host, `after-${state.session}`, { type }, () => undefined);
     }
   };
+
+  #raid(seat: Seat): void {
+    this.#pending.arrive();
+    this.#pending.game?.act({ type: 'raid', seat }, { role: 'host' }, null);
+    this.#room.changed();
+  }
 
   #man(seat: Seat, bot: boolean): void {
     const before = this.#pending.state;

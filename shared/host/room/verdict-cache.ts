@@ -67,12 +67,12 @@ export class VerdictCache {
 
   async #judgeSession(session: string): Promise<VerdictFrame | null> {
     const found = await this.#judge(await this.record(session));
-    if (found?.judged.ok !== true || found.summary === null) {
+    if (found?.judged.ok !== true) {
       this.#known.delete(session);
       return null;
     }
     const { verdict, extent } = found.judged;
-    this.#summaries.set(session, found.summary);
+    if (found.summary !== null) this.#summaries.set(session, found.summary);
     keepOnly(SUMMARIES_KEPT, this.#summaries);
     return { session, verdict, extent } as VerdictFrame;
   }

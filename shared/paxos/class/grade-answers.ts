@@ -13,6 +13,20 @@ import type { Mark } from '../../lessons/result.ts';
 import type { ProtocolEvent } from '../events.ts';
 import { advance, newReferee } from '../referee.ts';
 import type { Reply } from '../../room/events.ts';
+import type { Evidence } from '../../class/evidence.ts';
+import type { GradeReplies } from '../../class/part.ts';
+
+/** The fixed questions are all about what the player can know in their own game. */
+export const gradeReplies: GradeReplies<SessionRecord> = (record, role, lesson, replies) => {
+  const marks = gradeAnswers(record, role, 'questions' in lesson ? lesson.questions : [], replies);
+  const evidence = replies.flatMap(({ question, answer }): Evidence[] => {
+    const mark = marks[question] ?? null;
+    const seed = `${record.header.id} ${question}`;
+    const source = { kind: 'question', topic: 'is-chosen', seed, option: String(answer) } as const;
+    return mark === null ? [] : [{ concept: 'knowing', right: mark === 'right', helped: false, source }];
+  });
+  return { marks, evidence };
+};
 
 /** One mark for each question. An answer counts if the question's moment had come in this player's view. */
 export function gradeAnswers(

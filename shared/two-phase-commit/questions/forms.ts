@@ -25,13 +25,18 @@ export type Form = (dice: Dice) => Draft;
 
 const DECISIONS = ['commit', 'abort'] as const;
 
-const because = (code: Reason['code'], ...seats: readonly Seat[]): Reason => ({ code, seats: seats.toSorted() });
+export const because = (code: Reason['code'], ...seats: readonly Seat[]): Reason => ({ code, seats: seats.toSorted() });
 
 /** What it shows to answer "either", "only commit", "only abort" or "neither". Null where the answer may be right. */
 type Beliefs = readonly [Misconception | null, Misconception | null, Misconception | null, Misconception | null];
 
 /** Asks which decisions the seat may write now. */
-function mayDecide(form: Prompt['form'] & `${string}-may`, scene: Scene, reason: Reason, beliefs: Beliefs): Draft {
+export function mayDecide(
+  form: Prompt['form'] & `${string}-may`,
+  scene: Pick<Scene, 'allows' | 'position'>,
+  reason: Reason,
+  beliefs: Beliefs,
+): Draft {
   const allowed = DECISIONS.filter((decision) => scene.allows({ state: STATE_OF[decision], sends: null }));
   const sets: readonly (readonly Decision[])[] = [DECISIONS, ['commit'], ['abort'], []];
   const candidates = judged(
@@ -79,7 +84,7 @@ function everyVote(scene: Scene, dice: Dice): void {
   if (dice.below(2) === 0) scene.deliver(dice.pick(votes));
 }
 
-const HOLDS_EVERY_VOTE: Beliefs = [null, 'votes-force-commit', 'votes-never-suffice', 'officer-must-wait'];
+export const HOLDS_EVERY_VOTE: Beliefs = [null, 'votes-force-commit', 'votes-never-suffice', 'officer-must-wait'];
 
 export const countVotes: Form = (dice) => {
   const scene = new Scene(dice, 'officer');
@@ -117,7 +122,7 @@ function decided(scene: Scene, decision: Decision, told: readonly Seat[] = []): 
   scene.decide(decision, told);
 }
 
-const IN_DOUBT: Beliefs = ['general-chooses', 'yes-means-commit', 'time-out-frees', null];
+export const IN_DOUBT: Beliefs = ['general-chooses', 'yes-means-commit', 'time-out-frees', null];
 
 function told(form: 'general-may' | 'survivors-may', scene: Scene, decision: Decision, by: Seat): Draft {
   const stuck =

@@ -17,6 +17,7 @@ import {
   raidedOfficer,
   timeOut,
   whichProtocol,
+  type Draft,
   type Form,
 } from './forms.ts';
 import type { Choice, Question } from './question.ts';
@@ -32,7 +33,11 @@ const FORMS: Readonly<Record<Concept, readonly Form[]>> = {
 
 export function questionAbout(concept: Concept, seed: string): Question {
   const dice = new Dice(`${concept} ${seed}`);
-  const { prompt, position, candidates, reason, witnesses = null } = dice.pick(FORMS[concept])(dice);
+  return questionOf(concept, dice.pick(FORMS[concept])(dice), dice);
+}
+
+export function questionOf(concept: Concept, draft: Draft, dice: Dice): Question {
+  const { prompt, position, candidates, reason, witnesses = null } = draft;
   const { options, key, misconceptions } = offerOf(candidates, idOf, dice);
   return { concept, prompt, position, options, key, explanation: { reason, misconceptions, witnesses } };
 }

@@ -14,7 +14,7 @@ import { loadPageParts } from './page-parts.ts';
 
 await Promise.all(OUTLINES.map(({ id }) => loadPresenter({ protocol: id })));
 
-await loadPageParts('puzzles', 'player', 'words', 'diagram', 'mistakes');
+await loadPageParts('classWords', 'dashboard', 'puzzles', 'player', 'words', 'diagram', 'mistakes');
 
 configure({ asyncUtilTimeout: PATIENCE_MS });
 

@@ -3,12 +3,11 @@
  * then harmless mistakes, then normal games.
  */
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
-import type { GoalState } from '../../paxos/class/room-goal.ts';
-import { BEGINNING, type DebriefPlace } from '../../../shared/wire/debrief.ts';
-import type { GameFacts, Mistake, Turn } from './game-facts.ts';
+import type { GoalState, Mistake, Review } from '../../class/protocol-parts.ts';
+import { BEGINNING } from '../../../shared/wire/debrief.ts';
+import type { GameFacts, Turn } from './game-facts.ts';
 
 export interface Showable {
-  readonly session: string;
   readonly verdict: Pick<Verdict, 'outcome' | 'chosen'>;
   readonly facts: GameFacts;
   /** The state of the lesson's goal; null if there is none. */
@@ -70,23 +69,10 @@ const TURNS: Readonly<Record<Reason['kind'], readonly Turn[]>> = {
   silent: [],
 };
 
-export interface Worth<Game extends Showable> {
-  readonly game: Game;
-  readonly reason: Reason;
-  /** The moment right before the turning point, so the class can be asked what comes next. */
-  readonly from: DebriefPlace;
-}
-
-/** Games of equal rank keep their order. */
-export function worthShowing<Game extends Showable>(games: readonly Game[]): readonly Worth<Game>[] {
-  const rank = ({ reason }: Worth<Game>): number => ORDER.indexOf(reason.kind);
-  return games.map(worthOf).sort((a, b) => rank(a) - rank(b));
-}
-
-function worthOf<Game extends Showable>(game: Game): Worth<Game> {
+export function worthOf(game: Showable): Pick<Review, 'rank' | 'from'> & { readonly reason: Reason } {
   const reason = reasonFor(game);
   const places = TURNS[reason.kind].map((turn) => game.facts.before[turn]);
-  return { game, reason, from: places.find((place) => place !== null) ?? BEGINNING };
+  return { reason, rank: ORDER.indexOf(reason.kind), from: places.find((place) => place !== null) ?? BEGINNING };
 }
 
 function reasonFor({ verdict: { outcome, chosen }, facts, goal, armies }: Showable): Reason {

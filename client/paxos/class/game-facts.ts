@@ -3,17 +3,12 @@ import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
 import type { RecordEvent } from '../../../shared/game/record.ts';
 import type { SessionRecord } from '../../../shared/paxos/play/record.ts';
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
-import type { Violation } from '../../../shared/paxos/finding.ts';
 import { causeOf } from '../../../shared/paxos/rules.ts';
 import { isProposer, type Seat } from '../../../shared/game/seats.ts';
 import { firstOfEachValue } from '../../../shared/paxos/replay/causes.ts';
 import { BEGINNING, type DebriefPlace } from '../../../shared/wire/debrief.ts';
-
-/** The mistake to talk about. */
-export interface Mistake extends Pick<Violation, 'rule' | 'by'> {
-  /** The pseudonym of the player who made it; null for a bot. */
-  readonly player: string | null;
-}
+import type { Mistake } from '../../class/protocol-parts.ts';
+import { letterSentBy, type GameEvent } from '../../../shared/paxos/play/events.ts';
 
 /**
  * A game's turning points. `second`: another time is chosen. `number`: the last of several ballot numbers. `end`: the
@@ -37,11 +32,13 @@ export interface GameFacts {
 }
 
 export function factsOf(record: SessionRecord, { blame, violations, chosen }: Verdict): GameFacts {
-  const rows = actRows(record, violations);
-  const asks = rows.filter(({ letter }) => letter?.kind === 'prepare' || letter?.kind === 'accept');
+  const rows = actRows(record, violations).map((row) => ({ ...row, letter: letterSentBy(row.event as GameEvent) }));
+  const asks = rows.flatMap(({ letter, ...row }) =>
+    letter?.kind === 'prepare' || letter?.kind === 'accept' ? [{ ...row, letter, n: letter.n }] : [],
+  );
   const firsts = new Map<Seat, string>();
   for (const { seat, letter } of asks) {
-    if (letter?.kind === 'accept' && isProposer(seat) && !firsts.has(seat)) firsts.set(seat, letter.value);
+    if (letter.kind === 'accept' && isProposer(seat) && !firsts.has(seat)) firsts.set(seat, letter.value);
   }
   // A player is not blamed for something they could not know, or for the rain.
   const unsafe = [

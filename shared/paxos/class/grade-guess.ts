@@ -1,10 +1,7 @@
 /** Grades a student's guess during a pause, against the room's ground truth and what the student could know. */
-import type { Seat } from '../game/seats.ts';
-import type { Guess, GuessGrade, GuessGrades, GroundTruth, SeatDeduction } from './events.ts';
-import { legacyGrades } from './legacy-grades.ts';
-
-export const QUESTIONS = ['chosen', 'value', 'open', 'known'] as const;
-export type Question = (typeof QUESTIONS)[number];
+import type { Seat } from '../../game/seats.ts';
+import type { Guess, GuessGrade, GuessGrades, GroundTruth, SeatDeduction } from '../../class/events.ts';
+import { legacyGrades } from '../../class/legacy-grades.ts';
 
 const NOTHING: SeatDeduction = { chosen: null, open: null, value: null, toldBy: [] };
 
@@ -47,30 +44,5 @@ export function gradeGuess(guess: Guess, truth: GroundTruth, seat: Seat | null):
     value: chosen === true && value !== null ? gradeValue(value) : null,
     open: grade(open, truth.open, deduced.open),
     known: chosen === true && known.length > 0 ? gradeKnown(known) : null,
-  };
-}
-
-/** Whether every given answer is graded `right`. */
-export function isAllRight(grades: GuessGrades): boolean {
-  return QUESTIONS.every((question) => grades[question] === null || grades[question] === 'right');
-}
-
-/** Counts per question: answers given, right answers, and lucky guesses. */
-export interface GradeCounts {
-  readonly given: Readonly<Record<Question, number>>;
-  readonly right: Readonly<Record<Question, number>>;
-  readonly lucky: Readonly<Record<Question, number>>;
-}
-
-export function countGrades(all: readonly GuessGrades[]): GradeCounts {
-  const count = (is: (grade: GuessGrade) => boolean) =>
-    Object.fromEntries(QUESTIONS.map((one) => [one, all.filter((grades) => is(grades[one])).length])) as Record<
-      Question,
-      number
-    >;
-  return {
-    given: count((grade) => grade !== null),
-    right: count((grade) => grade === 'right'),
-    lucky: count((grade) => grade === 'lucky'),
   };
 }

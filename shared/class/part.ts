@@ -1,0 +1,126 @@
+/** What a protocol supplies for teaching a class: the `teaching` part. Its types are erased, like the engine's. */
+import type { Move } from '../game/commands.ts';
+import type { GameEvent } from '../game/events.ts';
+import type { GameHeader } from '../game/header.ts';
+import type { SessionRecord } from '../game/record.ts';
+import type { Seat } from '../game/seats.ts';
+import type { GameState } from '../game/state.ts';
+import type { PlayerView } from '../game/view.ts';
+import type { Role } from '../lessons/goals.ts';
+import type { Lesson } from '../lessons/lesson.ts';
+import type { Mark } from '../lessons/result.ts';
+import type { RuleId } from '../protocols.ts';
+import type { Concept } from '../questions/concepts.ts';
+import type { PosedQuestion, Question } from '../questions/question.ts';
+import type { Reply } from '../room/events.ts';
+import type { GroundTruth, Guess, GuessGrades } from './events.ts';
+import type { Evidence } from './evidence.ts';
+import type { RoomSettings } from '../room/settings.ts';
+
+/** The part of an outline that lists the protocol's prepared plans, by their length in minutes. */
+export interface ClassLengths {
+  readonly classLengths: readonly number[];
+}
+
+/** What a move tests. A routine move is one that a player can get right without looking at the letters. */
+export interface Test {
+  readonly concept: Concept;
+  readonly routine: boolean;
+}
+
+/** The decisions that a game's lesson leaves to the player. Null for a game without a lesson. */
+export type Decisions = NonNullable<Lesson['decisions']> | null;
+
+/** How a player's moves count towards their marks. Every view is the one just before the move. */
+export interface Marking<View = PlayerView, Command = Move, Event = GameEvent, Header = GameHeader> {
+  /** The seat's move behind an event. A letter to several seats is one move, which its first copy stands for. */
+  readonly moveIn: (event: Event, view: View) => Command | null;
+  /** Changes with every move that answers no letter, so a stopped move and its correction get the same value. */
+  readonly progressOf: (view: View) => number | string;
+  /** The rule that the move breaks, if that shows a misunderstanding. */
+  readonly faultOf: (view: View, move: Command) => RuleId | null;
+  /** Null for a move that shows nothing unless it breaks a rule, such as a first request or a resend. */
+  readonly testOf: (view: View, move: Command) => Test | null;
+  /** Whether the page names the move or makes it with one press. Getting it right then shows nothing. */
+  readonly isPrompted: (header: Header, view: View, move: Command, decisions: Decisions) => boolean;
+  /** Whether the lesson tells the seat to break this rule. */
+  readonly isStaged?: (header: Header, seat: Seat, rule: RuleId) => boolean;
+  /** Whether a player can break this rule without being able to know it. */
+  readonly isUnknowable?: (rule: RuleId) => boolean;
+  /** Whether the seat had anything to do. A player who could only wait is not marked for the game. */
+  readonly hadTask: (record: SessionRecord, seat: Seat) => boolean;
+}
+
+/** A decision in a finished game. */
+export interface Turn<Command = Move> {
+  /** The last event before the move. */
+  readonly seq: number;
+  readonly seat: Seat;
+  readonly move: Command;
+  /** The rule that the move broke. */
+  readonly rule: RuleId | null;
+  /** Orders the turns of one kind. */
+  readonly interest: number;
+  /** The move made its army attack alone. */
+  readonly alone?: true;
+}
+
+export interface Discussing<Command = Move, Event = GameEvent, Header = GameHeader> {
+  readonly turnsIn: (header: Header, events: readonly Event[]) => readonly Turn<Command>[];
+  /** Whether a move that breaks this rule is worth discussing as a mistake. */
+  readonly isMistake: (rule: RuleId) => boolean;
+  /** A question about what the seat had read before its turn. Null if no fair question fits. */
+  readonly questionBefore: (
+    header: Header,
+    before: readonly Event[],
+    turn: Turn<Command>,
+    seed: string,
+  ) => Question | null;
+  /** The concepts of generated positions, the most instructive first. */
+  readonly fallbacks: readonly [Concept, ...Concept[]];
+}
+
+/** How a simulated student plays. */
+export interface Playing<View = PlayerView, Command = Move, Posed = PosedQuestion> {
+  /** The next correct move, or null while the player should wait. `now` is game time. */
+  readonly nextMove: (view: View, now: number) => Command | null;
+  /** Other ways to fill in the same form. Some of them may be correct too. */
+  readonly variantsOf: (view: View, move: Command) => readonly Command[];
+  /** The rule that the page warns of before this move. */
+  readonly warningOn: (view: View, move: Command) => RuleId | null;
+  /** Works out the id of the right option from what the page shows, without the key. */
+  readonly solve: (question: Posed) => string | undefined;
+}
+
+/** The pause in which every student guesses what has been chosen. */
+export interface Pause<State = GameState> {
+  /** It runs a search for every seat, so call it only when a question is asked. */
+  readonly truthOf: (state: State) => GroundTruth;
+  /** `seat`: the seat whose letters the student had. Null for a student who reads no letters. */
+  readonly gradeGuess: (guess: Guess, truth: GroundTruth, seat: Seat | null) => GuessGrades;
+}
+
+/** Marks the replies to the fixed questions of a version-1 lesson, which are in the room's log. */
+export type GradeReplies<Record = SessionRecord> = (
+  record: Record,
+  role: Role,
+  lesson: Lesson,
+  replies: readonly Reply[],
+) => { readonly marks: readonly Mark[]; readonly evidence: readonly Evidence[] };
+
+/** The protocol's own columns in the spreadsheet of moves. */
+export interface Columns<Event = GameEvent> {
+  readonly names: readonly string[];
+  readonly cellsOf: (move: Event) => Readonly<Record<string, string | number>>;
+}
+
+export interface Teaching {
+  /** The settings of a room's mission, counted from 1. Each is harder than the last. */
+  readonly missionSettings: (number: number, armies: number) => RoomSettings;
+  readonly columns: Columns;
+  readonly marking: Marking;
+  readonly discussing: Discussing;
+  readonly playing: Playing;
+  readonly pause?: Pause;
+  readonly gradeReplies?: GradeReplies;
+}

@@ -1,0 +1,80 @@
+/** The decisions in a game of Paxos that a class can discuss. */
+import { isRain } from '../../game/events.ts';
+import type { GameEvent } from '../play/events.ts';
+import type { GameHeader } from '../play/header.ts';
+import { evolve, newGame } from '../play/game.ts';
+import { isProtocolEvent } from '../play/record.ts';
+import { battleOf } from '../judge/battle.ts';
+import { findings, generalIn, officerIn, type Referee } from '../referee.ts';
+import { causeOf, severityOf, type RuleId } from '../rules.ts';
+import type { Seat } from '../../game/seats.ts';
+import { questionBefore, type Move, type Turn as Moved } from '../questions/from-game.ts';
+import type { Discussing, Turn } from '../../class/part.ts';
+
+export const discussing: Discussing<Move, GameEvent, GameHeader> = {
+  turnsIn,
+  isMistake: (rule) => isMistake(rule as RuleId),
+  questionBefore: (header, before, turn, seed) => questionBefore(header, before, turn as Moved, seed),
+  fallbacks: ['choosing', 'knowing', 'chosen', 'accepting', 'majorities', 'reporting'],
+};
+
+function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Turn<Move>[] {
+  const state = newGame(header);
+  const bySeq = new Map<number, Turn<Move>>();
+  const broadcasts = new Set<string>();
+  for (const event of events) {
+    const turn = turnOf(state.referee, event);
+    // A letter to several seats is one decision.
+    const broadcast = event.type === 'sent' ? JSON.stringify([turn?.seat, turn?.move]) : String(event.seq);
+    if (turn !== null && !broadcasts.has(broadcast)) {
+      broadcasts.add(broadcast);
+      bySeq.set(event.seq, { ...turn, seq: event.seq - 1, interest: interestOf(state.referee, event) });
+    }
+    evolve(state, event);
+  }
+
+  const { armies } = battleOf(state.referee);
+  for (const { army, value, justified } of armies) {
+    const seq = state.referee.orders.get(army)?.seq ?? 0;
+    const order = bySeq.get(seq);
+    const isAlone = value !== null && armies.filter((other) => other.value === value).length === 1;
+    if (order === undefined || (justified && !isAlone)) continue;
+    const interest = isAlone && !justified ? 6 : 2;
+    bySeq.set(seq, { ...order, rule: justified ? null : 'X1', interest, ...(isAlone && { alone: true }) });
+  }
+  return [...bySeq.values()];
+}
+
+function isMistake(rule: RuleId): boolean {
+  return severityOf(rule) !== 'odd' && causeOf(rule) !== 'hidden';
+}
+
+function turnOf(referee: Referee, event: GameEvent): Moved | null {
+  if (!isProtocolEvent(event) || isRain(event)) return null;
+  const by = (seat: Seat, move: Move): Moved => {
+    const mistake = findings(referee, event).find(({ rule, root }) => root && isMistake(rule));
+    return { seat, move, rule: mistake?.rule ?? null };
+  };
+  if (event.type === 'answered') return by(event.by, { type: 'answer', re: event.re });
+  if (event.type === 'wrote') return by(event.by, { type: 'write' });
+  if (event.type === 'claimed') return by(event.by, { type: 'claim', n: event.n, value: event.value });
+  if (event.type === 'ordered') return by(event.by, { type: 'order' });
+  if (event.type !== 'sent') return null;
+  const { letter } = event;
+  return by(
+    letter.from,
+    letter.kind === 'accept' ? { type: 'accept', n: letter.n, value: letter.value } : { type: letter.kind },
+  );
+}
+
+/** A decision is interesting if an earlier proposal has a bearing on it. */
+function interestOf(referee: Referee, event: GameEvent): number {
+  if (event.type === 'sent' && event.letter.kind === 'accept') {
+    const reports = officerIn(referee, event.letter.from).proposer.promises.get(event.letter.n)?.values() ?? [];
+    const values = new Set([...reports].flatMap((report) => report?.value ?? []));
+    return values.size === 0 ? 1 : 3 + Math.min(2, values.size);
+  }
+  if (event.type !== 'answered') return event.type === 'claimed' ? 1 : 0;
+  if (event.reply?.kind === 'reject') return 3;
+  return generalIn(referee, event.by).acceptor.accepted === null ? 0 : 3;
+}

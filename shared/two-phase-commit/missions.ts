@@ -1,0 +1,92 @@
+/** The missions that a class plays: a calm game, a raid on the officer, a lost decision, and then a storm. */
+import { isDelivered } from '../game/message-log.ts';
+import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
+import type { Seat } from '../game/seats.ts';
+import type { HostedGame } from '../room/hosting.ts';
+import { defaultSettings, type RoomSettings } from '../room/settings.ts';
+import type { Settings } from './header.ts';
+import { isDecision } from './letters.ts';
+import type { GameState } from './moves.ts';
+import { OFFICER, outline } from './outline.ts';
+import { inDoubt, seatIn } from './referee.ts';
+
+interface Rung extends Pick<RoomSettings, 'level'> {
+  /** Otherwise readiness is dealt at random. */
+  readonly allReady: boolean;
+  /** The officer is raided once every general has voted. */
+  readonly raid: boolean;
+  readonly faults: Partial<NetworkSettings>;
+}
+
+const STORM: Rung = {
+  level: 'coached',
+  allReady: false,
+  raid: true,
+  faults: { capture: 0.12, delay: 0.15, copy: 0.2 },
+};
+
+const LADDER: readonly Rung[] = [
+  { level: 'guided', allReady: true, raid: false, faults: {} },
+  { level: 'guided', allReady: true, raid: true, faults: {} },
+  {
+    level: 'coached',
+    allReady: false,
+    raid: false,
+    faults: {
+      copy: 0.3,
+      script: ['commit', 'abort'].map((kind) => ({ match: { kind, to: 'A2', nth: 1 }, do: 'capture' })),
+    },
+  },
+];
+
+const rungOf = (number: number): Rung => LADDER[number - 1] ?? STORM;
+
+export function missionSettings(number: number, armies: number): RoomSettings & Settings {
+  const { level, allReady, faults } = rungOf(number);
+  return {
+    ...defaultSettings({ protocol: outline.id }),
+    ...(allReady && { ready: Array.from({ length: armies }, () => true) }),
+    armies,
+    level,
+    valley: { ...CALM_VALLEY, walk: [2000, 4000], hiding: [15_000, 35_000], ...faults },
+    pace: [5000, 9000],
+    night: 240_000,
+    dawn: 25_000,
+    mission: number,
+  };
+}
+
+/** What a room's timers ask of a game that is a mission. */
+export function missionIn(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid'> {
+  const { header, referee } = state;
+  let isRaidPlanned = header.mission !== undefined && rungOf(header.mission).raid;
+  return {
+    isMoveDue: (seat) => isMoveDue(state, seat),
+    takeRaid() {
+      if (!isRaidPlanned || inDoubt(referee).length === 0 || !haveAllVoted(state)) return null;
+      isRaidPlanned = false;
+      return OFFICER;
+    },
+  };
+}
+
+function haveAllVoted({ referee }: GameState): boolean {
+  return [...referee.seats.values()].every(
+    ({ seat, duty }) => seat === OFFICER || duty.promised || duty.decision !== null,
+  );
+}
+
+/** A seat that may rightly wait has no move due, and neither has one whose letters are still under way. */
+function isMoveDue(state: GameState, seat: Seat): boolean {
+  const { messages } = state.referee;
+  const { duty, held } = seatIn(state.referee, seat);
+  const letters = [...messages.letters.values()];
+  const isQuiet = state.messengers.size === 0;
+  const hasTold = letters.some(({ from, kind }) => from === OFFICER && isDecision(kind));
+  if (messages.down.has(seat)) return false;
+  if (seat === OFFICER)
+    return letters.length === 0 || (duty.decision === null ? isQuiet && haveAllVoted(state) : !hasTold);
+  if (duty.decision !== null) return false;
+  if (duty.promised) return held.decisions.size > 0 || (isQuiet && hasTold);
+  return letters.some(({ id, to }) => to === seat && isDelivered(messages, id) && !messages.burnt.has(id));
+}

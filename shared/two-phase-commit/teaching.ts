@@ -1,0 +1,158 @@
+/** Two-phase commit in a class: what each move shows, which moves to discuss, and how a simulated student plays. */
+import type { Columns, Discussing, Marking, Playing, Test, Turn } from '../class/part.ts';
+import { isRain } from '../game/events.ts';
+import { acceptorsOf, isAcceptor, quorumOf } from '../game/seats.ts';
+import type { RuleId as AnyRuleId } from '../protocols.ts';
+import { moverOf, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
+import type { GameHeader } from './header.ts';
+import { hintsOn, nextMove } from './help.ts';
+import { isDecision, REPLIES, statesOf, decisionIn, STATE_OF, type Letter } from './letters.ts';
+import { OFFICER, RULES } from './outline.ts';
+import { isProtocolEvent } from './record.ts';
+import { advance, newReferee } from './referee.ts';
+import { isInDoubt, findingOn, newSeatState, noteLetter, noteRaid, type Effect } from './rules.ts';
+import type { PlayerView } from './view.ts';
+import { missionSettings } from './missions.ts';
+import { questionBefore } from './questions/from-game.ts';
+import { conclusionOn } from './questions/knowledge.ts';
+import type { PosedQuestion, Statement } from './questions/question.ts';
+
+const isMistake = (rule: AnyRuleId): boolean => RULES.some(({ id, severity }) => id === rule && severity !== 'odd');
+
+function commandOf(event: MoveEvent): PlayerCommand {
+  if (event.type === 'sent') return { type: 'send', kind: event.letter.kind, to: [event.letter.to] };
+  if (event.type === 'wrote') return { type: 'write', entry: event.notebook };
+  return { type: 'answer', re: event.re, entry: event.notebook, reply: event.reply && { kind: event.reply.kind } };
+}
+
+function isMove(event: GameEvent): event is MoveEvent {
+  return event.type === 'sent' || event.type === 'answered' || (event.type === 'wrote' && !isRain(event));
+}
+
+function testOf(view: PlayerView, move: PlayerCommand): Test | null {
+  const { seat, duty, held, header, received, notebook, sentBeforeRaid } = view;
+  const wasRaided = sentBeforeRaid !== null;
+  if (move.type === 'send') {
+    if (isDecision(move.kind)) return { concept: 'recovery', routine: !wasRaided };
+    return move.kind === 'ask' && isInDoubt(duty) ? { concept: 'doubt', routine: true } : null;
+  }
+  const kind = move.type === 'answer' ? received.get(move.re)?.letter.kind : undefined;
+  if (kind === 'ask')
+    return move.type === 'answer' && move.reply === null ? null : { concept: 'asking', routine: false };
+  if ((move.entry.state ?? notebook.state) === notebook.state) return null;
+  if (kind === 'prepare') return { concept: 'recovery', routine: true };
+  if (seat !== OFFICER) return { concept: 'doubt', routine: true };
+  return { concept: wasRaided ? 'recovery' : 'unanimity', routine: held.yes.size === header.armies };
+}
+
+const marking: Marking<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
+  moveIn(event, { seat, sent, sentBeforeRaid }) {
+    if (!isMove(event) || moverOf(event) !== seat) return null;
+    const last = sent.slice(sentBeforeRaid ?? 0).at(-1);
+    const isRepeat = event.type === 'sent' && last?.kind === event.letter.kind && !('re' in last);
+    return isRepeat ? null : commandOf(event);
+  },
+  progressOf: ({ sent, notebook }) => `${sent.length} ${notebook.state}`,
+  faultOf: (view, move) => hintsOn(view, move).find(({ rule }) => isMistake(rule))?.rule ?? null,
+  testOf,
+  // A guided lesson tells the player what to do in every turn but the lesson's decision.
+  isPrompted: ({ level, scene }, { cue }, move) =>
+    level === 'guided' && scene !== undefined && move.type !== 'answer' && cue?.open !== true,
+  hadTask({ header, events }, seat) {
+    const played = events as readonly GameEvent[];
+    const start = played.findIndex(({ type }) => type === 'seated');
+    const letters = new Set(
+      played.flatMap((one) => (one.type === 'sent' && one.letter.to === seat ? [one.letter.id] : [])),
+    );
+    return (
+      (seat === OFFICER && header['scene'] === undefined) ||
+      played
+        .slice(start)
+        .some(
+          (one) => (one.type === 'cued' && one.seat === seat) || (one.type === 'delivered' && letters.has(one.letter)),
+        )
+    );
+  },
+};
+
+/** The rules on when a seat may decide. */
+const DECIDING: ReadonlySet<AnyRuleId> = new Set(['T1', 'T2', 'T3', 'T9']);
+
+const discussing: Discussing<PlayerCommand, GameEvent, GameHeader> = {
+  turnsIn(header, events) {
+    const referee = newReferee(header);
+    return events.flatMap((event): Turn<PlayerCommand>[] => {
+      const violation = isProtocolEvent(event) ? advance(referee, event) : null;
+      if (!isMove(event)) return [];
+      const move = commandOf(event);
+      const rule = violation?.root === true && isMistake(violation.rule) ? violation.rule : null;
+      // A general who has to ask is in the position that the whole protocol is about.
+      const interest = move.type === 'send' && move.kind === 'ask' ? 3 : move.type === 'write' ? 1 : 0;
+      return [{ seq: event.seq - 1, seat: moverOf(event), move, rule, interest }];
+    });
+  },
+  isMistake,
+  questionBefore: (header, before, { seat, move, rule }, seed) => {
+    const isAboutDeciding = rule === null ? move.type !== 'answer' : DECIDING.has(rule);
+    return isAboutDeciding ? questionBefore(header, before, seat, seed) : null;
+  },
+  fallbacks: ['blocking', 'doubt', 'asking', 'recovery', 'unanimity'],
+};
+
+function variantsOf({ seat, header, received }: PlayerView, move: PlayerCommand): readonly PlayerCommand[] {
+  const entries = statesOf(seat).map((state) => ({ state }));
+  const writes = entries.map((entry): PlayerCommand => ({ type: 'write', entry }));
+  if (move.type === 'answer') {
+    const kinds = REPLIES[received.get(move.re)?.letter.kind ?? 'yes'];
+    const replies = kinds.length === 0 ? [null] : kinds.map((kind) => ({ kind }));
+    return entries.flatMap((entry) => replies.map((reply) => ({ ...move, entry, reply })));
+  }
+  if (seat !== OFFICER) return writes;
+  const to = acceptorsOf(header.armies);
+  return [...writes, { type: 'send', kind: 'commit', to }, { type: 'send', kind: 'abort', to }];
+}
+
+/** Reasons from the position alone, as a student who knows the rules would. */
+function solve({ prompt, position, options }: PosedQuestion): string | undefined {
+  const { armies, seat, history, notebook, down } = position;
+  const player = newSeatState(seat);
+  for (const entry of history) {
+    if (entry.type === 'received') noteLetter(player, { id: '', to: seat, re: '', ...entry } as Letter);
+    if (entry.type === 'raid') noteRaid(player);
+  }
+  const promised = history.some((entry) => entry.type === 'sent' && entry.kind === 'yes');
+  Object.assign(player, { notebook: { state: notebook }, duty: { promised, decision: decisionIn(notebook) } });
+  const allows = (effect: Effect): boolean => findingOn(player, effect, armies) === null;
+  const allowed = (['commit', 'abort'] as const).filter((decision) =>
+    allows({ state: STATE_OF[decision], sends: null }),
+  );
+  return options.find((option) => {
+    switch (option.kind) {
+      case 'move':
+        return allows(option);
+      case 'decisions':
+        return option.decisions.join() === allowed.join();
+      case 'verdict':
+        return option.verdict === conclusionOn(prompt as Statement, position).verdict;
+      case 'protocols':
+        return (
+          option.commit === allowed.length > 0 &&
+          option.paxos === armies - down.filter(isAcceptor).length >= quorumOf(armies)
+        );
+    }
+  })?.id;
+}
+
+const playing: Playing<PlayerView, PlayerCommand, PosedQuestion> = {
+  nextMove,
+  variantsOf,
+  warningOn: (view, move) => hintsOn(view, move)[0]?.rule ?? null,
+  solve,
+};
+
+const columns: Columns<GameEvent> = {
+  names: ['notebook_state'],
+  cellsOf: (event) => ({ notebook_state: 'notebook' in event ? event.notebook.state : '' }),
+};
+
+export const teaching = { missionSettings, columns, marking, discussing, playing };
