@@ -153,9 +153,11 @@ export interface Review {
 }
 
 /** The `dashboard` part, which the projector uses too. */
-export interface DashboardPart<Own = Reading, Record = SessionRecord, Judged = Verdict> {
+export interface DashboardPart<Own = Reading, Played = SessionRecord, Judged = Verdict> {
   readonly lecture: Lecture;
   readonly rooms: Rooms<Own>;
+  /** Names each of a verdict's outcomes, in a table of attempts. */
+  readonly outcomes: Readonly<Record<string, Text>>;
   /** The result doesn't hold on to the record. `goals` are those of the game's lesson. */
-  readonly review: (record: Record, verdict: Judged) => (goals: readonly Goal[]) => Review;
+  readonly review: (record: Played, verdict: Judged) => (goals: readonly Goal[]) => Review;
 }

@@ -2,7 +2,7 @@
  * Decisions are the acts that test a lesson's idea. The player makes them without help, and the first choice counts. A
  * choice is right if the referee finds no fault with it.
  */
-import type { SessionRecord } from '../game/record.ts';
+import type { RecordEvent, SessionRecord } from '../game/record.ts';
 import type { Verdict } from '../game/verdict.ts';
 import { partOf } from '../protocols.ts';
 import { ownMistakes, type Role } from './goals.ts';
@@ -39,7 +39,10 @@ export function hasDecided(
 export function hasActed(role: Role, record: SessionRecord): boolean {
   if (role !== 'red') return movesOf(role, record).length > 0;
   const start = startOfPlay(record);
-  return record.events.some(({ type, seq }) => seq > start && (type === 'captured' || type === 'diverted'));
+  // A scene's raid has no `due`.
+  const isRed = (event: RecordEvent): boolean =>
+    event.type === 'captured' || event.type === 'diverted' || (event.type === 'crashed' && 'due' in event);
+  return record.events.some((event) => event.seq > start && isRed(event));
 }
 
 /** The `seq` at which the players sit down. A prologue is played before that, so its moves are nobody's. */

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { severityOf } from '../../../shared/protocols.ts';
-  import type { Outcome } from '../../../shared/lessons/lesson.ts';
   import type { LessonAssignmentView, AttemptView, RosterEntry } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { dateWords } from '../../words/dates.ts';
@@ -18,6 +17,8 @@
   import { withIdentifier } from '../../words/identities.ts';
   import { bestAttempts, byPerson } from '../results/best-attempts.ts';
   import DeleteName from './DeleteName.svelte';
+  import { protocolOfLesson } from '../../../shared/course/lesson-outlines.ts';
+  import { classPart } from '../../class/load-parts.ts';
 
   interface Props {
     model: Pick<ClassModel, 'request'>;
@@ -35,11 +36,7 @@
   const best = $derived(bestAttempts(attempts));
   let error = $state.raw<(() => string) | null>(null);
 
-  const OUTCOMES: Readonly<Record<Outcome, () => string>> = {
-    consensus: m.assign_outcome_consensus,
-    undecided: m.assign_outcome_undecided,
-    broken: m.assign_outcome_broken,
-  };
+  const outcomes = $derived(classPart(protocolOfLesson(assignment.lesson.id), 'dashboard')?.outcomes);
 
   function tries(person: string): number {
     return rows.filter((one) => one.person === person).length;
@@ -106,7 +103,7 @@
                 {/each}
               </ul>
             </td>
-            <td class:bad={result.outcome === 'broken'}>{OUTCOMES[result.outcome]()}</td>
+            <td class:bad={result.outcome === 'broken'}>{outcomes?.[result.outcome]?.()}</td>
             <td>
               {#if result.broken.length === 0}<span class="quiet">{m.keep_violations_none()}</span>{/if}
               <span class="marks">

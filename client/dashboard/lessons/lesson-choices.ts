@@ -2,10 +2,12 @@
 import { builtInLessons, customLessonIn, lessonWith } from '../../../shared/lessons/built-in.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
 import { settingsOf } from '../../../shared/lessons/settings-of.ts';
-import { ROOM_DEFAULTS, type LessonNote, type RoomSettings } from '../../../shared/room/settings.ts';
+import { defaultSettings, type LessonNote, type RoomSettings } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { jsonIn, type OwnLesson } from '../../lessons/own-lessons.svelte.ts';
 import { localized } from '../../words/lesson-texts.ts';
+import type { Setting } from '../../../shared/game/header.ts';
+import { protocolIdOf, type Named } from '../../../shared/protocols.ts';
 
 export type Source = 'ladder' | 'class' | 'browser';
 
@@ -19,9 +21,9 @@ export interface Choice {
   readonly lesson: Lesson | null;
 }
 
-/** All lessons except this browser's invalid drafts. */
-export function choicesOf(ofClass: DeskView['lessons'], drafts: readonly OwnLesson[]): readonly Choice[] {
-  return [
+/** All lessons except this browser's invalid drafts. With `of`, only that protocol's. */
+export function choicesOf(ofClass: DeskView['lessons'], drafts: readonly OwnLesson[], of?: Named): readonly Choice[] {
+  const all = [
     ...builtInLessons().map((lesson) => choice('ladder', lesson.id, lesson)),
     ...ofClass.map(({ id, title }): Choice => {
       return { value: `class/${id}`, from: 'class', id, title: localized(title), lesson: null };
@@ -31,6 +33,7 @@ export function choicesOf(ofClass: DeskView['lessons'], drafts: readonly OwnLess
       return lesson === null ? [] : [choice('browser', key, lesson)];
     }),
   ];
+  return all.filter(({ lesson }) => of === undefined || protocolIdOf(lesson ?? {}) === protocolIdOf(of));
 }
 
 function choice(from: Source, key: string, lesson: Lesson): Choice {
@@ -46,7 +49,9 @@ export function valueOf(note: LessonNote | undefined): string {
 /** A null `picked` gives the default settings, without a lesson. */
 export function settingsFor(
   picked: { readonly from: Source; readonly lesson: Lesson } | null,
-  armies: number,
+  setting: Setting,
 ): RoomSettings {
-  return picked === null ? { ...ROOM_DEFAULTS, armies } : settingsOf(picked.lesson, picked.from !== 'ladder');
+  return picked === null
+    ? { ...defaultSettings(setting), armies: setting.armies }
+    : settingsOf(picked.lesson, picked.from !== 'ladder');
 }

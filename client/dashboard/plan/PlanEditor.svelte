@@ -107,7 +107,12 @@
               <Icon name="close" />
             </button>
             {#if step.kind === 'play'}
-              <StepLesson {step} ofClass={view.lessons} onchange={(lesson) => setLesson(i, lesson)} />
+              <StepLesson
+                of={view.settings.room}
+                {step}
+                ofClass={view.lessons}
+                onchange={(lesson) => setLesson(i, lesson)}
+              />
             {:else}
               <small class="full-row muted">{stepWords(step, view.lessons)}</small>
             {/if}

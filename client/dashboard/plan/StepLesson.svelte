@@ -5,20 +5,23 @@
   import { localized } from '../../words/lesson-texts.ts';
   import { choicesOf } from '../lessons/lesson-choices.ts';
   import { stepWords } from './plan-words.ts';
+  import type { Named } from '../../../shared/protocols.ts';
 
   /** Chooses what a game step plays, from a list that says what each lesson is about. */
   interface Props {
+    /** The meeting's protocol. */
+    of: Named;
     step: PlanStep;
     ofClass: DeskView['lessons'];
     onchange: (lesson: PlanStep['lesson']) => void;
   }
-  let { step, ofClass, onchange }: Props = $props();
+  let { of, step, ofClass, onchange }: Props = $props();
 
   const uid = $props.id();
   const options = $derived([
     { id: null, title: m.plan_play_all(), about: m.plan_play_all_words() },
     { id: undefined, title: m.plan_play_free(), about: m.plan_play_free_words() },
-    ...choicesOf(ofClass, []).map(({ id, title, lesson }) => ({
+    ...choicesOf(ofClass, [], of).map(({ id, title, lesson }) => ({
       id,
       title,
       about: lesson === null ? m.desk_lesson_class() : localized(lesson.idea),

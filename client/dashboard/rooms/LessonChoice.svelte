@@ -39,7 +39,7 @@
   let failed = $state.raw<(() => string) | null>(null);
   let busy = $state(false);
 
-  const choices = $derived(choicesOf(view.lessons, own.all));
+  const choices = $derived(choicesOf(view.lessons, own.all, view.settings.room));
   const value = $derived(chosen ?? valueOf(now));
   const picked = $derived(choices.find((one) => one.value === value) ?? null);
   const shown = $derived(
@@ -103,7 +103,7 @@
     if (choice?.from === 'browser' && lesson !== null && !(await keep(lesson))) return null;
     const settings = settingsFor(
       choice === null || lesson === null ? null : { from: choice.from, lesson },
-      view.settings.room.armies,
+      view.settings.room,
     );
     const rooms = everywhere ? [] : targets;
     const refusals = everywhere

@@ -5,7 +5,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import QuadrantChip from '../../parts/QuadrantChip.svelte';
   import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
-  import VerdictSheet from '../../paxos/judge/VerdictSheet.svelte';
+  import Part from '../../parts/Part.svelte';
   import LevelChip from '../../parts/LevelChip.svelte';
   import { keepRecord } from '../../library/store-session.ts';
   import { library } from '../../library/library.ts';
@@ -134,7 +134,9 @@
     </div>
   {/if}
   <div class="verdict" id="{uid}-verdict" hidden={!open || fetched === null}>
-    {#if open && fetched !== null}<VerdictSheet verdict={fetched.judged.verdict} under={3} />{/if}
+    {#if open && fetched !== null}{@const { verdict } = fetched.judged}<Part of={verdict} name="verdict">
+        {#snippet children(VerdictSheet)}<VerdictSheet {verdict} under={3} />{/snippet}
+      </Part>{/if}
   </div>
 </li>
 

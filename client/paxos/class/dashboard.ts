@@ -15,6 +15,11 @@ import { worthOf, type Reason } from './worth-showing.ts';
 
 const dashboard: DashboardPart<Reading, SessionRecord, Verdict> = {
   lecture,
+  outcomes: {
+    consensus: m.assign_outcome_consensus,
+    undecided: m.assign_outcome_undecided,
+    broken: m.assign_outcome_broken,
+  },
   rooms: {
     newReader,
     outcomeWords,

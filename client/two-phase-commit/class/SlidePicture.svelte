@@ -4,6 +4,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { castOf } from '../../protocols.ts';
   import { capitalised } from '../../words/text.ts';
+  import { cast } from '../parts.ts';
 
   /** Draws a slide's story as a sequence diagram, with time running downwards. The last slide compares two protocols. */
   let { slide }: { slide: Slide } = $props();
@@ -16,8 +17,8 @@
   const GENERALS = [1, 2, 3];
   const toAll = (letter: string): Row[] => GENERALS.map((to) => ({ letter, from: 0, to }));
   const VOTES = GENERALS.map((from): Row => ({ letter: 'yes', from, to: 0 }));
-  const PREPARED: Row = { note: m.tpc_marks_prepared, lanes: GENERALS };
-  const committed = (...lanes: number[]): Row => ({ note: m.tpc_marks_committed, lanes });
+  const PREPARED: Row = { note: m.tpc_state_prepared, lanes: GENERALS };
+  const committed = (...lanes: number[]): Row => ({ note: m.tpc_state_committed, lanes });
 
   const STORIES: Partial<Record<Slide, readonly Row[]>> = {
     problem: [
@@ -45,7 +46,6 @@
     [m.tpc_slide_falls, m.tpc_slide_falls_commit, m.tpc_slide_falls_paxos],
   ] as const;
 
-  const cast = castOf({ protocol: outline.id });
   const rows = $derived(STORIES[slide]);
   const x = (lane: number): number => 78 + 155 * lane;
   const y = (row: number): number => 60 + (row + 0.6) * (490 / Math.max(4, rows?.length ?? 0));

@@ -1,17 +1,10 @@
 /** What a student's phone says about two-phase commit in a class. */
 import type { PlayerCommand } from '../../../shared/two-phase-commit/events.ts';
-import type { NotebookState } from '../../../shared/two-phase-commit/letters.ts';
-import { OFFICER, outline } from '../../../shared/two-phase-commit/outline.ts';
+import { OFFICER } from '../../../shared/two-phase-commit/outline.ts';
 import type { ClassWords } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { castOf } from '../../protocols.ts';
-
-const STATES: Readonly<Record<NotebookState, () => string>> = {
-  working: m.tpc_marks_working,
-  prepared: m.tpc_marks_prepared,
-  committed: m.tpc_marks_committed,
-  aborted: m.tpc_marks_aborted,
-};
+import { cast } from '../parts.ts';
+import { stateWords } from '../words.ts';
 
 const classWords: ClassWords = {
   task: m.tpc_wall_task,
@@ -19,9 +12,9 @@ const classWords: ClassWords = {
   job: (seat) => (seat === OFFICER ? m.tpc_class_now_officer() : m.tpc_class_now_general()),
   move({ seat, command, letter }) {
     const move = command as PlayerCommand;
-    const who = castOf({ protocol: outline.id }).label(seat);
+    const who = cast.label(seat);
     if (move.type === 'send') return m.marks_move_sent({ who, letter: move.kind });
-    const entry = move.entry.state === undefined ? m.marks_entry_none() : STATES[move.entry.state]();
+    const entry = move.entry.state === undefined ? m.marks_entry_none() : stateWords(move.entry.state);
     if (move.type === 'write' || move.reply === null || letter === undefined) return m.tpc_marks_wrote({ who, entry });
     return m.marks_move_answered({ who, letter: letter.kind, reply: move.reply.kind, entry });
   },

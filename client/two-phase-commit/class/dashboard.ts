@@ -3,14 +3,13 @@ import { actRows } from '../../../shared/class/acts-spreadsheet.ts';
 import type { SessionRecord } from '../../../shared/game/record.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import { timeline, type Verdict } from '../../../shared/two-phase-commit/judge.ts';
-import { outline } from '../../../shared/two-phase-commit/outline.ts';
 import { BEGINNING } from '../../../shared/wire/debrief.ts';
 import type { DashboardPart, Review } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { castOf } from '../../protocols.ts';
 import { listed } from '../../words/text.ts';
 import { lecture } from './lecture.ts';
-import { newReader, type Reading, type Todo } from './room-reader.ts';
+import { goalIn, newReader, type Reading, type Todo } from './room-reader.ts';
+import { cast } from '../parts.ts';
 
 const OUTCOMES: Readonly<Record<Reading['result'], () => string>> = {
   broken: m.tpc_board_broken,
@@ -32,6 +31,7 @@ const UNDONE: Readonly<Record<Todo, readonly [() => string, () => string]>> = {
 
 const dashboard: DashboardPart<Reading, SessionRecord, Verdict> = {
   lecture,
+  outcomes: OUTCOMES,
   rooms: {
     newReader,
     outcomeWords: ({ result, inDoubt }) =>
@@ -49,14 +49,14 @@ const dashboard: DashboardPart<Reading, SessionRecord, Verdict> = {
   },
   review(record, verdict) {
     const review = reviewOf(record, verdict);
-    return () => review;
+    return (goals) => ({ ...review, goal: goalIn(goals, verdict.outcome, true) });
   },
 };
 
 export default dashboard;
 
 function lineWords({ result, inDoubt, down, votes }: Reading, armies: number): string {
-  const who = (seats: readonly Seat[]) => ({ who: listed(seats.map(castOf({ protocol: outline.id }).label)) });
+  const who = (seats: readonly Seat[]) => ({ who: listed(seats.map(cast.label)) });
   const facts = [
     ...(down.length === 0 ? [] : [m.tpc_board_line_down(who(down))]),
     ...(inDoubt.length === 0 ? [] : [m.tpc_board_line_doubt(who(inDoubt))]),

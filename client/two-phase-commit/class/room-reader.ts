@@ -11,7 +11,9 @@ import { isDecision } from '../../../shared/two-phase-commit/letters.ts';
 import { OFFICER, outline } from '../../../shared/two-phase-commit/outline.ts';
 import { inDoubt, outcomeOf, type Outcome, type Referee } from '../../../shared/two-phase-commit/referee.ts';
 import { newView, viewEvent, type PlayerView } from '../../../shared/two-phase-commit/view.ts';
-import type { GameReader, Reading as AnyReading, Task } from '../../class/protocol-parts.ts';
+import type { GameReader, GoalState, Reading as AnyReading, Task } from '../../class/protocol-parts.ts';
+import type { Goal } from '../../../shared/lessons/lesson.ts';
+import { lessonPlayed } from '../../lessons/lesson-at.ts';
 
 export interface Reading extends AnyReading {
   readonly result: Outcome;
@@ -55,7 +57,7 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       const view = views.get(seat);
       return view === undefined || view.down || view.ended ? null : taskOf(view, scene !== undefined, lastAct, now);
     },
-    read(): Reading {
+    read({ view, on }): Reading {
       const result = outcomeOf(referee);
       const voters = [...referee.seats.values()].filter(
         ({ seat, duty }) => seat !== OFFICER && (duty.promised || duty.decision !== null),
@@ -63,7 +65,7 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       const votes = letters.size === 0 ? null : voters.length;
       return {
         outcome: { kind: KINDS[result] },
-        goal: null,
+        goal: goalIn(lessonPlayed(view)?.goals ?? [], result, !on),
         resting: [...down],
         result,
         inDoubt: inDoubt(referee),
@@ -72,6 +74,15 @@ export function newReader(game: WatchedGame, { scene }: Partial<RoomSettings>): 
       };
     },
   };
+}
+
+/** Only goals that name an outcome are the whole room's. Null if the lesson has none. */
+export function goalIn(goals: readonly Goal[], outcome: Outcome, isOver: boolean): GoalState | null {
+  const met = goals.flatMap(({ kind }) =>
+    kind === 'unbroken' ? [outcome !== 'broken'] : kind in KINDS ? [kind === outcome] : [],
+  );
+  if (met.length === 0) return null;
+  return isOver || outcome === 'broken' ? (met.includes(false) ? 'missed' : 'reached') : 'open';
 }
 
 /** `isDirected`: a scene says whose turn it is. */

@@ -18,7 +18,7 @@ import type { GradeReplies } from '../../class/part.ts';
 
 /** The fixed questions are all about what the player can know in their own game. */
 export const gradeReplies: GradeReplies<SessionRecord> = (record, role, lesson, replies) => {
-  const marks = gradeAnswers(record, role, 'questions' in lesson ? lesson.questions : [], replies);
+  const marks = gradeAnswers(record, role, (lesson.questions ?? []) as readonly Question[], replies);
   const evidence = replies.flatMap(({ question, answer }): Evidence[] => {
     const mark = marks[question] ?? null;
     const seed = `${record.header.id} ${question}`;
