@@ -27,7 +27,6 @@
   import { DashboardAddress } from '../dashboard/dashboard-address.ts';
   import { protocolIdOf } from '../../shared/protocols.ts';
   import { provideCast } from '../parts/cast.ts';
-  import { classPart } from '../class/load-parts.ts';
 
   interface Props {
     place: Credential;
@@ -53,10 +52,6 @@
 
   const view = $derived(model.view?.role === 'instructor' ? model.view : null);
   provideCast(() => view?.settings.room ?? {});
-  // Loads the protocol's part together with the first boards, which need it.
-  $effect.pre(() => {
-    if (view !== null) classPart(view.settings.room, 'dashboard');
-  });
   const trouble = $derived(model.trouble);
   const lost = $derived(trouble === 'removed' || trouble?.code === 'bad-token');
 

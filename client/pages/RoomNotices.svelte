@@ -62,7 +62,7 @@
       {m.room_dawn()} <b class="bold" aria-hidden="true">{m.room_seconds({ seconds: untilDawn })}</b>
     </Notice>
   {/if}
-  {#if briefing !== null}<NewSeat {...briefing} taken={false} onclose={closeBriefing} />{/if}
+  {#if briefing !== null}<NewSeat of={view ?? {}} {...briefing} taken={false} onclose={closeBriefing} />{/if}
   {#if playing && view?.you.role === 'partner'}<BesideNotice {view} />{/if}
   {#if playing && keptSeat !== null}
     <Notice icon="bot">

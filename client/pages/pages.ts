@@ -2,7 +2,7 @@
 import { loadPart, OUTLINES, type Named } from '../../shared/protocols.ts';
 import { comes } from '../browser/late-page.svelte.ts';
 import type { Pages } from '../browser/navigation.ts';
-import { prefetchParts } from '../protocols.ts';
+import { prefetchParts, pagePart } from '../protocols.ts';
 
 /** On its way while a room is asked, or a class waits. Where it is shown, the page says what has not come. */
 function table(): void {
@@ -19,6 +19,9 @@ const lessonsOf = (named: Named) => () => loadPart(named, 'lessons');
 /** An instructor chooses among all lessons, custom ones included. */
 const allLessons = (): Promise<unknown> =>
   Promise.all([loadPart({}, 'lessonFiles'), ...OUTLINES.map(({ id }) => loadPart({ protocol: id }, 'lessons'))]);
+
+/** A class's protocol is known only once it is entered. Most classes are on the default one. */
+const forInstructor = (): Promise<unknown> => Promise.all([allLessons(), pagePart({}, 'dashboard')]);
 
 export const PAGES: Pages = {
   '/': () => comes(() => import('./HomePage.svelte')),
@@ -54,11 +57,14 @@ export const PAGES: Pages = {
     return comes(() => import('./RoomPage.svelte'));
   },
   '/desk': () => comes(() => import('./OwnClassesPage.svelte')),
-  '/desk/:code': () => along(() => import('./DashboardPage.svelte'), allLessons),
-  '/desk/:code/wall': () => along(() => import('./WallPage.svelte'), allLessons),
+  '/desk/:code': () => along(() => import('./DashboardPage.svelte'), forInstructor),
+  '/desk/:code/wall': () => along(() => import('./WallPage.svelte'), forInstructor),
   '/class/:code': () => {
     table();
-    return comes(() => import('./ClassPage.svelte'));
+    return along(
+      () => import('./ClassPage.svelte'),
+      () => pagePart({}, 'classWords'),
+    );
   },
   '/class/:code/assignment/:number': () => comes(() => import('./AssignmentPage.svelte')),
   '*': () => comes(() => import('./NotFoundPage.svelte')),

@@ -97,7 +97,11 @@
       {#if picked?.lesson}
         <div>
           <p><Said text={picked.lesson.idea} /></p>
-          <p class="quiet">{m.assign_roles({ roles: picked.lesson.seats.map(roleWords).join(m.list_comma()) })}</p>
+          <p class="quiet">
+            {m.assign_roles({
+              roles: picked.lesson.seats.map((role) => roleWords(role, picked.lesson ?? {})).join(m.list_comma()),
+            })}
+          </p>
         </div>
       {/if}
     {/if}

@@ -36,7 +36,8 @@
   const best = $derived(bestAttempts(attempts));
   let error = $state.raw<(() => string) | null>(null);
 
-  const outcomes = $derived(classPart(protocolOfLesson(assignment.lesson.id), 'dashboard')?.outcomes);
+  const named = $derived(protocolOfLesson(assignment.lesson.id));
+  const outcomes = $derived(classPart(named, 'dashboard')?.outcomes);
 
   function tries(person: string): number {
     return rows.filter((one) => one.person === person).length;
@@ -84,7 +85,7 @@
           {/if}
           <td>
             {m.assign_number({ number })}
-            <span class="small quiet">{roleWords(role)}</span>
+            <span class="small quiet">{roleWords(role, named)}</span>
             {#if best.has(attempt)}<span class="chip soft-good"><Icon name="check" />{m.assign_best()}</span>{/if}
           </td>
           {#if result === null}

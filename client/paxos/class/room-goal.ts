@@ -1,5 +1,5 @@
 /** Decides whether a room has reached its lesson's goals. Goals for a single player are ignored. */
-import type { Goal } from '../../../shared/paxos/lessons/lesson.ts';
+import type { Goal } from '../../../shared/lessons/lesson.ts';
 import type { RuleId } from '../../../shared/protocols.ts';
 import type { GoalState } from '../../class/protocol-parts.ts';
 
@@ -42,6 +42,10 @@ function stateOf(goal: Goal, { chosen, chosenAt, broken, victory, over, now }: R
     case 'delay':
       if (chosenAt !== null) return chosenAt >= goal.for ? 'reached' : 'missed';
       return unless(now >= goal.for);
+    case 'unbroken':
+      return chosen.length > 1 ? 'missed' : over ? 'reached' : 'open';
+    case 'committed':
+    case 'blocked':
     case 'clean':
     case 'decide':
     case 'answer':
