@@ -148,7 +148,8 @@ describe('the red table', () => {
     ]);
   });
 
-  const names = () => screen.queryAllByRole('button').map((button) => button.getAttribute('aria-label'));
+  const names = () =>
+    screen.queryAllByRole('button', { name: /^(?!Raid )/ }).map((button) => button.getAttribute('aria-label'));
   const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
 
   test('each messenger can be captured, held, slowed down and copied, and nothing else', async () => {

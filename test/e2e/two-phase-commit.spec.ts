@@ -73,7 +73,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await host.button('Pause').click();
   await expect(page.getByText(/^down for \d+ s more$/)).toBeVisible();
   await expect(page.getByText('Outcome so far: Blocked')).toBeVisible();
-  await expect(officer.page.getByRole('region', { name: 'Your notebook' })).toContainText('committed');
+  await expect(officer.page.getByRole('region', { name: 'Your notebook', exact: true })).toContainText('committed');
   await expect(heading(officer, 'Only your notebook survives')).toBeVisible();
   for (const { page: own } of [first, second])
     await expect(own.locator('main')).not.toContainText(/raid|committed|blocked/i);
