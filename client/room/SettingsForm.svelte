@@ -29,7 +29,12 @@
 
 <Fold heading={m.host_settings()} beside={summary} kept>
   {#if model.view?.class === null}
-    <Choice legend={m.lobby_protocol()} options={protocols(protocolIdOf(draft.settings), (id) => draft.switchTo(id))} />
+    <div class="protocol">
+      <Choice
+        legend={m.lobby_protocol()}
+        options={protocols(protocolIdOf(draft.settings), (id) => draft.switchTo(id))}
+      />
+    </div>
   {/if}
   {#if isMission}
     <p class="muted">{m.lobby_missions_off()}</p>
@@ -44,6 +49,9 @@
 </Fold>
 
 <style>
+  .protocol {
+    padding-bottom: var(--s-4);
+  }
   p {
     margin-bottom: var(--s-3);
   }

@@ -70,7 +70,7 @@
   bind:tried
   {onsent}
 >
-  <Notebook {play} prompt={replies.length === 0 ? m.general_notebook() : m.tpc_notebook_first()}>
+  <Notebook {play} prompt={replies.length === 0 ? undefined : m.tpc_notebook_first()}>
     <div class="entries" role="group" aria-label={m.tpc_notebook_entry()}>
       {#each states as state (state)}
         <Pick checked={sheet.state === state} onchange={() => write({ state: sheet.state === state ? '' : state })}>

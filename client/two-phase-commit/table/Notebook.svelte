@@ -8,7 +8,7 @@
   /** The notebook's one line. An entry that was changed is struck out, never removed. */
   interface Props {
     play: PlayerGame;
-    prompt?: string;
+    prompt?: string | undefined;
     /** The controls for a new entry. */
     children?: Snippet;
   }
