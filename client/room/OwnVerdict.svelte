@@ -1,12 +1,13 @@
 <script lang="ts">
-  import type { Verdict, Violation } from '../../shared/game/verdict.ts';
-  import { armyOf, type Seat } from '../../shared/game/seats.ts';
+  import type { Verdict } from '../../shared/game/verdict.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import ChargeNote from '../judge/ChargeNote.svelte';
   import { violationsByPlayer } from '../judge/violations-by-player.ts';
   import Fold from '../parts/Fold.svelte';
   import Icon from '../parts/Icon.svelte';
   import type { Words } from '../words/protocol-words.ts';
+  import { ownViolations } from '../../shared/lessons/goals.ts';
 
   /** The player's own part of the verdict. An order belongs to an army, so it counts for both of its players. */
   interface Props {
@@ -18,8 +19,7 @@
   }
   let { verdict, seat, words, stopped = 0 }: Props = $props();
 
-  const isOwn = ({ by, world }: Violation): boolean => world !== true && (by === seat || by === `army ${armyOf(seat)}`);
-  const own = $derived(violationsByPlayer(verdict.violations.filter(isOwn)).flatMap(({ charges }) => charges));
+  const own = $derived(violationsByPlayer(ownViolations(seat, verdict)).flatMap(({ charges }) => charges));
   const blamed = $derived(words.blames?.(verdict, seat) === true);
 
   const clean = $derived(stopped === 0 ? m.verdict_own_clean() : m.verdict_own_stopped({ count: stopped }));
