@@ -65,7 +65,7 @@ const loaded = new Map<string, Partial<Parts>>(OUTLINES.map(({ id }) => [id, {}]
 export async function loadPart<Name extends keyof Parts>(named: Named, name: Name): Promise<Parts[Name]> {
   const { outline, parts } = entryOf(named);
   const known = loaded.get(outline.id)?.[name];
-  if (known !== undefined) return known as Parts[Name];
+  if (known !== undefined) return known;
   const load = (parts as Partial<Record<string, () => Promise<Record<string, unknown>>>>)[name];
   const part = (await load?.())?.[name] as Parts[Name];
   Object.assign(loaded.get(outline.id) ?? {}, { [name]: part });

@@ -75,7 +75,7 @@ export async function openLink(link: string, { store, wallTime, clock, linkKey }
   const seen = await replayFor(stretches, { role: 'player', seat }, clock);
   await inSteps(seen, clock, (line) => events.push(JSON.parse(line) as PlayerEvent));
   const header = JSON.parse(head) as GameHeader;
-  return { until, log: { header: protocolOf(header).playerHeader(header, seat), seat, events } } as unknown as Shared;
+  return { until, log: { header: protocolOf(header).playerHeader(header, seat), seat, events } };
 }
 
 async function rightsOf({ code, token, session }: Asking, sharing: Sharing): Promise<Rights | Refused> {

@@ -1,4 +1,6 @@
 /** Plays a student's program in a live room, game after game, until it is stopped or loses its seat. */
+import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
+import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { isAcceptor } from '../../shared/game/seats.ts';
 import { outline } from '../../shared/paxos/outline.ts';
@@ -132,7 +134,7 @@ export class LivePlay {
     const isKnown = this.#game?.session === session && (from > 0 || this.#game.seat.view.count === 0);
     if (!isKnown) {
       if (room?.phase !== 'playing' || room.game?.session !== session) return;
-      this.#game = { session, seat: new ProgramSeat(room.game.header, this.#to.seat), isJudged: false };
+      this.#game = { session, seat: new ProgramSeat(room.game.header as PlayerHeader, this.#to.seat), isJudged: false };
       this.#say(
         `\nThe game begins. The program is ${isAcceptor(this.#to.seat) ? 'acceptor' : 'proposer'} ${this.#to.seat}.`,
       );
@@ -149,7 +151,7 @@ export class LivePlay {
     const game = this.#game;
     if (game?.session !== session || game.isJudged) return;
     game.isJudged = true;
-    this.#say(`${verdictWords(verdict, this.#to.seat)}\nWaiting for the next game. Press Ctrl+C to leave.`);
+    this.#say(`${verdictWords(verdict as Verdict, this.#to.seat)}\nWaiting for the next game. Press Ctrl+C to leave.`);
   }
 }
 
@@ -163,7 +165,7 @@ function obstacleIn(room: RoomView, { seat }: Destination): string | null {
   if (protocolIdOf(room) !== outline.id) return OTHER_PROTOCOL;
   if (you.seat !== seat) return `The room no longer has seat ${seat}. Run the command again with another seat.`;
   if (phase !== 'playing') return null;
-  if (game?.header.letters === 'announcements') {
+  if ((game?.header as PlayerHeader | undefined)?.letters === 'announcements') {
     return `This game has only announcements, so a Paxos program has nothing to play. ${ADVICE}`;
   }
   const isScripted = you.part !== null && you.part.cues.length > 0;

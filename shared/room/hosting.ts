@@ -5,6 +5,7 @@ import type { GameEvent } from '../game/events.ts';
 import type { Header } from '../game/header.ts';
 import type { ErasedTypes } from '../game/protocol.ts';
 import type { Seat } from '../game/seats.ts';
+import type { RuleId } from '../protocols.ts';
 import type { RoomSettings } from './settings.ts';
 
 type Types = Readonly<Record<'move' | 'event' | 'view' | 'state', unknown>>;
@@ -54,14 +55,14 @@ export interface Script<Event = GameEvent> {
 }
 
 /** A seat's script in a lesson: all of its moves, how many are done, and whether the next one is due. */
-export interface PartView<Cue = unknown, Rule extends string = string> {
-  readonly cues: readonly Cue[];
+export interface PartView {
+  readonly cues: readonly unknown[];
   readonly done: number;
   readonly due: boolean;
   /** After the last scripted move it does nothing more. */
   readonly rests: boolean;
   /** The rule that this seat's player is told to break. The other players do not know it. */
-  readonly breaks: Rule | null;
+  readonly breaks: RuleId | null;
 }
 
 export type PartViews = ReadonlyMap<Seat, PartView>;

@@ -1,11 +1,10 @@
 /** A room as one of its members sees it. Any field that is not listed here stays on the server. */
-import type { Parent } from '../game/header.ts';
-import type { PlayerHeader } from '../paxos/play/header.ts';
-import type { Cue } from '../paxos/play/script.ts';
+import type { Parent, PlayerHeader } from '../game/header.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
-import type { RuleId } from '../paxos/rules.ts';
 import type { Seat } from '../game/seats.ts';
+import type { RuleId } from '../protocols.ts';
 import type { Member } from '../room/events.ts';
+import type { PartView } from '../room/hosting.ts';
 import type { RoomSettings } from '../room/settings.ts';
 import type { Phase } from '../room/state.ts';
 
@@ -54,17 +53,6 @@ export interface You {
   readonly tabs: number;
   /** How often the referee stopped one of this member's moves in the current or last game. */
   readonly stopped: number;
-}
-
-/** A seat's script in a lesson: all of its acts, how many are done, and whether the next one is due. */
-export interface PartView {
-  readonly cues: readonly Cue[];
-  readonly done: number;
-  readonly due: boolean;
-  /** After the last scripted act it does nothing more. */
-  readonly rests: boolean;
-  /** The rule that this seat's player is told to break. The other players do not know it. */
-  readonly breaks: RuleId | null;
 }
 
 /** The room's configured lesson, as its members see it. */

@@ -2,14 +2,14 @@
  * The wire protocol: every Socket.IO event between a browser and the server. The client sends requests, and each gets
  * its response through an acknowledgement. The server pushes frames. See docs/protocol.md.
  */
-import type { ViewEvent } from '../paxos/play/redact.ts';
+import type { ViewEvent } from '../game/redact.ts';
+import type { Verdict } from '../game/verdict.ts';
 import type { Gradebook } from '../class/gradebook.ts';
 import type { RuleBreak } from '../class/violations-by-person.ts';
 import type { StudentActivity } from '../class/activity-by-person.ts';
 import type { Student } from '../class/events.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Extent } from '../judge/judge.ts';
-import type { Verdict } from '../paxos/judge/verdict.ts';
 import type { DiscussionNotes } from '../class/discussion.ts';
 import type { SheetView } from '../class/progress-sheets.ts';
 import type { WorksheetView } from '../class/worksheets.ts';

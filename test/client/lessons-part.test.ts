@@ -10,7 +10,7 @@ import type { Cue } from '../../shared/paxos/play/script.ts';
 import type { Decision } from '../../shared/lessons/lesson.ts';
 import { RULES } from '../../shared/paxos/rules.ts';
 import { isAcceptor } from '../../shared/game/seats.ts';
-import type { PartView } from '../../shared/wire/room-view.ts';
+import type { PartView } from '../../shared/room/hosting.ts';
 import { GeneralSeat } from './support/general-seat.ts';
 import { OfficerSeat } from './support/officer-seat.ts';
 

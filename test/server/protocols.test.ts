@@ -40,9 +40,9 @@ async function restarted({ code, token }) {
   return back;
 }
 
-async function botsPlay(settings, seat = null) {
+async function botsPlay(settings, seat = '') {
   const host = await new LivePlayer(server.origin, 'host').open(settings);
-  if (seat !== null) await host.sit(seat);
+  if (seat !== '') await host.sit(seat);
   await host.arrange({ type: 'fill' });
   await host.arrange({ type: 'start' });
   await host.enter(true);

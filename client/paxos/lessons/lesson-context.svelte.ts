@@ -10,10 +10,10 @@ import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import { decisionAt } from '../../../shared/lessons/decisions.ts';
 import { actIn, classDecisions, missionDecisions } from '../../../shared/paxos/lessons/decisions.ts';
 import type { Decision } from '../../../shared/lessons/lesson.ts';
-import type { PartView } from '../../../shared/wire/room-view.ts';
 import { noteChoice } from '../../lessons/choices.ts';
 import { hasCompany, lessonAt } from '../../lessons/lesson-at.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
+import type { PartView } from '../../../shared/room/hosting.ts';
 import { actOf, isBound } from './part.ts';
 
 /** The table owns the letters and forms. The bar only refers to them. */
@@ -121,7 +121,7 @@ export function lessonIn(room: RoomModel): LessonContext {
     if (play !== null) play.tried = (command) => noteChoice(decisions, play.header.id, play.view, command);
   });
   return new LessonContext(
-    () => (room.view === null || room.view.lesson === null ? null : (room.view.you.part as PartView | null)),
+    () => (room.view === null || room.view.lesson === null ? null : room.view.you.part),
     () => decisions,
     () => room.view !== null && hasCompany(room.view),
     () => isMission || lesson?.routine === 'quick',

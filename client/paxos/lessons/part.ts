@@ -4,11 +4,11 @@ import type { Cue } from '../../../shared/paxos/play/script.ts';
 import { matches } from '../../../shared/game/network.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import { samePair, type Letter, type Pair } from '../../../shared/paxos/letters.ts';
-import type { PartView } from '../../../shared/wire/room-view.ts';
+import type { PartView } from '../../../shared/room/hosting.ts';
 
 /** The next cue of a part; null when all cues are done. */
 export function cueOf({ cues, done }: PartView): Cue | null {
-  return cues[done] ?? null;
+  return (cues[done] as Cue | undefined) ?? null;
 }
 
 /** The act that the part asks for now; null while it asks for none. */

@@ -2,6 +2,7 @@
 import type { LetterMatch } from '../../../shared/game/network.ts';
 import { armyOf, isAcceptor, type Seat } from '../../../shared/game/seats.ts';
 import type { Ask } from '../../../shared/paxos/lessons/lesson.ts';
+import type { LetterKind } from '../../../shared/paxos/letters.ts';
 import type { NotebookChange } from '../../../shared/paxos/play/commands.ts';
 import type { Answered, CueAction } from '../../../shared/paxos/play/script.ts';
 import { m } from '../../i18n/generated/messages.js';
@@ -56,7 +57,9 @@ export function cueActionWords(action: CueAction): string {
 function letterOf({ from, to, kind, n }: Omit<LetterMatch, 'nth'> | Answered): string {
   const number = n === undefined ? m.lesson_letter() : m.lesson_letter_number({ n });
   const letter =
-    kind === undefined ? number : m.lesson_letter_kind({ kind: [kindWords(kind), n].filter(isSaid).join(' ') });
+    kind === undefined
+      ? number
+      : m.lesson_letter_kind({ kind: [kindWords(kind as LetterKind), n].filter(isSaid).join(' ') });
   if (from !== undefined && to !== undefined) {
     return m.lesson_letter_way({ letter, from: seatLabel(from), to: seatLabel(to) });
   }

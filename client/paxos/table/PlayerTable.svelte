@@ -33,6 +33,7 @@
   import { draftOf, writeOut } from './write-out.ts';
   import type { TableProps } from '../../table/protocol-parts.ts';
   import type { PlayerView } from '../../../shared/paxos/play/view.ts';
+  import type { RuleId } from '../../../shared/paxos/rules.ts';
   import { hintsOn } from '../../../shared/paxos/play/help.ts';
   import { againWords } from '../lessons/next-step.ts';
   import TableFrame from '../../table/TableFrame.svelte';
@@ -219,7 +220,11 @@
   {said}
 >
   {#snippet above()}
-    {#if here?.part?.breaks}<SecretOrder rule={here.part.breaks} view={play.view} isOpened={mail.isOpened} />{/if}
+    {#if here?.part?.breaks}<SecretOrder
+        rule={here.part.breaks as RuleId}
+        view={play.view}
+        isOpened={mail.isOpened}
+      />{/if}
     {#if right !== ''}<p class="right row-2"><Icon name="check" />{right}</p>{/if}
     {#if card !== 'letter' && (over || card !== 'order')}
       <Places view={play.view} rounds={turn.rounds} reading={opened} bind:heading={letterHeading} />

@@ -117,7 +117,7 @@ async function logsOf(
     player: one === seat ? HOST : null,
     bot: one !== seat,
   }));
-  const beginning = beginningOf(past as never, settings.valley, [...taken, { type: 'paused' }] as never);
+  const beginning = beginningOf(past, settings.valley, [...taken, { type: 'paused' }]);
   const room: readonly RoomEvent[] = [
     { type: 'opened', code, settings },
     { type: 'joined', member: HOST, token: ids.tokenHash(token) },

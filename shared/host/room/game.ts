@@ -274,7 +274,7 @@ export class Game {
   view(seat: Seat | null): GameView {
     return {
       session: this.session,
-      header: this.protocol.playerHeader(this.header, seat) as GameView['header'],
+      header: this.protocol.playerHeader(this.header, seat),
       now: this.now(),
       running: this.running,
       speed: this.#speed,

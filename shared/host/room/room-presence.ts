@@ -1,6 +1,7 @@
 /** Tracks the room's subscribers, and how much of the game each was sent. */
 import type { Member } from '../../room/events.ts';
-import type { PartView, RoomView } from '../../wire/room-view.ts';
+import type { PartView } from '../../room/hosting.ts';
+import type { RoomView } from '../../wire/room-view.ts';
 import type { VerdictFrame } from '../../wire/wire.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { DamagedStream } from '../base/damaged-stream.ts';

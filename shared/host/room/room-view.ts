@@ -2,10 +2,10 @@
 import { protocolIdOf } from '../../protocols.ts';
 import type { LessonForPlayers } from '../../lessons/for-players.ts';
 import type { Seat } from '../../game/seats.ts';
-import type { RuleId } from '../../paxos/rules.ts';
 import type { Member } from '../../room/events.ts';
+import type { PartView } from '../../room/hosting.ts';
 import { seatOf } from '../../room/state.ts';
-import type { LessonView, MissionView, PartView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
+import type { LessonView, MissionView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Game } from './game.ts';
 import type { AdmissionOwner, RoomAdmission } from './room-admission-requests.ts';
@@ -92,7 +92,7 @@ export function viewFor(room: ViewedRoom, { member, atServer }: RoomViewer): Roo
 /** A partner sees what the seat has read, but not the seat's secret lesson part. */
 export function partOf(room: Pick<ViewedRoom, 'state' | 'game'>, member: Member): PartView | null {
   const own = seatOf(room.state, member);
-  return own === null ? null : ((room.game?.shownParts.get(own) as PartView | undefined) ?? null);
+  return own === null ? null : (room.game?.shownParts.get(own) ?? null);
 }
 
 /**
@@ -103,7 +103,7 @@ function lessonOf({ state: { settings, phase }, game }: ViewedRoom): LessonView 
   const { lesson } = settings;
   if (lesson === undefined) return null;
   const told = [...(game?.shownParts ?? [])].flatMap(([seat, { breaks }]) =>
-    breaks === null ? [] : [{ seat, rule: breaks as RuleId }],
+    breaks === null ? [] : [{ seat, rule: breaks }],
   );
   const own = 'title' in lesson ? (lesson as unknown as LessonForPlayers) : null;
   return { id: lesson.id, own, played: game?.header.lesson ?? null, saboteurs: phase === 'over' ? told : [] };

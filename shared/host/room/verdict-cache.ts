@@ -74,7 +74,7 @@ export class VerdictCache {
     const { verdict, extent } = found.judged;
     if (found.summary !== null) this.#summaries.set(session, found.summary);
     keepOnly(SUMMARIES_KEPT, this.#summaries);
-    return { session, verdict, extent } as VerdictFrame;
+    return { session, verdict, extent };
   }
 }
 

@@ -1,7 +1,6 @@
 /** The settings of a room that plays Paxos. */
 import type * as Room from '../../room/settings.ts';
-import { gameHeader as anyHeader, ROOM_DEFAULTS as ANY_DEFAULTS } from '../../room/settings.ts';
-import type { GameHeader } from '../play/header.ts';
+import { ROOM_DEFAULTS as ANY_DEFAULTS } from '../../room/settings.ts';
 import type { Scene } from '../play/scene/scene.ts';
 import type { Stage } from '../play/script.ts';
 import type { RuleSettings } from '../settings.ts';
@@ -15,6 +14,3 @@ export interface RoomSettings extends Room.RoomSettings, RuleSettings {
 }
 
 export const ROOM_DEFAULTS = ANY_DEFAULTS as RoomSettings;
-
-export const gameHeader = (settings: RoomSettings, id: string, seed: string): GameHeader =>
-  anyHeader(settings, id, seed) as GameHeader;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { LessonContext, provideLesson } from '../../../client/paxos/lessons/lesson-context.svelte.ts';
   import PlayerTable from '../../../client/paxos/table/PlayerTable.svelte';
-  import type { PartView } from '../../../shared/wire/room-view.ts';
+  import type { PartView } from '../../../shared/room/hosting.ts';
   import type { OfficerSeat } from './officer-seat.ts';
 
   /** A table that is told what comes next. */
