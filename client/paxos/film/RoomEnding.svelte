@@ -6,7 +6,7 @@
   import { sessionIndexOf, type SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
   import { loadProtocol } from '../../../shared/protocols.ts';
   import { lessonPlayed } from '../../lessons/lesson-at.ts';
-  import LessonDebrief from '../lessons/LessonDebrief.svelte';
+  import LessonDebrief from './LessonDebrief.svelte';
   import type { EndingProps } from '../../table/protocol-parts.ts';
   import { battleHeadline, redHeadline } from '../words/outcome.ts';
   import Ending from './Ending.svelte';

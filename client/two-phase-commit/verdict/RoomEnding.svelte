@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
-  import Debrief from '../../lessons/Debrief.svelte';
+  import Debrief from '../../course/Debrief.svelte';
   import { lessonPlayed } from '../../lessons/lesson-at.ts';
   import type { EndingProps } from '../../table/protocol-parts.ts';
   import { goalsHeadline } from '../../words/lesson-result.ts';

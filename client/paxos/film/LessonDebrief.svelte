@@ -8,7 +8,7 @@
   import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
   import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Debrief from '../../lessons/Debrief.svelte';
+  import Debrief from '../../course/Debrief.svelte';
   import { roleIn } from '../../lessons/lesson-at.ts';
   import { progress } from '../../lessons/progress.svelte.ts';
   import Fold from '../../parts/Fold.svelte';
@@ -18,11 +18,11 @@
   import { seatLabel } from '../../words/judge.ts';
   import type { Headline } from '../../words/protocol-words.ts';
   import { capitalised } from '../../words/text.ts';
-  import Ending from '../film/Ending.svelte';
-  import AnswerLines from './AnswerLines.svelte';
-  import { answers as kept } from './answers.ts';
-  import { lessonHeadline } from './headline.ts';
-  import LessonScore from './LessonScore.svelte';
+  import Ending from './Ending.svelte';
+  import AnswerLines from '../lessons/AnswerLines.svelte';
+  import { answers as kept } from '../lessons/answers.ts';
+  import { lessonHeadline } from '../lessons/headline.ts';
+  import LessonScore from '../lessons/LessonScore.svelte';
 
   /** Adds Paxos's own parts to a lesson's debrief: the film, the red army's score, saboteurs and fixed questions. */
   interface Props {

@@ -9,8 +9,8 @@
   import type { Clock } from '../../shared/lessons/part.ts';
   import { partOf } from '../../shared/protocols.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
-  import NextInCourse from '../course/NextInCourse.svelte';
-  import { isHalfOfRaid, keepRaid } from '../course/one-raid.ts';
+  import NextInCourse from './NextInCourse.svelte';
+  import { isHalfOfRaid, keepRaid } from './one-raid.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import Later from '../parts/Later.svelte';
@@ -20,12 +20,12 @@
   import { itemTitle } from '../words/course.ts';
   import { reachedWords } from '../words/lesson-result.ts';
   import type { Headline } from '../words/protocol-words.ts';
-  import { hasDecidedWell, sceneAnswers, slipsIn } from './choices.ts';
-  import DecideAgain from './DecideAgain.svelte';
-  import { definitionName, isDefinition } from './glossary.ts';
-  import { isAlone } from './lesson-at.ts';
-  import { progress } from './progress.svelte.ts';
-  import Said from './Said.svelte';
+  import { hasDecidedWell, sceneAnswers, slipsIn } from '../lessons/choices.ts';
+  import DecideAgain from '../lessons/DecideAgain.svelte';
+  import { definitionName, isDefinition } from '../lessons/glossary.ts';
+  import { isAlone } from '../lessons/lesson-at.ts';
+  import { progress } from '../lessons/progress.svelte.ts';
+  import Said from '../lessons/Said.svelte';
 
   /** The debrief of a lesson: the player's result, links to continue, the closing story and the key points. */
   interface Props {
