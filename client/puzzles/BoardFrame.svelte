@@ -1,6 +1,6 @@
-<script lang="ts" generics="Move">
+<script lang="ts" generics="Move extends object">
   import { tick, type Snippet } from 'svelte';
-  import type { Offer } from './MoveButton.svelte';
+  import type { Offer } from './kit.ts';
 
   /** The three rows of a board. Each gets the function that says which moves it may offer. */
   interface Props {

@@ -1,17 +1,7 @@
-<script lang="ts" module>
-  export interface Offered {
-    readonly id: string;
-    readonly isHinted: boolean;
-    /** Undefined while the student only watches. */
-    readonly press: (() => void) | undefined;
-  }
-  /** Null if the move isn't legal now. */
-  export type Offer<Move> = (move: Move) => Offered | null;
-</script>
-
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
+  import type { Offered } from './kit.ts';
 
   interface Props {
     offered: Offered;

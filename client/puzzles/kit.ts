@@ -11,6 +11,17 @@ export interface BoardProps<T extends Types> {
   hinted?: T['move'] | undefined;
 }
 
+/** A move as a board shows it. */
+export interface Offered {
+  readonly id: string;
+  readonly isHinted: boolean;
+  /** Undefined while the student only watches. */
+  readonly press: (() => void) | undefined;
+}
+
+/** Null if the move isn't legal now. */
+export type Offer<Move> = (move: Move) => Offered | null;
+
 /** A hint may also point at a line of the plan, or at a move on the board. */
 export interface Hint<T extends Types> {
   readonly text: string;

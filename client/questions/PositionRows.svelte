@@ -1,14 +1,7 @@
-<script lang="ts" module>
-  import type { Seat } from '../../shared/game/seats.ts';
-
-  export type Row =
-    | { readonly look: 'received' | 'burnt'; readonly from: Seat; readonly text: string }
-    | { readonly look: 'notebook' | 'sent' | 'raid'; readonly label: string; readonly text: string };
-</script>
-
 <script lang="ts">
   import { terms } from '../i18n/terms.svelte.ts';
   import SeatName from '../parts/SeatName.svelte';
+  import type { Row } from './presenter.ts';
 
   /** The layout of a question's position: a few sentences, and then a row for the notebook and for each letter. */
   let { setting, rows }: { setting: readonly string[]; rows: readonly Row[] } = $props();

@@ -1,4 +1,5 @@
 import type { Component } from 'svelte';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { Misconception } from '../../shared/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
 
@@ -12,3 +13,8 @@ export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = 
   readonly explanationWords: (question: Keyed) => string;
   readonly misconceptionWords: (misconception: Belief) => string;
 }
+
+/** A row of `PositionRows`. */
+export type Row =
+  | { readonly look: 'received' | 'burnt'; readonly from: Seat; readonly text: string }
+  | { readonly look: 'notebook' | 'sent' | 'raid'; readonly label: string; readonly text: string };

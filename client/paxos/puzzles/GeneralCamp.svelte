@@ -10,7 +10,8 @@
   import { ballotLabel } from '../words/letters.ts';
   import { proposalLabel } from './words.ts';
   import { capitalised } from '../../words/text.ts';
-  import MoveButton, { type Offer } from '../../puzzles/MoveButton.svelte';
+  import type { Offer } from '../../puzzles/kit.ts';
+  import MoveButton from '../../puzzles/MoveButton.svelte';
 
   let {
     setup,

@@ -15,7 +15,8 @@
   import { seatLabel } from '../../words/judge.ts';
   import { proposalLabel, reportLabel } from './words.ts';
   import { capitalised } from '../../words/text.ts';
-  import MoveButton, { type Offer } from '../../puzzles/MoveButton.svelte';
+  import type { Offer } from '../../puzzles/kit.ts';
+  import MoveButton from '../../puzzles/MoveButton.svelte';
 
   let { setup, position, officer, offer }: { setup: Setup; position: Position; officer: number; offer: Offer<Move> } =
     $props();

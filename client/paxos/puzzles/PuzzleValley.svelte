@@ -7,7 +7,8 @@
   import { seatLabel } from '../../words/judge.ts';
   import { ballotLabel, kindWords } from '../words/letters.ts';
   import { proposalLabel, replyLabel } from './words.ts';
-  import MoveButton, { type Offer } from '../../puzzles/MoveButton.svelte';
+  import type { Offer } from '../../puzzles/kit.ts';
+  import MoveButton from '../../puzzles/MoveButton.svelte';
   import Valley from '../../puzzles/Valley.svelte';
   import { leastHeight, roadsOf, type Road } from './roads.ts';
 

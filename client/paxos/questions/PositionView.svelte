@@ -3,7 +3,8 @@
   import { armyOf, isAcceptor, isProposer, type Seat } from '../../../shared/game/seats.ts';
   import type { PosedQuestion } from '../../../shared/paxos/questions/question.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import PositionRows, { type Row } from '../../questions/PositionRows.svelte';
+  import PositionRows from '../../questions/PositionRows.svelte';
+  import type { Row } from '../../questions/presenter.ts';
   import { seatLabel } from '../../words/judge.ts';
   import { notebookWords, settingWords, shownLetterWords } from './words.ts';
   import { listed } from '../../words/text.ts';

@@ -3,8 +3,8 @@
   import { campIn, GAME, generalsIn, seatAt, type Move } from '../../../shared/two-phase-commit/puzzles/position.ts';
   import Emblem from '../../parts/Emblem.svelte';
   import BoardFrame from '../../puzzles/BoardFrame.svelte';
-  import type { BoardProps } from '../../puzzles/kit.ts';
-  import MoveButton, { type Offer } from '../../puzzles/MoveButton.svelte';
+  import type { BoardProps, Offer } from '../../puzzles/kit.ts';
+  import MoveButton from '../../puzzles/MoveButton.svelte';
   import Valley from '../../puzzles/Valley.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import { capitalised } from '../../words/text.ts';

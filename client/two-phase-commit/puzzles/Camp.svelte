@@ -8,7 +8,8 @@
   } from '../../../shared/two-phase-commit/puzzles/position.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Emblem from '../../parts/Emblem.svelte';
-  import MoveButton, { type Offer } from '../../puzzles/MoveButton.svelte';
+  import type { Offer } from '../../puzzles/kit.ts';
+  import MoveButton from '../../puzzles/MoveButton.svelte';
   import { capitalised } from '../../words/text.ts';
   import { cast } from '../parts.ts';
   import { stateWords } from '../words.ts';

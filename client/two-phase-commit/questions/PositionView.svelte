@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Entry, PosedQuestion } from '../../../shared/two-phase-commit/questions/question.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import PositionRows, { type Row } from '../../questions/PositionRows.svelte';
+  import PositionRows from '../../questions/PositionRows.svelte';
+  import type { Row } from '../../questions/presenter.ts';
   import { listed } from '../../words/text.ts';
   import { cast } from '../parts.ts';
   import { stateWords } from '../words.ts';
