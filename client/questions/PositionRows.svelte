@@ -4,14 +4,20 @@
   import type { Row } from './presenter.ts';
 
   /** The layout of a question's position: a few sentences, and then a row for the notebook and for each letter. */
-  let { setting, rows }: { setting: readonly string[]; rows: readonly Row[] } = $props();
+  interface Props {
+    setting: readonly string[];
+    rows: readonly Row[];
+    /** Gives more room to the labels, where the letters are short. */
+    wide?: boolean;
+  }
+  let { setting, rows, wide = false }: Props = $props();
 </script>
 
 <div class="position stack-2">
   <p class="muted">
     {#each setting as sentence (sentence)}<span>{sentence}</span>{/each}
   </p>
-  <dl class:textbook={terms.textbook}>
+  <dl class:textbook={terms.textbook} class:wide>
     {#each rows as row, index (index)}
       <div class={row.look}>
         <dt class="capital">
@@ -52,6 +58,9 @@
   /* The textbook’s names for the seats are longer. */
   .textbook > div:lang(en) {
     grid-template-columns: var(--label-width, 7.5rem) minmax(0, 1fr);
+  }
+  dl.wide > div:lang(en) {
+    grid-template-columns: 11em minmax(0, 1fr);
   }
   dt :global(.seat) {
     display: flex;

@@ -156,6 +156,7 @@ test('leaving after yes splits the armies, the repair blocks, and Practice asks 
   await page.goto('/puzzles/leave-after-yes');
   await expect(page.getByText('Par: 10 moves')).toBeVisible();
   await button(page, 'Attack this plan').click();
+  await page.setViewportSize({ width: 360, height: 740 });
   await move(page, 'd1 t1');
   await expect(page.getByText('You can’t win from here.')).toBeVisible();
   await button(page, 'Go back 1 move').click();

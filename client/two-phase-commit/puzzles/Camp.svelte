@@ -114,6 +114,6 @@
   /* Two buttons have to fit under a camp on a phone. */
   .powers :global(button.power) {
     min-width: 0;
-    padding-inline: 0.55em;
+    padding-inline: 0.4em;
   }
 </style>

@@ -28,6 +28,7 @@
 </script>
 
 <PositionRows
+  wide
   setting={settingWords(question)}
   rows={[...history.map(rowOf), { look: 'notebook', label: m.question_notebook(), text: stateWords(notebook) }]}
 />
