@@ -5,7 +5,7 @@
   import VoteOptions from '../questions/VoteOptions.svelte';
   import WitnessGames from '../questions/WitnessGames.svelte';
   import { optionLetter, originWords, stageWords } from '../words/discussion.ts';
-  import { explanationWords, misconceptionWords, questionWords } from '../words/questions.ts';
+  import { explanationWords, misconceptionWords, questionWords } from '../questions/words.ts';
   import type { ClassModel } from './class-model.svelte.ts';
 
   /** A student's page during a discussion. */

@@ -5,7 +5,7 @@
   import Icon from '../parts/Icon.svelte';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import { outcomeWords } from '../words/marks.ts';
-  import { misconceptionWords, questionWords } from '../words/questions.ts';
+  import { misconceptionWords, questionWords } from '../questions/words.ts';
   import { protocolOfTopic } from '../../shared/questions/concepts.ts';
   import { classPart } from './load-parts.ts';
 

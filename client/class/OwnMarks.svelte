@@ -3,7 +3,7 @@
   import type { WorkView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Fold from '../parts/Fold.svelte';
-  import { conceptWords } from '../words/questions.ts';
+  import { conceptWords } from '../questions/words.ts';
   import EvidenceList from './EvidenceList.svelte';
 
   /** A student's two marks, how they were worked out, and the attempts behind them. */

@@ -4,7 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import type { Refusal } from '../net/retry-when-busy.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
-  import { questionWords } from '../words/questions.ts';
+  import { questionWords } from '../questions/words.ts';
   import { refusalWords } from '../words/refusals.ts';
 
   /** Questions that the server poses and marks one at a time: an exit ticket, predictions or homework. */

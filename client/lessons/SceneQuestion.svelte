@@ -8,7 +8,7 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import AskSheet from '../parts/AskSheet.svelte';
-  import { questionWords } from '../words/questions.ts';
+  import { questionWords } from '../questions/words.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { sceneAnswers } from './choices.ts';
   import { progress } from './progress.svelte.ts';

@@ -12,7 +12,7 @@
   import { nextSet, SET_SIZE, SOLID_STREAK, standingsOf, type Level } from '../practice/standing.ts';
   import { castOf } from '../protocols.ts';
   import { loadQuestions } from '../questions/load.ts';
-  import { conceptWords } from '../words/questions.ts';
+  import { conceptWords } from '../questions/words.ts';
 
   const LEVEL_WORDS: Readonly<Record<Level, () => string>> = {
     weak: m.practice_weak,

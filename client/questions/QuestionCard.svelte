@@ -2,7 +2,7 @@
   import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
-  import { explanationWords, misconceptionWords, optionWords, resultWords } from '../words/questions.ts';
+  import { explanationWords, misconceptionWords, optionWords, resultWords } from './words.ts';
   import PositionView from './PositionView.svelte';
   import WitnessGames from './WitnessGames.svelte';
 

@@ -3,7 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import { optionLetter } from '../words/discussion.ts';
-  import { optionWords } from '../words/questions.ts';
+  import { optionWords } from './words.ts';
 
   /** The options of a discussion, with the key and both tallies once they are revealed. It inherits its font size. */
   interface Props {

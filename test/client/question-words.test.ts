@@ -1,7 +1,7 @@
 /** The text of generated questions gives nothing away, in either language. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { explanationWords, misconceptionWords, optionWords, questionWords } from '../../client/words/questions.ts';
+import { explanationWords, misconceptionWords, optionWords, questionWords } from '../../client/questions/words.ts';
 import { settingWords, shownLetterWords } from '../../client/paxos/questions/words.ts';
 import { ALL_CONCEPTS } from '../../shared/questions/concepts.ts';
 import { generateQuestion, type Question } from '../../shared/questions/question.ts';

@@ -13,7 +13,7 @@
   import { roleWords } from '../../words/lessons.ts';
   import { taskWords } from '../../words/homework.ts';
   import { puzzleTitle } from '../../words/puzzles.ts';
-  import { conceptWords } from '../../words/questions.ts';
+  import { conceptWords } from '../../questions/words.ts';
   import DeadlineField from './DeadlineField.svelte';
   import { choicesOf } from './lesson-choices.ts';
   import LessonOptions from './LessonOptions.svelte';

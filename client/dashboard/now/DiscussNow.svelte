@@ -8,7 +8,7 @@
   import Fold from '../../parts/Fold.svelte';
   import PositionView from '../../questions/PositionView.svelte';
   import { optionLetter, originWords, votedWords } from '../../words/discussion.ts';
-  import { explanationWords, misconceptionWords, optionWords, questionWords } from '../../words/questions.ts';
+  import { explanationWords, misconceptionWords, optionWords, questionWords } from '../../questions/words.ts';
   import { momentToReplay, nextStep } from '../plan/next-press.ts';
   import { nameWords } from '../seats/seat-options.ts';
 

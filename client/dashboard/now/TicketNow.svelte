@@ -3,7 +3,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { conceptWords, misconceptionWords } from '../../words/questions.ts';
+  import { conceptWords, misconceptionWords } from '../../questions/words.ts';
 
   /** The exit ticket's progress, and the concepts that the class missed most. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();

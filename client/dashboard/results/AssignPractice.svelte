@@ -3,7 +3,7 @@
   import type { Concept } from '../../../shared/questions/concepts.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { conceptWords } from '../../words/questions.ts';
+  import { conceptWords } from '../../questions/words.ts';
 
   /** Assigns generated questions on one concept with one press. */
   let { model, concept }: { model: Pick<ClassModel, 'teach' | 'view'>; concept: Concept } = $props();

@@ -7,7 +7,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
   import Dialog from '../../parts/Dialog.svelte';
-  import { conceptWords } from '../../words/questions.ts';
+  import { conceptWords } from '../../questions/words.ts';
   import { refusalWords } from '../../words/refusals.ts';
 
   /** The moves and questions behind one cell of the marks table. */

@@ -10,7 +10,7 @@
   import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { markWords } from '../../words/marks.ts';
-  import { conceptWords } from '../../words/questions.ts';
+  import { conceptWords } from '../../questions/words.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import AssignPractice from './AssignPractice.svelte';
   import EvidenceDialog from './EvidenceDialog.svelte';

@@ -4,7 +4,7 @@
   import PositionView from '../../questions/PositionView.svelte';
   import VoteOptions from '../../questions/VoteOptions.svelte';
   import { optionLetter, originWords, stageWords, votedWords } from '../../words/discussion.ts';
-  import { explanationWords, questionWords } from '../../words/questions.ts';
+  import { explanationWords, questionWords } from '../../questions/words.ts';
 
   /** The question of a discussion. Until the answer is revealed, it shows only how many have voted. */
   let { view }: { view: DeskView } = $props();

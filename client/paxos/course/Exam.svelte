@@ -7,7 +7,7 @@
   import { progress } from '../../lessons/progress.svelte.ts';
   import { loadPresenter } from '../../questions/load.ts';
   import QuestionCard from '../../questions/QuestionCard.svelte';
-  import { questionWords } from '../../words/questions.ts';
+  import { questionWords } from '../../questions/words.ts';
   import { attemptIn, questionsOf, type Attempt } from './exam.ts';
   import ExamResult from './ExamResult.svelte';
   import Step from './Step.svelte';

@@ -6,7 +6,7 @@
   import Icon from '../../parts/Icon.svelte';
   import QuestionCard from '../../questions/QuestionCard.svelte';
   import { itemTitle } from '../../words/course.ts';
-  import { conceptWords, misconceptionWords, questionWords } from '../../words/questions.ts';
+  import { conceptWords, misconceptionWords, questionWords } from '../../questions/words.ts';
   import NextInCourse from '../../course/NextInCourse.svelte';
   import { revisitFor } from './exam.ts';
 

@@ -7,7 +7,7 @@ import { CONCEPTS } from '../../../../shared/paxos/questions/concepts.ts';
 import { m } from '../../../i18n/generated/messages.js';
 import { seatLabel } from '../../../words/judge.ts';
 import { kindWords } from '../../words/letters.ts';
-import { conceptWords } from '../../../words/questions.ts';
+import { conceptWords } from '../../../questions/words.ts';
 
 type Options<Value extends string = string> = readonly (readonly [value: Value, words: string])[];
 

@@ -2,7 +2,7 @@
 import { conceptOfMisconception, type Concept, type Misconception } from '../../shared/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
 import { m } from '../i18n/generated/messages.js';
-import { presenterOf } from '../questions/load.ts';
+import { presenterOf } from './load.ts';
 
 /** The question itself, for a heading. */
 export function questionWords(question: PosedQuestion): string {
