@@ -24,7 +24,8 @@ describe.each(names)('the setting %s', (name) => {
 });
 
 test.each(names.filter((name) => !WITHOUT_CHOICE.includes(name)))('the host can choose the setting %s', (name) => {
-  expect(textOf('client/room/settings-choices.ts')).toContain(`draft.change({ ${name} })`);
+  const forms = ['client/room/settings-choices.ts', 'client/paxos/SettingsFields.svelte'].map(textOf).join('\n');
+  expect(forms).toContain(`draft.change({ ${name} })`);
 });
 
 test('a lesson passes on every setting that a room has by default', () => {
