@@ -20,7 +20,7 @@
   let { record, seq = null }: Props = $props();
 
   /** When time runs down: drawn milliseconds per unit, and the limits of the time axis in units. */
-  const [PER_UNIT, SHORTEST, LONGEST] = [55, 300, 900];
+  const [PER_UNIT, SHORTEST, LONGEST] = [55, 480, 900];
   /** Drawn milliseconds after the last event, for its labels and for whatever is still going on. */
   const AFTER = 3000;
 

@@ -36,7 +36,10 @@
           <p class="muted" role="status">{m.replay_opening()}</p>
         {:then opened}
           {#if !opened.ok}<FlawNote flaw={opened.flaw} />
-          {:else if opened.session.kind === 'record'}<ShortReplay session={opened.session} name={heading} />{/if}
+          {:else if opened.session.kind === 'record'}{#key opened}<ShortReplay
+                session={opened.session}
+                name={heading}
+              />{/key}{/if}
         {:catch}
           <p role="alert">{m.replay_failed()}</p>
         {/await}

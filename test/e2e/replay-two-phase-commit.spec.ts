@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from './fixtures.ts';
 import { lookAround } from './table/look.ts';
+import { Person } from './table/person.ts';
 
 const file = (name: string) => ({
   name: `${path.basename(name)}.jsonl`,
@@ -39,4 +40,38 @@ test('records of both protocols are judged together, and a blocked game is repla
 
   await page.goto('/replay');
   await expect(page.getByRole('link', { name: /blocked-after-commit/ }).first()).toBeVisible();
+});
+
+test('a game in a room is debriefed, replayed from a seat and shared @long', async ({ browser, page }) => {
+  const host = new Person(page, 'Hana');
+  const code = await host.open();
+  await page.getByText('Settings', { exact: true }).click();
+  await page.getByRole('group', { name: 'Protocol' }).getByText('Two-phase commit', { exact: true }).click();
+  const general = await Person.arrive(browser, 'Ann', {});
+  await general.join(code);
+  await general.button('Sit here: general 1').click();
+  await page.getByRole('button', { name: /^Put bots in/ }).click();
+  await host.button('Start game').click();
+  await expect(general.page.getByText(/Is your army ready|Open the letter/).first()).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Space-time diagram' })).toContainText(
+    'the officer to general 1: prepare',
+  );
+  await host.button('End now').click();
+  await host.button('Yes, end it now').click();
+
+  await page.getByRole('button', { name: /^Lead/ }).click();
+  await page.getByRole('button', { name: 'The officer asks the generals whether they are ready.' }).click();
+  await expect(general.page.locator('.talk')).toHaveText('The officer asks the generals whether they are ready.');
+
+  await general.page.goto('/replay');
+  await general.page.getByRole('link', { name: /^Replay.*general 1/ }).click();
+  await expect(general.page.getByText(/^You’re seeing only what general 1 could see/)).toBeVisible();
+  await general.button('Share').click();
+  await general.button('Create link').click();
+  const link = await general.page.getByRole('textbox', { name: 'Link' }).inputValue();
+  const stranger = await Person.arrive(browser, 'Sam', {});
+  await stranger.page.goto(link);
+  await expect(stranger.page.getByRole('slider').last()).toBeVisible();
+  await stranger.page.keyboard.press('End');
+  await expect(stranger.page.getByText('The game is over').first()).toBeVisible();
 });
