@@ -7,7 +7,7 @@
   import './diagram.css';
 
   /** The legend for the marks in a room's thumbnail. */
-  let { setting = {} }: { setting?: Named } = $props();
+  let { setting }: { setting: Named } = $props();
 
   const marksOf = ({ key }: DiagramPart) =>
     [
@@ -22,7 +22,7 @@
 <Fold heading={m.key_title()}>
   <p>{m.key_lines()}</p>
   <Part of={setting} name="diagram">
-    {#snippet children(part)}
+    {#snippet children(part: DiagramPart)}
       <ul>
         {#each marksOf(part) as [mark, words] (mark)}
           <li>

@@ -31,7 +31,7 @@
 </script>
 
 <Part of={setting} name="diagram">
-  {#snippet children(part)}
+  {#snippet children(part: DiagramPart)}
     {@const shown = drawn(part)}
     <svg
       class="mini in-small"

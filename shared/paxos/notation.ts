@@ -1,12 +1,10 @@
 /** How Paxos appears in the space-time diagram: promises, votes, chosen values, and who knows of them. */
 import * as Diagram from '../diagram/space-time.ts';
 import { addMark, bind, here, roomAfter, type MarkAt } from '../diagram/space-time.ts';
-import type { WatchedGame as AnyWatchedGame } from '../diagram/watched-game.ts';
 import type { Seat } from '../game/seats.ts';
 import type { JudgedEvent } from './judged-event.ts';
 import { isRequest, type Letter, type LetterKind, type Pair } from './letters.ts';
 import type { GameEvent } from './play/events.ts';
-import type { Referee } from './referee.ts';
 
 export interface VoteMark extends MarkAt, Pair {
   readonly type: 'vote';
@@ -41,12 +39,6 @@ export interface SpaceTime extends Diagram.SpaceTime {
   /** For each officer: when a promise last reported a time. */
   readonly reported: Map<Seat, number>;
 }
-
-/** A watched game of Paxos. */
-export type WatchedGame = Omit<AnyWatchedGame, 'referee' | 'seen'> & {
-  readonly referee: Referee;
-  readonly seen: JudgedEvent[];
-};
 
 /** In drawn milliseconds. */
 const ROOM = {

@@ -114,8 +114,10 @@ describe('rain', () => {
     expect(sheet).not.toContain('Someone made');
     expect(screen.getByRole('heading', { name: /^The rain/ })).toBeTruthy();
     expect(screen.queryByRole('heading', { name: 'general 2' })).toBeNull();
-    expect(render(OwnVerdict, { verdict, seat: 'A2' }).container.textContent).toContain('You didn’t break any rules.');
-    const stopped = render(OwnVerdict, { verdict, seat: 'A2', stopped: 2 }).container.textContent;
+    expect(render(OwnVerdict, { verdict, words: paxos.words, seat: 'A2' }).container.textContent).toContain(
+      'You didn’t break any rules.',
+    );
+    const stopped = render(OwnVerdict, { verdict, words: paxos.words, seat: 'A2', stopped: 2 }).container.textContent;
     expect(stopped).toContain('The referee stopped you twice.');
     expect(stopped).not.toContain('break any rules');
     expect(reasonWords(reasonOf(index, verdict, 'A2'), 'A2').at(-1)).toMatch(/^It wasn’t your fault/);

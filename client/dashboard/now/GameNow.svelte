@@ -76,7 +76,7 @@
           onopen={() => onroom(card.code)}
         />{/each}
     </div>
-    {#if !hidden && look.cards.length > 0}<PictureKey />{/if}
+    {#if !hidden && look.cards.length > 0}<PictureKey setting={view.settings.room} />{/if}
   </section>
 </div>
 

@@ -29,7 +29,7 @@
     </b>
     {#if drawn !== null && card.model.view !== null}
       <span class="picture">
-        <Thumbnail setting={card.model.view} session={drawn.session} seen={drawn.seen} now={drawn.now} />
+        <Thumbnail setting={drawn.setting} session={drawn.session} seen={drawn.seen} now={drawn.now} />
       </span>
     {/if}
   {/if}

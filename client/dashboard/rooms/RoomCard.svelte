@@ -79,8 +79,8 @@
   {#if lesson !== null}<p class="small lesson"><Icon name="slip" /><Said text={lesson.title} /></p>{/if}
   {#if view !== null && summary !== null}
     {#if card.drawn !== null && !secret}
-      {@const { session, seen, now } = card.drawn}
-      <Thumbnail setting={view} {session} {seen} {now} />
+      {@const { session, setting, seen, now } = card.drawn}
+      <Thumbnail {setting} {session} {seen} {now} />
     {/if}
     <SeatChips {view} />
     {#if !secret}<p class="line muted">{lineWords(summary, view.armies, card.now)}</p>{/if}

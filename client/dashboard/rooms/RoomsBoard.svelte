@@ -167,7 +167,7 @@
         {/each}
       </ul>
       {#if !wall}
-        <PictureKey />
+        <PictureKey setting={view.settings.room} />
         <LessonFold {model} {view} {targets} {everywhere} />
         <SharedSettings {model} {view} {targets} {everywhere} />
         <Fold heading={m.board_heat()}><ViolationsByRound {past} {live} played={inRounds} /></Fold>

@@ -16,6 +16,8 @@ const TURNS = 4;
 
 interface Drawn {
   readonly session: string;
+  /** The game's own. The room may already be set up for another protocol. */
+  readonly setting: WatchedGame['setting'];
   readonly seen: WatchedGame['seen'];
   readonly upTo: number;
   readonly now: number;
@@ -71,14 +73,14 @@ export class RoomCardModel implements SortableRoom {
   #draw(watched: WatchedGame | null, at: number): Drawn | null {
     const session = this.model.view?.game?.session;
     if (watched === null || session === undefined) return null;
-    const { seen, walkers } = watched;
+    const { setting, seen, walkers } = watched;
     const { drawn, now } = this;
     if (drawn?.session === session) {
       const still = drawn.upTo === seen.length && (walkers.size === 0 || drawn.now === now);
       if (still || at < this.#drawAgain) return drawn;
     }
     this.#drawAgain = at + (drawn === null ? DRAW_MS * (1 + (this.number % TURNS) / TURNS) : DRAW_MS);
-    return { session, seen, upTo: seen.length, now };
+    return { session, setting, seen, upTo: seen.length, now };
   }
 }
 
