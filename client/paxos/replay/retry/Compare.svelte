@@ -8,7 +8,7 @@
   import { VerdictOn } from '../../../replay/verdict.svelte.ts';
   import { wordsOf } from '../../../replay/event-texts.ts';
   import words from '../../words/words.ts';
-  import { indexOf } from '../narrow.ts';
+  import { indexOf } from '../../replayed-session.ts';
   import { firstDifference, type Side } from './first-difference.ts';
 
   /** Compares two games with the same beginning: the verdict on each, and their first difference. */

@@ -13,7 +13,7 @@
   import { goToRoom } from '../../../browser/navigation.ts';
   import type { FullSession, Session } from '../../../replay/open-session.ts';
   import type { Viewpoint } from '../../../replay/track.ts';
-  import { logOf } from '../narrow.ts';
+  import { logOf } from '../../replayed-session.ts';
 
   /** Offers two ways to try again: fork the game here with bots, or retry one seat's mistakes. */
   interface Props {

@@ -4,7 +4,7 @@ import { seatsOf } from '../../../../shared/game/seats.ts';
 import type { StoredBody } from '../../../library/stored-session.ts';
 import { hasPagePart } from '../../../protocols.ts';
 import { openBody, settingOf } from '../../../replay/open-session.ts';
-import { logOf } from '../narrow.ts';
+import { logOf } from '../../replayed-session.ts';
 import type { Task } from './retry-session.svelte.ts';
 
 export function tasksOf(session: string, log: PlayerLog): readonly Task[] {

@@ -9,7 +9,7 @@
   import { seatLabel } from '../../../words/judge.ts';
   import type { Playhead } from '../../../replay/playhead.svelte.ts';
   import type { FullSession } from '../../../replay/open-session.ts';
-  import { indexOf } from '../narrow.ts';
+  import { indexOf } from '../../replayed-session.ts';
   import { actWordsAt } from './act-words.ts';
 
   /** The game as it was, and beside it the repaired game. One cursor moves in both. */

@@ -4,7 +4,7 @@
   import type { Playhead } from '../../../replay/playhead.svelte.ts';
   import type { FullSession } from '../../../replay/open-session.ts';
   import VerdictPanel from '../../../replay/VerdictPanel.svelte';
-  import { indexOf } from '../narrow.ts';
+  import { indexOf } from '../../replayed-session.ts';
   import BlameChains from './BlameChains.svelte';
   import RepairedGame from './RepairedGame.svelte';
   import Soon from '../../../parts/Soon.svelte';
