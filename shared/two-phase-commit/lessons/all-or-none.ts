@@ -17,7 +17,7 @@ export const allOrNone: Lesson = {
     ),
     text(
       'You are the officer. Ask the generals, then decide for everyone: commit (attack) or abort (go home).',
-      '你是参谋。先问各位将军，再替大家做决定：提交（进攻），还是中止（撤兵）。',
+      '你是参谋。先问各位将军，再替大家做决定：提交（进攻），还是中止（撤回）。',
     ),
   ],
   after: [

@@ -8,12 +8,12 @@ export const theNotebook: Lesson = {
   ...outlineOf('the-notebook'),
   idea: text(
     'An army may already have acted on a written decision, so it is final, even when the votes are gone.',
-    '决定一旦写下，就可能已经有军队照办了。哪怕投票的信都没了，也不能再改。',
+    '决定一旦写下，就可能已经有军队照办了。哪怕回信都烧光了，也不能再改。',
   ),
   before: [
     text(
-      'You are the officer, and the red army has raided your camp. Your letters are burnt, and you remember nothing.',
-      '你是参谋。红军突袭了你的营地，信全烧了，你什么也想不起来。',
+      'You are the officer, and the red army has raided your camp. Any votes that you held are burnt, and you remember nothing.',
+      '你是参谋。红军突袭了你的营地，将军们的回信全烧了，你什么也想不起来。',
     ),
     text(
       'Only your notebook survived. The generals may still be waiting.',
@@ -27,7 +27,7 @@ export const theNotebook: Lesson = {
     ),
     text(
       'You didn’t need the votes any more: you would never have written that entry without them. Had the notebook shown no decision, nobody could have attacked, and aborting would have been safe.',
-      '你不再需要那些投票：当初没收齐，你就不会这样写。反过来，如果记录本上没有决定，就不可能有人进攻，那时中止才是安全的。',
+      '你不再需要那些回信：当初没收齐，你就不会这样写。反过来，如果记录本上没有决定，就不可能有人进攻，那时中止才是安全的。',
     ),
     text(
       'A real coordinator writes its decision to disk before sending it, and sends it again after a restart.',
@@ -39,11 +39,7 @@ export const theNotebook: Lesson = {
   scene: {
     prologue: [PREPARE, DECIDE, { ...TELL, reach: ['A1'] }, raid('P1'), { do: 'recover', on: 'P1' }],
     steps: [
-      {
-        ...TELL,
-        open: true,
-        say: { P1: text('You search the ashes and find not a single vote.', '你翻遍了灰烬，一张投票也没找到。') },
-      },
+      { ...TELL, open: true },
       ask('recovery'),
     ],
   },

@@ -40,7 +40,7 @@ export const yesIsAPromise: Lesson = {
         say: {
           A2: text(
             'The officer asks whether you’re ready. Write “prepared” first, so that you can’t forget. Then say yes.',
-            '参谋来问你是否准备好了。先在记录本上记下“就绪”，免得忘记，再回 yes。',
+            '参谋来问你是否准备好了。先在记录本上记下“已就绪”，免得忘记，再回 yes。',
           ),
         },
       },
