@@ -57,15 +57,20 @@ const NEEDED: Readonly<Record<string, readonly string[]>> = {
 };
 const IMPORT = /(?:\bfrom|\bimport)\s*"\.\/([\w.-]+\.js)"/g;
 
-/** Tells early.js what to preload for these parts: their scripts with all their imports, or a language's catalogue. */
-function needed(at: string, parts: readonly string[]): string {
+/** The files of these parts, with all their imports. */
+function filesOf(parts: readonly string[]): readonly string[] {
   const assets = path.join(PAGE, 'assets');
   const files = new Set(readdirSync(assets).filter((name) => parts.some((part) => name.startsWith(`${part}-`))));
   for (const name of files) {
     for (const [, other = ''] of readFileSync(path.join(assets, name), 'utf8').matchAll(IMPORT)) files.add(other);
   }
+  return [...files];
+}
+
+/** Tells early.js what to preload for these parts: their scripts with all their imports, or a language's catalogue. */
+function needed(at: string, parts: readonly string[]): string {
   const langOf = (name: string): string => (name.endsWith('.js') ? '' : name.startsWith('zh-') ? 'zh-CN' : 'en');
-  return [...files]
+  return filesOf(parts)
     .map((name) => `<meta name="needed" data-at="${at}" lang="${langOf(name)}" content="./assets/${name}" />`)
     .join('');
 }
@@ -73,7 +78,8 @@ function needed(at: string, parts: readonly string[]): string {
 /** What the course's opening and a game need. The home page fetches it while it is made: the line has nothing else to do (client/pages/ahead.ts). */
 const SOON = /^(?:CoursePage|Opening|rules|lessons|room|table|alone-host\.worker)-.*\.js$/;
 const soon = (): string =>
-  readdirSync(path.join(PAGE, 'assets'))
+  // Another protocol's files, and a worker's, may have the same names.
+  filesOf(['CoursePage', 'Opening', 'LessonPage', 'table', 'alone-host.worker'])
     .flatMap((name) => (SOON.test(name) ? [`<meta name="soon" content="./assets/${name}" />`] : []))
     .join('');
 

@@ -51,6 +51,12 @@ test('two-phase commit blocks, Paxos carries on without downloading it, and the 
   // A new document has to fetch all of its code again.
   await page.goto('about:blank');
   scripts = [];
+  // The home page prefetches what a Paxos lesson needs.
+  await page.goto('/');
+  for (const meta of await page.locator('meta[name=soon]').all()) {
+    const address = (await meta.getAttribute('content')) ?? '';
+    scripts.push((await context.request.get(address)).text());
+  }
   await startLesson(page, 'same-raid');
   await new RuleFollower(new Person(page, 'Player'), sameRaid, 'P2').play();
   await expect(verdictOn(page)).toBeVisible();

@@ -69,7 +69,7 @@ export const allOrNone: Lesson = {
       cites: 'coordinator',
       text: text(
         'If a vote is missing, the officer may ask again or abort.',
-        '缺了一票，参谋可以再问一次，也可以中止。',
+        '有将军没回音，参谋可以再问一次，也可以中止。',
       ),
     },
     {
