@@ -38,10 +38,7 @@ export const theNotebook: Lesson = {
   seats: ['P1'],
   scene: {
     prologue: [PREPARE, DECIDE, { ...TELL, reach: ['A1'] }, raid('P1'), { do: 'recover', on: 'P1' }],
-    steps: [
-      { ...TELL, open: true },
-      ask('recovery'),
-    ],
+    steps: [{ ...TELL, open: true }, ask('recovery')],
   },
   decisions: [{ by: 'P1', act: 'tell' }],
   goals: [{ kind: 'committed' }, { kind: 'clean' }, { kind: 'decide' }, { kind: 'answer' }],
