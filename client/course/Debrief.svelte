@@ -200,15 +200,13 @@
   {#if erred !== null}
     {#key mended}
       <Later part={() => loadQuestions(lesson)}>
-        {#snippet children()}
-          <DecideAgain
-            concept={erred.concept}
-            onright={() => {
-              erred.makeUp();
-              mended += 1;
-            }}
-          />
-        {/snippet}
+        <DecideAgain
+          concept={erred.concept}
+          onright={() => {
+            erred.makeUp();
+            mended += 1;
+          }}
+        />
       </Later>
     {/key}
   {:else if mended > 0}

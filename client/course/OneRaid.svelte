@@ -25,7 +25,12 @@
 
   const titles = $derived(ONE_RAID.map((id) => castOf(protocolOfLesson(id)).title()));
 
-  async function gameOf(id: string): Promise<{ readonly text: string; readonly own: boolean }> {
+  interface Game {
+    readonly text: string;
+    readonly own: boolean;
+  }
+
+  async function gameOf(id: string): Promise<Game> {
     const kept = keptRaid(id);
     if (kept !== null) return { text: kept, own: true };
     const [lesson] = await Promise.all([loadLesson(id), loadProtocol(protocolOfLesson(id))]);
@@ -34,6 +39,13 @@
   }
 
   const games = async () => ({ default: await Promise.all(ONE_RAID.map(gameOf)) });
+
+  const sidesOf = (played: readonly Game[]) =>
+    played.map(({ text, own }, i) => ({
+      text,
+      heading: (own ? m.compare_own : m.compare_bots)({ protocol: titles[i] ?? '' }),
+      caption: CAPTIONS[i]?.() ?? '',
+    }));
 </script>
 
 <div class="compare page-body stack-4">
@@ -42,15 +54,8 @@
     <p class="large">{m.compare_words()}</p>
   </header>
   <Later part={games} oncome={() => progress.finish('side-by-side')}>
-    {#snippet children(played)}
-      <SideBySide
-        under={1}
-        sides={played.map(({ text, own }, i) => ({
-          text,
-          heading: (own ? m.compare_own : m.compare_bots)({ protocol: titles[i] ?? '' }),
-          caption: CAPTIONS[i]?.() ?? '',
-        }))}
-      />
+    {#snippet children(played: readonly Game[])}
+      <SideBySide under={1} sides={sidesOf(played)} />
     {/snippet}
   </Later>
   {#each ROWS as [question, ...answers] (question)}

@@ -1,4 +1,4 @@
-<script lang="ts" generics="Move">
+<script lang="ts" generics="Move extends object">
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
 

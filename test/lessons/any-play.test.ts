@@ -38,7 +38,13 @@ const MOST_MOVES = 200;
 /** How each protocol's lessons are run, and how its students play. */
 const PLAYERS = {
   paxos: { run: playLesson, act, promptOf, anyRightMove, anyMistake },
-  'two-phase-commit': { ...committer, run: playScene, act: actInScene },
+  'two-phase-commit': {
+    run: playScene,
+    act: actInScene,
+    promptOf: committer.promptOf,
+    anyRightMove: committer.anyRightMove,
+    anyMistake: committer.anyMistake,
+  },
 };
 
 const seatsIn = (lesson: Lesson) => outlineOf(lesson).seats(lesson.armies);

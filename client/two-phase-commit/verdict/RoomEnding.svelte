@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { Reached } from '../../../shared/lessons/goals.ts';
   import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
   import Debrief from '../../course/Debrief.svelte';
   import { lessonPlayed } from '../../lessons/lesson-at.ts';
@@ -16,20 +17,13 @@
   const outcome = $derived(headlineOf(verdict, view.you.role === 'red'));
   /** A split matters more than which goal was missed. */
   const split = $derived(verdict.outcome === 'broken' ? outcome.words : undefined);
+
+  const lessonHeadline = (goals: readonly Reached[], acted: boolean): Headline =>
+    seat === null || lesson === null ? outcome : goalsHeadline({ lesson, goals, acted }, outcome.words, split);
 </script>
 
 {#if lesson !== null && view.game !== null}
-  <Debrief
-    {model}
-    {view}
-    {lesson}
-    {verdict}
-    session={view.game.session}
-    role={seat}
-    headlineOf={(goals, acted) =>
-      seat === null ? outcome : goalsHeadline({ lesson, goals, acted }, outcome.words, split)}
-    {next}
-  >
+  <Debrief {model} {view} {lesson} {verdict} session={view.game.session} role={seat} headlineOf={lessonHeadline} {next}>
     {#snippet ending(headline: Headline, result: Snippet, story: Snippet)}
       <Ending {headline} {verdict} lead={result} children={story} />
     {/snippet}

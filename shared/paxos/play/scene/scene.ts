@@ -23,7 +23,6 @@ export interface Turn {
   readonly open?: boolean;
 }
 
-export type Action = Turn | Engine.WorldAction;
 export type Step = Engine.Step<Turn>;
 
 export interface Scene extends Engine.Scene<Turn> {
