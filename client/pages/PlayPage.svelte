@@ -8,7 +8,6 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SpectatorPage from './SpectatorPage.svelte';
   import Part from '../parts/Part.svelte';
-  import type { SendCommand } from '../play/player-game.ts';
 
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
@@ -52,7 +51,7 @@
           {play}
           {names}
           room={model}
-          act={model.act as SendCommand}
+          act={model.act}
           now={model.now}
           connected={model.status.state === 'online'}
           paused={view.game?.running === false || beside}
@@ -63,7 +62,7 @@
     </Part>
   {/key}
 {:else if view.you.seat !== null || (view.you.role === 'instructor' && view.game !== null && model.watch === null)}
-  <Later part={async () => ({ default: await model.load() })}>{#snippet children()}{/snippet}</Later>
+  <Later part={async () => ({ default: await model.load() })} />
 {:else if model.watch !== null}
   {@const { watch } = model}
   <Later part={() => import('../room/WatchRoom.svelte')}>

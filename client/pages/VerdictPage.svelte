@@ -20,6 +20,7 @@
   import WaitingFor from '../room/WaitingFor.svelte';
   import WatcherList from '../room/WatcherList.svelte';
   import Part from '../parts/Part.svelte';
+  import type { Words } from '../words/protocol-words.ts';
 
   /** Shows the result, the reason for it, and the next action. The rest is in collapsible sections. */
   let { model, view, more = true }: { model: RoomModel; view: RoomView; more?: boolean } = $props();
@@ -58,7 +59,7 @@
     </Part>
     <div class="stack-2">
       <Part of={verdict} name="words">
-        {#snippet children(words)}
+        {#snippet children(words: Words)}
           {#if view.game === null || words.cast.isPlain?.(view.game.header) !== true}
             {#if seat !== null}<OwnVerdict {verdict} {seat} {words} stopped={view.you.stopped} />{/if}
             <Fold heading={m.verdict_all()} beside={castOf(verdict).quadrant(verdict.quadrant)} kept>

@@ -8,7 +8,7 @@
     part: () => Promise<{ readonly default: Part }>;
     /** Called once the component is shown. */
     oncome?: () => void;
-    children: Snippet<[Part]>;
+    children?: Snippet<[Part]>;
   }
   let { part, oncome, children }: Props = $props();
 
@@ -25,7 +25,7 @@
 {#await asked}
   <p class="muted waiting-note" role="status">{m.part_coming()}</p>
 {:then { default: here }}
-  {@render children(here)}
+  {@render children?.(here)}
 {:catch}
   <div class="waiting-note stack-3" role="alert">
     <p>{m.part_lost()}</p>
