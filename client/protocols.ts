@@ -10,18 +10,12 @@ import * as paxos from './paxos/parts.ts';
 import type { Kit } from './puzzles/kit.ts';
 import type { Presenter } from './questions/presenter.ts';
 import type { ReplayPart } from './replay/replay-part.ts';
-import type {
-  EndingProps,
-  LetterProps,
-  PlayerFold,
-  SettingsProps,
-  SoloSettings,
-  StateProps,
-  TableProps,
-  VerdictProps,
-} from './table/protocol-parts.ts';
+import type { TableProps } from './table/protocol-parts.ts';
 import * as twoPhaseCommit from './two-phase-commit/parts.ts';
 import type { Cast, Words } from './words/protocol-words.ts';
+import type { PlayerFold } from './play/player-game.ts';
+import type { LetterProps } from './letters/letter-props.ts';
+import type { EndingProps, SettingsProps, SoloSettings, StateProps, VerdictProps } from './room/protocol-parts.ts';
 
 /** What a protocol supplies to the page, with its types erased. */
 export interface Parts {
@@ -57,7 +51,7 @@ interface Entry {
 
 const REGISTRY: Readonly<Record<string, Entry>> = {
   paxos,
-  'two-phase-commit': twoPhaseCommit,
+  'two-phase-commit': { ...twoPhaseCommit },
 };
 
 function entryOf(named: Named): Entry {

@@ -3,9 +3,9 @@
   import { castHere } from '../parts/cast.ts';
   import Seal from '../parts/Seal.svelte';
   import Term from '../parts/Term.svelte';
-  import type { LetterProps } from '../table/protocol-parts.ts';
   import { wayWords } from '../words/letters.ts';
   import type { TermId } from '../words/terms.ts';
+  import type { LetterProps } from './letter-props.ts';
 
   /** The paper of an opened letter. The protocol supplies its text. */
   interface Props extends LetterProps {

@@ -3,8 +3,8 @@
   import { m } from '../i18n/generated/messages.js';
   import Choice from '../parts/Choice.svelte';
   import { steps } from '../room/settings-choices.ts';
-  import type { SettingsProps } from '../table/protocol-parts.ts';
   import WishFields from './WishFields.svelte';
+  import type { SettingsProps } from '../room/protocol-parts.ts';
 
   let { draft, advanced }: SettingsProps<RoomSettings> = $props();
 

@@ -6,8 +6,7 @@ import type { Seat } from '../../shared/game/seats.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { RuleId } from '../../shared/protocols.ts';
 import type { Aid } from '../../shared/room/events.ts';
-import type { PlayerFold } from '../table/protocol-parts.ts';
-import { turnPage, type PlayerGame } from './player-game.ts';
+import { turnPage, type PlayerFold, type PlayerGame } from './player-game.ts';
 
 export class LivePlayerGame implements PlayerGame {
   readonly header: PlayerHeader;

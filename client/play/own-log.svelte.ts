@@ -11,7 +11,7 @@ import type { RedEvent } from '../../shared/game/redact.ts';
 import { loadedPart, pagePart } from '../protocols.ts';
 import type { PlayerHeader } from '../../shared/game/header.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import type { PlayerFold } from '../table/protocol-parts.ts';
+import type { PlayerFold } from './player-game.ts';
 
 export class OwnLog {
   readonly session: string;

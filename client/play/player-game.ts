@@ -6,6 +6,10 @@ import type { RuleId } from '../../shared/protocols.ts';
 import type { Aid } from '../../shared/room/events.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import { isRain } from '../../shared/game/events.ts';
+import type { Protocol } from '../../shared/game/protocol.ts';
+
+/** Folds a player's own log into their view. It is all of the protocol that a seated player's page needs. */
+export type PlayerFold = Pick<Protocol, 'newView' | 'viewEvent'>;
 
 /** Sends a player's command. Resolves to null once it is in the log, or to the refusal. */
 export type SendCommand<Command extends Move = Move> = (command: Command) => Promise<Refused | null>;

@@ -26,7 +26,7 @@
   function stateWords(walker: MessengerProgress): string {
     const { due, fate } = walker.messenger;
     if (over) return m.watch_was_on_way();
-    if (isWaitingItsTurn(walker, (model.view?.settings ?? {}) as never)) return m.watch_is_waiting();
+    if (isWaitingItsTurn(walker, model.view?.settings ?? {})) return m.watch_is_waiting();
     if (due === null) return m.watch_is_held();
     const seconds = Math.max(0, Math.ceil((due - now) / 1000));
     return fate === 'capture' ? m.watch_is_doomed({ seconds }) : m.watch_arrives({ seconds });

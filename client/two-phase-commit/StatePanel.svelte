@@ -7,9 +7,9 @@
   import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import SeatName from '../parts/SeatName.svelte';
-  import type { StateProps } from '../table/protocol-parts.ts';
   import { outline } from '../../shared/two-phase-commit/outline.ts';
   import words, { stateWords } from './words.ts';
+  import type { StateProps } from '../room/protocol-parts.ts';
 
   /** The outcome so far, and each seat's notebook beside what its letters bind it to. */
   let { referee }: StateProps<Referee> = $props();

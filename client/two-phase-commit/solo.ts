@@ -2,7 +2,7 @@
 import { CALM_VALLEY } from '../../shared/game/network.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
 import { outline } from '../../shared/two-phase-commit/outline.ts';
-import type { SoloSettings } from '../table/protocol-parts.ts';
+import type { SoloSettings } from '../room/protocol-parts.ts';
 
 /** The chance that a messenger is captured. Delays and copies are equally likely. */
 const FAULTS = { easy: 0, medium: 0.15, hard: 0.3 };

@@ -4,7 +4,7 @@ import { Submission } from '../../client/letters/submission.svelte.ts';
 import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
 import { newView } from '../../shared/paxos/play/view.ts';
 import type { StuckOn } from '../../shared/wire/class-view.ts';
-import type { PlayerGame } from '../../client/paxos/table/player-game.ts';
+import type { PlayerGame } from '../../client/paxos/player-game.ts';
 import { hintsOn } from '../../shared/paxos/play/help.ts';
 
 const HEADER: PlayerHeader = {

@@ -5,10 +5,10 @@
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import SeatName from '../../parts/SeatName.svelte';
-  import type { StateProps } from '../../table/protocol-parts.ts';
   import { gaugeNow, notebooksNow } from './game-boards.ts';
   import GaugeCard from './GaugeCard.svelte';
   import NotebookBoard from './NotebookBoard.svelte';
+  import type { StateProps } from '../../room/protocol-parts.ts';
 
   /** What is chosen, who knows it, what can still be chosen, and the generals' notebooks. */
   let { referee }: StateProps<Referee> = $props();

@@ -1,21 +1,21 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
-  import type { PlayerHeader } from '../../../shared/paxos/play/header.ts';
+  import { castOf } from '../../protocols.ts';
   import { readRecord } from '../../../shared/paxos/play/record.ts';
   import { sessionIndexOf, type SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
   import { loadProtocol } from '../../../shared/protocols.ts';
   import { lessonPlayed } from '../../lessons/lesson-at.ts';
   import LessonDebrief from './LessonDebrief.svelte';
-  import type { EndingProps } from '../../table/protocol-parts.ts';
   import { battleHeadline, redHeadline } from '../words/outcome.ts';
   import Ending from './Ending.svelte';
+  import type { EndingProps } from '../../room/protocol-parts.ts';
 
   /** Shows a room's game as a film, with the reason for its outcome. */
   let { model, view, verdict, lead, next }: EndingProps<Verdict> = $props();
 
   const lesson = $derived(lessonPlayed(view));
-  const plain = $derived((view.game?.header as PlayerHeader | undefined)?.letters === 'announcements');
+  const plain = $derived(view.game !== null && castOf(verdict).isPlain?.(view.game.header) === true);
 
   /** The record's index. Null if this player may not have the record. Undefined while it loads. */
   let fetched = $state.raw<SessionIndex | null>();

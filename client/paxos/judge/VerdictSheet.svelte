@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import VerdictLayout from '../../judge/VerdictLayout.svelte';
-  import type { VerdictProps } from '../../table/protocol-parts.ts';
   import BlameNote from './BlameNote.svelte';
   import FourLines from './FourLines.svelte';
   import { meaningWords } from '../../words/quadrants.ts';
+  import type { VerdictProps } from '../../room/protocol-parts.ts';
 
   let { verdict, under, own = null, inLesson = false }: VerdictProps<Verdict> = $props();
 </script>

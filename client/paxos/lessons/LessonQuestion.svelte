@@ -15,7 +15,7 @@
   import { lessonContext } from './lesson-context.svelte.ts';
   import { askWords } from './script-words.ts';
   import WhatIRead from './WhatIRead.svelte';
-  import type { PlayerGame } from '../table/player-game.ts';
+  import type { PlayerGame } from '../player-game.ts';
 
   /** Asks a solo player the lesson's questions at their set moments. The game pauses for each question. */
   let { model, view, session }: { model: RoomModel; view: RoomView; session: string } = $props();

@@ -10,7 +10,7 @@
   import GlossaryTable from '../../lessons/GlossaryTable.svelte';
   import { progress } from '../../lessons/progress.svelte.ts';
   import { rulesOf } from './rule-cards.ts';
-  import type { PlayerGame } from '../table/player-game.ts';
+  import type { PlayerGame } from '../player-game.ts';
 
   /** The rule card of this seat. It shows only the rules that the player has met so far. */
   let { play }: { play: PlayerGame } = $props();

@@ -10,7 +10,7 @@
   import type { Meant } from './answer-sheet.ts';
   import SheetForm from '../../table/SheetForm.svelte';
   import TimeChips from './TimeChips.svelte';
-  import type { PlayerGame, Submission } from './player-game.ts';
+  import type { PlayerGame, Submission } from '../player-game.ts';
 
   /** The form for an announcement ("We attack at …") and its recipients. */
   interface Props {

@@ -11,7 +11,7 @@
   import Notebook from './Notebook.svelte';
   import ReplyChoice from './ReplyChoice.svelte';
   import SheetForm from '../../table/SheetForm.svelte';
-  import type { PlayerGame, Submission } from './player-game.ts';
+  import type { PlayerGame, Submission } from '../player-game.ts';
   import { wayWords } from '../../words/letters.ts';
   import { cast } from '../parts.ts';
 

@@ -7,7 +7,7 @@
   import type { Correspondence } from './correspondence.svelte.ts';
   import KindChoice from './KindChoice.svelte';
   import { timesIn } from './rounds.ts';
-  import type { PlayerGame, Submission } from './player-game.ts';
+  import type { PlayerGame, Submission } from '../player-game.ts';
 
   /** The card on which an officer writes. Its defaults come from the latest replies. */
   interface Props {

@@ -19,7 +19,7 @@
   import Evidence from './Evidence.svelte';
   import SheetForm from '../../table/SheetForm.svelte';
   import TimeChips from './TimeChips.svelte';
-  import type { PlayerGame, Submission } from './player-game.ts';
+  import type { PlayerGame, Submission } from '../player-game.ts';
   import { listIn } from '../../letters/field-text.ts';
   import { acceptorsOf } from '../../../shared/game/seats.ts';
 

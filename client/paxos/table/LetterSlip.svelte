@@ -2,8 +2,8 @@
   import type { Letter } from '../../../shared/paxos/letters.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Slip from '../../letters/Slip.svelte';
-  import type { LetterProps } from '../../table/protocol-parts.ts';
   import { letterWords } from '../words/letters.ts';
+  import type { LetterProps } from '../../letters/letter-props.ts';
 
   let { letter, arrivals = 1, heading = $bindable() }: LetterProps<Letter> = $props();
 

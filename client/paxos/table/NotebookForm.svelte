@@ -7,7 +7,7 @@
   import { BLANK_ENTRY, writingIn, type EntryTexts } from './answer-sheet.ts';
   import Notebook from './Notebook.svelte';
   import SheetForm from '../../table/SheetForm.svelte';
-  import type { PlayerGame, Submission } from './player-game.ts';
+  import type { PlayerGame, Submission } from '../player-game.ts';
 
   /** The form for writing in the notebook without answering a letter. */
   interface Props {

@@ -11,8 +11,8 @@
   import AnswerForm from './AnswerForm.svelte';
   import type { Correspondence } from './correspondence.svelte.ts';
   import Notebook from './Notebook.svelte';
-  import type { PlayerGame, Submission } from './player-game.ts';
-  import type { InLetter } from './player-game.ts';
+  import type { PlayerGame, Submission } from '../player-game.ts';
+  import type { InLetter } from '../player-game.ts';
 
   /** Shows the open letter, with an answer form if the letter needs an answer. */
   interface Props {

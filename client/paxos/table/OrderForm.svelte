@@ -10,7 +10,7 @@
   import OrderStanding from './OrderStanding.svelte';
   import SheetForm from '../../table/SheetForm.svelte';
   import TimeChips from './TimeChips.svelte';
-  import type { PlayerGame, Submission } from './player-game.ts';
+  import type { PlayerGame, Submission } from '../player-game.ts';
 
   /** The form for the army's order: attack at a time, or hold. Either of the army's two players may give it. */
   interface Props {

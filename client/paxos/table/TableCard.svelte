@@ -19,7 +19,7 @@
   import { hasReply, isReply, type Round } from './rounds.ts';
   import SealedCard from '../../table/SealedCard.svelte';
   import WaitCard from './WaitCard.svelte';
-  import type { PlayerGame, Submission } from './player-game.ts';
+  import type { PlayerGame, Submission } from '../player-game.ts';
 
   /** Shows the table's current card. */
   interface Props {

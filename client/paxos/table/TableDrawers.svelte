@@ -15,7 +15,7 @@
   import NotebookForm from './NotebookForm.svelte';
   import OrderForm from './OrderForm.svelte';
   import OwnNotes from '../../table/OwnNotes.svelte';
-  import type { PlayerGame, Submission } from './player-game.ts';
+  import type { PlayerGame, Submission } from '../player-game.ts';
   import words from '../words/words.ts';
   import { isReply } from './rounds.ts';
 

@@ -5,7 +5,7 @@ import { isRequest } from '../../../shared/paxos/letters.ts';
 import { isAcceptor, quorumOf } from '../../../shared/game/seats.ts';
 import { isConfirmed } from '../lessons/next-step.ts';
 import { hasReply, isReply, type Round } from './rounds.ts';
-import type { InLetter } from './player-game.ts';
+import type { InLetter } from '../player-game.ts';
 
 export type Card = 'letter' | 'paperwork' | 'order' | 'announce' | 'notebook' | 'sealed' | 'write' | 'wait';
 

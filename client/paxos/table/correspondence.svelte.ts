@@ -4,7 +4,7 @@ import { unanswered } from '../../../shared/paxos/play/bots/general-bot.ts';
 import type { Past } from '../../play/player-game.ts';
 import { Correspondence as Letters } from '../../table/correspondence.svelte.ts';
 import { notebookHistory } from '../boards/past-notebook-entries.ts';
-import type { PlayerGame } from './player-game.ts';
+import type { PlayerGame } from '../player-game.ts';
 import { roundsOf } from './rounds.ts';
 
 export class Correspondence extends Letters<Letter> {

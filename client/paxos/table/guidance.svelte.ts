@@ -4,7 +4,7 @@ import { adviceForOfficer } from '../../../shared/paxos/play/help.ts';
 import { isProposer } from '../../../shared/game/seats.ts';
 import type { TableActions } from '../lessons/lesson-context.svelte.ts';
 import { Ticking } from '../../parts/ticking.svelte.ts';
-import type { PlayerGame } from './player-game.ts';
+import type { PlayerGame } from '../player-game.ts';
 
 export class Guidance {
   readonly #play: PlayerGame;

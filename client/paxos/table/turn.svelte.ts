@@ -12,7 +12,7 @@ import { likelyKinds } from './compose-sheet.ts';
 import type { Correspondence } from './correspondence.svelte.ts';
 import { hasReply } from './rounds.ts';
 import { voiceWords } from './voice-words.ts';
-import type { PlayerGame } from './player-game.ts';
+import type { PlayerGame } from '../player-game.ts';
 
 /** Create it during component initialisation. */
 export class Turn {

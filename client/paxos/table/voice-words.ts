@@ -10,7 +10,7 @@ import { seatLabel } from '../../words/judge.ts';
 import { letterWords } from '../words/letters.ts';
 import type { Card } from './card.ts';
 import { hasFailed, type Round } from './rounds.ts';
-import type { InLetter } from './player-game.ts';
+import type { InLetter } from '../player-game.ts';
 
 interface Moment {
   readonly card: Card;

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Letter } from '../../../shared/two-phase-commit/letters.ts';
   import Slip from '../../letters/Slip.svelte';
-  import type { LetterProps } from '../../table/protocol-parts.ts';
   import { meansWords } from '../words.ts';
+  import type { LetterProps } from '../../letters/letter-props.ts';
 
   let { letter, arrivals = 1, heading = $bindable() }: LetterProps<Letter> = $props();
 </script>

@@ -3,9 +3,8 @@ import type { PlayerCommand } from '../../../shared/two-phase-commit/events.ts';
 import { newView, viewEvent, type PlayerView } from '../../../shared/two-phase-commit/view.ts';
 import type { Submission as AnySubmission } from '../../letters/submission.svelte.ts';
 import type * as Any from '../../play/player-game.ts';
-import type { PlayerFold } from '../../table/protocol-parts.ts';
 
 export type PlayerGame = Any.PlayerGame<PlayerView, PlayerCommand>;
 export type Submission = AnySubmission<PlayerView, PlayerCommand>;
 
-export default { newView, viewEvent } as unknown as PlayerFold;
+export default { newView, viewEvent } as unknown as Any.PlayerFold;

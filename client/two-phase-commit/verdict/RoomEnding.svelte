@@ -4,11 +4,11 @@
   import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
   import Debrief from '../../course/Debrief.svelte';
   import { lessonPlayed } from '../../lessons/lesson-at.ts';
-  import type { EndingProps } from '../../table/protocol-parts.ts';
   import { goalsHeadline } from '../../words/lesson-result.ts';
   import type { Headline } from '../../words/protocol-words.ts';
   import Ending from './Ending.svelte';
   import { headlineOf } from './story.ts';
+  import type { EndingProps } from '../../room/protocol-parts.ts';
 
   let { model, view, verdict, lead, next }: EndingProps<Verdict> = $props();
 

@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
   import VerdictLayout from '../../judge/VerdictLayout.svelte';
-  import type { VerdictProps } from '../../table/protocol-parts.ts';
   import words from '../words.ts';
   import Decisions from './Decisions.svelte';
   import { headlineOf, storyOf } from './story.ts';
+  import type { VerdictProps } from '../../room/protocol-parts.ts';
 
   let { verdict, under, own = null }: VerdictProps<Verdict> = $props();
 </script>

@@ -37,7 +37,7 @@ export function storyOf(verdict: Verdict): readonly string[] {
 
 function reasons(verdict: Verdict): readonly string[] {
   const { outcome, decided, inDoubt, broken } = verdict;
-  const doubt = inDoubt.length === 0 ? [] : [m.tpc_story_doubt({ who: list(inDoubt), count: inDoubt.length })];
+  const doubt = inDoubt.length === 0 ? [] : [m.tpc_story_doubt({ who: list(inDoubt) })];
   switch (outcome) {
     case 'committed':
       return [m.tpc_story_committed()];

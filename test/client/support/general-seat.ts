@@ -6,9 +6,9 @@ import type { PlayerEvent } from '../../../shared/paxos/play/redact.ts';
 import { toReply } from '../../../shared/paxos/answer.ts';
 import { isRequest, type Letter } from '../../../shared/paxos/letters.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
-import type { SendCommand } from '../../../client/paxos/table/player-game.ts';
+import type { SendCommand } from '../../../client/paxos/player-game.ts';
 import { LivePlayerGame } from '../../../client/play/live-player-game.svelte.ts';
-import fold from '../../../client/paxos/table/player-game.ts';
+import fold from '../../../client/paxos/player-game.ts';
 
 let games = 0;
 

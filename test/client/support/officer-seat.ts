@@ -6,9 +6,9 @@ import { playerHeader, type GameHeader } from '../../../shared/paxos/play/header
 import type { Acceptor, Proposer, Seat } from '../../../shared/game/seats.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import { act, headerFor, newPlay, viewOf, type Play as Game } from '../../support/play.ts';
-import type { SendCommand } from '../../../client/paxos/table/player-game.ts';
+import type { SendCommand } from '../../../client/paxos/player-game.ts';
 import { LivePlayerGame } from '../../../client/play/live-player-game.svelte.ts';
-import fold from '../../../client/paxos/table/player-game.ts';
+import fold from '../../../client/paxos/player-game.ts';
 
 let games = 0;
 

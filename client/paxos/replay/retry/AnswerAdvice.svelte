@@ -6,7 +6,7 @@
   import { letterWords } from '../../words/letters.ts';
   import AdviceNote from '../../../parts/AdviceNote.svelte';
   import { sheetOf, YES } from '../../table/answer-sheet.ts';
-  import type { PlayerGame } from '../../table/player-game.ts';
+  import type { PlayerGame } from '../../player-game.ts';
 
   interface Props {
     play: PlayerGame;

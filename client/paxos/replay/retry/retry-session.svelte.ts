@@ -9,9 +9,9 @@ import {
   type Trial,
 } from '../../../../shared/paxos/replay/retry.ts';
 import { recall, remember } from '../../../browser/storage.ts';
-import type { PlayerGame } from '../../table/player-game.ts';
+import type { PlayerGame } from '../../player-game.ts';
 import { LivePlayerGame } from '../../../play/live-player-game.svelte.ts';
-import fold from '../../table/player-game.ts';
+import fold from '../../player-game.ts';
 
 export interface Task {
   /** The session's id in the library. */

@@ -1,0 +1,46 @@
+/** What a protocol supplies to a room's pages, besides its table. */
+import type { Snippet } from 'svelte';
+import type { Seat } from '../../shared/game/seats.ts';
+import type { Referee } from '../../shared/game/state.ts';
+import type { Verdict } from '../../shared/game/verdict.ts';
+import type { RoomSettings } from '../../shared/room/settings.ts';
+import type { RoomView } from '../../shared/wire/room-view.ts';
+import type { RoomModel } from '../play/room-model.svelte.ts';
+import type { Difficulty } from '../words/protocol-words.ts';
+import type { EditableSettings } from './settings-editor.svelte.ts';
+
+/** Everyone's notebooks, and what holds in the game. It shows global facts, so it is never on a player's screen. */
+export interface StateProps<R = Referee> {
+  /** A referee changes in place, so the panel reads it through this function, which must be reactive. */
+  referee: () => R;
+}
+
+/** The whole verdict. */
+export interface VerdictProps<V = Verdict> {
+  verdict: V;
+  /** The level of the parent heading. */
+  under: number;
+  /** The seat whose own violations are already shown above. They are not repeated. */
+  own?: Seat | null;
+  inLesson?: boolean;
+}
+
+/** The top of a room's verdict page: the result, and what decided it. */
+export interface EndingProps<V = Verdict> {
+  model: RoomModel;
+  view: RoomView;
+  verdict: V;
+  /** The replay button, and what to do next. It follows the headline. */
+  lead: Snippet;
+  /** What to do next, alone, for a lesson's debrief. */
+  next: Snippet;
+}
+
+/** The fields for a protocol's own settings. They are shown twice: among the usual settings, and the advanced ones. */
+export interface SettingsProps<Own = object> {
+  draft: EditableSettings<RoomSettings & Own>;
+  advanced: boolean;
+}
+
+/** The settings for one person playing with bots. */
+export type SoloSettings = (difficulty: Difficulty, seat: 'P1' | 'A1') => RoomSettings;
