@@ -157,7 +157,9 @@ test('leaving after yes splits the armies, the repair blocks, and Practice asks 
   await expect(page.getByText('Par: 10 moves')).toBeVisible();
   await button(page, 'Attack this plan').click();
   await page.setViewportSize({ width: 360, height: 740 });
-  await move(page, 'd1 t1');
+  await move(page, 'd1');
+  await lookAround(page, 'commit-board');
+  await move(page, 't1');
   await expect(page.getByText('You can’t win from here.')).toBeVisible();
   await button(page, 'Go back 1 move').click();
   await move(page, 'd2 d3 v1 v2 v3 d1 r0 r1 t2');
@@ -175,4 +177,5 @@ test('leaving after yes splits the armies, the repair blocks, and Practice asks 
   await page.goto('/practice?concept=blocking');
   await page.locator('[data-option]').first().click();
   await expect(button(page, 'Next question')).toBeVisible();
+  await lookAround(page, 'commit-question');
 });

@@ -4,6 +4,7 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Part from '../../parts/Part.svelte';
+  import type { Kit } from '../../puzzles/kit.ts';
   import { puzzleTitle } from '../../words/puzzles.ts';
 
   /** How many have solved the warm-up, and the control that puts the shortest solution on the projector. */
@@ -16,7 +17,7 @@
   <h2 class="heading-5" id="warm-up-heading">{puzzleTitle(puzzle)}</h2>
   <p class="bold">{m.quiz_solved({ count: solved, all: view.students.length })}</p>
   <Part of={protocolOfPuzzle(puzzle)} name="puzzles">
-    {#snippet children(kit)}<p class="readable muted">{kit.puzzleWords(puzzle).why}</p>{/snippet}
+    {#snippet children(kit: Kit)}<p class="readable muted">{kit.puzzleWords(puzzle).why}</p>{/snippet}
   </Part>
   <p>
     <button

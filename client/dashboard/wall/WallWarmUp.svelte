@@ -3,6 +3,7 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Part from '../../parts/Part.svelte';
+  import type { Kit } from '../../puzzles/kit.ts';
   import FilmScreen from '../../puzzles/FilmScreen.svelte';
   import Note from '../../puzzles/Note.svelte';
 
@@ -16,7 +17,7 @@
 </script>
 
 <Part of={protocolOfPuzzle(id)} name="puzzles">
-  {#snippet children(kit)}{@const puzzle = kit.model.puzzle(id)}
+  {#snippet children(kit: Kit)}{@const puzzle = kit.model.puzzle(id)}
     {#if shown === null}
       <div class="alone">
         <div class="count">
