@@ -34,6 +34,7 @@ const OWN_TERMS: Readonly<Record<string, Readonly<Record<Language, readonly Rule
       ['(?<!in )general|general(?= [\\d{]|’s)', 'participant'],
       ['officers', 'coordinators'],
       ['officer', 'coordinator'],
+      ['the attack', 'the transaction'],
       ['majorit(?:y|ies)|a majority of the|times?|numbers?'],
     ],
     zh: [['多数将军', '多数参与者'], ['将军', '参与者'], ['参谋', '协调者'], ['\\bcommit\\b|时间']],

@@ -158,7 +158,7 @@ test('leaving after yes splits the armies, the repair blocks, and Practice asks 
   await button(page, 'Attack this plan').click();
   await page.setViewportSize({ width: 360, height: 740 });
   await move(page, 'd1');
-  await lookAround(page, 'commit-board');
+  await check(page, 'commit-board');
   await move(page, 't1');
   await expect(page.getByText('You can’t win from here.')).toBeVisible();
   await button(page, 'Go back 1 move').click();
@@ -177,5 +177,5 @@ test('leaving after yes splits the armies, the repair blocks, and Practice asks 
   await page.goto('/practice?concept=blocking');
   await page.locator('[data-option]').first().click();
   await expect(button(page, 'Next question')).toBeVisible();
-  await lookAround(page, 'commit-question');
+  await check(page, 'commit-question');
 });
