@@ -84,10 +84,7 @@
   let mended = $state(0);
   const erred = $derived(mended >= 0 ? (slipsIn(lesson, decisions, session)[0] ?? null) : null);
   const own = $derived.by((): OwnPart => {
-    const acted =
-      model.play === null
-        ? role === 'red'
-        : partOf(lesson, 'lessons').hasPlayed(model.play.view as Parameters<typeof hasPlayed>[0]);
+    const acted = model.play === null ? role === 'red' : partOf(lesson, 'lessons').hasPlayed(model.play.view);
     const asked = mended >= 0 ? sceneAnswers.of(session) : [];
     const answered = asked.length > 0 ? asked.every(({ right }) => right) : lastAnswer;
     return {
