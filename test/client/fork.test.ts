@@ -15,6 +15,9 @@ import TryAgain from '../../client/paxos/replay/retry/TryAgain.svelte';
 import BesideParent from '../../client/paxos/replay/retry/BesideParent.svelte';
 import { firstDifference } from '../../client/paxos/replay/retry/first-difference.ts';
 import { fakeJudge, fakeWays } from './support/stand-ins.ts';
+import { loadPageParts } from './support/page-parts.ts';
+
+await loadPageParts('replay');
 
 fakeJudge('at once');
 const forkAlone = vi.fn<typeof alone.forkAlone>();

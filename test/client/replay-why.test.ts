@@ -13,6 +13,9 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { TAKEAWAYS } from '../../shared/paxos/replay/takeaways.ts';
 import { tourOf } from '../../shared/paxos/replay/tour.ts';
 import { exampleText } from '../support/example-text.ts';
+import { loadPageParts } from './support/page-parts.ts';
+
+await loadPageParts('replay');
 
 afterEach(() => {
   cleanup();
