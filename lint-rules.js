@@ -1,5 +1,5 @@
 /** What both linters hold: ESLint reads components, Oxlint everything else, in a twentieth of the time. */
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { builtinModules } from 'node:module';
 import js from '@eslint/js';
 import ts from 'typescript-eslint';
@@ -62,6 +62,23 @@ const never = (folders, where = '') => ({
   message: `Against the direction of imports${where}: ARCHITECTURE.md has it.`,
 });
 
+/** A protocol is a folder of shared/ with a parts.ts, and its namesake in client/. */
+const PROTOCOLS = readdirSync(new URL('shared', import.meta.url)).filter((name) =>
+  existsSync(new URL(`shared/${name}/parts.ts`, import.meta.url)),
+);
+
+/** @param {readonly string[]} protocols */
+const noProtocol = (protocols = PROTOCOLS) => ({
+  regex: `^(\\.\\.?/)+((shared|client)/)?(${protocols.join('|')})/`,
+  message: 'Reach a protocol through a registry: shared/protocols.ts or client/protocols.ts.',
+});
+
+/** The only files outside Paxos's folders that may import it, besides the registries. ARCHITECTURE.md says why. */
+const KNOW_PAXOS = {
+  server: ['server/commands/check.ts', 'server/commands/play.ts', 'server/programs/**'],
+  client: ['client/net/alone-host.worker.ts'],
+};
+
 /**
  * @param {...{ regex: string, message: string }} patterns
  * @returns {Rules}
@@ -107,6 +124,7 @@ const SHARED_LAYERS = {
 };
 
 const OUTSIDE = ['server', 'client', 'tools', 'bench'];
+const NOT_FOR_CLIENT = never(['server', 'tools', 'bench']);
 
 /**
  * @param {readonly string[]} all
@@ -130,17 +148,30 @@ export const FENCES = [
   { files: ['client/**'], rules: { 'no-restricted-properties': ['error', ...TOO_NEW] } },
   ...Object.entries(SHARED_LAYERS).map(([folder, below]) => ({
     files: [`shared/${folder}/**`],
-    rules: fence(NODE, never([...others(Object.keys(SHARED_LAYERS), folder, below), ...OUTSIDE])),
+    rules: fence(NODE, noProtocol(), never([...others(Object.keys(SHARED_LAYERS), folder, below), ...OUTSIDE])),
   })),
-  { files: ['server/**'], rules: fence(never(['client', 'tools', 'bench'])) },
-  { files: ['client/**'], rules: fence(NODE, PAGES, never(['server', 'tools', 'bench'])) },
+  { files: ['server/**'], rules: fence(noProtocol(), never(['client', 'tools', 'bench'])) },
+  {
+    files: KNOW_PAXOS.server,
+    rules: fence(noProtocol(others(PROTOCOLS, 'paxos', [])), never(['client', 'tools', 'bench'])),
+  },
+  { files: ['client/**'], rules: fence(NODE, PAGES, noProtocol(), NOT_FOR_CLIENT) },
   {
     files: ['client/main.ts', 'client/App.svelte', 'client/pages/**'],
-    rules: fence(NODE, never(['server', 'tools', 'bench'])),
+    rules: fence(NODE, noProtocol(), NOT_FOR_CLIENT),
   },
   ...Object.entries(CLIENT_FLOORS).map(([folder, below]) => ({
     files: [`client/${folder}/**`],
-    rules: fence(NODE, never(others(CLIENT, folder, below), ' in the client'), never(['server', 'tools', 'bench'])),
+    rules: fence(NODE, noProtocol(), never(others(CLIENT, folder, below), ' in the client'), NOT_FOR_CLIENT),
   })),
+  { files: KNOW_PAXOS.client, rules: fence(NODE, noProtocol(others(PROTOCOLS, 'paxos', [])), NOT_FOR_CLIENT) },
+  { files: ['client/protocols.ts'], rules: fence(NODE, PAGES, NOT_FOR_CLIENT) },
+  ...PROTOCOLS.flatMap((protocol) => {
+    const rivals = noProtocol(others(PROTOCOLS, protocol, []));
+    return [
+      { files: [`shared/${protocol}/**`], rules: fence(NODE, rivals, never(['host', ...OUTSIDE])) },
+      { files: [`client/${protocol}/**`], rules: fence(NODE, PAGES, rivals, NOT_FOR_CLIENT) },
+    ];
+  }),
   { files: ['tools/**', 'bench/**'], rules: fence() },
 ];

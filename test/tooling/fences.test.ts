@@ -87,8 +87,12 @@ describe('oxlint keeps older browsers in', () => {
 
 describe('oxlint keeps the direction of imports', () => {
   test.each([
-    ['paxos must not see game', 'shared/paxos/sees-game.ts', 'Against the direction'],
-    ['nor with an import that waits', 'shared/paxos/imports-late.ts', 'Against the direction'],
+    ['the engine must not see a protocol', 'shared/game/sees-protocol.ts', 'through a registry'],
+    ['nor the host', 'shared/host/base/sees-protocol.ts', 'through a registry'],
+    ['nor the server', 'server/sees-protocol.ts', 'through a registry'],
+    ['nor the dashboard', 'client/dashboard/sees-protocol.ts', 'through a registry'],
+    ['nor another protocol', 'shared/two-phase-commit/parts.ts', 'through a registry'],
+    ['a protocol must not see the host, even lazily', 'shared/paxos/imports-late.ts', 'Against the direction'],
     ['game must not see judge', 'shared/game/sees-judge.ts', 'Against the direction'],
     ['judge must not see diagram', 'shared/judge/sees-diagram.ts', 'Against the direction'],
     ['diagram must not see judge', 'shared/diagram/sees-judge.ts', 'Against the direction'],

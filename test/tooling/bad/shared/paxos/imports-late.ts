@@ -1,1 +1,1 @@
-export const later = async (): Promise<unknown> => import('../judge/sees-diagram.ts');
+export const later = async (): Promise<unknown> => import('../host/base/sees-server.ts');

@@ -1,0 +1,1 @@
+export { parts } from '../../shared/paxos/parts.ts';

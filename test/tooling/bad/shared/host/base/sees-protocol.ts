@@ -1,0 +1,1 @@
+export { parts } from '../../two-phase-commit/parts.ts';

@@ -1,3 +1,0 @@
-import { game } from '../game/sees-judge.ts';
-
-export const paxos = game;

@@ -1,0 +1,1 @@
+export { parts } from '../paxos/parts.ts';
