@@ -140,9 +140,11 @@ describe('the officer', () => {
       null,
     ]);
     await by('red', { type: 'recover', seat: 'P1' });
+    expect(screen.getByText(/letters that you had received were burnt/)).toBeTruthy();
+    expect(prompt()).toBe('What do you tell the generals?');
+    await press(/Attack/, 'Seal and send “commit”');
     expect(votes()).toContain('burnt');
     expect(votes()).not.toContain('yes');
-    expect(prompt()).toBe('What do you tell the generals?');
   });
 
   test('sends nothing to nobody', async () => {
