@@ -21,3 +21,14 @@ test('a rehearsal has its own students, who come back after a reload and leave t
   await expect(page.getByRole('button', { name: 'Rehearse' })).toBeVisible();
   await expect(page.getByText('Student 1', { exact: true })).toHaveCount(0);
 });
+
+test('one press prepares a class on two-phase commit, and its rehearsal plays that protocol', async ({ page }) => {
+  await page.goto('/');
+  await page.getByRole('button', { name: 'Start a class' }).click();
+  await page.getByRole('button', { name: 'Two-phase commit', exact: true }).click();
+  await expect(page.getByRole('button', { name: '20 min' })).toHaveAttribute('aria-pressed', 'true');
+  await page.getByRole('button', { name: 'Rehearse' }).click();
+  await expect(page.getByText('Student 11', { exact: true })).toBeVisible();
+  await page.getByRole('button', { name: 'Skip to missions' }).click();
+  await expect(page.getByRole('button', { name: /Room \d.* in doubt/ }).first()).toBeVisible();
+});

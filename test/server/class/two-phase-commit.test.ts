@@ -1,5 +1,5 @@
 /** One class holds a meeting on two-phase commit and then one on Paxos, with simulated students over the wire. */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../bench/support/simulated-class.ts';
 import { actsCsv } from '../../../client/dashboard/sessions/exports.ts';
 import { questionSet } from '../../../shared/class/assignments.ts';
@@ -84,7 +84,9 @@ test('moves are marked too, including those that the referee stopped', async () 
 });
 
 test('the spreadsheet of moves has the notebook’s state instead of ballot numbers', () => {
+  vi.stubGlobal('navigator', { language: 'en' });
   const csv = actsCsv(games, null);
+  vi.unstubAllGlobals();
   expect(csv).toContain(',letter,letter_id,answers,to,notebook_state,broken_roots,broken_consequences\r\n');
   expect(csv).toMatch(/,answered,yes,[^,]+,[^,]+,P1,prepared,/);
 });
@@ -107,7 +109,7 @@ test('its questions can be homework, and the next meeting can be on Paxos alone'
   expect((await live.view()).warmUp.puzzle).toBe('accept-everything');
   expect(askedIn((await live.ask('marks', { scope: { assignment: 1 } })).marks)).toEqual(['blocking']);
 
-  const { columns, rows } = await live.ask('gradebook', {});
+  const { columns, rows } = (await live.ask('gradebook', {})).gradebook;
   expect(columns).toMatchObject([{ meeting: 1 }, { meeting: 2 }, { assignment: 1 }]);
   expect(rows.flatMap((row) => row.marks)).not.toContain(null);
 });
