@@ -4,6 +4,9 @@ import type { ClassEvent, SeatPlace, Student } from './events.ts';
 import type { ClassState } from './state.ts';
 import { outlineOf } from '../protocols.ts';
 import { COMPANY, isSeatedByCompany, seatCompany } from './seating.ts';
+import type { Seat } from '../game/seats.ts';
+import { placeAfter } from '../room/seating.ts';
+import type { RoomSettings } from '../room/settings.ts';
 
 /** The room is seated for this mission. It starts the mission as long as its last game is still `after`. */
 export interface MissionSet {
@@ -62,9 +65,9 @@ type Places = ReadonlyMap<Student, SeatPlace>;
 
 function nextPlaces(state: ClassState, room: string, present: readonly Student[], rotate: boolean): Places {
   const { room: settings } = state.settings;
-  if (outlineOf(settings).seating === undefined) {
+  if (!isSeatedByCompany(settings)) {
     const places = withLatecomers(state, room, present);
-    return rotate ? rotated(places, settings.armies) : places;
+    return rotate ? rotated(places, settings) : places;
   }
   const company = new Map<Student, SeatPlace | null>(placesIn(state, room));
   for (const student of waitingIn(state)) {
@@ -96,12 +99,15 @@ function withLatecomers(state: ClassState, room: string, present: readonly Stude
 }
 
 /** Where two share a seat, the partner moves on and the player stays behind as a partner, so all take turns. */
-function rotated(places: Places, armies: number): Places {
+function rotated(places: Places, settings: RoomSettings): Places {
+  const { seating, seats } = outlineOf(settings);
+  const after = (seat: Seat): Seat =>
+    seating === undefined ? rotatedSeat(seat, settings.armies) : placeAfter(seat, seats(settings.armies));
   const next = new Map(places);
   for (const [player, place] of places) {
     if (place.role !== 'player' || place.seat === null) continue;
     const [partner] = holders(places, place.seat, 'partner');
-    next.set(partner ?? player, { ...place, seat: rotatedSeat(place.seat, armies) });
+    next.set(partner ?? player, { ...place, seat: after(place.seat) });
     if (partner !== undefined) next.set(player, { ...place, role: 'partner' });
   }
   return next;

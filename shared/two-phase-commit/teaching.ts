@@ -6,7 +6,7 @@ import type { RuleId as AnyRuleId } from '../protocols.ts';
 import { moverOf, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
 import type { GameHeader } from './header.ts';
 import { hintsOn, nextMove } from './help.ts';
-import { isDecision, REPLIES, statesOf, decisionIn, STATE_OF, type Letter } from './letters.ts';
+import { isDecision, REPLIES, statesOf, decisionIn, STATE_OF } from './letters.ts';
 import { OFFICER, RULES } from './outline.ts';
 import { isProtocolEvent } from './record.ts';
 import { advance, newReferee } from './referee.ts';
@@ -117,7 +117,7 @@ function solve({ prompt, position, options }: PosedQuestion): string | undefined
   const { armies, seat, history, notebook, down } = position;
   const player = newSeatState(seat);
   for (const entry of history) {
-    if (entry.type === 'received') noteLetter(player, { id: '', to: seat, re: '', ...entry } as Letter);
+    if (entry.type === 'received') noteLetter(player, { id: '', to: seat, re: '', ...entry });
     if (entry.type === 'raid') noteRaid(player);
   }
   const promised = history.some((entry) => entry.type === 'sent' && entry.kind === 'yes');

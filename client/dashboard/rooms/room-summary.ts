@@ -63,7 +63,7 @@ export function follow(trace: SummaryFold, game: WatchedGame): void {
     if (by === null) continue;
     trace.lastAct = event.at;
     trace.acts.set(by, event.at);
-    for (const rule of broken) slip(trace, rule as RuleId, by);
+    for (const rule of broken) slip(trace, rule, by);
   }
   trace.read = game.seen.length;
 }

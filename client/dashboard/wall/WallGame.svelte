@@ -57,9 +57,11 @@
     <h1>{heading}</h1>
     {#each lines as line (line)}<p>{line}</p>{/each}
     {#if tally !== undefined}
-      <Later part={() => import('./WallTally.svelte')}>
-        {#snippet children(WallTally)}<WallTally {model} {view} {tally} />{/snippet}
-      </Later>
+      <div class="tally">
+        <Later part={() => import('./WallTally.svelte')}>
+          {#snippet children(WallTally)}<WallTally {model} {view} {tally} />{/snippet}
+        </Later>
+      </div>
     {/if}
     {#if progress.length > 0}
       <ul class:many={progress.length > MANY}>

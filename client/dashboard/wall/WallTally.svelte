@@ -17,4 +17,4 @@
   );
 </script>
 
-<p class="bold">{running.length > 1 ? tally(running) : '\u00a0'}</p>
+<b>{running.length > 1 ? tally(running) : '\u00a0'}</b>
