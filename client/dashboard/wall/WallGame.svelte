@@ -111,7 +111,8 @@
   h1 {
     font: 700 6vh / 1.2 var(--font-display);
   }
-  h1 ~ p {
+  h1 ~ p,
+  .tally {
     font-size: 4vh;
   }
   ul {
