@@ -1,5 +1,5 @@
 /** Which page each address shows. */
-import { loadPart, OUTLINES, type Named } from '../../shared/protocols.ts';
+import { loadPart, OUTLINES } from '../../shared/protocols.ts';
 import { comes } from '../browser/late-page.svelte.ts';
 import type { Pages } from '../browser/navigation.ts';
 import { prefetchParts, pagePart } from '../protocols.ts';
@@ -14,7 +14,8 @@ function table(): void {
 const along = <Page>(page: () => Promise<Page>, data: () => Promise<unknown>): Promise<Page> =>
   comes(async () => (await Promise.all([page(), data()]))[0]);
 
-const lessonsOf = (named: Named) => () => loadPart(named, 'lessons');
+/** The editor rehearses a lesson with bots. */
+const forEditor = (): Promise<unknown> => Promise.all([loadPart({}, 'lessons'), loadPart({}, 'protocol')]);
 
 /** An instructor chooses among all lessons, custom ones included. */
 const allLessons = (): Promise<unknown> =>
@@ -29,8 +30,8 @@ export const PAGES: Pages = {
   '/course/:id': () => comes(() => import('./CoursePage.svelte')),
   '/lessons': () => comes(() => import('./LessonsPage.svelte')),
   '/lessons/:id': () => comes(() => import('./LessonPage.svelte')),
-  '/lessons/edit': () => along(() => import('../paxos/lessons/edit/OwnLessonsPage.svelte'), lessonsOf({})),
-  '/lessons/edit/:id': () => along(() => import('../paxos/lessons/edit/EditLessonPage.svelte'), lessonsOf({})),
+  '/lessons/edit': () => along(() => import('../paxos/lessons/edit/OwnLessonsPage.svelte'), forEditor),
+  '/lessons/edit/:id': () => along(() => import('../paxos/lessons/edit/EditLessonPage.svelte'), forEditor),
   '/puzzles/:id': () => {
     prefetchParts({}, 'puzzles');
     return comes(() => import('./PuzzlePage.svelte'));
