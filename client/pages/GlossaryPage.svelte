@@ -53,16 +53,19 @@
       <h2 class="heading-5" id="definitions-heading">{m.glossary_definitions()}</h2>
       {@render defined(DEFINITIONS)}
     </section>
-    <section class="card stack-4 pad-4-5" aria-labelledby="commit-heading">
+    <section class="card stack-4 pad-4-5 screen-only" aria-labelledby="commit-heading">
       <h2 class="heading-5" id="commit-heading">{m.course_chapter_commit()}</h2>
       <p>{m.glossary_not_paxos()}</p>
       {@render defined(COMMIT_DEFINITIONS)}
     </section>
     <section class="card stack-4 pad-4-5" aria-labelledby="rules-heading">
       <h2 class="heading-5" id="rules-heading">{m.glossary_rules()}</h2>
-      {#each OUTLINES as { id: protocol, rules } (protocol)}
-        <h3 class="heading-4">{castOf({ protocol }).title()}</h3>
-        <RuleLines rules={rules.map(({ id }) => id)} />
+      <!-- The printed glossary is a one-page handout on the first protocol. -->
+      {#each OUTLINES as { id: protocol, rules }, i (protocol)}
+        <div class="stack-4" class:screen-only={i > 0}>
+          <h3 class="heading-4 screen-only">{castOf({ protocol }).title()}</h3>
+          <RuleLines rules={rules.map(({ id }) => id)} />
+        </div>
       {/each}
     </section>
   </div>
