@@ -1,6 +1,5 @@
 import { readFile } from 'node:fs/promises';
 import { unzipSync } from 'fflate';
-import { loadAllProtocols } from '../../shared/protocols.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import { LiveStudent } from '../support/live-class.ts';
@@ -8,8 +7,6 @@ import { expect, test } from './fixtures.ts';
 import { send } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { attend, instructorAt, keepMessengersWalking } from './table/class.ts';
-
-await loadAllProtocols();
 
 const NAMES = ['Ann', 'Bo', '王小明', 'Chen', 'Dina', 'Eli', 'Fay', 'Gus', 'Hana', 'Ivo', 'Jun', 'Kim'];
 /** Those whose pages are looked at. Programs sit where the others would. */

@@ -1,10 +1,9 @@
 /** A player at the other end of a real socket: what it sends, and everything that it receives. */
 import { io, type Socket } from 'socket.io-client';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
-import type { ViewEvent } from '../../shared/paxos/play/redact.ts';
+import type { PlayerEvent, ViewEvent } from '../../shared/paxos/play/redact.ts';
 import type { PlayerView } from '../../shared/paxos/play/view.ts';
-import { protocolOf } from '../../shared/protocols.ts';
+import { loadAllProtocols, protocolOf } from '../../shared/protocols.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
@@ -14,6 +13,9 @@ import type { RequestName, Requests, WireCommand } from '../../shared/wire/schem
 import { WIRE_VERSION, type Answer, type LogFrame, type VerdictFrame } from '../../shared/wire/wire.ts';
 import { newToken } from '../../server/system/random-ids.ts';
 import { PATIENCE_MS } from './patience.ts';
+
+// Browser tests have no setup file that loads them.
+await loadAllProtocols();
 
 /** Everything in the order in which it came, as it came. */
 export interface Received {
