@@ -111,7 +111,7 @@
                 of={view.settings.room}
                 {step}
                 ofClass={view.lessons}
-                onchange={(lesson) => setLesson(i, lesson)}
+                onchange={(lesson: PlanStep['lesson']) => setLesson(i, lesson)}
               />
             {:else}
               <small class="full-row muted">{stepWords(step, view.lessons)}</small>
