@@ -13,7 +13,7 @@
   import NextInCourse from './NextInCourse.svelte';
   import { keptRaid } from './one-raid.ts';
 
-  /** Ends the lesson "One raid, two protocols" with both replays, and what makes the difference. */
+  /** Ends the lesson "One raid, two protocols" with what makes the difference, and both replays. */
 
   /** Each list follows the order of `ONE_RAID`. */
   const CAPTIONS = [m.compare_caption_commit, m.compare_caption_paxos];
@@ -53,11 +53,6 @@
     <h1 class="heading-6">{m.course_item_side_by_side()}</h1>
     <p class="large">{m.compare_words()}</p>
   </header>
-  <Later part={games} oncome={() => progress.finish('side-by-side')}>
-    {#snippet children(played: readonly Game[])}
-      <SideBySide under={1} sides={sidesOf(played)} />
-    {/snippet}
-  </Later>
   {#each ROWS as [question, ...answers] (question)}
     <section class="stack-2">
       <h2 class="heading-4">{question()}</h2>
@@ -71,6 +66,12 @@
       </dl>
     </section>
   {/each}
+  <p class="muted">{m.compare_key()}</p>
+  <Later part={games} oncome={() => progress.finish('side-by-side')}>
+    {#snippet children(played: readonly Game[])}
+      <SideBySide under={1} sides={sidesOf(played)} />
+    {/snippet}
+  </Later>
   <p>{m.compare_systems()}</p>
   <NextInCourse after="side-by-side" />
 </div>

@@ -29,6 +29,13 @@
     if (came.length > 0) news = came.map(({ letter }) => ({ letter, again: before.has(letter.id) }));
   });
 
+  // Opening a letter makes the announced count wrong.
+  let sealed = untrack(() => unopened);
+  $effect.pre(() => {
+    if (unopened < sealed) news = [];
+    sealed = unopened;
+  });
+
   const words = $derived.by(() => {
     const [first] = news;
     if (first === undefined) return '';

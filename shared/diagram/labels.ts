@@ -22,6 +22,8 @@ export interface Wanted {
   readonly lines: readonly string[];
   /** The minimum width, for a label that is wider than its text. */
   readonly width?: number;
+  /** Extra space to keep free above the text. */
+  readonly headroom?: number;
   /** The label has its own background and may cover letters. */
   readonly opaque?: boolean;
   /** If no place is free, the label may cover letters. */
@@ -73,18 +75,20 @@ export function placeLabels(
 ): readonly Label[] {
   const inTheWay = new Squares<Line>(lines, ({ start, end }) => boxBetween(start, end), crosses);
   const taken = new Squares<Box>(boxes, (box) => box, overlap);
-  return wanted.flatMap(({ key, lines: words, width = 0, opaque = false, needed = false, inLane = false, places }) => {
-    const isFree = (onLetters: boolean) => (place: Place) => {
+  return wanted.flatMap(
+    ({ key, lines: words, width = 0, headroom = 0, opaque = false, needed = false, inLane = false, places }) => {
+      const isFree = (onLetters: boolean) => (place: Place) => {
+        const box = boxOf(words, width, place, size);
+        if (!inLane && lanes.some((lane) => overlap(lane, box))) return false;
+        return contains(within, box) && !taken.meets(aired(box)) && (onLetters || !inTheWay.meets(box));
+      };
+      const place = places.find(isFree(opaque)) ?? (needed ? places.find(isFree(true)) : undefined);
+      if (place === undefined) return [];
       const box = boxOf(words, width, place, size);
-      if (!inLane && lanes.some((lane) => overlap(lane, box))) return false;
-      return contains(within, box) && !taken.meets(aired(box)) && (onLetters || !inTheWay.meets(box));
-    };
-    const place = places.find(isFree(opaque)) ?? (needed ? places.find(isFree(true)) : undefined);
-    if (place === undefined) return [];
-    const box = boxOf(words, width, place, size);
-    taken.add(box);
-    return [{ key, lines: words, box, ...place }];
-  });
+      taken.add({ ...box, y: box.y - headroom, height: box.height + headroom });
+      return [{ key, lines: words, box, ...place }];
+    },
+  );
 }
 
 /** Pads a box on both sides, so that adjacent labels do not read as one. */

@@ -92,7 +92,8 @@ function chosenWish(view: View, { key, mark, point }: PlacedMark, words: Words):
   const line = words.mark(mark);
   // This label has a larger font than the others.
   const width = widthOf(line) * 1.2;
-  return [{ key, lines: [line], width, places: rulePlaces(view, point), kind: 'chosen', army: null, seq: mark.seq }];
+  const places = rulePlaces(view, point);
+  return [{ key, lines: [line], width, headroom: 6, places, kind: 'chosen', army: null, seq: mark.seq }];
 }
 
 /** The label clears the mark and a general's wide lane, and may cover letters. */

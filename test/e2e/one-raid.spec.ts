@@ -37,8 +37,10 @@ test('two-phase commit blocks, Paxos carries on without downloading it, and the 
     .getByRole('button', { name: /^Open the letter/ })
     .last()
     .click();
+  await expect(page.getByText('You have 1 unopened letter')).toHaveCount(0);
   await choose(page, /prepared/i, /^\s*yes/);
   await choose(page, /Ask the others/);
+  await expect(page.getByText('stay “prepared”')).toBeVisible();
   await choose(page, /Keep waiting/);
   await optionsOn(page).first().waitFor();
   await (await rightOption(page)).click();

@@ -9,7 +9,7 @@
   import { cast } from '../parts.ts';
   import type { PlayerGame, Submission } from './player-game.ts';
   import { addressable, allOptions, isSending, likelyOptions, usualAddressees, type Task } from './turn.ts';
-  import { optionWords } from './voice.ts';
+  import { isWaiting, optionWords } from './voice.ts';
 
   /** A move that answers no letter: one entry in the notebook, or one letter to several seats. */
   interface Props {
@@ -47,6 +47,7 @@
 
   function label(): string {
     if (option === '') return m.tpc_seal_move();
+    if (isWaiting(play.view, option)) return m.tpc_option_wait();
     return sends ? m.tpc_seal_send({ kind: option }) : m.general_write();
   }
 </script>

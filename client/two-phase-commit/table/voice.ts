@@ -60,6 +60,10 @@ export function knowledgeWords(view: PlayerView): { readonly known: string; read
   return { known: '', unknown: unheard.length === 0 ? '' : m.tpc_unknown_votes({ who: list(unheard) }) };
 }
 
+/** Whether the option only keeps the notebook as it is. That is how a general tells a scene that they will wait. */
+export const isWaiting = ({ notebook }: PlayerView, option: Option): boolean =>
+  option === 'prepared' && notebook.state === option;
+
 /** An option's name, and what it does. */
 export function optionWords(view: PlayerView, option: Option): { readonly words: string; readonly hint: string } {
   if (isSending(option)) {
@@ -68,7 +72,7 @@ export function optionWords(view: PlayerView, option: Option): { readonly words:
     if (option === 'prepare') return { words: m.tpc_option_prepare(), hint };
     return { words: option === 'commit' ? m.tpc_option_tell_commit() : m.tpc_option_tell_abort(), hint };
   }
-  const hint = m.tpc_option_writes({ state: stateWords(option) });
+  const hint = (isWaiting(view, option) ? m.tpc_option_stays : m.tpc_option_writes)({ state: stateWords(option) });
   const isGeneral = isAcceptor(view.seat);
   if (option === 'committed') return { words: isGeneral ? m.tpc_option_attack() : m.tpc_option_commit(), hint };
   if (option === 'aborted') return { words: isGeneral ? m.tpc_option_go_home() : m.tpc_option_abort(), hint };

@@ -67,10 +67,7 @@ export const allOrNone: Lesson = {
     },
     {
       cites: 'coordinator',
-      text: text(
-        'If a vote is missing, the officer may ask again or abort.',
-        '有将军没回音，参谋可以再问一次，也可以中止。',
-      ),
+      text: text('If a vote never comes, abort. Silence isn’t a yes.', '有将军始终没回音，就中止。沉默不等于 yes。'),
     },
     {
       cites: 'participant',

@@ -39,7 +39,12 @@ export const oneRaid: Lesson = {
       {
         do: 'time-out',
         by: 'A2',
-        say: { A2: text('Smoke rises from the camps of the officer and general 1.', '参谋和将军1的营地冒起了浓烟。') },
+        say: {
+          A2: text(
+            'The valley is quiet. From here, you can’t see which camps were raided.',
+            '山谷里静悄悄的。哪些营地遭到了突袭，你在这里看不出来。',
+          ),
+        },
       },
       { do: 'wait', by: 'A2', open: true },
       ask('blocking'),

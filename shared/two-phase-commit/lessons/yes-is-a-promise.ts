@@ -27,8 +27,8 @@ export const yesIsAPromise: Lesson = {
       '如果丢的是 abort，你同样什么也收不到，所以也不能凭猜测进攻，只能去问知道结果的人。',
     ),
     text(
-      'A database in this position keeps its locks until it learns the decision.',
-      '数据库遇到这种情况，会一直持有锁，直到得知决定为止。',
+      'A bank’s database waits in the same way: until it learns the decision, nobody else can use the money in the transfer.',
+      '银行的数据库也得这样等：得知决定之前，要转的那笔钱谁也不能动。',
     ),
   ],
   headline: text('You kept your promise', '你守住了承诺'),

@@ -15,7 +15,10 @@ export const sameRaid: SceneLesson = {
       'The same raid, under Paxos. Only general 1 got officer 1’s second letter, and then both camps fell.',
       '还是那场突袭，这次用 Paxos。参谋1的第二封信只送到了将军1手里，随后两人的营地都陷落了。',
     ),
-    text('You are officer 2. Must you wait for them?', '你是参谋2。你也只能等他们回来吗？'),
+    text(
+      'You are officer 2, and share general 2’s camp and flag. Must you wait for the fallen camps?',
+      '你是参谋2，和将军2同在一座营地，共用一面旗。你也只能等陷落的营地恢复吗？',
+    ),
   ],
   after: [
     text(
