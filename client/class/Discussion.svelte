@@ -14,6 +14,7 @@
   let heading = $state<HTMLElement>();
 
   const { number, stage, question, outcome, first, second } = $derived(discussion);
+  const asked = $derived(questionWords(question));
   const round = $derived(roundOf(stage));
   const sending = $derived(
     model.pending.flatMap(({ command }) => (command.type === 'vote' ? command.option : [])).at(-1),
@@ -30,9 +31,10 @@
     void model.study({ type: 'vote', discussion: number, option });
   }
 
-  // A new stage replaces the buttons, so the focus needs a new home.
+  // A new stage replaces the buttons, so the focus needs a new home. It waits until there is a question to read out.
   $effect(() => {
     void [number, stage];
+    if (asked === '') return;
     heading?.focus({ preventScroll: true });
     scrollTo({ top: 0 });
   });
@@ -44,7 +46,7 @@
   </p>
   <header>
     <p class="eyebrow">{discussion.played ? m.discuss_played() : m.discuss_generated()}</p>
-    <h1 class="heading-5 no-outline" tabindex="-1" bind:this={heading}>{questionWords(question)}</h1>
+    <h1 class="heading-5 no-outline" tabindex="-1" bind:this={heading}>{asked}</h1>
   </header>
   <PositionView {question} />
   <VoteOptions {discussion} picked={sending ?? vote} onpick={round === null ? undefined : pick} />

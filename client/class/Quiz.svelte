@@ -51,8 +51,10 @@
     if (id === undefined) untrack(() => void run({ type: 'pose' }));
   });
 
+  const asked = $derived(current === null ? '' : questionWords(current.question));
+
   $effect(() => {
-    if (!heading || !leads) return;
+    if (!heading || !leads || asked === '') return;
     heading.focus({ preventScroll: true });
     if (isPrediction) heading.scrollIntoView({ block: 'nearest' });
     else scrollTo(0, 0);
@@ -66,7 +68,7 @@
         <p class="muted small">{m.practice_position({ number, count: size })} · {m.quiz_first_counts()}</p>
       {/if}
       <svelte:element this={isPrediction ? 'h3' : 'h2'} class="heading-4 no-outline" tabindex="-1" bind:this={heading}>
-        {questionWords(current.question)}
+        {asked}
       </svelte:element>
       <QuestionCard
         question={current.question}

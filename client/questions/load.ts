@@ -2,7 +2,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import { loadPart, protocolIdOf, type Named } from '../../shared/protocols.ts';
 import { protocolOfTopic, type Concept } from '../../shared/questions/concepts.ts';
-import { pagePart } from '../protocols.ts';
+import { loadedPart, pagePart } from '../protocols.ts';
 import type { Presenter } from './presenter.ts';
 
 const presenters = new SvelteMap<string, Presenter>();
@@ -23,7 +23,7 @@ export async function loadQuestions(named: Named): Promise<{ default: Presenter 
 /** Reactive. If the presenter isn't loaded yet, this starts loading it, and `PositionView` reports a failure. */
 export function presenterOf(concept: Concept): Presenter | undefined {
   const named = protocolOfTopic(concept);
-  const presenter = presenters.get(named.protocol);
+  const presenter = presenters.get(named.protocol) ?? loadedPart(named, 'questions');
   if (presenter === undefined) loadPresenter(named).catch(() => undefined);
   return presenter;
 }

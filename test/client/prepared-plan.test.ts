@@ -5,6 +5,7 @@ import { attendanceOf } from '../../client/words/identities.ts';
 import { nextPress, skipAhead, stepBack } from '../../client/dashboard/plan/next-press.ts';
 import PlanEditor from '../../client/dashboard/plan/PlanEditor.svelte';
 import PlanSheet from '../../client/dashboard/plan/PlanSheet.svelte';
+import { lecture } from '../../client/paxos/class/lecture.ts';
 import SlideRound from '../../client/paxos/class/SlideRound.svelte';
 import { PLANS, SLIDES, type PlanStep } from '../../shared/class/plan.ts';
 import { deskView, fakeModel } from './support/dashboard.ts';
@@ -39,18 +40,18 @@ describe('moving through the plan', () => {
 });
 
 test('the notes follow the slide, and any slide is one press away', async () => {
-  const view = viewAt(1, SLIDES.indexOf('adopt'));
+  const view = viewAt(1, SLIDES.indexOf('failure'));
   const { model, taught } = fakeModel(view);
-  render(NotesNow, { model, view });
+  render(NotesNow, { model, view, lecture });
   expect(screen.getByText(/why a later officer can’t change/)).toBeTruthy();
   await fireEvent.click(screen.getByRole('button', { name: /^Slide 2 / }));
   expect(taught).toEqual([{ type: 'slide', slide: 1 }]);
 });
 
 test.each([
-  ['prepare', 3, /proposes.*06:00/],
-  ['accept', 2, /06:00 is chosen/],
-  ['adopt', 3, /general 2.*06:00|06:00.*general 2/i],
+  ['phase-1', 3, /proposes.*06:00/],
+  ['phase-2', 2, /06:00 is chosen/],
+  ['failure', 3, /general 2.*06:00|06:00.*general 2/i],
 ] as const)('the slide "%s" plays its moves and stops', async (part, moves, ending) => {
   vi.useFakeTimers();
   const { container } = render(SlideRound, { part });
@@ -61,7 +62,7 @@ test.each([
 });
 
 test('the sheet times every step, and has the notes of a repeated step once', () => {
-  render(PlanSheet, { view: viewAt(0, 0, PLANS[90]), onclose: vi.fn() });
+  render(PlanSheet, { view: viewAt(0, 0, PLANS[90]), lecture, onclose: vi.fn() });
   expect(screen.getAllByRole('listitem').at(-1)?.textContent).toMatch(/Wrap-up\s+85–90 min/);
   expect(screen.getAllByRole('heading', { name: 'Missions' })).toHaveLength(1);
   expect(screen.getAllByRole('heading', { name: /^Slide/ })).toHaveLength(SLIDES.length);

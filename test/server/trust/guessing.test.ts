@@ -164,14 +164,14 @@ test.each([
 });
 
 describe('a code alone', () => {
-  test('shows how many seats are free, and nothing else', async () => {
+  test('shows the protocol and how many seats are free, and nothing else', async () => {
     server = await startServer();
     const { host, close } = await seatTable(server);
     const code = host.code.toLowerCase().replace(/(...)/, '$1-');
     expect(await stranger().request('look', { code })).toEqual({
       ok: true,
       home: host.code,
-      room: { code: host.code, phase: 'playing', armies: 3, free: 0 },
+      room: { code: host.code, phase: 'playing', protocol: 'paxos', armies: 3, free: 0 },
     });
     close();
   });
