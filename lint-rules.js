@@ -118,7 +118,7 @@ const SHARED_LAYERS = {
   puzzles: ['game'],
   room: ['game'],
   replay: ['game', 'judge', 'diagram'],
-  course: ['puzzles'],
+  course: ['game', 'puzzles'],
   lessons: ['game', 'questions', 'judge', 'room', 'course'],
   class: ['game', 'questions', 'puzzles', 'judge', 'room', 'lessons'],
   wire: ['game', 'questions', 'puzzles', 'judge', 'room', 'lessons', 'class'],

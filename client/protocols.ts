@@ -51,7 +51,7 @@ interface Entry {
 
 const REGISTRY: Readonly<Record<string, Entry>> = {
   paxos,
-  'two-phase-commit': { ...twoPhaseCommit },
+  'two-phase-commit': { cast: twoPhaseCommit.cast, parts: twoPhaseCommit.parts },
 };
 
 function entryOf(named: Named): Entry {

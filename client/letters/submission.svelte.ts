@@ -8,7 +8,6 @@ import type { PlayerView } from '../../shared/game/view.ts';
 import type { RuleId } from '../../shared/protocols.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
 import type { PlayerGame, SendCommand } from '../play/player-game.ts';
-import type { Aid } from '../../shared/room/events.ts';
 
 /** What the referee would find in a move before it is made. */
 export interface Hint {
@@ -55,7 +54,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     const [first] = this.objection?.hints ?? [];
     if (first === undefined) return this.#sendRight(command);
     this.#play.objected?.(first.rule);
-    this.#play.aided?.({ type: 'stopped', command } as Aid);
+    this.#play.aided?.({ type: 'stopped', command });
     return Promise.resolve(false);
   }
 

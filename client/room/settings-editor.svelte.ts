@@ -25,7 +25,7 @@ export interface Settled {
 export function settledRoom(model: RoomModel): Settled {
   return {
     settings: () => {
-      const settings = (model.view?.settings ?? null) as RoomSettings | null;
+      const settings = model.view?.settings ?? null;
       return settings?.mission === undefined ? settings : { ...defaultSettings(settings), armies: settings.armies };
     },
     waits: () => model.pending.length > 0,

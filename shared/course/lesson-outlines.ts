@@ -53,8 +53,9 @@ interface Outline extends Named {
 }
 
 export function outlineOf(id: LessonId): Outline {
-  const { role: _, ...outline } = OUTLINES[id];
-  return { id, ...outline };
+  const outline: Omit<Outline, 'id'> = OUTLINES[id];
+  const { protocol, title, minutes } = outline;
+  return { id, title, minutes, ...(protocol === undefined ? {} : { protocol }) };
 }
 
 export const roleInLesson = (id: LessonId): Seat | 'red' => OUTLINES[id].role;

@@ -45,7 +45,7 @@ afterEach(() => language.choose('en'));
 
 /** "P1 prepare 1 > A1", and how it ended. */
 function told({ letter, fate }: PictureLetter): string {
-  const n = 'n' in letter ? ` ${letter.n}` : '';
+  const n = 'n' in letter ? ` ${String(letter.n)}` : '';
   return `${letter.from} ${letter.kind}${n} > ${letter.to}${fate === 'captured' ? ' x' : ''}`;
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { GoalState } from '../../client/class/protocol-parts.ts';
 import { goalIn, type RoomFacts } from '../../client/paxos/class/room-goal.ts';
 import { factsOf } from '../../client/paxos/class/game-facts.ts';
 import { worthOf, type Showable } from '../../client/paxos/class/worth-showing.ts';

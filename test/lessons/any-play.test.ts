@@ -240,7 +240,7 @@ function faultsIn(lesson: Lesson, game: Played): readonly string[] {
   const { play, verdict, seat, repeats } = game;
   const answers = 'scene' in lesson ? markScene(play, seat) : [];
   const { goals } = resultOf(lesson, seat, verdict, play, answers);
-  const ordered = play.state.referee.orders ?? new Map();
+  const { orders: ordered = new Map() } = play.state.referee as { orders?: Map<number, { value: unknown }> };
   const held = [...ordered.values()].some(({ value }) => value === null);
   const wins = verdict.outcome !== 'consensus' || held || verdict.battle.outcome === 'victory';
   return [

@@ -53,7 +53,7 @@ export function playScene(lesson: Lesson, seed: number, { seats, until, wakes, f
   let now = state.at;
   for (const seat of protocol.outline.seats(lesson.armies)) {
     const bot = seats.includes(seat);
-    actInScene(play, { type: 'seat', seat, player: bot ? null : seat, bot } as Command, { role: 'room' }, now);
+    actInScene(play, { type: 'seat', seat, player: bot ? null : seat, bot }, { role: 'room' }, now);
   }
   while (!hasEnded(state) && now < until) {
     direct(protocol, state, now, take(play));

@@ -176,7 +176,10 @@
   {said}
 >
   {#snippet above()}
-    {#if (card === 'move' || card === 'wait') && play.view.mishap !== 'raid'}<HeldReplies view={play.view} letters={mail.letters} />{/if}
+    {#if (card === 'move' || card === 'wait') && play.view.mishap !== 'raid'}<HeldReplies
+        view={play.view}
+        letters={mail.letters}
+      />{/if}
     {#if !play.view.ended}<Narration
         view={play.view}
         again={play.view.cue?.again === true && task === 'time-out' ? m.tpc_again_ask() : ''}

@@ -12,8 +12,6 @@ import type { PlayerHeader } from './header.ts';
 import type { PlayerEvent } from './redact.ts';
 import type { Cue } from './scene/scene.ts';
 
-export type Received = Engine.Received<Letter>;
-
 export interface PlayerView extends Engine.PlayerView<Letter, PlayerHeader, Notebook, Cue> {
   /** The highest number seen in any letter. */
   highestSeen: number;

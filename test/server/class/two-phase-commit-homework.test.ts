@@ -38,7 +38,7 @@ test('a lesson on two-phase commit is played at home and marked on its concepts'
   while (!isAsked()) {
     const move = promptOf(view());
     if (move === null) await player.until(() => isAsked() || promptOf(view()) !== null, 'a prompt');
-    else await player.do(move as never);
+    else await player.do(move);
   }
   await player.do({ type: 'choose', step: view().cue?.step ?? 0, option: questionAt(view())?.key ?? '' });
   await instructor.until(() => instructor.desk.assignments[0]?.scored === 1, 'the result');
