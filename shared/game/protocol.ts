@@ -66,7 +66,7 @@ export interface Protocol<T extends Types = ErasedTypes> {
   readonly newReferee: (header: T['header']) => T['referee'];
   /** For someone who watches the whole game: returns a function that advances this referee and reports its findings. */
   readonly watcher: (referee: T['referee']) => (event: T['event']) => T['judged'];
-  /** Adds the protocol's own fields to a new state. */
+  /** Adds the protocol's own fields to a new state, in place. */
   readonly extendState?: (state: GameState) => T['state'];
   /** Gets every event, after the engine. It advances the referee, and with it the message log. */
   readonly evolve: (state: T['state'], event: T['event']) => void;

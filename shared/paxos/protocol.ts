@@ -48,7 +48,7 @@ export const protocol: Protocol<Types> = {
   blankNotebook: EMPTY_NOTEBOOK,
   newReferee,
   watcher,
-  extendState: (state) => ({ ...state, known: new Map(), answered: new Set() }) as GameState,
+  extendState: (state) => Object.assign(state, { known: new Map(), answered: new Set() }) as GameState,
   evolve(state, event) {
     noteNumbers(state, event);
     if (event.type === 'answered' && state.header.mission !== undefined) state.answered.add(event.re);
