@@ -4,19 +4,30 @@
   import { castHere } from '../parts/cast.ts';
 
   /** Writes the names of an army's players under its camp, but above the picture's `bottom` edge. */
-  let { camp, names, bottom }: { camp: Camp; bottom: number; names: ReadonlyMap<Seat, string> } = $props();
+  interface Props {
+    camp: Camp;
+    names: ReadonlyMap<Seat, string>;
+    bottom: number;
+    /** The width that each camp has to itself. */
+    room: number;
+  }
+  let { camp, names, bottom, room }: Props = $props();
 
   const cast = castHere();
 
   /** A longer name would run into the next camp. */
   const LONGEST = 9;
+  /** With less room than this, a name goes without its title. */
+  const ROOM_FOR_TITLE = 170;
+  const CHARACTER_WIDTH = 12;
 
   const own = $derived([...names].filter(([seat]) => cast.army(seat) === camp.army));
 
   function label(seat: Seat, full: string): string {
     const letters = [...full];
-    const name = letters.length > LONGEST ? `${letters.slice(0, LONGEST - 1).join('')}…` : full;
-    return cast.titled(seat, name);
+    const longest = Math.min(LONGEST, Math.floor(room / CHARACTER_WIDTH));
+    const name = letters.length > longest ? `${letters.slice(0, longest - 1).join('')}…` : full;
+    return room < ROOM_FOR_TITLE ? name : cast.titled(seat, name);
   }
 </script>
 

@@ -99,7 +99,12 @@
         />
       {/each}
     </Ground>
-    {#each [own, ...others] as camp (camp.army)}<CampNames {camp} {names} bottom={frame.height} />{/each}
+    {#each [own, ...others] as camp (camp.army)}<CampNames
+        {camp}
+        {names}
+        bottom={frame.height}
+        room={wide ? frame.width : frame.width / others.length}
+      />{/each}
   </svg>
   {#each sealed.slice(0, SHOWN) as letter, i (letter.id)}
     <SlopeLetter
