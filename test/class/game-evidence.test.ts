@@ -34,6 +34,14 @@ test.each(HOMEWORK)(
   },
 );
 
+test("the same moves earn nothing if a student's program makes them", () => {
+  const scene = { officers: ['P1'], steps: [prepare('P1'), accept('P1')] } as const;
+  const table = new SceneTable(sceneHeader(scene, { level: 'coached' }), 'A2').follow();
+  expect(found(table).evidence).not.toEqual([]);
+  const events = table.play.events.map((event) => (event.type === 'seated' ? { ...event, program: true } : event));
+  expect(evidenceIn({ header: table.play.header, events }, [], []).size).toBe(0);
+});
+
 describe('an officer who is told of an earlier vote', () => {
   const scene = {
     officers: ['P1', 'P2'],
