@@ -8,8 +8,9 @@ import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
 import { sheetsCsv } from '../../client/dashboard/lessons/sheets-csv.ts';
 import { peopleDone } from '../../client/dashboard/results/best-attempts.ts';
 import { canvasCsv, gradesCsv, moodleCsv } from '../../client/dashboard/results/grade-files.ts';
-import { assignmentRows, classRows } from '../../client/dashboard/results/grade-rows.ts';
+import { assignmentRows, classRows, withMarks, worksheetRows } from '../../client/dashboard/results/grade-rows.ts';
 import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
+import { forImport, gradebookCsv } from '../../client/dashboard/term/gradebook-files.ts';
 import { progressIn } from '../../client/lessons/stored-progress.ts';
 import { configFrom } from '../../server/config.ts';
 import { restore } from '../../server/store/backup.ts';
@@ -17,10 +18,11 @@ import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
 import { openDatabase } from '../../server/store/open-postgres.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { actRows } from '../../shared/class/acts-spreadsheet.ts';
-import { readRecord } from '../../shared/paxos/play/record.ts';
+import { itemWith } from '../../shared/course/course.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { sessionStream } from '../../shared/host/base/stream-names.ts';
+import { readRecord } from '../../shared/judge/judge.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
@@ -30,6 +32,7 @@ import { startServer } from '../support/live-server.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { newDatabase, sql } from '../support/postgres.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { commandsIn } from './commands.ts';
 import { FIRST_VISIT, RETURN_VISIT } from './driver.ts';
 import { answerIn, exportsOf } from './exports.ts';
 import { unexplained } from './known-differences.ts';
@@ -41,6 +44,7 @@ const ROOT = path.join(import.meta.dirname, '../..');
 const EXPORT_CODE = {
   ...{ readRecord, actRows, csvOf, attemptsCsv },
   ...{ classRows, assignmentRows, gradesCsv, moodleCsv, canvasCsv },
+  ...{ worksheetRows, withMarks, gradebookCsv, forImport },
 };
 
 /** Rows are keyed by column name, so a file may gain columns. */
@@ -200,6 +204,13 @@ describe.each(readReleases())('release $name', (release) => {
     expect(release.benchmarks.filter((bench) => !existsSync(path.join(ROOT, 'bench', `${bench}.ts`)))).toEqual([]);
     expect(release.lessons.filter((id) => lessonWith(id) === null)).toEqual([]);
   });
+
+  if (release.course !== undefined) {
+    test('its course items, commands and their options still exist', async () => {
+      expect(release.course?.filter((id) => !itemWith(id))).toEqual([]);
+      expect(differences(release.commands, await commandsIn(ROOT), 'commands')).toEqual([]);
+    });
+  }
 
   for (const [args, printed] of Object.entries(release.explored)) {
     test(`explore ${args} prints the same game`, () => {

@@ -16,7 +16,14 @@ const LONGER_CLASSES: KnownDifference = {
   reason: 'A class is kept for 180 days after its last use, so that it lasts a term.',
 };
 
+const RANDOM_SHEET_KEY: KnownDifference = {
+  checks: ['wire'],
+  at: /^teacher sheets: answer\.sheets\.0\.key$/,
+  reason: "A sheet's key is derived from the class code, which is random. Stored sheets keep their keys.",
+};
+
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
+  '6bffcfcf': [RANDOM_SHEET_KEY],
   '50e81d61': [LONGER_CLASSES],
   '56be35dc': [
     LONGER_CLASSES,
@@ -30,11 +37,7 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
       at: /\.roster\.\d$/,
       reason: "The dashboard's roster holds objects with a name, an id and an email address instead of names.",
     },
-    {
-      checks: ['wire'],
-      at: /^teacher sheets: answer\.sheets\.0\.key$/,
-      reason: "A sheet's key is derived from the class code, which is random. Stored sheets keep their keys.",
-    },
+    RANDOM_SHEET_KEY,
     { checks: ['wire'], at: /^jo act prepare: answer\./, reason: 'Very high proposal numbers are refused.' },
     { checks: ['wire'], at: /^late join:/, reason: "Joining a running game needs the host's approval." },
     {

@@ -18,12 +18,17 @@ import type { backUp } from '../../server/store/backup.ts';
 import type { openDatabase } from '../../server/store/open-postgres.ts';
 import type { sqliteStore } from '../../server/store/sqlite-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
+import type { builtInLessons, lessonWith } from '../../shared/lessons/built-in.ts';
+import type { settingsOf } from '../../shared/lessons/settings-of.ts';
 import type { startServer } from '../support/live-server.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { newCluster } from '../support/postgres.ts';
+import { commandsIn } from './commands.ts';
 import { Driver, FIRST_VISIT, RETURN_VISIT, SEED } from './driver.ts';
 import { answerIn, exportsOf, type ExportCode } from './exports.ts';
-import { CUSTOM_LESSON, firstVisit, returnVisit, type Recording, type Reply } from './scenario.ts';
+import type { Recording, Reply } from './recording.ts';
+import { SCENE_LESSON } from './scenario-term.ts';
+import { CUSTOM_LESSON, firstVisit, returnVisit } from './scenario.ts';
 import { kindOf, parseLines, RELEASES_FOLDER, type Manifest, type Step, type Supplement } from './transcript.ts';
 
 /** The modules that the recorder takes from a release, under every path that they have had. */
@@ -36,6 +41,8 @@ const MODULES = [
   ...['client/desk/lessons/attempts-csv.ts', 'client/dashboard/lessons/attempts-csv.ts'],
   ...['client/dashboard/results/grade-rows.ts', 'client/dashboard/results/grade-files.ts'],
   ...['client/desk/lessons/sheets-csv.ts', 'client/dashboard/lessons/sheets-csv.ts', 'shared/lessons/ladder.ts'],
+  ...['shared/protocols.ts', 'shared/judge/judge.ts', 'shared/lessons/built-in.ts', 'shared/lessons/settings-of.ts'],
+  ...['shared/puzzles/puzzles.ts', 'client/dashboard/term/gradebook-files.ts', 'shared/course/course.ts'],
 ];
 /** Scripts that only npm itself runs. */
 const NPM_HOOKS = ['prepack', 'prepare'];
@@ -64,7 +71,10 @@ interface Schema {
   readonly entries: { readonly command?: Schema; readonly type: { literal?: string; options?: string[] } };
   readonly options: readonly Schema[];
   readonly getter?: () => Schema;
+  readonly wrapped?: Schema;
 }
+
+type Method = (...args: unknown[]) => void;
 
 interface ReleaseCode extends ExportCode {
   readonly WIRE_VERSION: number;
@@ -73,11 +83,19 @@ interface ReleaseCode extends ExportCode {
   readonly configFrom: typeof configFrom;
   readonly sqliteStore: typeof sqliteStore;
   readonly sheetsCsv?: typeof sheetsCsv;
+  readonly loadAllProtocols?: () => Promise<void>;
+  readonly OUTLINES?: readonly { readonly id: string }[];
+  readonly partOf: (named: { protocol: string }, part: 'hosting') => { readonly move: Schema };
+  readonly builtInLessons?: typeof builtInLessons;
+  readonly lessonWith: (id: string) => NonNullable<ReturnType<typeof lessonWith>>;
+  readonly settingsOf: typeof settingsOf;
+  readonly shortestSolution: (puzzle: string) => readonly string[];
+  readonly ITEMS?: readonly { readonly kind: string; readonly id: string }[];
   readonly LADDER: readonly { readonly id: string }[];
   readonly LESSONS?: readonly { readonly id: string }[];
   readonly backUp?: typeof backUp;
   readonly openDatabase?: typeof openDatabase;
-  readonly progress: Record<'note' | 'showed' | 'practised', (...args: unknown[]) => void>;
+  readonly progress: Record<'note' | 'showed' | 'practised', Method> & Partial<Record<'finish' | 'answered', Method>>;
 }
 
 const [, , commit] = process.argv;
@@ -101,20 +119,32 @@ async function loadRelease(name: string): Promise<ReleaseCode> {
     navigator: { language: 'en' },
     document: { documentElement: { dataset: {} } },
     localStorage: { getItem: (key: string) => storage.get(key) ?? null, setItem: storage.set.bind(storage) },
-    $state: { raw: (value: unknown) => value },
+    addEventListener: () => undefined,
+    $state: Object.assign((value: unknown) => value, { raw: (value: unknown) => value }),
   };
   for (const [key, value] of Object.entries(browser)) Object.defineProperty(globalThis, key, { value });
   const modules = existing(MODULES).map((file) => import(pathToFileURL(file).href) as Promise<object>);
   const code = Object.assign({}, ...(await Promise.all(modules))) as Record<string, unknown>;
-  return { actRows: code['actsOf'], ...code } as ReleaseCode;
+  const release = { actRows: code['actsOf'], ...code } as ReleaseCode;
+  await release.loadAllProtocols?.();
+  return release;
 }
 
-function requestsOf({ REQUESTS }: ReleaseCode): string[] {
-  return Object.entries(REQUESTS).flatMap(([name, { entries }]) => {
-    if (!entries.command) return [name];
-    const types = (entries.command.getter?.() ?? entries.command).options.map((option) => option.entries.type);
-    return types.flatMap(({ literal, options }) => options ?? [literal]).map((type) => `${name} ${type}`);
-  });
+function requestsOf({ REQUESTS, OUTLINES = [], partOf }: ReleaseCode): string[] {
+  const kindsIn = (name: string, schema: Schema) =>
+    (schema.getter?.() ?? schema.wrapped ?? schema).options
+      .flatMap(({ entries: { type } }) => type.options ?? [type.literal])
+      .map((type) => `${name} ${type}`);
+  const requests = Object.entries(REQUESTS).flatMap(
+    ([
+      name,
+      {
+        entries: { command },
+      },
+    ]) => (command ? kindsIn(name, command) : [name]),
+  );
+  const moves = OUTLINES.flatMap(({ id }) => kindsIn('act', partOf({ protocol: id }, 'hosting').move));
+  return [...new Set([...requests, ...moves])];
 }
 
 /** Drops the views and fields that are the same as in the previous step. */
@@ -144,7 +174,8 @@ function transcriptOf(steps: readonly Step[]): string {
     if (typeof value !== 'object' || value === null) return value;
     if (['frames', 'views', 'ids'].includes(key) && Object.keys(value).length === 0) return undefined;
     // Built-in lessons may be rewritten at any time, so only their ids are recorded.
-    return 'title' in value && 'id' in value && value.id !== CUSTOM_LESSON.id ? { id: value.id } : value;
+    if (!('title' in value && 'id' in value)) return value;
+    return value.id === CUSTOM_LESSON.id || value.id === SCENE_LESSON.id ? value : { id: value.id };
   };
   const lines = steps.map((step, i) => ({ ...step, views: changedViews(step, steps[i - 1]), ids: newIds(step) }));
   return lines.map((line) => `${JSON.stringify(line, compact)}\n`).join('');
@@ -172,6 +203,9 @@ async function record<Result>(
   const steps: Step[] = [];
   try {
     const result = await play({
+      wireVersion: code.WIRE_VERSION,
+      lessonSettings: (id) => code.settingsOf(code.lessonWith(id), false),
+      solution: code.shortestSolution,
       offers: (kind) => requestsOf(code).includes(kind),
       lastLetter: (who) => {
         const logs = steps.map((step) => [step.who === who && step.answer, step.frames?.[who]]);
@@ -191,6 +225,7 @@ async function record<Result>(
     // The server stops first, as it would in an upgrade.
     await server.close();
     driver.close();
+    Worker.prototype.postMessage = postMessage;
   }
 }
 
@@ -236,6 +271,11 @@ function manifestOf(code: ReleaseCode, returned: readonly Step[]): Manifest {
   code.progress.note({ ...game, lesson: 'red-army', session: 'second-game', reached: 1, broken: ['G1'], stopped: 4 });
   code.progress.showed(['G1', 'O4']);
   code.progress.practised('prepare', true);
+  for (const { kind, id } of code.ITEMS ?? []) {
+    if (kind !== 'lesson') code.progress.finish?.(id, kind === 'puzzle' ? { fewest: 7 } : { best: 3, goals: 4 });
+  }
+  code.progress.answered?.('choosing', false);
+  code.progress.answered?.('choosing', true);
 
   const [pageList = ''] = existing(PAGE_LISTS);
   return {
@@ -249,7 +289,7 @@ function manifestOf(code: ReleaseCode, returned: readonly Step[]): Manifest {
   };
 }
 
-function supplementOf(code: ReleaseCode, returned: readonly Step[]): Supplement {
+async function supplementOf(code: ReleaseCode, returned: readonly Step[]): Promise<Supplement> {
   const read = (file: string) => fs.readFileSync(path.join(source, file), 'utf8');
   const { scripts } = JSON.parse(read('package.json')) as { scripts: object };
   const explore = (args: string) =>
@@ -261,7 +301,8 @@ function supplementOf(code: ReleaseCode, returned: readonly Step[]): Supplement 
   return {
     scripts: Object.keys(scripts).filter((name) => !NPM_HOOKS.includes(name)),
     benchmarks: fs.readdirSync(path.join(source, 'bench')).flatMap((file) => /^.*(?=\.ts$)/.exec(file) ?? []),
-    lessons: (code.LESSONS ?? code.LADDER).map(({ id }) => id),
+    lessons: (code.builtInLessons?.() ?? code.LESSONS ?? code.LADDER).map(({ id }) => id),
+    ...(code.ITEMS && { course: code.ITEMS.map(({ id }) => id), commands: await commandsIn(source) }),
     explored: Object.fromEntries(slips.map((args) => [args, explore(args)])),
     sheets: code.sheetsCsv?.(answerIn(returned, 'sheets').sheets) ?? null,
   };
@@ -287,7 +328,8 @@ try {
   const folder = path.join(RELEASES_FOLDER, commit);
   if (!fs.existsSync(folder)) await recordVisits(code, folder);
   const returned = parseLines(fs.readFileSync(path.join(folder, 'return-visit.jsonl'), 'utf8')) as Step[];
-  fs.writeFileSync(path.join(folder, 'supplement.json'), `${JSON.stringify(supplementOf(code, returned), null, 2)}\n`);
+  const supplement = await supplementOf(code, returned);
+  fs.writeFileSync(path.join(folder, 'supplement.json'), `${JSON.stringify(supplement, null, 2)}\n`);
   console.log(`Recorded ${path.relative(root, folder)}`);
 } finally {
   fs.rmSync(scratch, { recursive: true, force: true });

@@ -1,40 +1,6 @@
 /** What the recorder does on a release's server. The tests replay the transcripts and never run this file. */
-import type { DeskView } from '../../shared/wire/class-view.ts';
-import type { RoomView } from '../../shared/wire/room-view.ts';
-import type { Action } from './transcript.ts';
-
-/** The fields of answers that later requests need. */
-export interface Reply {
-  readonly code: string;
-  readonly token: string;
-  readonly text: string;
-  readonly link: string;
-  readonly room: RoomView;
-  readonly class: DeskView;
-}
-
-export interface Recording {
-  /** Throws unless the request succeeds, or is refused with exactly the code `refusal`. */
-  readonly perform: (action: Action, refusal?: string) => Promise<Reply>;
-  /** Whether the release has this request or command, as in `teach plan`. */
-  readonly offers: (kind: string) => boolean;
-  /** The id of the latest letter that appeared in this client's log. */
-  readonly lastLetter: (who: string) => string;
-}
-
-const VALLEY = { walk: [500, 500], capture: 0, delay: 0, hiding: [0, 0], copy: 0, ownCampAtOnce: false, script: [] };
-
-/** Bots think for longer than any game lasts, so the transcripts do not depend on their strategy. */
-const SETTINGS = {
-  armies: 2,
-  acceptRule: 'textbook',
-  tent: 'separate',
-  level: 'coached',
-  valley: VALLEY,
-  wishes: ['06:00', '07:00'],
-  pace: [60_000, 60_000],
-  dawn: 1000,
-};
+import { ACCEPTED, clientsOf, PROMISE, SETTINGS, tokenOf, type Recording } from './recording.ts';
+import { termFirstVisit, termReturnVisit } from './scenario-term.ts';
 
 export const CUSTOM_LESSON = {
   ...SETTINGS,
@@ -65,39 +31,6 @@ export const CUSTOM_LESSON = {
 };
 
 const PASSPHRASE = 'three armies at dawn';
-const PROMISE = { entry: { promised: 1 }, reply: { kind: 'promise', accepted: null } };
-const ACCEPTED = { entry: { promised: 1, accepted: { n: 1, value: '06:00' } }, reply: { kind: 'accepted' } };
-
-const tokenOf = (who: string): string => who.padEnd(32, '-');
-
-let commands = 0;
-
-function clientOf({ perform, lastLetter }: Recording, who: string) {
-  const send = (request: string, payload?: unknown, refusal?: string) => perform({ who, request, payload }, refusal);
-  const commandOf =
-    (request: string) =>
-    (type: string, fields: object = {}, refusal?: string) =>
-      send(request, { id: `command-${(commands += 1)}`, command: { type, ...fields } }, refusal);
-  const act = commandOf('act');
-  const token = tokenOf(who);
-  return {
-    token,
-    send,
-    act,
-    arrange: commandOf('arrange'),
-    teach: commandOf('teach'),
-    study: commandOf('study'),
-    wait: (milliseconds = 500) => send('wait', milliseconds),
-    enter: (code: string, own = token) => send('enter', { code, token: own, session: null, have: 0 }),
-    answer: (fields: object) => act('answer', { re: lastLetter(who), ...fields }),
-    lastLetter: () => lastLetter(who),
-  };
-}
-
-function clientsOf<Name extends string>(recording: Recording, ...names: Name[]) {
-  const clients = names.map((name) => [name, clientOf(recording, name)]);
-  return Object.fromEntries(clients) as Record<Name, ReturnType<typeof clientOf>>;
-}
 
 /** A complete game with a chosen time, a broken rule and the red army, followed by its debrief, links and a fork. */
 async function finishedRoom(recording: Recording) {
@@ -223,6 +156,11 @@ async function classRound(recording: Recording) {
   await ada.act('prepare', { to: ['A1'], n: 1 });
   await ada.wait();
   await ben.answer({ ...PROMISE, entry: {} });
+  if (recording.offers('marks')) {
+    await ada.act('prepare', { to: ['A1'], n: 3 });
+    await ada.wait();
+    await ben.answer({ ...PROMISE, entry: { promised: 3 } });
+  }
   if (recording.offers('stuck')) await ben.send('stuck', { on: { session, rule: 'G1', since: 0 } });
   await teacher.teach('freeze', { rooms: [room] });
   await ben.study('guess', { guess: { chosen: false, value: null, open: true, known: [] } });
@@ -331,24 +269,26 @@ async function earlyAnswers(recording: Recording) {
 /** Requests that differ between releases. They come late, so that a refusal in a replay affects no other step. */
 async function releaseSpecifics(recording: Recording) {
   const { teacher, ada, jo, late } = clientsOf(recording, 'teacher', 'ada', 'jo', 'late');
-  if (!recording.offers('sheets')) {
-    const students = ['Ada', '王本', 'Zoe'].map((name, i) => ({ name, id: `100${i}`, email: `s${i}@example.org` }));
-    await teacher.send('roster', { students, only: true });
-    return;
+  const isFirstRelease = !recording.offers('deeds');
+  if (isFirstRelease) {
+    const { code, token } = await jo.send('open', { name: 'Jo', settings: SETTINGS });
+    await jo.enter(code, token);
+    await jo.arrange('sit', { seat: 'P1' });
+    await jo.arrange('fill');
+    await jo.arrange('start');
+    await jo.act('prepare', { to: ['A1'], n: 1_000_000 });
+    await late.send('join', { code, name: 'Kim', token: late.token });
   }
-  const { code, token } = await jo.send('open', { name: 'Jo', settings: SETTINGS });
-  await jo.enter(code, token);
-  await jo.arrange('sit', { seat: 'P1' });
-  await jo.arrange('fill');
-  await jo.arrange('start');
-  await jo.act('prepare', { to: ['A1'], n: 1_000_000 });
-  await late.send('join', { code, name: 'Kim', token: late.token });
-  await teacher.teach('collect', { on: true });
-  await teacher.teach('drop-sheets');
-  const sheet = { lessons: { crossing: { times: 2, best: 1, goals: 2 } }, mistakes: { G1: 1 } };
-  await ada.study('hand-in', { sheet, named: true });
-  await teacher.send('sheets', {});
-  await teacher.send('roster', { names: ['Ada', '王本', 'Zoe'], only: true });
+  if (recording.offers('sheets')) {
+    await teacher.teach('collect', { on: true });
+    await teacher.teach('drop-sheets');
+    const sheet = { lessons: { crossing: { times: 2, best: 1, goals: 2 } }, mistakes: { G1: 1 } };
+    await ada.study('hand-in', { sheet, named: true });
+    await teacher.send('sheets', {});
+  }
+  const names = ['Ada', '王本', 'Zoe'];
+  const students = names.map((name, i) => ({ name, id: `100${i}`, email: `s${i}@example.org` }));
+  await teacher.send('roster', { ...(isFirstRelease ? { names } : { students }), only: true });
 }
 
 export async function firstVisit(recording: Recording) {
@@ -359,12 +299,13 @@ export async function firstVisit(recording: Recording) {
   await administration(recording);
   await releaseSpecifics(recording);
   await earlyAnswers(recording);
-  return { finished, unfinished, course, attempt };
+  const term = recording.wireVersion >= 3 ? await termFirstVisit(recording) : null;
+  return { finished, unfinished, course, attempt, term };
 }
 
 /** Everyone comes back with their old token and looks at what is stored. Then the unfinished game is played on. */
 export async function returnVisit(recording: Recording, stored: Awaited<ReturnType<typeof firstVisit>>) {
-  const { finished, unfinished, course, attempt } = stored;
+  const { finished, unfinished, course, attempt, term } = stored;
   const { host, li, red, web, dee, eli } = clientsOf(recording, 'host', 'li', 'red', 'web', 'dee', 'eli');
   await host.enter(finished.code, finished.token);
   await li.enter(finished.code);
@@ -380,6 +321,7 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
   await teacher.send('session', { session });
   await teacher.send('breaches', { sessions: [session] });
   if (recording.offers('deeds')) await teacher.send('deeds', { sessions: [session] });
+  if (recording.offers('marks')) await teacher.send('marks', { scope: { meeting: 1 } });
   await teacher.send('lesson', { lesson: CUSTOM_LESSON.id });
   await teacher.send('results', { assignment: 1 });
   if (recording.offers('sheets')) await teacher.send('sheets', {});
@@ -398,4 +340,6 @@ export async function returnVisit(recording: Recording, stored: Awaited<ReturnTy
   await dee.wait();
   await dee.act('end');
   await dee.send('record', {});
+
+  if (term !== null) await termReturnVisit(recording, term);
 }

@@ -50,6 +50,10 @@ export interface Supplement {
   readonly benchmarks: readonly string[];
   /** The ids of the built-in lessons, which appear in links, commands and stored progress. */
   readonly lessons: readonly string[];
+  /** The ids of the course's items, which appear in links and stored progress. */
+  readonly course?: readonly string[];
+  /** The options of each `three-armies` command, with their types. */
+  readonly commands?: object;
   /** What `npm run explore` printed for these arguments. */
   readonly explored: Readonly<Record<string, string>>;
   /** The CSV file of the stored progress sheets, if the release had them. */

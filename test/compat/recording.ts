@@ -1,0 +1,86 @@
+/** What the parts of the scenario share: the recorder's interface, scripted clients and room settings. */
+import type { WorksheetView } from '../../shared/class/worksheets.ts';
+import type { DeskView, StudentView } from '../../shared/wire/class-view.ts';
+import type { RoomView } from '../../shared/wire/room-view.ts';
+import type { Action } from './transcript.ts';
+
+/** The fields of answers that later requests need. */
+export interface Reply {
+  readonly code: string;
+  readonly token: string;
+  readonly text: string;
+  readonly link: string;
+  readonly room: RoomView;
+  readonly class: DeskView & Pick<StudentView, 'quiz'>;
+  readonly worksheet: WorksheetView;
+}
+
+export interface Recording {
+  readonly wireVersion: number;
+  /** Throws unless the request succeeds, or is refused with exactly the code `refusal`. */
+  readonly perform: (action: Action, refusal?: string) => Promise<Reply>;
+  /** Whether the release has this request or command, as in `teach plan`. */
+  readonly offers: (kind: string) => boolean;
+  /** The id of the latest letter that appeared in this client's log. */
+  readonly lastLetter: (who: string) => string;
+  /** The release's room settings for a built-in lesson. They include its scene, so a transcript outlives a rewrite. */
+  readonly lessonSettings: (id: string) => object;
+  /** The move ids of the release's shortest solution to a puzzle. */
+  readonly solution: (puzzle: string) => readonly string[];
+}
+
+export const VALLEY = {
+  walk: [500, 500],
+  capture: 0,
+  delay: 0,
+  hiding: [0, 0],
+  copy: 0,
+  ownCampAtOnce: false,
+  script: [],
+};
+
+/** Bots think for longer than any game lasts, so the transcripts do not depend on their strategy. */
+export const SETTINGS = {
+  armies: 2,
+  acceptRule: 'textbook',
+  tent: 'separate',
+  level: 'coached',
+  valley: VALLEY,
+  wishes: ['06:00', '07:00'],
+  pace: [60_000, 60_000],
+  dawn: 1000,
+};
+
+export const PROMISE = { entry: { promised: 1 }, reply: { kind: 'promise', accepted: null } };
+export const ACCEPTED = { entry: { promised: 1, accepted: { n: 1, value: '06:00' } }, reply: { kind: 'accepted' } };
+
+export const tokenOf = (who: string): string => who.padEnd(32, '-');
+
+let commands = 0;
+
+function clientOf({ perform, lastLetter }: Recording, who: string) {
+  const send = (request: string, payload?: unknown, refusal?: string) => perform({ who, request, payload }, refusal);
+  const commandOf =
+    (request: string) =>
+    (type: string, fields: object = {}, refusal?: string) =>
+      send(request, { id: `command-${(commands += 1)}`, command: { type, ...fields } }, refusal);
+  const act = commandOf('act');
+  const token = tokenOf(who);
+  return {
+    token,
+    send,
+    act,
+    arrange: commandOf('arrange'),
+    teach: commandOf('teach'),
+    study: commandOf('study'),
+    wait: (milliseconds = 500) => send('wait', milliseconds),
+    enter: (code: string, own = token) => send('enter', { code, token: own, session: null, have: 0 }),
+    answer: (fields: object) => act('answer', { re: lastLetter(who), ...fields }),
+    lastLetter: () => lastLetter(who),
+  };
+}
+
+export function clientsOf<Name extends string>(recording: Recording, ...names: Name[]) {
+  const clients = names.map((name) => [name, clientOf(recording, name)]);
+  return Object.fromEntries(clients) as Record<Name, ReturnType<typeof clientOf>>;
+}
