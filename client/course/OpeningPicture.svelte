@@ -1,9 +1,9 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import Camp from '../map/Camp.svelte';
-  import Hill from '../map/Hill.svelte';
-  import type { Point } from '../map/hill.ts';
-  import RedCamp from '../map/RedCamp.svelte';
+  import Camp from '../board/Camp.svelte';
+  import Hill from '../board/Hill.svelte';
+  import type { Point } from '../board/hill.ts';
+  import RedCamp from '../board/RedCamp.svelte';
   import { REPLICAS, valueAt, type Message } from './opening-messages.ts';
 
   /** Three replicas and two clients on a network, or the same five as generals and officers around the valley. */

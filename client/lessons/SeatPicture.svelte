@@ -2,7 +2,7 @@
   import type { Role } from '../../shared/lessons/goals.ts';
   import type { Setting } from '../../shared/game/header.ts';
   import { m } from '../i18n/generated/messages.js';
-  import RedCamp from '../map/RedCamp.svelte';
+  import RedCamp from '../board/RedCamp.svelte';
   import Ground from '../map/Ground.svelte';
   import { outlookOf } from '../map/outlook.ts';
   import { castOf } from '../protocols.ts';

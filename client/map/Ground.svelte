@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
-  import Camp from './Camp.svelte';
+  import Camp from '../board/Camp.svelte';
   import type { Frame } from './camps.ts';
-  import Hill from './Hill.svelte';
-  import RedCamp from './RedCamp.svelte';
+  import Hill from '../board/Hill.svelte';
+  import RedCamp from '../board/RedCamp.svelte';
   import type { Outlook } from './outlook.ts';
 
   /** Hills, river and camps of the valley, as one army sees them. */

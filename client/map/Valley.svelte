@@ -1,8 +1,8 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import Camp from './Camp.svelte';
-  import Hill from './Hill.svelte';
-  import RedCamp from './RedCamp.svelte';
+  import Camp from '../board/Camp.svelte';
+  import Hill from '../board/Hill.svelte';
+  import RedCamp from '../board/RedCamp.svelte';
   import Walk from './Walk.svelte';
 </script>
 

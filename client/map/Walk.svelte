@@ -2,8 +2,8 @@
   import { onMount } from 'svelte';
   import { linear } from 'svelte/easing';
   import { prefersReducedMotion, Tween } from 'svelte/motion';
-  import Messenger from './Messenger.svelte';
-  import type { Point } from './hill.ts';
+  import Messenger from '../board/Messenger.svelte';
+  import type { Point } from '../board/hill.ts';
 
   interface Props {
     army: number;

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { type Seat } from '../../shared/game/seats.ts';
-  import Camp from './Camp.svelte';
+  import Camp from '../board/Camp.svelte';
   import { alongTheWay, campsAround } from './camps.ts';
-  import Hill from './Hill.svelte';
-  import type { Point } from './hill.ts';
-  import Messenger from './Messenger.svelte';
-  import RedCamp from './RedCamp.svelte';
+  import Hill from '../board/Hill.svelte';
+  import type { Point } from '../board/hill.ts';
+  import Messenger from '../board/Messenger.svelte';
+  import RedCamp from '../board/RedCamp.svelte';
   import type { Way } from './messengers.ts';
   import { castHere } from '../parts/cast.ts';
 

@@ -1,6 +1,6 @@
 /** Positions the camps: army 1 at the top left, the others clockwise around the valley. */
 import { armiesOf } from '../../shared/game/seats.ts';
-import type { Point } from './hill.ts';
+import type { Point } from '../board/hill.ts';
 
 export interface Frame {
   readonly width: number;

@@ -3,7 +3,7 @@
  * armies stand opposite, clockwise. Hills keep their size, and only the gap between them grows.
  */
 import { campsOf, type Frame } from './camps.ts';
-import type { Point } from './hill.ts';
+import type { Point } from '../board/hill.ts';
 
 export interface Camp extends Point {
   readonly army: number;

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { type Seat } from '../../shared/game/seats.ts';
+  import Badge from './Badge.svelte';
   import Emblem from './Emblem.svelte';
   import { castHere } from './cast.ts';
 
@@ -7,11 +8,15 @@
   let { who }: { who: Seat | `army ${number}` } = $props();
 
   const cast = castHere();
-
-  const army = $derived(who.startsWith('army ') ? Number(who.slice(5)) : cast.army(who as Seat));
 </script>
 
-<span class="seat"><Emblem {army} /><b class="bold">{cast.label(who)}</b></span>
+<span class="seat">
+  {#if who.startsWith('army ')}<Emblem army={Number(who.slice(5))} />{:else}<Badge seat={who as Seat} />{/if}<b
+    class="bold"
+  >
+    {cast.label(who)}
+  </b>
+</span>
 
 <style>
   .seat {
@@ -20,8 +25,8 @@
     gap: 0.35rem;
     white-space: nowrap;
   }
-  .seat :global(.emblem) {
-    width: 1.25rem;
-    height: 1.25rem;
+  .seat :global(svg) {
+    width: 1.5rem;
+    height: 1.5rem;
   }
 </style>

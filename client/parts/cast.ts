@@ -1,17 +1,35 @@
-/** Lets components name seats as the protocol on screen does, without each being told which protocol that is. */
+/** Lets components name seats as the game on screen does, without each being told its protocol and its players. */
 import { getContext, setContext } from 'svelte';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { Named } from '../../shared/protocols.ts';
 import { castOf } from '../protocols.ts';
 import type { Cast } from '../words/protocol-words.ts';
 
-const PROTOCOL = Symbol('protocol');
+/** The names of the people who play, by seat. A bot's seat has none. */
+export type Names = ReadonlyMap<Seat, string>;
 
-export function provideCast(named: () => Named): void {
-  setContext(PROTOCOL, named);
+/** A cast whose `label` is the player's name, where the seat has one. */
+export interface NamedCast extends Cast {
+  readonly player: (seat: Seat) => string | null;
+  /** "general 2", whoever plays it. */
+  readonly seat: Cast['label'];
 }
 
-/** Call it during component initialisation. It follows a change of protocol, and defaults to Paxos. */
-export function castHere(): Cast {
-  const named = getContext<(() => Named) | undefined>(PROTOCOL);
-  return new Proxy({} as Cast, { get: (_, key: keyof Cast) => castOf(named?.() ?? {})[key] });
+const CAST = Symbol('cast');
+
+export function namedCast(named: Named, names: Names = new Map()): NamedCast {
+  const cast = castOf(named);
+  const player = (seat: Seat): string | null => names.get(seat) ?? null;
+  return { ...cast, player, seat: cast.label, label: (who) => player(who as Seat) ?? cast.label(who) };
+}
+
+/** Without `names`, seats are nameless again below this component, as they must be in a position from another game. */
+export function provideCast(named: () => Named, names?: () => Names): void {
+  setContext(CAST, () => namedCast(named(), names?.()));
+}
+
+/** Call it during component initialisation. It follows a change of protocol or of players, and defaults to Paxos. */
+export function castHere(): NamedCast {
+  const current = getContext<(() => NamedCast) | undefined>(CAST) ?? (() => namedCast({}));
+  return new Proxy({} as NamedCast, { get: (_, key: keyof NamedCast) => current()[key] });
 }

@@ -18,15 +18,7 @@ function emblem(army: number): string {
     army === 0
       ? ''
       : `<text class="emblem-number${x === 12 ? '' : ' outside'}" x="${x}" y="${y}" font-size="${size}">${army}</text>`;
-  const face = `<svg x="12.4" y="12" width="23.3" height="23.3"><use href="#emblem-${army}"/></svg>`;
-  return (
-    symbol(`emblem-${army}`, 24, `<path d="${shape}" fill="currentColor"/>${number}`) +
-    symbol(
-      `seal-${army}`,
-      48,
-      `<path d="${SEAL}" fill="currentColor"/><g class="seal-face"><circle cx="24" cy="24" r="17.6" class="seal-ring"/>${face}</g>`,
-    )
-  );
+  return symbol(`emblem-${army}`, 24, `<path d="${shape}" fill="currentColor"/>${number}`);
 }
 
 function icon([name, { line, solid, thick }]: readonly [string, Drawing]): string {
@@ -41,6 +33,8 @@ function icon([name, { line, solid, thick }]: readonly [string, Drawing]): strin
 
 const ALL = [
   ...[0, ...armiesOf(MAX_ARMIES)].map(emblem),
+  symbol('seal', 48, `<path d="${SEAL}" fill="currentColor"/>`),
+  symbol('shield', 48, '<path d="M4 1h40v26c0 9-9 16-20 20C13 43 4 36 4 27z" fill="currentColor"/>'),
   symbol('lozenge', 24, '<path d="M12 1.5L21 12l-9 10.5L3 12z" class="lozenge"/>'),
   ...Object.entries(ICONS).map(icon),
 ];

@@ -3,7 +3,7 @@
   import type { Seat } from '../../shared/game/seats.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Board from '../parts/Board.svelte';
+  import Panel from '../parts/Panel.svelte';
   import { castHere } from '../parts/cast.ts';
   import SeatName from '../parts/SeatName.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
@@ -30,7 +30,7 @@
 </script>
 
 {#if seats.length > 0}
-  <Board heading={m.raid_heading()}>
+  <Panel heading={m.raid_heading()}>
     {#if offered}<p class="small quiet">{m.raid_words({ seconds: RAID_MS / 1000 })}</p>{/if}
     <ul>
       {#each seats as seat (seat)}
@@ -54,7 +54,7 @@
         </li>
       {/each}
     </ul>
-  </Board>
+  </Panel>
 {/if}
 
 <style>

@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import type { RedCommand } from '../../shared/game/commands.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Seal from '../parts/Seal.svelte';
+  import Badge from '../parts/Badge.svelte';
   import type { Walker } from '../play/red-army-view.ts';
   import { wayWords } from '../words/letters.ts';
   import { castHere } from '../parts/cast.ts';
@@ -60,7 +60,7 @@
     {#each walkers as walker (walker.key)}
       {@const one = { letter: walker.letter, copy: walker.copy }}
       <li class="ruled" class:held={walker.held}>
-        <Seal army={cast.army(walker.from)} />
+        <Badge seat={walker.from} />
         <p>
           <b class="item-title">{wayWords(walker, cast)}</b>
           {#if walker.copy > 1}<span class="small">{m.watch_copy({ copy: walker.copy })}</span>{/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
-  import Board from '../parts/Board.svelte';
-  import Seal from '../parts/Seal.svelte';
+  import Panel from '../parts/Panel.svelte';
+  import Badge from '../parts/Badge.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { isWaitingItsTurn, type MessengerProgress } from '../../shared/diagram/messenger-progress.ts';
   import { wayWords } from '../words/letters.ts';
@@ -33,13 +33,13 @@
   }
 </script>
 
-<Board heading={m.watch_valley()} term="network">
+<Panel heading={m.watch_valley()} term="network">
   <ul>
     {#each walkers as walker (`${walker.letter.id} ${walker.messenger.copy}`)}
       {@const { letter, messenger } = walker}
       {@const one = { letter: letter.id, copy: messenger.copy }}
       <li class="ruled">
-        <Seal army={cast.army(letter.from)} />
+        <Badge seat={letter.from} />
         <p>
           <b class="item-title">{words.letter(letter)}</b>
           <span class="small">
@@ -71,7 +71,7 @@
       <li class="none quiet ruled">{m.watch_valley_empty()}</li>
     {/each}
   </ul>
-</Board>
+</Panel>
 
 <style>
   li {

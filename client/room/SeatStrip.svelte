@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Board from '../parts/Board.svelte';
+  import Panel from '../parts/Panel.svelte';
   import Icon from '../parts/Icon.svelte';
   import SeatName from '../parts/SeatName.svelte';
   import PersonName from './PersonName.svelte';
@@ -10,7 +10,7 @@
   let { view }: { view: RoomView } = $props();
 </script>
 
-<Board heading={m.watch_who()}>
+<Panel heading={m.watch_who()}>
   <ul>
     {#each view.seats as { seat, member, name, bot, program, here } (seat)}
       <li class="spread">
@@ -26,7 +26,7 @@
       </li>
     {/each}
   </ul>
-</Board>
+</Panel>
 
 <style>
   li {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Way } from '../map/camps.ts';
-  import type { Point } from '../map/hill.ts';
-  import Messenger from '../map/Messenger.svelte';
+  import type { Point } from '../board/hill.ts';
+  import Messenger from '../board/Messenger.svelte';
 
   /** Draws a sent letter. Its path fades out, because the sender cannot see whether it arrives. */
   interface Props {

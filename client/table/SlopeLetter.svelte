@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Letter } from '../../shared/game/message-log.ts';
   import { m } from '../i18n/generated/messages.js';
-  import type { Point } from '../map/hill.ts';
+  import type { Point } from '../board/hill.ts';
   import Seal from '../parts/Seal.svelte';
   import { castHere } from '../parts/cast.ts';
 

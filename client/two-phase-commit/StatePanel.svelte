@@ -3,7 +3,7 @@
   import { outcomeOf, type Referee } from '../../shared/two-phase-commit/referee.ts';
   import { isInDoubt } from '../../shared/two-phase-commit/rules.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Board from '../parts/Board.svelte';
+  import Panel from '../parts/Panel.svelte';
   import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import SeatName from '../parts/SeatName.svelte';
@@ -25,7 +25,7 @@
   );
 </script>
 
-<Board heading={m.watch_notebooks()} term="storage">
+<Panel heading={m.watch_notebooks()} term="storage">
   <p class="outcome" class:fault-text={outcome === 'broken'}>{m.tpc_so_far({ outcome: words.outcome(outcome) })}</p>
   <ul>
     {#each rows as { seat, state, owed, doubts, down } (seat)}
@@ -38,7 +38,7 @@
       </li>
     {/each}
   </ul>
-</Board>
+</Panel>
 
 <style>
   .outcome {

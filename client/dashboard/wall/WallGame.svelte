@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Hill from '../../map/Hill.svelte';
+  import Hill from '../../board/Hill.svelte';
   import { titleIn } from '../lessons/lesson-titles.ts';
   import type { RoomProgress } from '../rooms/mission-progress.ts';
   import { formatMinutes } from '../plan/step-times.ts';

@@ -2,7 +2,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Term from '../../parts/Term.svelte';
   import type { Column } from './past-notebook-entries.ts';
-  import Board from '../../parts/Board.svelte';
+  import Panel from '../../parts/Panel.svelte';
   import Icon from '../../parts/Icon.svelte';
   import SeatName from '../../parts/SeatName.svelte';
   import type { NotebookRow } from './game-boards.ts';
@@ -25,7 +25,7 @@
   </td>
 {/snippet}
 
-<Board heading={m.watch_notebooks()} term="storage">
+<Panel heading={m.watch_notebooks()} term="storage">
   <table>
     <thead>
       <tr>
@@ -49,7 +49,7 @@
       {/each}
     </tbody>
   </table>
-</Board>
+</Panel>
 
 <style>
   table {

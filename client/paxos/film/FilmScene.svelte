@@ -3,9 +3,9 @@
   import { armyOf, type Seat } from '../../../shared/game/seats.ts';
   import type { Acceptance, FilmLetter, Scene } from '../../../shared/paxos/replay/film.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import type { Point } from '../../map/hill.ts';
+  import type { Point } from '../../board/hill.ts';
   import type { Frame } from '../../map/camps.ts';
-  import Messenger from '../../map/Messenger.svelte';
+  import Messenger from '../../board/Messenger.svelte';
   import Ground from '../../map/Ground.svelte';
   import { outlookOf } from '../../map/outlook.ts';
   import Plate from './Plate.svelte';

@@ -1,5 +1,5 @@
 /** Paths through the valley, as the film draws them. */
-import type { Point } from '../../map/hill.ts';
+import type { Point } from '../../board/hill.ts';
 
 /** The points of a path that avoids the red camp, up to the fraction `come`, from 0 to 1. */
 export function wayAround(from: Point, to: Point, red: Point, come: number): readonly Point[] {

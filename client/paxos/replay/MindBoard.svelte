@@ -2,7 +2,7 @@
   import type { Seat } from '../../../shared/game/seats.ts';
   import type { Mind } from '../../../shared/paxos/replay/seat-at.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Board from '../../parts/Board.svelte';
+  import Panel from '../../parts/Panel.svelte';
   import Icon from '../../parts/Icon.svelte';
   import SeatName from '../../parts/SeatName.svelte';
   import type { BoardData } from './board-data.ts';
@@ -25,7 +25,7 @@
   );
 </script>
 
-<Board heading={m.replay_minds()} term="learner">
+<Panel heading={m.replay_minds()} term="learner">
   <ul>
     {#each learned as { seat, value, how } (`${seat} ${value}`)}
       {@const seq = since(seat, value, how)}
@@ -41,7 +41,7 @@
       <li class="quiet line-0">{m.replay_minds_none()}</li>
     {/each}
   </ul>
-</Board>
+</Panel>
 
 <style>
   li {

@@ -2,7 +2,7 @@
   import { acceptorOf, type Proposer } from '../../../shared/game/seats.ts';
   import type { OfficerStanding } from '../../../shared/paxos/replay/seat-at.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Board from '../../parts/Board.svelte';
+  import Panel from '../../parts/Panel.svelte';
   import SeatName from '../../parts/SeatName.svelte';
 
   /** Each officer's progress under its highest ballot number. In the game, only the officer's tally counts this. */
@@ -20,7 +20,7 @@
   }
 </script>
 
-<Board heading={m.replay_officers()} term="proposer">
+<Panel heading={m.replay_officers()} term="proposer">
   <ul>
     {#each rows as { seat, standing: { n, value, promises, proven } } (seat)}
       <li class="ruled">
@@ -39,4 +39,4 @@
       </li>
     {/each}
   </ul>
-</Board>
+</Panel>

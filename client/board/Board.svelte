@@ -1,0 +1,236 @@
+<script lang="ts" module>
+  import type { Seat } from '../../shared/game/seats.ts';
+
+  /** A letter in the valley. */
+  export interface Flight {
+    readonly key: string;
+    readonly from: Seat;
+    readonly to: Seat;
+    /** From 0 to 1. */
+    readonly progress: number;
+  }
+</script>
+
+<script lang="ts" generics="F extends Flight">
+  import type { Snippet } from 'svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import Badge from '../parts/Badge.svelte';
+  import { castHere } from '../parts/cast.ts';
+  import Landscape from './Landscape.svelte';
+  import { pointOn, roadOf, type Layout } from './layout.ts';
+
+  /**
+   * The board: one row of camps along each edge, and the valley between them. It knows no protocol, and shows only what
+   * it is given. It fills its container, whose height is set by the caller.
+   */
+  interface Props {
+    far: readonly Seat[];
+    near: readonly Seat[];
+    /** The viewer is the one seat on the near edge, and their desk stands in for its name. Roads fade into the fog. */
+    fog?: boolean;
+    /** Seats that have been raided or cut off. */
+    down?: readonly Seat[];
+    letters?: readonly F[];
+    /** Draws a letter, centred on its place on the road. */
+    letter?: Snippet<[F]>;
+    /** What is pinned under a seat's name. */
+    camp?: Snippet<[Seat]>;
+    /** What lies in the valley just outside a seat's camp. */
+    gate?: Snippet<[Seat]>;
+    /** SVG on the valley's floor. */
+    ground?: Snippet<[Layout]>;
+    /** The red camp has been taken. */
+    fallen?: boolean;
+    /** Notes that lie over the valley. */
+    children?: Snippet;
+  }
+  let {
+    far,
+    near,
+    fog = false,
+    down = [],
+    letters = [],
+    letter,
+    camp,
+    gate,
+    ground,
+    fallen = false,
+    children,
+  }: Props = $props();
+
+  const uid = $props.id();
+  const cast = castHere();
+
+  let width = $state(0);
+  let height = $state(0);
+  const layout = $derived({ far, near, width: width || 390, height: height || 240 });
+</script>
+
+{#snippet camps(seats: readonly Seat[])}
+  <ul class="row camps">
+    {#each seats as seat (seat)}
+      {@const name = cast.player(seat)}
+      <li class:down={down.includes(seat)} data-seat={seat}>
+        <p class="name" data-cuts>
+          <Badge {seat} />
+          <span>
+            <b class:capital={name === null}>{cast.label(seat)}</b>
+            {#if name !== null}<small>{cast.seat(seat)}</small>{/if}
+          </span>
+          {#if down.includes(seat)}<span class="hidden">{m.raid_down()}</span>{/if}
+        </p>
+        {@render camp?.(seat)}
+      </li>
+    {/each}
+  </ul>
+{/snippet}
+
+{#snippet gates(seats: readonly Seat[])}
+  <div class="row gates">
+    {#each seats as seat (seat)}<div>{@render gate?.(seat)}</div>{/each}
+  </div>
+{/snippet}
+
+<div class="board" class:crowded={far.length > 3} style:--camps={Math.max(far.length, near.length)}>
+  {@render camps(far)}
+  <div class="valley" bind:clientWidth={width} bind:clientHeight={height}>
+    <Landscape {layout} {fallen}>
+      <linearGradient id="{uid}-fog" gradientUnits="userSpaceOnUse" x2="0" y1={layout.height} y2="0">
+        <stop offset="0.2" /><stop offset="0.7" stop-opacity="0" />
+      </linearGradient>
+      <g class="roads" stroke={fog ? `url(#${uid}-fog)` : 'currentColor'}>
+        {#each near as from (from)}
+          {#each far as to (to)}<path d={roadOf(layout, from, to)} />{/each}
+        {/each}
+      </g>
+      {@render ground?.(layout)}
+    </Landscape>
+    {#each letters as flight (flight.key)}
+      {@const { x, y } = pointOn(layout, flight.from, flight.to, flight.progress)}
+      {@const start = pointOn(layout, flight.from, flight.to, 0)}
+      <!-- A letter can animate its walk from the offset `--from-x`, `--from-y`. -->
+      <div
+        class="letter"
+        style:left="{x}px"
+        style:top="{y}px"
+        style:--from-x="{start.x - x}px"
+        style:--from-y="{start.y - y}px"
+      >
+        {@render letter?.(flight)}
+      </div>
+    {/each}
+    <div class="over">
+      {@render gates(far)}
+      <div class="notes">{@render children?.()}</div>
+      {#if !fog}{@render gates(near)}{/if}
+    </div>
+  </div>
+  {#if !fog}{@render camps(near)}{/if}
+</div>
+
+<style>
+  .board {
+    display: grid;
+    grid-template: auto minmax(4.5rem, 1fr) auto / minmax(calc(var(--camps) * 4.25rem), 1fr);
+    height: 100%;
+    min-width: 0;
+    /* More than five armies don't fit side by side on a phone. */
+    overflow-x: auto;
+    background: var(--paper);
+  }
+  .row {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+  }
+  .row > * {
+    display: grid;
+    grid-template-columns: minmax(0, 12rem);
+    place-content: start center;
+    gap: var(--s-1);
+    padding: var(--s-1) 3px;
+  }
+  .name {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: var(--s-1);
+    line-height: 1.15;
+  }
+  .name > span {
+    min-width: 0;
+  }
+  .name :is(b, small) {
+    display: block;
+    overflow: hidden;
+    line-height: 1.15;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  small {
+    color: var(--ink-2);
+    font-size: var(--text-1);
+  }
+  .down b {
+    color: var(--violation);
+    text-decoration: line-through;
+  }
+  @media (max-width: 40rem), (max-height: 500px) {
+    .crowded .name {
+      flex-direction: column;
+      gap: 0;
+      font-size: var(--text-1);
+    }
+    .crowded .name > span {
+      max-width: 100%;
+    }
+    .crowded small {
+      display: none;
+    }
+  }
+  .valley {
+    position: relative;
+    overflow: hidden;
+    background: var(--valley);
+    forced-color-adjust: none;
+  }
+  .roads {
+    color: var(--on-valley-2);
+    fill: none;
+    stroke-width: 1.6;
+    stroke-dasharray: 0.5 6;
+    stroke-linecap: round;
+    opacity: 0.7;
+  }
+  stop {
+    stop-color: var(--on-valley);
+  }
+  .letter {
+    position: absolute;
+    width: max-content;
+    transform: translate(-50%, -50%);
+  }
+  .over {
+    position: absolute;
+    inset: 0;
+    display: flex;
+    flex-direction: column;
+    pointer-events: none;
+  }
+  .over :global(:is(button, .note)) {
+    pointer-events: auto;
+  }
+  .over,
+  .letter {
+    forced-color-adjust: auto;
+  }
+  .notes {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    align-items: center;
+    justify-content: end;
+    min-height: 0;
+    padding: 0 var(--s-2) var(--s-2);
+  }
+</style>

@@ -1,0 +1,108 @@
+<script lang="ts" module>
+  /** What a letter says, short enough for a card: "ok #4" over "had #2 07:00". */
+  export interface Face {
+    readonly title: string;
+    readonly detail?: string | undefined;
+  }
+</script>
+
+<script lang="ts">
+  import Icon from '../parts/Icon.svelte';
+
+  /** A letter, pinned under its sender or on its way. With `onpress` it is a button. */
+  interface Props extends Face {
+    /** For screen readers, if the face doesn't say enough. */
+    label?: string | undefined;
+    /** `blank`: a place where no letter has arrived. */
+    look?: 'letter' | 'blank' | undefined;
+    /** Set for a card that can be picked. */
+    picked?: boolean | undefined;
+    hinted?: boolean | undefined;
+    onpress?: (() => void) | undefined;
+  }
+  let { title, detail = '', label, look = 'letter', picked, hinted = false, onpress }: Props = $props();
+</script>
+
+{#snippet face()}
+  <b>{title}</b>
+  {#if detail !== ''}<small>{detail}</small>{/if}
+{/snippet}
+
+{#if onpress}
+  <button class={['face', look, { hinted }]} type="button" aria-label={label} aria-pressed={picked} onclick={onpress}>
+    {@render face()}{#if picked}<span class="tick"><Icon name="check" /></span>{/if}
+  </button>
+{:else}
+  <p class={['face', look, { hinted }]}>
+    {#if label === undefined}{@render face()}{:else}
+      <span class="hidden">{label}</span><span aria-hidden="true">{@render face()}</span>
+    {/if}
+  </p>
+{/if}
+
+<style>
+  .face {
+    position: relative;
+    display: grid;
+    align-content: center;
+    min-height: var(--touch);
+    padding: 2px var(--s-1);
+    border: 1px solid var(--edge);
+    border-radius: var(--r-paper);
+    background: var(--slip);
+    box-shadow: var(--lift-1);
+    color: var(--ink);
+    text-align: center;
+  }
+  b,
+  small {
+    display: block;
+    font: 700 var(--text-2) / 1.15 var(--font-display);
+    font-variant-numeric: lining-nums;
+  }
+  small {
+    font: 400 var(--text-1) / 1.2 var(--font-body);
+  }
+  :global(.crowded) b {
+    font-size: var(--text-1);
+  }
+  .blank {
+    border: 1px dashed var(--line);
+    background: none;
+    box-shadow: none;
+    color: var(--ink-2);
+  }
+  .blank b {
+    font: inherit;
+    font-size: var(--text-1);
+  }
+  /* A card that has just arrived ignores a tap that was meant for the card before it. */
+  button {
+    border-color: var(--line);
+    cursor: pointer;
+    animation: settle var(--t-settle) step-end;
+  }
+  @keyframes settle {
+    from {
+      pointer-events: none;
+    }
+  }
+  [aria-pressed='true'] {
+    border-color: var(--action);
+    box-shadow: inset 0 0 0 2px var(--action);
+  }
+  .tick {
+    position: absolute;
+    top: -0.4rem;
+    right: -3px;
+    display: grid;
+    border-radius: 50%;
+    background: var(--action);
+    color: var(--on-action);
+  }
+  .tick > :global(.icon) {
+    width: 1rem;
+    height: 1rem;
+    padding: 2px;
+  }
+</style>

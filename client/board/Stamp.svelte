@@ -1,0 +1,50 @@
+<script lang="ts">
+  import type { Face } from './Card.svelte';
+
+  /** A move on a desk. All stamps look alike, so that none suggests itself. */
+  interface Props extends Face {
+    /** For screen readers, if the face doesn't say enough. */
+    label?: string | undefined;
+    /** Set for a stamp that stays down once it is pressed. */
+    pressed?: boolean | undefined;
+    hinted?: boolean | undefined;
+    onpress: () => void;
+  }
+  let { title, detail = '', label, pressed, hinted = false, onpress }: Props = $props();
+</script>
+
+<button class="stamp" class:hinted type="button" aria-label={label} aria-pressed={pressed} onclick={onpress}>
+  <b>{title}</b>
+  {#if detail !== ''}<small>{detail}</small>{/if}
+</button>
+
+<style>
+  button {
+    display: grid;
+    flex: 1 1 0;
+    align-content: center;
+    min-width: min-content;
+    min-height: 3rem;
+    padding: 2px var(--s-1);
+    border: 2px solid var(--action);
+    border-radius: var(--r-control);
+    background: var(--raised);
+    cursor: pointer;
+    transition: transform var(--t-tap) var(--ease);
+  }
+  button:active {
+    transform: translateY(2px);
+  }
+  b {
+    font: 700 var(--text-3) / 1.15 var(--font-display);
+    font-variant-numeric: lining-nums;
+  }
+  small {
+    font-size: var(--text-1);
+    line-height: 1.15;
+  }
+  [aria-pressed='true'] {
+    background: var(--action);
+    color: var(--on-action);
+  }
+</style>

@@ -1,0 +1,49 @@
+/** The geometry of the valley, in pixels. One row of camps is along its top edge, and the other along its bottom. */
+import type { Seat } from '../../shared/game/seats.ts';
+import type { Point } from './hill.ts';
+
+export interface Layout {
+  readonly far: readonly Seat[];
+  readonly near: readonly Seat[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The most that a lane lies to the side of its camp. */
+const LANE = 44;
+/** The room that a letter needs across its lane. */
+const LETTER = 78;
+
+/** How far each hill reaches into the picture. It changes in steps, because hills are slow to draw. */
+export const ridgeOf = ({ height }: Layout): number => (height < 130 ? 14 : height < 190 ? 26 : height < 330 ? 36 : 52);
+
+/** Where a seat's messengers leave and arrive. */
+export function gateOf(layout: Layout, seat: Seat): Point {
+  const { far, near, width, height } = layout;
+  const [row, y] = far.includes(seat) ? [far, ridgeOf(layout)] : [near, height - ridgeOf(layout)];
+  return { x: (width * (row.indexOf(seat) + 0.5)) / row.length, y };
+}
+
+/**
+ * The point at fraction `t` of the road between two seats. Roads fan out from a near camp, and then run side by side in
+ * lanes up to a far camp, so a letter's lane shows both ends of its way. A road along one edge dips into the valley.
+ */
+export function pointOn(layout: Layout, from: Seat, to: Seat, t: number): Point {
+  const { far, near, width, height } = layout;
+  const [a, b] = [gateOf(layout, from), gateOf(layout, to)];
+  if (a.y === b.y) return { x: mix(a.x, b.x, t), y: mix(a.y, height / 2, 2.4 * t * (1 - t)) };
+  if (far.includes(from)) return pointOn(layout, to, from, 1 - t);
+  const side = near.length === 1 ? 0 : (2 * near.indexOf(from)) / (near.length - 1) - 1;
+  const lane = b.x + side * Math.min(LANE, Math.max(0, (width / far.length - LETTER) / 2));
+  const x = t < 0.4 ? mix(a.x, lane, ease(t / 0.4)) : mix(lane, b.x, ease(Math.max(0, t - 0.8) / 0.2));
+  return { x, y: mix(a.y, b.y, t) };
+}
+
+/** The road between two seats, as an SVG path. */
+export function roadOf(layout: Layout, from: Seat, to: Seat): string {
+  const points = Array.from({ length: 31 }, (_, i) => pointOn(layout, from, to, i / 30));
+  return `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
+}
+
+const mix = (a: number, b: number, t: number): number => a + (b - a) * t;
+const ease = (t: number): number => t * t * (3 - 2 * t);
