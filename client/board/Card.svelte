@@ -1,13 +1,6 @@
-<script lang="ts" module>
-  /** What a letter says, short enough for a card: "ok #4" over "had #2 07:00". */
-  export interface Face {
-    readonly title: string;
-    readonly detail?: string | undefined;
-  }
-</script>
-
 <script lang="ts">
   import Icon from '../parts/Icon.svelte';
+  import type { Face } from '../words/protocol-words.ts';
 
   /** A letter, pinned under its sender or on its way. With `onpress` it is a button. */
   interface Props extends Face {

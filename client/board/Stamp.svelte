@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Face } from './Card.svelte';
+  import type { Face } from '../words/protocol-words.ts';
 
   /** A move on a desk. All stamps look alike, so that none suggests itself. */
   interface Props extends Face {

@@ -20,6 +20,16 @@ const MEANINGS: Table<LetterKind> = {
   unsure: m.tpc_means_unsure,
 };
 
+const GLOSSES: Table<LetterKind> = {
+  prepare: m.tpc_hint_prepare,
+  yes: m.tpc_hint_yes,
+  no: m.tpc_hint_no,
+  commit: m.tpc_hint_commit,
+  abort: m.tpc_hint_abort,
+  ask: m.tpc_hint_ask,
+  unsure: m.tpc_hint_unsure,
+};
+
 const STATES: Table<NotebookState> = {
   working: m.tpc_state_working,
   prepared: m.tpc_state_prepared,
@@ -37,6 +47,9 @@ const OUTCOMES: Table<Outcome> = {
 
 /** A letter says only its kind, in every language. This is what the kind means. */
 export const meansWords = (kind: LetterKind): string => MEANINGS[kind]();
+
+/** The same in two or three words, for a card or a stamp. */
+export const glossWords = (kind: LetterKind): string => GLOSSES[kind]();
 
 export const stateWords = (state: NotebookState): string => STATES[state]();
 
@@ -60,6 +73,7 @@ const kindOf = ({ kind }: AnyLetter): string => kind;
 export default {
   cast,
   letter: kindOf,
+  face: ({ kind }) => ({ title: kind, detail: glossWords(kind as LetterKind) }),
   kind: kindOf,
   notebook: (notebook) => stateWords((notebook as Notebook).state),
   missions: [

@@ -45,10 +45,17 @@ export interface Cast {
   readonly difficulty: (level: Difficulty) => string;
 }
 
+/** What a letter says, short enough for a card: "ok #4" over "had #2 07:00". */
+export interface Face {
+  readonly title: string;
+  readonly detail?: string | undefined;
+}
+
 /** Short texts for lists, diagrams and labels. */
 export interface Words {
   readonly cast: Cast;
   readonly letter: (letter: Letter) => string;
+  readonly face: (letter: Letter) => Face;
   /** Names a kind of letter. */
   readonly kind: (letter: Letter) => string;
   readonly notebook: (notebook: object) => string;

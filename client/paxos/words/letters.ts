@@ -2,6 +2,7 @@
 import type { Letter, LetterKind, Pair } from '../../../shared/paxos/letters.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Notebook } from '../../../shared/paxos/notebook.ts';
+import type { Face } from '../../words/protocol-words.ts';
 
 /** A ballot number. The sign tells it apart from an army's number, in every language. */
 export function ballotLabel(n: number): string {
@@ -54,6 +55,29 @@ export function letterLabel(letter: Letter): string {
       return m.letter_short_announce({ value: letter.value });
     case 'prepare':
       return letterWords(letter);
+  }
+}
+
+/** "#1 06:00", for a card or a notebook. It never breaks across lines. */
+export const pairSign = ({ n, value }: Pair): string => `${ballotLabel(n)}\u00a0${value}`;
+
+export function faceOf(letter: Letter): Face {
+  const kind = kindWords(letter.kind);
+  switch (letter.kind) {
+    case 'prepare':
+      return { title: kind, detail: ballotLabel(letter.n) };
+    case 'accept':
+    case 'accepted':
+      return { title: kind, detail: pairSign(letter) };
+    case 'promise': {
+      const { n, accepted } = letter;
+      const detail = accepted === null ? m.face_had_nothing() : m.face_had({ pair: pairSign(accepted) });
+      return { title: `${kind} ${ballotLabel(n)}`, detail };
+    }
+    case 'reject':
+      return { title: `${kind} ${ballotLabel(letter.n)}`, detail: m.face_promised({ n: letter.promised }) };
+    case 'announce':
+      return { title: m.face_attack(), detail: letter.value };
   }
 }
 

@@ -7,7 +7,7 @@ import { seatLabel } from '../../words/judge.ts';
 import type { Words } from '../../words/protocol-words.ts';
 import { meaningWords } from '../../words/quadrants.ts';
 import { cast } from '../parts.ts';
-import { kindWords, letterLabel, notebookWords } from './letters.ts';
+import { faceOf, kindWords, letterLabel, notebookWords } from './letters.ts';
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 
@@ -32,6 +32,7 @@ function knewWords({ knows, told }: Verdict, seat: Seat): string {
 export default {
   cast,
   letter: (letter) => letterLabel(letter as Letter),
+  face: (letter) => faceOf(letter as Letter),
   kind: (letter) => kindWords((letter as Letter).kind),
   notebook: (notebook) => notebookWords(notebook as Notebook),
   move: (event) => moveWords(event as GameEvent),
