@@ -150,6 +150,9 @@
     gap: var(--s-1);
     padding: var(--s-1) 3px;
   }
+  .camps > li {
+    position: relative;
+  }
   .name {
     display: flex;
     align-items: center;
@@ -188,8 +191,11 @@
       display: none;
     }
   }
+  /* In a container without a height of its own, the valley grows with what lies over it. */
   .valley {
     position: relative;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     overflow: hidden;
     background: var(--valley);
     forced-color-adjust: none;
@@ -211,8 +217,7 @@
     transform: translate(-50%, -50%);
   }
   .over {
-    position: absolute;
-    inset: 0;
+    position: relative;
     display: flex;
     flex-direction: column;
     pointer-events: none;

@@ -6,17 +6,20 @@
   interface Props extends Face {
     /** For screen readers, if the face doesn't say enough. */
     label?: string | undefined;
-    /** `blank`: a place where no letter has arrived. */
-    look?: 'letter' | 'blank' | undefined;
+    /** `blank`: a place where no letter has arrived. `burnt`: lost in a raid. */
+    look?: 'letter' | 'blank' | 'burnt' | undefined;
+    /** A line above the face, such as the letter's place in a story. */
+    caption?: string | undefined;
     /** Set for a card that can be picked. */
     picked?: boolean | undefined;
     hinted?: boolean | undefined;
     onpress?: (() => void) | undefined;
   }
-  let { title, detail = '', label, look = 'letter', picked, hinted = false, onpress }: Props = $props();
+  let { title, detail = '', label, look = 'letter', caption = '', picked, hinted = false, onpress }: Props = $props();
 </script>
 
 {#snippet face()}
+  {#if caption !== ''}<small class="muted">{caption}</small>{/if}
   <b>{title}</b>
   {#if detail !== ''}<small>{detail}</small>{/if}
 {/snippet}
@@ -68,6 +71,13 @@
   .blank b {
     font: inherit;
     font-size: var(--text-1);
+  }
+  .burnt {
+    border: 1px dashed var(--violation);
+    background: var(--sunk);
+  }
+  .burnt b {
+    text-decoration: line-through;
   }
   /* A card that has just arrived ignores a tap that was meant for the card before it. */
   button {

@@ -22,9 +22,13 @@
     pins: (from: Seat) => readonly Pin[];
     /** Letters that have just been sent. Their messengers walk into the fog, where their fate can't be seen. */
     leaving?: readonly Letter[];
+    /** Seats that the viewer is told have fallen. */
+    down?: readonly Seat[];
+    /** The pins are only some of the seat's letters, so a name without any is not marked "no word". */
+    partial?: boolean;
     children?: Snippet;
   }
-  let { seat, far, pins, leaving = [], children }: Props = $props();
+  let { seat, far, pins, leaving = [], down = [], partial = false, children }: Props = $props();
 
   const cast = castHere();
 
@@ -37,10 +41,10 @@
   {#each some as { key, ...card } (key)}<Card {...card} />{/each}
 {/snippet}
 
-<Board {far} near={[seat]} fog {letters}>
+<Board {far} near={[seat]} fog {down} {letters}>
   {#snippet camp(from)}
     {@const [newest = { key: '', title: m.board_no_word(), look: 'blank' } as const] = pins(from)}
-    {@render cards([newest])}
+    {#if !partial || newest.look !== 'blank'}{@render cards([newest])}{/if}
   {/snippet}
   {#snippet gate(from)}{@render cards(pins(from).slice(1))}{/snippet}
   {#snippet letter()}

@@ -1,8 +1,9 @@
 <script lang="ts">
+  import type { HTMLButtonAttributes } from 'svelte/elements';
   import type { Face } from '../words/protocol-words.ts';
 
   /** A move on a desk. All stamps look alike, so that none suggests itself. */
-  interface Props extends Face {
+  interface Props extends Face, Omit<HTMLButtonAttributes, 'title'> {
     /** For screen readers, if the face doesn't say enough. */
     label?: string | undefined;
     /** Set for a stamp that stays down once it is pressed. */
@@ -10,12 +11,20 @@
     hinted?: boolean | undefined;
     onpress: () => void;
   }
-  let { title, detail = '', label, pressed, hinted = false, onpress }: Props = $props();
+  let { title, detail = '', label, pressed, hinted = false, onpress, children, ...rest }: Props = $props();
 </script>
 
-<button class="stamp" class:hinted type="button" aria-label={label} aria-pressed={pressed} onclick={onpress}>
-  <b>{title}</b>
+<button
+  {...rest}
+  class={['stamp', { hinted }, rest.class]}
+  type="button"
+  aria-label={label}
+  aria-pressed={pressed}
+  onclick={onpress}
+>
+  {#if title !== ''}<b>{title}</b>{/if}
   {#if detail !== ''}<small>{detail}</small>{/if}
+  {@render children?.()}
 </button>
 
 <style>
@@ -42,6 +51,11 @@
   small {
     font-size: var(--text-1);
     line-height: 1.15;
+  }
+  [aria-disabled='true'] {
+    border-color: var(--line);
+    color: var(--ink-2);
+    cursor: default;
   }
   [aria-pressed='true'] {
     background: var(--action);
