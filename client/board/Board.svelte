@@ -17,7 +17,7 @@
   import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
   import Landscape from './Landscape.svelte';
-  import { pointOn, roadOf, type Layout } from './layout.ts';
+  import { pointOn, ridgeOf, roadOf, type Layout } from './layout.ts';
 
   /**
    * The board: one row of camps along each edge, and the valley between them. It knows no protocol, and shows only what
@@ -41,6 +41,8 @@
     ground?: Snippet<[Layout]>;
     /** The red camp has been taken. */
     fallen?: boolean;
+    /** The valley's height in pixels, for a caller that spaces its letters. The least is `--valley-height`. */
+    height?: number;
     /** Notes that lie over the valley. */
     children?: Snippet;
   }
@@ -55,25 +57,32 @@
     gate,
     ground,
     fallen = false,
+    height = $bindable(0),
     children,
   }: Props = $props();
+
+  /** The widths of a camp below which its name shrinks, and no longer fits beside its badge. */
+  const NARROW = 170;
+  const CROWDED = 110;
 
   const uid = $props.id();
   const cast = castHere();
 
   let width = $state(0);
-  let height = $state(0);
   const layout = $derived({ far, near, width: width || 390, height: height || 240 });
+  /** The width that each camp has to itself. */
+  const room = $derived(layout.width / Math.max(far.length, near.length));
 </script>
 
 {#snippet camps(seats: readonly Seat[])}
-  <ul class="row camps">
+  {@const many = layout.width / seats.length < CROWDED}
+  <ul class="row camps" class:many>
     {#each seats as seat (seat)}
       {@const name = cast.player(seat)}
       <li class:down={down.includes(seat)} data-seat={seat}>
         <p class="name" data-cuts>
           <Badge {seat} />
-          <span>
+          <span class:hidden={many && name === null}>
             <b class:capital={name === null}>{cast.label(seat)}</b>
             {#if name !== null}<small>{cast.seat(seat)}</small>{/if}
           </span>
@@ -91,7 +100,11 @@
   </div>
 {/snippet}
 
-<div class="board" class:crowded={far.length > 3} style:--camps={Math.max(far.length, near.length)}>
+<div
+  class={['board', { fog, narrow: room < NARROW, crowded: room < CROWDED }]}
+  style:--camps={Math.max(far.length, near.length)}
+  style:--ridge="{ridgeOf(layout)}px"
+>
   {@render camps(far)}
   <div class="valley" bind:clientWidth={width} bind:clientHeight={height}>
     <Landscape {layout} {fallen}>
@@ -130,8 +143,9 @@
 
 <style>
   .board {
+    position: relative;
     display: grid;
-    grid-template: auto minmax(4.5rem, 1fr) auto / minmax(calc(var(--camps) * 4.25rem), 1fr);
+    grid-template: auto minmax(var(--valley-height, 4.5rem), 1fr) auto / minmax(calc(var(--camps) * 4.25rem), 1fr);
     height: 100%;
     min-width: 0;
     /* More than five armies don't fit side by side on a phone. */
@@ -178,18 +192,22 @@
     color: var(--violation);
     text-decoration: line-through;
   }
-  @media (max-width: 40rem), (max-height: 500px) {
-    .crowded .name {
-      flex-direction: column;
-      gap: 0;
-      font-size: var(--text-1);
-    }
-    .crowded .name > span {
-      max-width: 100%;
-    }
-    .crowded small {
-      display: none;
-    }
+  .narrow .name {
+    font-size: var(--text-1);
+  }
+  .narrow .name > :global(.badge) {
+    width: 1.5rem;
+    height: 1.5rem;
+  }
+  .many .name {
+    flex-direction: column;
+    gap: 0;
+  }
+  .many .name > span {
+    max-width: 100%;
+  }
+  .many small {
+    display: none;
   }
   /* In a container without a height of its own, the valley grows with what lies over it. */
   .valley {
@@ -197,8 +215,11 @@
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     overflow: hidden;
-    background: var(--valley);
+    background: radial-gradient(var(--valley) 35%, var(--valley-deep));
     forced-color-adjust: none;
+  }
+  .fog .valley {
+    background: linear-gradient(rgb(185 196 218 / 0.24) 15%, transparent 70%) var(--valley);
   }
   .roads {
     color: var(--on-valley-2);
@@ -221,6 +242,10 @@
     display: flex;
     flex-direction: column;
     pointer-events: none;
+  }
+  /* Leaves the far flags in view. */
+  .board:not(.crowded) .gates:first-child {
+    margin-top: calc(var(--ridge) - var(--s-2));
   }
   .over :global(:is(button, .note)) {
     pointer-events: auto;

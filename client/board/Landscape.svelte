@@ -17,56 +17,80 @@
   }
   let { layout, fallen, children }: Props = $props();
 
-  /** The depth of a hill's slope, in the units in which its hachures are drawn. */
-  const SLOPE = 68;
+  /** How far a camp's hill reaches, in the units in which hachures and flags are drawn. */
+  const DEPTH = 84;
   /** How far a hill's outline runs outside the picture. */
   const OUTSIDE = 90;
+  /** Where the woods stand, as fractions of the picture. */
+  const WOODS = [
+    [0.04, 0.36],
+    [0.31, 0.45],
+    [0.66, 0.33],
+    [0.93, 0.64],
+  ] as const;
 
+  const uid = $props.id();
   const cast = castHere();
 
-  // Separate derived values, so that a change of height alone doesn't redraw the hills.
+  // Separate derived values, so that the hills are redrawn only when their shape changes.
   const width = $derived(layout.width);
   const height = $derived(layout.height);
+  const farCamps = $derived(layout.far.length);
+  const nearCamps = $derived(layout.near.length);
   const ridge = $derived(ridgeOf(layout));
-  const scale = $derived(ridge / SLOPE);
+  const scale = $derived(ridge / DEPTH);
 
-  /** The outline of a hill along the top edge, clockwise. */
-  const corners = $derived.by((): readonly Point[] => {
+  /** The outline of a range along the top edge, clockwise. It has a spur for each camp. */
+  function rangeOf(camps: number): readonly Point[] {
     const long = width / scale;
-    const steps = 2 * Math.max(2, Math.round(long / 240));
+    const steps = 2 * camps * Math.max(2, Math.round(long / camps / 260));
     const foot = Array.from({ length: steps + 1 }, (_, i) => ({
       x: long * (1 - i / steps),
-      y: SLOPE + (i % 2 === 0 ? -7 : 7) + 4 * Math.sin(2.3 * i),
+      y: DEPTH * (0.74 - 0.28 * Math.cos((2 * Math.PI * camps * i) / steps)) + 6 * Math.sin(2.3 * i),
     }));
     const [left, right] = [-OUTSIDE, long + OUTSIDE];
     return [
       { x: left, y: -OUTSIDE },
       { x: right, y: -OUTSIDE },
-      { x: right, y: SLOPE },
+      { x: right, y: DEPTH / 2 },
       ...foot,
-      { x: left, y: SLOPE },
+      { x: left, y: DEPTH / 2 },
     ];
-  });
+  }
   const river = $derived(
     `M-9 ${height * 0.56}Q${width * 0.14} ${height * 0.52} ${width * 0.3} ${height * 0.6}T${width * 0.66} ${height * 0.62}T${width + 9} ${height * 0.5}`,
   );
 </script>
 
+{#snippet hills(camps: number, seed: number)}
+  <Hill corners={rangeOf(camps)} {seed} low />
+  <rect y="-2" width={width / scale} height={DEPTH * 0.42} fill="url(#{uid})" />
+{/snippet}
+
 <svg aria-hidden="true">
+  <!-- The hachures fade into the paper on which the camps are written. -->
+  <linearGradient id={uid} x2="0" y2="1"><stop offset="0.1" /><stop offset="1" stop-opacity="0" /></linearGradient>
   <path class="bank" d={river} />
   <path class="river" d={river} />
+  {#each WOODS as [x, y] (x)}
+    <path
+      class="wood"
+      d="M{x * width} {y * height}q3 -9 6 0zm9 8q3 -9 6 0zm5 -13q3 -9 6 0zm-17 17q3 -9 6 0zm24 -6q3 -9 6 0z"
+    />
+  {/each}
   {@render children()}
   {#if ridge > 20}
-    <g transform="translate({width / 2} {height / 2}) scale({scale + 0.1})">
+    <g transform="translate({width / 2} {height / 2}) scale({1.6 * scale})">
       <RedCamp x={0} y={0} label="" {fallen} />
     </g>
   {/if}
-  <g transform="scale({scale})"><Hill {corners} seed={7} low /></g>
-  <g transform="translate({width} {height}) scale({-scale})"><Hill {corners} seed={21} low /></g>
+  <g transform="scale({scale})">{@render hills(farCamps, 7)}</g>
+  <g transform="translate({width} {height}) scale({-scale})">{@render hills(nearCamps, 21)}</g>
   {#if ridge > 20}
     {#each [...layout.far, ...layout.near] as seat (seat)}
       {@const { x, y } = gateOf(layout, seat)}
-      <g transform="translate({x + 8 * scale} {y > ridge ? height - 8 * scale : y - 6 * scale}) scale({0.78 * scale})">
+      {@const [foot, size] = y > ridge ? [height - 18 * scale, 1.4] : [y - 13 * scale, 0.9]}
+      <g class="camp" transform="translate({x + 18 * scale} {foot}) scale({size * scale})">
         <Camp army={cast.army(seat)} x={0} y={0} />
       </g>
     {/each}
@@ -79,6 +103,17 @@
     inset: 0;
     width: 100%;
     height: 100%;
+  }
+  stop {
+    stop-color: var(--paper);
+  }
+  .wood {
+    fill: var(--valley-line);
+    opacity: 0.6;
+  }
+  /* Sets a camp off from the hachures, and its flag from the night. */
+  .camp {
+    filter: drop-shadow(0 0 1.5px var(--paper)) drop-shadow(0 0 1px var(--paper));
   }
   .bank,
   .river {

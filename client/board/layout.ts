@@ -14,8 +14,13 @@ const LANE = 44;
 /** The room that a letter needs across its lane. */
 const LETTER = 78;
 
-/** How far each hill reaches into the picture. It changes in steps, because hills are slow to draw. */
-export const ridgeOf = ({ height }: Layout): number => (height < 130 ? 14 : height < 190 ? 26 : height < 330 ? 36 : 52);
+/** The fraction of a road after which it has left the fan and runs in its lane. */
+export const FAN = 0.3;
+
+/** How far a camp's hill reaches into the picture. It changes in steps, because hills are slow to draw. */
+export function ridgeOf({ height }: Pick<Layout, 'height'>): number {
+  return height < 110 ? 14 : height < 270 ? 26 : height < 380 ? 38 : 54;
+}
 
 /** Where a seat's messengers leave and arrive. */
 export function gateOf(layout: Layout, seat: Seat): Point {
@@ -35,7 +40,7 @@ export function pointOn(layout: Layout, from: Seat, to: Seat, t: number): Point 
   if (far.includes(from)) return pointOn(layout, to, from, 1 - t);
   const side = near.length === 1 ? 0 : (2 * near.indexOf(from)) / (near.length - 1) - 1;
   const lane = b.x + side * Math.min(LANE, Math.max(0, (width / far.length - LETTER) / 2));
-  const x = t < 0.4 ? mix(a.x, lane, ease(t / 0.4)) : mix(lane, b.x, ease(Math.max(0, t - 0.8) / 0.2));
+  const x = t < FAN ? mix(a.x, lane, ease(t / FAN)) : mix(lane, b.x, ease(Math.max(0, t - 0.8) / 0.2));
   return { x, y: mix(a.y, b.y, t) };
 }
 
