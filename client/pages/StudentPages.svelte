@@ -105,7 +105,8 @@
 </script>
 
 {#snippet prediction()}
-  {#if view.quiz?.purpose === 'prediction'}
+  <!-- A lesson is one game at a time, even if the class starts it during the missions. -->
+  {#if view.quiz?.purpose === 'prediction' && !room?.view?.lesson}
     {@const { quiz } = view}
     <Later part={() => import('../class/Prediction.svelte')}>
       {#snippet children(Prediction)}<Prediction {quiz} send={model.study} />{/snippet}

@@ -67,9 +67,9 @@ export const crossing: SceneLesson = {
       },
       // 12, 13
       accept('P1', 'A1', 'A2'),
-      ask('choosing'),
       // 14
       announce('P1'),
+      ask('choosing'),
     ],
   },
   decisions: [

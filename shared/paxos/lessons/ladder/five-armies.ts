@@ -38,7 +38,7 @@ export const fiveArmies: SceneLesson = {
       prepare('P5', 'A3', 'A4', 'A5'),
       accept('P5', 'A4'),
     ],
-    steps: [prepare('P2', 'A1', 'A2', 'A4'), accept('P2'), ask('choosing'), announce('P2')],
+    steps: [prepare('P2', 'A1', 'A2', 'A4'), accept('P2'), announce('P2'), ask('choosing')],
   },
   decisions: [
     { by: 'P2', act: 'accept' },

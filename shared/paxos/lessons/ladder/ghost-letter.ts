@@ -51,8 +51,8 @@ export const ghostLetter: SceneLesson = {
         say: { P1: text('General 2’s “ok” has arrived at last.', '将军2的 ok 终于到了。') },
       },
       accept('P1', 'A1', 'A2'),
-      ask('counting'),
       announce('P1'),
+      ask('counting'),
     ],
   },
   decisions: [

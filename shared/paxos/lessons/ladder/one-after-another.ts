@@ -57,8 +57,8 @@ export const oneAfterAnother: SceneLesson = {
           ),
         },
       },
-      ask('reporting'),
       announce('P2'),
+      ask('reporting'),
     ],
   },
   decisions: [

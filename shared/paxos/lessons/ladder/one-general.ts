@@ -64,7 +64,6 @@ export const oneGeneral: SceneLesson = {
         },
       },
       BOTH_PROPOSE[1],
-      ask('promising'),
       {
         ...announce('P2'),
         say: {
@@ -74,6 +73,7 @@ export const oneGeneral: SceneLesson = {
           ),
         },
       },
+      ask('promising'),
     ],
   },
   decisions: [{ by: 'A2', act: 'answer-accept' }],

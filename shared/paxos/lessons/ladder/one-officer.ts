@@ -58,11 +58,11 @@ export const oneOfficer: SceneLesson = {
           ),
         },
       },
-      ask('majorities'),
       {
         ...announce('P1'),
         say: { P1: text('So far, only you know that the time is chosen.', '到现在为止，只有你知道这个时间已经选定。') },
       },
+      ask('majorities'),
     ],
   },
   decisions: [

@@ -33,8 +33,8 @@ export const overtaken: SceneLesson = {
       { do: 'raid', on: 'P1' },
       prepare('P2', 'A2', 'A3'),
       accept('P2', 'A2', 'A3'),
-      ask('chosen'),
       announce('P2', 'A2', 'A3'),
+      ask('chosen'),
     ],
   },
   decisions: [

@@ -50,8 +50,8 @@ export const retry: SceneLesson = {
       },
       ask('is-chosen'),
       accept('P1'),
-      ask('reporting'),
       announce('P1'),
+      ask('reporting'),
     ],
   },
   decisions: [

@@ -47,8 +47,8 @@ export const sleepingOfficer: SceneLesson = {
       },
       prepare('P1', 'A1', 'A2'),
       accept('P1'),
-      ask('accepting'),
       announce('P1'),
+      ask('accepting'),
     ],
   },
   decisions: [

@@ -38,8 +38,8 @@ export const vanished: SceneLesson = {
     steps: [
       { ...prepare('P2', 'A1', 'A2'), letters: [{ match: { kind: 'promise', from: 'A1' }, do: 'copy' }] },
       accept('P2'),
-      ask('knowing'),
       announce('P2'),
+      ask('knowing'),
     ],
   },
   decisions: [

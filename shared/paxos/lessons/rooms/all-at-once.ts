@@ -45,7 +45,7 @@ export const allAtOnce: SceneLesson = {
   wishes: ['07:00', '06:00', '08:00'],
   seats: ['P2'],
   level: 'guided',
-  scene: { officers: ['P1', 'P2', 'P3'], together: true, steps: [...COLLISION, ask('choosing'), announce('P3')] },
+  scene: { officers: ['P1', 'P2', 'P3'], together: true, steps: [...COLLISION, announce('P3'), ask('choosing')] },
   decisions: [
     { by: 'P2', act: 'accept' },
     { by: 'P3', act: 'accept' },

@@ -32,7 +32,7 @@ export const saboteur: SceneLesson = {
   seats: ['P3'],
   level: 'exam',
   saboteur: { seat: 'P3', rule: 'O3' },
-  scene: { ...allAtOnce.scene, steps: [...COLLISION, order('P2', 'A1', 'A2'), ask('choosing'), order('P3')] },
+  scene: { ...allAtOnce.scene, steps: [...COLLISION, order('P2', 'A1', 'A2'), order('P3'), ask('choosing')] },
   goals: [{ kind: 'break', rule: 'O3' }, { kind: 'broken' }, { kind: 'answer' }],
   cards: [
     {
