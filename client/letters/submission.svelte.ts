@@ -3,6 +3,7 @@
  * certainly wrong. Coached warns and lets the player continue. Exam gives no hints.
  */
 import type { Move } from '../../shared/game/commands.ts';
+import { isBlocked } from '../../shared/game/header.ts';
 import type { Severity } from '../../shared/game/verdict.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { RuleId } from '../../shared/protocols.ts';
@@ -89,7 +90,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     const { level } = this.#play.header;
     const hints = level === 'exam' ? [] : this.#hintsOn(this.#play.view, command);
     if (hints.length === 0) return null;
-    return { command, hints, blocks: level === 'guided' && hints.some(({ certain }) => certain) };
+    return { command, hints, blocks: hints.some((hint) => isBlocked(level, hint)) };
   }
 }
 

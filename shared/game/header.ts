@@ -1,6 +1,7 @@
 /** The header of a record, and what a player may see of it. A protocol adds its own settings to both. */
 import type { NetworkSettings } from './network.ts';
 import type { Scene } from './scene/scene.ts';
+import type { Severity } from './verdict.ts';
 
 /** A record without a `protocol`, which means Paxos. */
 export const RECORD_FORMAT = 'three-armies.record/1';
@@ -29,6 +30,11 @@ export interface Header extends Setting {
  */
 export const HELP_LEVELS = ['guided', 'coached', 'exam'] as const;
 export type HelpLevel = (typeof HELP_LEVELS)[number];
+
+/** Whether this level of help forbids a move with this finding. An odd move is harmless, so it gets only a warning. */
+export function isBlocked(level: HelpLevel, { severity, certain }: { severity: Severity; certain: boolean }): boolean {
+  return level === 'guided' && certain && severity !== 'odd';
+}
 
 /** For a forked game: the game that it continues, and their last common event. */
 export interface Parent {

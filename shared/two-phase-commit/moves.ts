@@ -1,4 +1,5 @@
 /** Turns a player's command into events. A move that only breaks the rules passes, except at the guided level. */
+import { isBlocked } from '../game/header.ts';
 import { letterOf } from '../game/message-log.ts';
 import type { Refusal } from '../game/refusal.ts';
 import type { Seat } from '../game/seats.ts';
@@ -52,7 +53,8 @@ function blocked({ header, referee }: GameState, act: Act): Refusal | null {
   const player = seatIn(referee, moverOf(act));
   const finding = findingOn(player, effectOf(player, act), header.armies);
   if (finding === null || (player.soaked && !finding.root)) return null;
-  return { code: 'blocked', params: { rule: finding.rule } };
+  const { rule, severity } = finding;
+  return isBlocked(header.level, { severity, certain: true }) ? { code: 'blocked', params: { rule } } : null;
 }
 
 /** Long enough to see the last move take effect, in milliseconds of game time. */

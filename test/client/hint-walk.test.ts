@@ -84,7 +84,7 @@ test('each rule has its sentence: guided stops what is certain and names what is
           expect(said, where).toBeNull();
           continue;
         }
-        const blocks = level === 'guided' && certain;
+        const blocks = level === 'guided' && certain && remark.severity !== 'odd';
         expect(mayGoOn, where).toBe(!blocks);
         expect(said, where).toContain(hintWords(remark));
         expect(said, where).toContain(blocks ? m.letter_referee_blocks({ rule }) : m.letter_referee_warns({ rule }));

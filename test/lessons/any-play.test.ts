@@ -7,6 +7,9 @@ import { hasClaimed, untold } from '../../shared/paxos/play/bots/officer-bot.ts'
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { parseLesson } from '../../shared/paxos/lessons/files/check.ts';
+import type { GameEvent } from '../../shared/paxos/play/events.ts';
+import { isAboutOwnGame } from '../../shared/questions/concepts.ts';
+import { startOfPlay } from '../../shared/lessons/decisions.ts';
 import { examOf } from '../../shared/lessons/exam-lesson.ts';
 import { isAsExpected } from '../../shared/lessons/expectation.ts';
 import { ALL_LESSONS, LADDER } from '../support/built-in-lessons.ts';
@@ -53,6 +56,8 @@ interface Style {
   /** How many moves the student makes up, before settling down to what the table asks. */
   readonly whims: number;
   readonly mistakes?: number;
+  /** The mistakes are all of severity `odd`, and a refusal fails the game. */
+  readonly odd?: boolean;
   /** Replaces the move that the table asks for. */
   readonly instead?: (view: PlayerView, prompt: PlayerCommand) => object | undefined;
   readonly delays: readonly [number, ...number[]];
@@ -96,7 +101,7 @@ function playAs(lesson: Lesson, seats: readonly Seat[], seed: number, style: Sty
 
         let move = (prompt && (student.instead?.(view, prompt) as PlayerCommand)) ?? null;
         if (student.mistakes > 0 && prompt !== null && choice.chance(0.5)) {
-          move = player.anyMistake(view, choice);
+          move = player.anyMistake(view, choice, style.odd);
           student.mistakes -= move === null ? 0 : 1;
         } else if (student.whims > 0 && choice.chance(prompt === null ? 0.1 : 0.6)) {
           move = player.anyRightMove(view, choice);
@@ -108,7 +113,9 @@ function playAs(lesson: Lesson, seats: readonly Seat[], seed: number, style: Sty
         if (command === null) return false;
         moves += 1;
         const refusal = player.act(play, command, { role: 'player', seat }, now);
-        if (refusal !== null && refusal !== 'blocked') throw new Error(`${JSON.stringify(command)}: ${refusal}`);
+        const mayBeBlocked = style.odd !== true;
+        if (refusal !== null && !(refusal === 'blocked' && mayBeBlocked))
+          throw new Error(`${JSON.stringify(command)}: ${refusal}`);
         return true;
       }),
   });
@@ -288,11 +295,40 @@ describe.each(PLAYABLE)('%s, %s', (_, seat, lesson) => {
     }
   });
 
+  test('odd moves are never blocked, and the scene goes on after them', () => {
+    // The guided level would block a saboteur's own move.
+    const guided: Lesson = 'saboteur' in lesson ? lesson : { ...lesson, level: 'guided' };
+    for (const seed of SEEDS) {
+      const { play } = playAs(guided, [seat], seed, { whims: 0, mistakes: 3, odd: true, delays: [0] });
+      const last = play.events.findLast(({ type }) => type === 'stepped');
+      expect([play.state.at < FOR_EVER, last], `seed ${seed}`).toMatchObject([true, { step: lastStep(lesson) }]);
+    }
+  });
+
+  test('a question about another position comes before the first move or after the last', () => {
+    for (const seed of SEEDS) {
+      const { play } = playAs(lesson, [seat], seed, { whims: 0, delays: SPEEDS[seed % SPEEDS.length] ?? SPEEDS[0] });
+      const start = startOfPlay(play);
+      const moves = play.events.filter((event) => event.seq > start && moverIn(event) === seat).map(({ seq }) => seq);
+      const interruptions = play.events.filter(
+        (event) =>
+          event.type === 'cued' &&
+          event.cue.task === 'ask' &&
+          !isAboutOwnGame(event.cue.topic ?? '') &&
+          moves.some((seq) => seq < event.seq) &&
+          moves.some((seq) => seq > event.seq),
+      );
+      expect([moves.length > 0, interruptions], `seed ${seed}`).toEqual([true, []]);
+    }
+  });
+
   test('a student who plays at once never waits more than about three seconds for something to happen', () => {
     const waits = SEEDS.map((seed) => playAs(lesson, [seat], seed, { whims: 0, delays: [0] }).longestWait);
     expect(Math.max(...waits)).toBeLessThanOrEqual(3200);
   });
 });
+
+const moverIn = (event: GameEvent) => (event.type === 'sent' ? event.letter.from : 'by' in event ? event.by : null);
 
 const lastStep = (lesson: Lesson) =>
   'scene' in lesson ? (lesson.scene.prologue?.length ?? 0) + lesson.scene.steps.length - 1 : -1;

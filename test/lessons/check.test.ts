@@ -276,8 +276,8 @@ describe('beyond the shape, in version 1', () => {
     ['a goal that is blocked', { level: 'guided', goals: [{ kind: 'break', rule: 'O4' }] }, ['goals.0: contradiction']],
     [
       'wrong acts that are expected where they are blocked',
-      { level: 'guided', expect: { outcome: ['consensus'], breaks: ['O4', 'D3'] } },
-      ['expect.breaks.0: contradiction', 'expect.breaks.1: contradiction'],
+      { level: 'guided', expect: { outcome: ['consensus'], breaks: ['O4', 'D3', 'L1'] } },
+      ['expect.breaks.0: contradiction', 'expect.breaks.2: contradiction'],
     ],
     ['the rule that is never blocked', { level: 'guided', stage: { P1: { breaks: 'O6' } } }, []],
     ['the same where acts are only warned of', { level: 'coached', stage: { P1: { breaks: 'O4' } } }, []],

@@ -6,6 +6,7 @@ import { isDecision, kindsSentBy, REPLIES, statesOf } from '../../shared/two-pha
 import { outline } from '../../shared/two-phase-commit/outline.ts';
 import { moveFor, type Cue } from '../../shared/two-phase-commit/scenes.ts';
 import type { PlayerView } from '../../shared/two-phase-commit/view.ts';
+import { isMistake } from './any-player.ts';
 import type { Prng } from './prng.ts';
 
 /** What the table asks for. */
@@ -45,5 +46,5 @@ const rightMoves = (view: PlayerView) => everyMove(view).filter((move) => hintsO
 export const anyRightMove = (view: PlayerView, chance: Prng): PlayerCommand | null =>
   chance.pickFrom(rightMoves(view).filter((move) => !optsOut(view, move))) ?? null;
 
-export const anyMistake = (view: PlayerView, chance: Prng): PlayerCommand | null =>
-  chance.pickFrom(everyMove(view).filter((move) => hintsOn(view, move).length > 0)) ?? null;
+export const anyMistake = (view: PlayerView, chance: Prng, odd = false): PlayerCommand | null =>
+  chance.pickFrom(everyMove(view).filter((move) => isMistake(hintsOn(view, move), odd))) ?? null;

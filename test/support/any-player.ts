@@ -10,6 +10,7 @@ import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { isRequest } from '../../shared/paxos/letters.ts';
 import { ownNumbers } from '../../shared/paxos/own-numbers.ts';
 import { acceptorsOf, isAcceptor, proposersOf, seatsOf } from '../../shared/game/seats.ts';
+import type { Severity } from '../../shared/game/verdict.ts';
 import type { Prng } from './prng.ts';
 
 const TIMES = ['06:00', '07:00', '08:00', '23:15'] as const;
@@ -37,11 +38,20 @@ export function anyRightMove(view: PlayerView, chance: Prng): PlayerCommand | nu
   return chance.pickFrom(right.filter(({ type }) => type === kind)) ?? null;
 }
 
-/** A move that breaks a rule. */
-export function anyMistake(view: PlayerView, chance: Prng): PlayerCommand | null {
-  const moves = [...candidates(view, chance), ...(isAcceptor(view.seat) ? [] : foreignPrepares(view))];
-  return chance.pickFrom(moves.filter((move) => hintsOn(view, move).length > 0)) ?? null;
+/** A move that breaks a rule. `odd`: it breaks only rules of that severity. */
+export function anyMistake(view: PlayerView, chance: Prng, odd = false): PlayerCommand | null {
+  const further = isAcceptor(view.seat) ? [raisedPromise(view)] : foreignPrepares(view);
+  const moves = [...candidates(view, chance), ...further];
+  return chance.pickFrom(moves.filter((move) => isMistake(hintsOn(view, move), odd))) ?? null;
 }
+
+export const isMistake = (hints: readonly { severity: Severity }[], odd: boolean): boolean =>
+  hints.length > 0 && (!odd || hints.every(({ severity }) => severity === 'odd'));
+
+const raisedPromise = ({ notebook }: PlayerView): PlayerCommand => ({
+  type: 'write',
+  entry: { promised: notebook.promised + 5 },
+});
 
 function candidates(view: PlayerView, chance: Prng): readonly PlayerCommand[] {
   const { seat, header } = view;

@@ -81,16 +81,18 @@ describe('random games with mistakes, copies and raids', () => {
     expect(met).toEqual(new Set([...RULES.map(({ id }) => id), ...outcomes, true, false]));
   });
 
-  test('the guided level blocks exactly the moves that get a hint, and so no rule is broken', () => {
+  test('the guided level blocks exactly the moves that get a hint and aren’t odd, so only T11 is broken', () => {
+    const broken = new Set<string>();
     for (const seed of seedsFrom(1, 2000)) {
       const { record } = randomGame(seed, 'guided', (table, seat, move) => {
         const [hint] = hintsOn(table.views[seat], move);
         expect(table.command(seat, move), `seed ${seed}`).toEqual(
-          hint ? { code: 'blocked', params: { rule: hint.rule } } : null,
+          hint && hint.severity !== 'odd' ? { code: 'blocked', params: { rule: hint.rule } } : null,
         );
       });
-      expect(judgeRecord(record).violations, `seed ${seed}`).toEqual([]);
+      for (const { rule } of judgeRecord(record).violations) broken.add(rule);
     }
+    expect([...broken]).toEqual(['T11']);
   });
 });
 

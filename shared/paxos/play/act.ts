@@ -1,10 +1,12 @@
 /** Turns a player's command into acts. Letters get addresses and ids, and changes are merged into the notebook. */
+import { isBlocked } from '../../game/header.ts';
 import { isDelivered, letterOf } from '../../game/message-log.ts';
 import type { Refusal } from '../../game/refusal.ts';
 import { armyOf, isAcceptor, isProposer, seatsOf, type Acceptor, type Proposer, type Seat } from '../../game/seats.ts';
 import { chanceOfNext } from '../../game/state.ts';
 import { fits, toReply } from '../answer.ts';
 import type { SentLetter } from '../events.ts';
+import { samePair } from '../letters.ts';
 import { impossible } from '../possible.ts';
 import { findings, generalIn } from '../referee.ts';
 import { causeOf } from '../rules.ts';
@@ -40,9 +42,19 @@ function reasonAgainst(state: GameState, act: Act): Refusal | null {
   const tooHigh: Refusal | null = most === null ? null : { code: 'number-too-high', params: { most } };
   const reason = faultInEvent(act, { armies, seats: seatsOf(armies) }) ?? impossible(referee.messages, act) ?? tooHigh;
   if (reason !== null || header.level !== 'guided') return reason;
-  // At this level, only a notebook that the world has erased can lead to a violation that is not a root.
-  const wrong = findings(referee, act).find(({ rule, root }) => root && causeOf(rule) !== 'hidden');
+  // A general may follow a notebook that the rain has erased, but not a number that it raised by itself.
+  const wrong = findings(referee, act).find(
+    ({ rule, severity, root }) =>
+      isBlocked(header.level, { severity, certain: causeOf(rule) !== 'hidden' }) && (root || hasRaised(state, act)),
+  );
   return wrong ? { code: 'blocked', params: { rule: wrong.rule } } : null;
+}
+
+/** The general's notebook has lost nothing, and differs from its duty only by a higher promise (D1). */
+function hasRaised({ referee }: GameState, act: Act): boolean {
+  if (act.type !== 'answered' && act.type !== 'wrote') return false;
+  const { notebook, acceptor } = generalIn(referee, act.by);
+  return notebook.promised > acceptor.promised && samePair(notebook.accepted, acceptor.accepted);
 }
 
 /** The role and seat have been checked: an officer's commands come with an officer's seat. */

@@ -1,6 +1,7 @@
 /** Finds mistakes that a guided lesson asks for. The guided level blocks wrong acts on every seat. */
+import { isBlocked } from '../../../game/header.ts';
 import type { SeatScript } from '../../play/script.ts';
-import { causeOf, type RuleId } from '../../rules.ts';
+import { causeOf, severityOf, type RuleId } from '../../rules.ts';
 import type { LessonFault } from './fault.ts';
 import type { Lesson } from '../lesson.ts';
 import { stepsIn } from './scene-faults.ts';
@@ -19,7 +20,8 @@ export function guidedFaults(
     faults.push({ path, code: 'contradiction', params: { what, and: level } });
   };
   const sayRule = (path: string, rule: RuleId | undefined) => {
-    if (rule !== undefined && causeOf(rule) !== 'hidden') say(path, rule);
+    if (rule !== undefined && isBlocked(level, { severity: severityOf(rule), certain: causeOf(rule) !== 'hidden' }))
+      say(path, rule);
   };
   for (const [seat, script] of there('stage') ? Object.entries<SeatScript>(stage) : []) {
     if (!there(`stage.${seat}`)) continue;
