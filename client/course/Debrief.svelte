@@ -161,7 +161,7 @@
           <li class="item-line" class:reached={one.reached === true} class:bold={one.reached === false}>
             <Icon name={one.reached === true ? 'check' : one.reached === false ? 'close' : 'wait'} />
             <span>
-              {reachedWords(one)}
+              {reachedWords(one, own.acted)}
               <span class="hidden">
                 {one.reached === true
                   ? m.lesson_goal_reached()

@@ -3,16 +3,23 @@
   import type { RepeatedViolation } from './violations-by-player.ts';
   import EventLinks from '../parts/EventLinks.svelte';
   import { SEVERITIES } from '../words/quadrants.ts';
+  import Icon from '../parts/Icon.svelte';
   import RuleMark from '../parts/RuleMark.svelte';
 
-  /** `rain`: the rain caused it, so there is no move to describe or correct. */
-  let { charge, rain = false }: { charge: RepeatedViolation; rain?: boolean } = $props();
+  interface Props {
+    charge: RepeatedViolation;
+    /** The rain caused it, so there is no move to describe or correct. */
+    rain?: boolean;
+    /** A player's own verdict names the rule only in words. */
+    showsId?: boolean;
+  }
+  let { charge, rain = false, showsId = true }: Props = $props();
 
   const severity = $derived(SEVERITIES[charge.severity]);
 </script>
 
 <div class="charge stack-3">
-  <RuleMark rule={charge.rule} severity={charge.severity} />
+  {#if showsId}<RuleMark rule={charge.rule} severity={charge.severity} />{:else}<Icon name="warn" />{/if}
   <div class="stack-1">
     <p class="line">
       <b>{m.rule_broken({ name: m[`rule_${charge.rule}_name` as const]() })}</b><EventLinks seqs={charge.seqs} />

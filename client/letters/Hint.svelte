@@ -9,11 +9,12 @@
   let { hint, blocks = false }: { hint: Hint; blocks?: boolean } = $props();
 
   const { rule, severity } = $derived(hint);
+  const name = $derived(m[`rule_${rule}_name` as const]());
 </script>
 
 <div class="remark" class:unsafe={severity === 'unsafe'}>
   <Icon name={severity === 'unsafe' ? 'warn' : 'narrow'} />
-  <p class="muted">{blocks ? m.letter_referee_blocks({ rule }) : m.letter_referee_warns({ rule })}</p>
+  <p class="muted">{blocks ? m.letter_referee_blocks({ name }) : m.letter_referee_warns({ name })}</p>
   <p class="heading-3">{hintWords(hint)}</p>
   {#if blocks}<p>{m.letter_right({ right: uncapitalised(m[`rule_${rule}_right` as const]()) })}</p>{/if}
   <details>

@@ -44,10 +44,7 @@
     {#if practise !== null}
       <section class="card stack-2 pad-4" aria-labelledby="practise-heading">
         <h2 class="heading-4" id="practise-heading">{m.lessons_practise()}</h2>
-        <p>
-          <span class="chip">{practise.rule}</span>
-          {m[`rule_${practise.rule}_right` as const]()}
-        </p>
+        <p>{m[`rule_${practise.rule}_right` as const]()}</p>
         <p class="wrap-2">
           {#if hasPagePart(practise, 'mistakes')}<a class="button" href="/retry">
               <Icon name="duel" />{m.retry_practise()}

@@ -36,7 +36,7 @@
       <p class="large">{blamed ? m.verdict_own_blamed() : m.verdict_own_charged()}</p>
       <ul class="stack-4">
         {#each own as charge (`${charge.rule} ${charge.severity} ${charge.root}`)}
-          <li><ChargeNote {charge} /></li>
+          <li><ChargeNote {charge} showsId={false} /></li>
         {/each}
       </ul>
     {/if}

@@ -30,9 +30,9 @@ function failureWords(missed: readonly Goal['kind'][]): string {
   return missed.every((kind) => kind === 'decide' || kind === 'answer') ? m.headline_almost() : m.headline_missed();
 }
 
-/** Says what came of a goal. While that isn't known, it only names the goal. */
-export function reachedWords({ goal, reached }: Reached): string {
-  if (reached === null) return capitalised(goalWords(goal));
+/** Says what came of a goal. It only names the goal while that isn't known, or if the player made no move to judge. */
+export function reachedWords({ goal, reached }: Reached, acted: boolean): string {
+  if (reached === null || !acted) return capitalised(goalWords(goal));
   switch (goal.kind) {
     case 'chosen':
       return (reached ? m.goal_chosen_met : m.goal_chosen_missed)({ value: goal.value });

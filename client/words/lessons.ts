@@ -36,7 +36,7 @@ export function goalWords(goal: Goal): string {
     case 'chosen':
       return m.lesson_goal_chosen({ value: goal.value });
     case 'break':
-      return m.lesson_goal_break({ rule: goal.rule });
+      return m.lesson_goal_break({ name: m[`rule_${goal.rule}_name` as const]() });
     case 'delay': {
       const [seconds, budget] = [Math.round(goal.for / 1000), goal.budget];
       return budget === undefined ? m.lesson_goal_delay({ seconds }) : m.lesson_goal_budget({ seconds, budget });

@@ -40,7 +40,7 @@ describe('help', () => {
     const { seat, re } = await lowAccept('coached');
     await acceptIt();
     expect(seat.commands).toEqual([]);
-    expect(screen.getByRole('alert').textContent).toContain('rule G3');
+    expect(screen.getByRole('alert').textContent).toContain('“Never accept a number below your promise”');
     await press(button('Seal and send anyway'));
     expect(seat.commands).toEqual([accepting(re)]);
   });
@@ -82,7 +82,9 @@ describe('help', () => {
     const { seat } = await lowAccept('guided');
     await acceptIt();
     expect(seat.commands).toEqual([]);
-    expect(screen.getByRole('alert').textContent).toContain('Blocked by the referee: rule G3');
+    expect(screen.getByRole('alert').textContent).toContain(
+      'Blocked by the referee: “Never accept a number below your promise”',
+    );
     expect(screen.getByRole('alert').textContent).toContain('reject the letter and give the highest number');
     expect(screen.queryByRole('button', { name: 'Seal and send anyway' })).toBeNull();
   });
@@ -110,7 +112,7 @@ describe('help', () => {
     await drawer('Attack');
     await type('Attack time', '06:00');
     await press(button('Give the order'));
-    expect(screen.getByRole('alert').textContent).toContain('rule X1');
+    expect(screen.getByRole('alert').textContent).toContain('“Only attack at a time you know or were told”');
     await press(button('Seal and send anyway'));
     expect(seat.commands).toEqual([{ type: 'order', value: '06:00' }]);
   });
@@ -125,7 +127,7 @@ describe('help', () => {
     await press(screen.getByRole('checkbox', { name: 'general 1' }));
     await press(screen.getByRole('checkbox', { name: 'officer 3' }));
     await press(button('Seal and send'));
-    expect(screen.getByRole('alert').textContent).toContain('rule O8');
+    expect(screen.getByRole('alert').textContent).toContain('“Only announce a time you know or were told”');
     await press(button('Seal and send anyway'));
     expect(seat.commands).toEqual([{ type: 'announce', to: ['P3', 'A1'], value: '06:00' }]);
   });

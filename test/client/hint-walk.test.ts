@@ -87,7 +87,8 @@ test('each rule has its sentence: guided stops what is certain and names what is
         const blocks = level === 'guided' && certain && remark.severity !== 'odd';
         expect(mayGoOn, where).toBe(!blocks);
         expect(said, where).toContain(hintWords(remark));
-        expect(said, where).toContain(blocks ? m.letter_referee_blocks({ rule }) : m.letter_referee_warns({ rule }));
+        const name = m[`rule_${rule}_name` as const]();
+        expect(said, where).toContain(blocks ? m.letter_referee_blocks({ name }) : m.letter_referee_warns({ name }));
         expect(said?.includes(uncapitalised(m[`rule_${rule}_right` as const]())), where).toBe(blocks);
         expect(said, where).not.toMatch(/[{}]|undefined|null|NaN/);
         sentences.add(hintWords(remark));

@@ -13,6 +13,7 @@ import { judge } from '../../shared/judge/judge.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
+import { LESSONS } from '../support/built-in-lessons.ts';
 import { exampleText } from '../support/example-text.ts';
 import { settled } from './support/fake-socket.ts';
 import { lessonRoom, lessonView } from './support/lessons.ts';
@@ -105,6 +106,13 @@ describe('the debrief', () => {
     expect(screen.getByRole('heading', { name: 'You didn’t make a move' })).toBeTruthy();
   });
 
+  test.each(LESSONS.map(({ id }) => id))('%s: a player who made no move is not told of any mistake', async (id) => {
+    await over({ lesson: { id, own: null, played: id, saboteurs: [] } }, {}, [{ at: 2, type: 'ended' }]);
+    const goals = screen.getByRole('heading', { name: /^0 of \d goals? reached/ }).parentElement;
+    expect(goals?.textContent).toContain('You didn’t make any moves');
+    expect(goals?.textContent).not.toMatch(/You (broke|missed|didn’t get)/);
+  });
+
   test.each([
     ['decision', 'choosing', chose],
     ['answer', 'majorities', answered],
@@ -169,7 +177,7 @@ describe('the debrief', () => {
     });
     const card = screen.getByRole('region', { name: 'All goals reached' });
     expect(card.textContent).toContain('General 3');
-    expect(card.textContent).toContain('had a secret order to break rule G4');
+    expect(card.textContent).toContain('had a secret order to break the rule “Report the time you’ve accepted”');
   });
 
   test('is no other lesson than the one that was played, whatever the room is set to by now', async () => {

@@ -62,7 +62,7 @@ describe('a general', () => {
     await open();
     await press(radio(/^ok/));
     await seal();
-    expect(screen.getByRole('alert').textContent).toContain('rule G2');
+    expect(screen.getByRole('alert').textContent).toContain('“Write the number down before you promise it”');
     expect(progress.can('answer-prepare')).toBe(false);
     await type(PROMISED, '3');
     await seal();

@@ -87,7 +87,7 @@ describe('the table of a lesson', () => {
     await sit({ ...room, you: { ...room.you, part } });
     const order = screen.getByRole('note', { name: 'Your secret order' });
     expect(order.textContent).toContain('send 06:00, no matter what the generals report');
-    expect(order.textContent).toContain('breaks rule O3');
+    expect(order.textContent).toContain('breaks the rule “Use a reported time, not your own”');
     expect(order.textContent).toContain('The rules you’re playing by are called Paxos');
     cleanup();
     await sit(room);

@@ -43,7 +43,7 @@ describe('help', () => {
     await writeWrong();
     await seal();
     const alert = within(compose()).getByRole('alert');
-    expect(alert.textContent).toContain('rule O4');
+    expect(alert.textContent).toContain('“Use the reported time with the highest number”');
     expect(alert.textContent).toContain(
       'The highest-numbered report is 07:00 under number 2. That time may already have been chosen.',
     );
@@ -72,7 +72,7 @@ describe('help', () => {
     await writeWrong();
     await seal();
     const alert = within(compose()).getByRole('alert');
-    expect(alert.textContent).toContain('Blocked by the referee: rule O4');
+    expect(alert.textContent).toContain('Blocked by the referee: “Use the reported time with the highest number”');
     expect(alert.textContent).toContain('Do this instead: use the reported time with the highest number.');
     expect(alert.textContent).toContain('If a time has already been chosen');
     expect(within(compose()).queryByRole('button', { name: ANYWAY })).toBeNull();
@@ -99,7 +99,7 @@ describe('help', () => {
     await askAndSeal('Ask the generals to accept 06:00 under number 1');
     seat.answer('A1', 'A3');
     await openAll();
-    await askAndSeal('Attach their letters to prove it');
+    await askAndSeal('Show their letters as proof');
     await askAndSeal('Announce it to everyone');
     await askAndSeal('attack at 06:00');
     expect(seat.commands.map((command) => command.type)).toEqual(['prepare', 'accept', 'claim', 'announce', 'order']);

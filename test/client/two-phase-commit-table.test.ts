@@ -102,8 +102,8 @@ describe('the officer', () => {
   });
 
   test.each([
-    ['guided', 'Blocked by the referee: rule T1', 'undecided'],
-    ['coached', 'Warning from the referee: rule T1', 'commit'],
+    ['guided', 'Blocked by the referee: “Commit only when every general has said yes”', 'undecided'],
+    ['coached', 'Warning from the referee: “Commit only when every general has said yes”', 'commit'],
     ['exam', null, 'commit'],
   ])('T1: commits on a majority at the %s level', async (level, says, decided) => {
     const { table, aids, objections, answers } = sit('P1', { level });
@@ -125,7 +125,7 @@ describe('the officer', () => {
     await press('Seal and send “prepare”');
     await answers(...GENERALS);
     await press('Another move', /Attack/, 'Seal and send “commit”');
-    expect(screen.getByRole('alert').textContent).toContain('rule T7');
+    expect(screen.getByRole('alert').textContent).toContain('“Write a decision down before you send it”');
   });
 
   test('loses the votes in a raid, but not the notebook', async () => {
@@ -169,7 +169,10 @@ describe('a general', () => {
     const { moves, by } = sit('A1', { level: 'coached' });
     await by('P1', send('prepare'));
     await press(/^Open the letter/, /^yes/, 'Seal and reply');
-    expect([screen.getByRole('alert').textContent.includes('rule T6'), moves]).toEqual([true, []]);
+    expect([screen.getByRole('alert').textContent.includes('“Write “prepared” before you say yes”'), moves]).toEqual([
+      true,
+      [],
+    ]);
   });
 
   test('finds a half-written answer again after a reload, and after setting the letter aside', async () => {

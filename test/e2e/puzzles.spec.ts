@@ -36,7 +36,7 @@ unwatched(
         continue;
       }
       await move(page, solutionOf(id));
-      await expect(page.getByRole('heading', { name: 'You did it, on par!' })).toBeVisible();
+      await expect(page.getByRole('heading', { name: 'You did it in the fewest moves!' })).toBeVisible();
       if (id === 'first-report') {
         await button(page, 'Replay').click();
         await expect(page.getByText('Agreement broken').first()).toBeVisible();
@@ -95,7 +95,7 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await deliver(1, 2);
   await deliver(1, 3);
   await deliver(2, 2);
-  await expect(page.getByRole('heading', { name: 'You did it, on par!' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'You did it in the fewest moves!' })).toBeVisible();
   expect(await fits()).toBe(true);
 
   await press('Repair the plan');
@@ -154,7 +154,7 @@ test('the most crowded board and the longest plan have room', async ({ page }) =
 
 test('leaving after yes splits the armies, the repair blocks, and Practice asks about it', async ({ page }) => {
   await page.goto('/puzzles/leave-after-yes');
-  await expect(page.getByText('Par: 10 moves')).toBeVisible();
+  await expect(page.getByText('Fewest moves: 10')).toBeVisible();
   await button(page, 'Attack this plan').click();
   await page.setViewportSize({ width: 360, height: 740 });
   await move(page, 'd1');
@@ -163,7 +163,7 @@ test('leaving after yes splits the armies, the repair blocks, and Practice asks 
   await expect(page.getByText('You can’t win from here.')).toBeVisible();
   await button(page, 'Go back 1 move').click();
   await move(page, 'd2 d3 v1 v2 v3 d1 r0 r1 t2');
-  await expect(page.getByRole('heading', { name: 'You did it, on par!' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'You did it in the fewest moves!' })).toBeVisible();
 
   await button(page, 'Replay').click();
   await page.getByRole('link', { name: 'Back to the puzzle' }).click();

@@ -37,8 +37,12 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   for (const goal of ['You saw what happens without the rule', 'You saw agreement break']) {
     await expect(debrief.getByRole('listitem').filter({ hasText: goal })).toContainText(/\.\s*reached/);
   }
-  await expect(debrief.getByText('had a secret order to break rule O4')).toContainText('Officer 1');
-  await expect(debrief.getByText('had a secret order to break rule O4')).toContainText(NOT_TOLERATED);
+  await expect(
+    debrief.getByText('had a secret order to break the rule “Use the reported time with the highest number”'),
+  ).toContainText('Officer 1');
+  await expect(
+    debrief.getByText('had a secret order to break the rule “Use the reported time with the highest number”'),
+  ).toContainText(NOT_TOLERATED);
   const heading = page.getByRole('heading', { name: 'Everyone' });
   await heading.click();
   const everyone = page.getByRole('group').filter({ has: heading });

@@ -55,7 +55,7 @@ test('a lesson: what to do next, a warning, a letter that comes, a question, the
 
   const officer = new Person(page, 'Player');
   await writeLetter(officer, 'accept', { n: 1, time: '06:00', to: ['A1'] });
-  await ear.hears(/^Blocked by the referee: rule O1/);
+  await ear.hears(/^Blocked by the referee: “Get promises from a majority before sending accept letters”/);
 
   await button('Go back and edit').click();
   await writeLetter(officer, 'prepare', { n: 1, to: ['A1', 'A2', 'A3'] });

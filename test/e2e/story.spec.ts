@@ -124,7 +124,7 @@ test('O4: the stubborn officer is warned, insists, breaks agreement, and bears t
   const first = table.at('P1');
   await cross(table);
   await writeLetter(first, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] });
-  await expect(first.page.getByText('rule O4')).toBeVisible();
+  await expect(first.page.getByText('“Use the reported time with the highest number”')).toBeVisible();
   await expect(first.page.getByText('The highest-numbered report is 07:00 under number 2.')).toBeVisible();
   await first.button('Seal and send anyway').click();
   await expectSent(first);

@@ -63,7 +63,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await expect(first.page.getByText('general 2: unsure')).toBeAttached();
   await first.button('Give up and abort').click();
   await first.button('Write it down').click();
-  await expect(first.page.getByRole('alert')).toContainText('rule T3');
+  await expect(first.page.getByRole('alert')).toContainText('“After saying yes, wait for the decision”');
   await first.button('Keep waiting').click();
   await expect(heading(first, 'You’re in doubt')).toBeVisible();
   await inspect(first, 'in-doubt');

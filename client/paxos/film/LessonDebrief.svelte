@@ -114,7 +114,7 @@
       {#each view.lesson?.saboteurs ?? [] as { seat, rule } (seat)}
         <p class="saboteur">
           <b>{capitalised(seatLabel(seat))}</b>
-          {m.lesson_saboteur({ rule, name: m[`rule_${rule}_name` as const]() })}
+          {m.lesson_saboteur({ name: m[`rule_${rule}_name` as const]() })}
           {m.lesson_secret_words()}
         </p>
       {/each}

@@ -41,7 +41,7 @@
 </button>
 <p class="hidden" role="status">
   {#if fresh.length > 0}{m.lesson_rules_news({
-      rules: fresh.map(({ name }) => name()).join(m.list_comma()),
+      names: fresh.map(({ name }) => name()).join(m.list_comma()),
     })}{/if}
 </p>
 {#if before !== null}
@@ -56,7 +56,7 @@
           </h3>
           <p>{words(play.view)}</p>
           <details class="muted">
-            <summary class="tap-line">{m.card_why({ ids: ids.join(m.list_comma()) })}</summary>
+            <summary class="tap-line">{m.letter_why()}</summary>
             <p>{m[`rule_${ids[0]}_why` as const]()}</p>
           </details>
         </li>

@@ -15,7 +15,7 @@
       <Icon name="eye" />{secretWords(rule, view, isOpened)}
     </summary>
     <p>{m[`rule_${rule}_done` as const]()}</p>
-    <p>{m.lesson_secret_rule({ rule, name: m[`rule_${rule}_name` as const]() })}</p>
+    <p>{m.lesson_secret_rule({ name: m[`rule_${rule}_name` as const]() })}</p>
     <p>{m.lesson_secret_words()}</p>
   </details>
 </div>

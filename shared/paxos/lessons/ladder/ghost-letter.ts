@@ -71,8 +71,8 @@ export const ghostLetter: SceneLesson = {
     {
       cites: 'duty',
       text: text(
-        'A promise binds the general from the moment it’s sealed, however late it arrives. By then, they may have promised a higher number.',
-        '承诺从盖印的那一刻起就有约束力，不管多晚送到。等它送到，将军可能早已承诺了更大的编号。',
+        'A promise binds the general from the moment it’s sent, however late it arrives. By then, they may have promised a higher number.',
+        '承诺从送出的那一刻起就有约束力，不管多晚送到。等它送到，将军可能早已承诺了更大的编号。',
       ),
     },
   ],

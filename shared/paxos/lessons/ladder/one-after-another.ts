@@ -52,8 +52,8 @@ export const oneAfterAnother: SceneLesson = {
         open: true,
         say: {
           P2: text(
-            'Read the promises. You can propose a time, or claim one if you can already prove that it’s chosen.',
-            '看看这些承诺。你可以提议一个时间；如果已经能证明某个时间选定了，也可以直接声明。',
+            'Read the promises. You can propose a time, or announce one if they already prove that it’s chosen.',
+            '看看这些承诺。你可以提议一个时间；如果它们已经能证明某个时间选定了，也可以直接通告。',
           ),
         },
       },

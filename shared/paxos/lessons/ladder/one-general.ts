@@ -17,8 +17,8 @@ export const oneGeneral: SceneLesson = {
       '你只看得到自己的记录本，和送到你手里的信。',
     ),
     text(
-      'A “prepare” letter brings a number. Answering “ok” is a promise to reject lower numbers.',
-      'prepare 信送来一个编号。你回 ok 就是承诺：从此拒绝更小的编号。',
+      'A “prepare” letter brings a number. If you promise it, you must refuse lower numbers.',
+      'prepare 信送来一个编号。你一旦承诺，从此就要拒绝更小的编号。',
     ),
   ],
   after: [
@@ -40,8 +40,8 @@ export const oneGeneral: SceneLesson = {
         ...BOTH_PREPARE[0],
         say: {
           A2: text(
-            'An officer asks for your promise. Write the number in your notebook first, so that you can’t forget it. Then reply “ok”.',
-            '参谋请你承诺。先把编号记在记录本上，免得忘记，再回复 ok。',
+            'Tap the letter’s number to write it down. You haven’t accepted anything, so enclose “nothing”. Then stamp Promise.',
+            '点信上的编号，把它记下来。你还没接受过时间，就附上“没有”，再点“承诺”。',
           ),
         },
       },
@@ -58,8 +58,8 @@ export const oneGeneral: SceneLesson = {
         ...BOTH_PROPOSE[0],
         say: {
           A2: text(
-            'Next, the officers send their times. Check each against your promise, and write down only one that you accept.',
-            '接下来参谋会送来进攻时间。先对照你的承诺，确定接受的才记到记录本上。',
+            'Now the officers send their times. Check each against your promise: either write it down and stamp Accept, or just Refuse.',
+            '接下来参谋会送来进攻时间。对照你的承诺：要么记下来再点“接受”，要么直接点“拒绝”。',
           ),
         },
       },
@@ -68,8 +68,8 @@ export const oneGeneral: SceneLesson = {
         ...announce('P2'),
         say: {
           A2: text(
-            'Officer 2 has heard that two of the three generals accepted. That makes the time chosen, so officer 2 tells everyone.',
-            '参谋2得知三个将军里有两个接受了，这个时间就算选定了，于是向大家发出通告。',
+            'Two of the three generals accepted, so the time is chosen. When officer 2 announces it, order the attack.',
+            '三个将军里有两个接受了，这个时间就选定了。收到参谋2的通告后，下令进攻吧。',
           ),
         },
       },

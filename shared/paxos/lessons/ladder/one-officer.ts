@@ -38,14 +38,16 @@ export const oneOfficer: SceneLesson = {
     steps: [
       {
         ...prepare('P1', 'A1', 'A2'),
-        say: { P1: text('Phase 1: ask the generals to promise your number.', '第一阶段：请将军们承诺你的编号。') },
+        say: {
+          P1: text('Phase 1: tap a number to ask the generals to promise it.', '第一阶段：点一个编号，请将军们承诺。'),
+        },
       },
       {
         ...accept('P1', 'A2', 'A3'),
         say: {
           P1: text(
-            'Phase 2: the promises report no earlier time, so you may propose your own.',
-            '第二阶段：承诺里没有带回以前的时间，你可以提出自己的。',
+            'Phase 2: tap the two promises. They report no earlier time, so you may tap your own to propose it.',
+            '第二阶段：点选这两个承诺。它们没有带回以前的时间，所以你可以点自己的时间来提议。',
           ),
         },
       },
@@ -53,14 +55,19 @@ export const oneOfficer: SceneLesson = {
         ...claim('P1'),
         say: {
           P1: text(
-            'A time is chosen once a majority accept it under one number. To claim that it is, show the letters that prove it.',
-            '多数将军在同一个编号下接受了某个时间，它就选定了。要声明这一点，就得拿出能作证的信。',
+            'A time is chosen once a majority accept it under one number. Tap the acceptances that prove it, then Announce.',
+            '多数将军在同一个编号下接受了某个时间，它就选定了。点选能作证的回信，再点“通告”。',
           ),
         },
       },
       {
         ...announce('P1'),
-        say: { P1: text('So far, only you know that the time is chosen.', '到现在为止，只有你知道这个时间已经选定。') },
+        say: {
+          P1: text(
+            'Only you have the proof, so the other armies depend on your announcement. Your own army needs your order to attack.',
+            '证据只在你手里，别的军队全靠你的通告。你自己的军队，还等着你下令进攻。',
+          ),
+        },
       },
       ask('majorities'),
     ],

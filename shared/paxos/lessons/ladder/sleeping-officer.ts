@@ -40,8 +40,8 @@ export const sleepingOfficer: SceneLesson = {
         ...accept('P1', 'A1', 'A2'),
         say: {
           P1: text(
-            'You wake up with these promises still on the table. Carry on where you left off.',
-            '你醒了，桌上还放着这些承诺。接着刚才的继续吧。',
+            'You wake up still holding these promises. Carry on where you left off.',
+            '你醒了，手里还拿着这些承诺。接着刚才的继续吧。',
           ),
         },
       },
