@@ -96,6 +96,18 @@ test('a prediction waits for a pause, sends only the first answer, and gives way
   expect(prediction()).toBeNull();
 });
 
+test('no prediction is offered during a lesson', async () => {
+  const { concept, prompt, position, options } = generateQuestion('progress', 'a seed');
+  const current = { id: 'prediction-1-s1-1', question: { concept, prompt, position, options }, answer: null };
+  const quiz = { purpose: 'prediction', size: 120, answered: 0, right: 0, current } as const;
+  await come(seatedView(ROOM, { step: 'missions', quiz, place: { room: ROOM, seat: 'A1', role: 'player' } }));
+  await sit({ ...inRoom({ seat: 'A1' }), lesson: { id: 'crossing', own: null, played: 'crossing', saboteurs: [] } });
+  await vi.dynamicImportSettled();
+  await flush();
+  await vi.advanceTimersByTimeAsync(3000);
+  expect(screen.queryByRole('region', { name: 'While you wait' })).toBeNull();
+});
+
 describe('waiting and being seated', () => {
   test('whose place was opened elsewhere is told so, not that they were removed', async () => {
     await come(studentView());

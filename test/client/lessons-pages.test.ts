@@ -51,7 +51,7 @@ describe('the course page', () => {
     done('one-general', 'g1');
     render(LessonsPage);
     const region = screen.getByRole('region', { name: 'What to practise next' });
-    expect(region.textContent).toContain('O1');
+    expect(region.textContent).toContain('Send prepare letters first');
     expect(within(region).getByRole('link', { name: 'Practise my mistakes' }).getAttribute('href')).toBe('/retry');
   });
 

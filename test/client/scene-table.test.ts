@@ -84,7 +84,7 @@ describe('prompts', () => {
     await kind('claim');
     await claim(game, '2');
     expect(game.view().claims).toEqual([{ n: 2, value: '06:00' }]);
-    expect(voice()).toBe('Answer the question to go on.');
+    expect(voice()).toBe('Your letters prove that 06:00 is chosen');
   });
 
   test('warn before another officer’s number goes out', async () => {
@@ -129,7 +129,7 @@ describe('prompts', () => {
 
 describe('a question', () => {
   test('survives a reload, and isn’t asked again once it is answered', async () => {
-    const game = await soloLesson('vanished', 'P2');
+    const game = await soloLesson('retry', 'P1');
     await skipTo(game, 'ask');
     const asked = screen.getByRole('dialog').textContent;
     await game.reload();
@@ -137,8 +137,7 @@ describe('a question', () => {
     await press(options()[0] as HTMLElement);
     await quiet();
     await game.reload();
-    expect(options()).toEqual([]);
-    expect(onePress()).not.toBeNull();
+    expect([options(), game.view().cue?.task]).toEqual([[], 'accept']);
   });
 
   test('keeps its explanation up while the game ends behind it', async () => {
@@ -161,7 +160,7 @@ describe('routine presses', () => {
     expect(sealed()).toEqual([]);
     await press(button('Announce 06:00 and attack'));
     await game.wait();
-    expect(game.view()).toMatchObject({ claims: [{ n: 2, value: '06:00' }], order: '06:00', ended: true });
+    expect(game.view()).toMatchObject({ claims: [{ n: 2, value: '06:00' }], order: '06:00', cue: { task: 'ask' } });
   });
 
   test('are made by hand in an early lesson, and fade once the player has made them', async () => {
@@ -179,7 +178,7 @@ describe('routine presses', () => {
       await fireEvent.input(screen.getByRole('textbox'), { target: { value: '06:00' } });
       await send(first);
     }
-    expect(first.view().ended).toBe(true);
+    expect(first.view().cue?.task).toBe('ask');
     cleanup();
 
     await skipTo(await soloLesson('one-officer', 'P1'), 'announce');

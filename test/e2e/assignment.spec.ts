@@ -119,15 +119,15 @@ async function play(phone: Page): Promise<number> {
   }
   for (const general of [0, 1]) await phone.getByRole('checkbox', { name: 'Accepted #1' }).nth(general).check();
   await button('提交声明').tap();
+  // The announcement, and then the order.
+  await fillIn('06:00');
+  await fillIn('06:00');
   await optionsOn(phone).first().tap();
   const result = await phone
     .getByRole('dialog')
     .getByText(/^(答对了|不对)。/)
     .innerText();
   await phone.getByRole('button', { name: '继续' }).tap();
-  // The announcement, and then the order.
-  await fillIn('06:00');
-  await fillIn('06:00');
   await expect(verdictOn(phone)).toBeVisible();
   return result.startsWith('答对了') ? 1 : 0;
 }

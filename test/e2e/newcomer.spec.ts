@@ -73,8 +73,8 @@ test('a newcomer climbs through the first lessons @long', async ({ page }) => {
     await page.getByRole('radio', { name: reply }).tap();
     await seal();
   }
-  await answerQuestion();
   await choose('07:00');
+  await answerQuestion();
   await expect(reached).toBeVisible();
 
   await expect(page.getByRole('link', { name: /^下一步：/ })).toHaveAttribute('href', '/puzzles/first-report');

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { pressIfThere } from './table/changing-page.ts';
-import { endNow, optionsOn, startLesson } from './table/lesson.ts';
+import { optionsOn, startLesson } from './table/lesson.ts';
 import { heardOn, listen } from './table/listening.ts';
 import { instructorAt, planDiscussion } from './table/class.ts';
 import { claim, writeLetter } from './table/officer.ts';
@@ -72,12 +72,14 @@ test('a lesson: what to do next, a warning, a letter that comes, a question, the
   const votes = page.getByRole('list', { name: /^Replies to/ }).getByText(/: accepted #1/);
   await openUntil(next, async () => (await votes.count()) >= 2);
   await claim(officer, 1, '06:00', /accepted #1, 06:00/);
+  for (const move of [/^Seal and send/, /^Give the order/]) {
+    await page.locator('.desk').getByRole('textbox').fill('06:00');
+    await page.locator('.desk').getByRole('button', { name: move }).click();
+  }
   await ear.hears(/^→ .*promised your #\d+\?$|^→ How many more oks/);
   await optionsOn(page).first().click();
   await ear.hears(/^(Correct|Not quite)\./);
   await button('Continue').click();
-
-  await endNow(page);
   await ear.hears(VERDICT);
 });
 

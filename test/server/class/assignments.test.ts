@@ -280,8 +280,8 @@ describe('what came of it', () => {
     const { key, options } = questionAt(wrong.view) ?? expect.fail('no question');
     const choice = { type: 'choose', step: wrong.view.cue?.step ?? 0 } as const;
     await wrong.do({ ...choice, option: options.find(({ id }) => id !== key)?.id ?? '' });
-    expect(await wrong.act({ ...choice, option: key })).toMatchObject({ code: 'not-your-act' });
-    for (const player of [wrong, early]) await end(player);
+    expect(await wrong.act({ ...choice, option: key })).toMatchObject({ code: 'after-end' });
+    await end(early);
     expect(await early.act({ ...choice, option: key })).toMatchObject({ ok: false });
     await scored(2);
     expect((await results()).map(({ result }) => result?.answers)).toEqual([['wrong'], [null]]);
