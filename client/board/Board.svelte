@@ -16,6 +16,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
+  import Term from '../parts/Term.svelte';
   import Landscape from './Landscape.svelte';
   import { pointOn, ridgeOf, roadOf, type Layout } from './layout.ts';
 
@@ -39,8 +40,12 @@
     gate?: Snippet<[Seat]>;
     /** SVG on the valley's floor. */
     ground?: Snippet<[Layout]>;
+    /** Where the red camp stands, as a fraction of the valley's width. */
+    redAt?: number;
     /** The red camp has been taken. */
     fallen?: boolean;
+    /** For a low screen: what is pinned stands beside each badge, and only players' names are shown. */
+    compact?: boolean;
     /** The valley's height in pixels, for a caller that spaces its letters. The least is `--valley-height`. */
     height?: number;
     /** Notes that lie over the valley. */
@@ -56,12 +61,15 @@
     camp,
     gate,
     ground,
+    redAt = 0.5,
     fallen = false,
+    compact = false,
     height = $bindable(0),
     children,
   }: Props = $props();
 
-  /** The widths of a camp below which its name shrinks, and no longer fits beside its badge. */
+  /** The widths of a camp below which it loses the textbook's term, its name shrinks, and the name goes under the badge. */
+  const WIDE = 210;
   const NARROW = 170;
   const CROWDED = 110;
 
@@ -82,10 +90,11 @@
       <li class:down={down.includes(seat)} data-seat={seat}>
         <p class="name" data-cuts>
           <Badge {seat} />
-          <span class:hidden={many && name === null}>
+          <span class:hidden={(many || compact) && name === null}>
             <b class:capital={name === null}>{cast.label(seat)}</b>
             {#if name !== null}<small>{cast.seat(seat)}</small>{/if}
           </span>
+          {#if name === null && !compact && room >= WIDE}<Term of={cast.term(seat)} />{/if}
           {#if down.includes(seat)}<span class="hidden">{m.raid_down()}</span>{/if}
         </p>
         {@render camp?.(seat)}
@@ -101,13 +110,13 @@
 {/snippet}
 
 <div
-  class={['board', { fog, narrow: room < NARROW, crowded: room < CROWDED }]}
+  class={['board', { fog, compact, narrow: compact || room < NARROW, crowded: room < CROWDED }]}
   style:--camps={Math.max(far.length, near.length)}
   style:--ridge="{ridgeOf(layout)}px"
 >
   {@render camps(far)}
   <div class="valley" bind:clientWidth={width} bind:clientHeight={height}>
-    <Landscape {layout} {fallen}>
+    <Landscape {layout} {redAt} {fallen}>
       <linearGradient id="{uid}-fog" gradientUnits="userSpaceOnUse" x2="0" y1={layout.height} y2="0">
         <stop offset="0.2" /><stop offset="0.7" stop-opacity="0" />
       </linearGradient>
@@ -167,6 +176,12 @@
   .camps > li {
     position: relative;
   }
+  .compact .camps > * {
+    grid-auto-columns: minmax(0, 9rem);
+    grid-auto-flow: column;
+    grid-template-columns: auto;
+    column-gap: 2px;
+  }
   .name {
     display: flex;
     align-items: center;
@@ -215,11 +230,13 @@
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     overflow: hidden;
-    background: radial-gradient(var(--valley) 35%, var(--valley-deep));
+    /* The padding keeps the night from showing past the hills at a fractional height. */
+    padding-block: 1px;
+    background: radial-gradient(var(--valley) 35%, var(--valley-deep)) content-box;
     forced-color-adjust: none;
   }
   .fog .valley {
-    background: linear-gradient(rgb(185 196 218 / 0.24) 15%, transparent 70%) var(--valley);
+    background: linear-gradient(rgb(185 196 218 / 0.24) 15%, transparent 70%) content-box var(--valley);
   }
   .roads {
     color: var(--on-valley-2);
@@ -244,8 +261,12 @@
     pointer-events: none;
   }
   /* Leaves the far flags in view. */
-  .board:not(.crowded) .gates:first-child {
-    margin-top: calc(var(--ridge) - var(--s-2));
+  .gates:first-child {
+    margin-top: var(--gate-inset, calc(var(--ridge) - var(--s-2)));
+  }
+  .gates,
+  .letter {
+    --focus: var(--on-valley);
   }
   .over :global(:is(button, .note)) {
     pointer-events: auto;

@@ -13,9 +13,21 @@
     /** Set for a card that can be picked. */
     picked?: boolean | undefined;
     hinted?: boolean | undefined;
+    /** Names the move in the page, as `data-move`. */
+    move?: string | undefined;
     onpress?: (() => void) | undefined;
   }
-  let { title, detail = '', label, look = 'letter', caption = '', picked, hinted = false, onpress }: Props = $props();
+  let {
+    title,
+    detail = '',
+    label,
+    look = 'letter',
+    caption = '',
+    picked,
+    hinted = false,
+    move,
+    onpress,
+  }: Props = $props();
 </script>
 
 {#snippet face()}
@@ -25,7 +37,14 @@
 {/snippet}
 
 {#if onpress}
-  <button class={['face', look, { hinted }]} type="button" aria-label={label} aria-pressed={picked} onclick={onpress}>
+  <button
+    class={['face', look, { hinted }]}
+    type="button"
+    data-move={move}
+    aria-label={label}
+    aria-pressed={picked}
+    onclick={onpress}
+  >
     {@render face()}{#if picked}<span class="tick"><Icon name="check" /></span>{/if}
   </button>
 {:else}

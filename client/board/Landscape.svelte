@@ -10,12 +10,13 @@
   /** The river, the red camp, and the two hills with their camps. */
   interface Props {
     layout: Layout;
+    redAt: number;
     /** The red camp has been taken. */
     fallen: boolean;
     /** Drawn on the valley's floor. */
     children: Snippet;
   }
-  let { layout, fallen, children }: Props = $props();
+  let { layout, redAt, fallen, children }: Props = $props();
 
   /** How far a camp's hill reaches, in the units in which hachures and flags are drawn. */
   const DEPTH = 84;
@@ -25,7 +26,7 @@
   const WOODS = [
     [0.04, 0.36],
     [0.31, 0.45],
-    [0.66, 0.33],
+    [0.74, 0.27],
     [0.93, 0.64],
   ] as const;
 
@@ -80,7 +81,7 @@
   {/each}
   {@render children()}
   {#if ridge > 20}
-    <g transform="translate({width / 2} {height / 2}) scale({1.6 * scale})">
+    <g transform="translate({width * redAt} {height / 2}) scale({1.6 * scale})">
       <RedCamp x={0} y={0} label="" {fallen} />
     </g>
   {/if}

@@ -9,15 +9,18 @@
     /** Set for a stamp that stays down once it is pressed. */
     pressed?: boolean | undefined;
     hinted?: boolean | undefined;
+    /** Names the move in the page, as `data-move`. */
+    move?: string | undefined;
     onpress: () => void;
   }
-  let { title, detail = '', label, pressed, hinted = false, onpress, children, ...rest }: Props = $props();
+  let { title, detail = '', label, pressed, hinted = false, move, onpress, children, ...rest }: Props = $props();
 </script>
 
 <button
   {...rest}
   class={['stamp', { hinted }, rest.class]}
   type="button"
+  data-move={move}
   aria-label={label}
   aria-pressed={pressed}
   onclick={onpress}

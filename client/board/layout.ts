@@ -14,8 +14,10 @@ const LANE = 44;
 /** The room that a letter needs across its lane. */
 const LETTER = 78;
 
-/** The fraction of a road after which it has left the fan and runs in its lane. */
-export const FAN = 0.3;
+/** The fraction of a road after which it has left the fan and runs in its lane. A low valley needs longer lanes. */
+export function fanOf({ near, height }: Pick<Layout, 'near' | 'height'>): number {
+  return near.length > 1 && height < 270 ? 0.2 : 0.3;
+}
 
 /** How far a camp's hill reaches into the picture. It changes in steps, because hills are slow to draw. */
 export function ridgeOf({ height }: Pick<Layout, 'height'>): number {
@@ -39,8 +41,10 @@ export function pointOn(layout: Layout, from: Seat, to: Seat, t: number): Point 
   if (a.y === b.y) return { x: mix(a.x, b.x, t), y: mix(a.y, height / 2, 2.4 * t * (1 - t)) };
   if (far.includes(from)) return pointOn(layout, to, from, 1 - t);
   const side = near.length === 1 ? 0 : (2 * near.indexOf(from)) / (near.length - 1) - 1;
-  const lane = b.x + side * Math.min(LANE, Math.max(0, (width / far.length - LETTER) / 2));
-  const x = t < FAN ? mix(a.x, lane, ease(t / FAN)) : mix(lane, b.x, ease(Math.max(0, t - 0.8) / 0.2));
+  const room = width / far.length;
+  const lane = b.x + side * Math.max(0, Math.min(LANE, room / 7, (room - LETTER) / 2));
+  const fan = fanOf(layout);
+  const x = t < fan ? mix(a.x, lane, ease(t / fan)) : mix(lane, b.x, ease(Math.max(0, t - 0.8) / 0.2));
   return { x, y: mix(a.y, b.y, t) };
 }
 

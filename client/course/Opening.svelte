@@ -4,9 +4,10 @@
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';
+  import PuzzleBoard from '../puzzles/PuzzleBoard.svelte';
+  import NetworkPicture from './NetworkPicture.svelte';
   import NextInCourse from './NextInCourse.svelte';
-  import { broadcast, REPLICAS, type Fate } from './opening-messages.ts';
-  import OpeningPicture from './OpeningPicture.svelte';
+  import { broadcast, inValley, REPLICAS, type Fate } from './opening-messages.ts';
 
   /**
    * The course's first page. The student makes three replicas disagree, the picture turns into the valley, and the
@@ -35,7 +36,10 @@
   const valley = $derived(step === 'cast' || step === 'choose' || step === 'chosen');
 
   const messages = $derived.by(() => {
-    if (valley) return broadcast(1, FIRST, (to) => (accepted.includes(to) ? 'delivered' : 'travelling'));
+    if (valley) {
+      const letters = broadcast(1, FIRST, (to) => (accepted.includes(to) ? 'delivered' : 'travelling'));
+      return letters.toSorted((a, b) => accepted.indexOf(a.to) - accepted.indexOf(b.to));
+    }
     if (step === 'write') return [...broadcast(1, FIRST, () => 'unsent'), ...broadcast(2, SECOND, () => 'unsent')];
     const fate = (to: number): Fate => (missed === null ? 'travelling' : to === missed ? 'lost' : 'delivered');
     return [...broadcast(1, FIRST, () => 'delivered'), ...broadcast(2, SECOND, fate)];
@@ -59,15 +63,10 @@
     void show('disagree');
   }
 
-  function deliver(general: number): void {
-    accepted = [...accepted, general];
+  function deliver(general: string): void {
+    accepted = [...accepted, Number(general)];
     void show(accepted.length >= quorumOf(REPLICAS.length) ? 'chosen' : 'choose');
   }
-
-  const pick = $derived.by(() => {
-    if (step === 'lose') return { label: m.replicas_lose_button, press: lose };
-    return step === 'choose' ? { label: m.replicas_choose_button, press: deliver } : null;
-  });
 </script>
 
 {#snippet onward(label: string, next: Step)}
@@ -81,7 +80,11 @@
       <p>{words}</p>
     </div>
   {/key}
-  <div class="picture"><OpeningPicture {valley} {messages} {pick} chosen={step === 'chosen'} /></div>
+  <div class="picture">
+    {#if valley}
+      <PuzzleBoard scene={inValley(messages, m.replicas_red())} onmove={step === 'choose' ? deliver : undefined} />
+    {:else}<NetworkPicture {messages} onlose={lose} />{/if}
+  </div>
   <div class="action">
     {#if step === 'write'}{@render onward(m.replicas_write_button({ value: FIRST }), 'lose')}
     {:else if step === 'disagree'}{@render onward(m.replicas_disagree_button(), 'cast')}
@@ -107,6 +110,11 @@
     font-size: 1rem;
     line-height: 1.45;
   }
+  .picture {
+    --board-size: 0.8125rem;
+    display: grid;
+    aspect-ratio: 9 / 8;
+  }
   .action {
     display: grid;
     align-content: start;
@@ -119,6 +127,7 @@
       padding: var(--s-7) var(--s-5) 0;
     }
     .picture {
+      --board-size: 1.125rem;
       grid-area: 1 / 1 / 3;
     }
     .caption {

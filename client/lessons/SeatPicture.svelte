@@ -1,53 +1,42 @@
 <script lang="ts">
-  import type { Role } from '../../shared/lessons/goals.ts';
   import type { Setting } from '../../shared/game/header.ts';
+  import { isAcceptor } from '../../shared/game/seats.ts';
+  import type { Role } from '../../shared/lessons/goals.ts';
+  import { outlineOf } from '../../shared/protocols.ts';
+  import Board from '../board/Board.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import RedCamp from '../board/RedCamp.svelte';
-  import Ground from '../map/Ground.svelte';
-  import { outlookOf } from '../map/outlook.ts';
-  import { castOf } from '../protocols.ts';
+  import { provideCast } from '../parts/cast.ts';
 
-  /** A picture of the valley from this role's position. */
+  /** The board from this role's place. */
   let { setting, role }: { setting: Setting; role: Role | null } = $props();
 
-  /** In pixels. */
-  const HEIGHT = 136;
-  /** The scale relative to the table's valley, small enough to show all of it. */
-  const SCALE = 0.62;
+  provideCast(() => setting);
 
-  let width = $state(0);
-  const frame = $derived({ width: (width || 358) / SCALE, height: HEIGHT / SCALE });
-  const { army } = $derived(castOf(setting));
+  const seats = $derived(outlineOf(setting).seats(setting.armies));
+  const near = $derived(role === 'red' ? seats.filter((seat) => !isAcceptor(seat)) : [role ?? 'P1']);
+  const far = $derived(seats.filter((seat) => isAcceptor(seat) !== near.some(isAcceptor)));
 </script>
 
-<div class="picture screen-only" bind:clientWidth={width}>
-  <svg viewBox="0 0 {frame.width} {frame.height}" height={HEIGHT} aria-hidden="true">
-    {#if role === 'red'}
-      <rect width={frame.width} height={frame.height} />
-      <g transform="translate({frame.width / 2} {frame.height / 2 + 10}) scale(1.6)">
-        <RedCamp x={0} y={0} label="" />
-        <text x={-66} y={6}>{m.valley_you()}</text>
-      </g>
-    {:else}
-      <Ground outlook={outlookOf(setting.armies, army(role ?? 'P1'), frame, false, army('P1') === 0)} {frame} />
-    {/if}
-  </svg>
+<div class="screen-only" aria-hidden="true">
+  <Board {far} {near} fog compact redAt={role === 'red' ? 0.5 : 0.7}>
+    {#snippet ground({ height })}
+      <text x="50%" dx={role === 'red' ? -36 : -8} y={role === 'red' ? height / 2 + 6 : height - 32}>
+        {m.valley_you()}
+      </text>
+    {/snippet}
+  </Board>
 </div>
 
 <style>
-  .picture {
-    overflow: hidden;
-  }
-  svg {
-    display: block;
-    width: 100%;
-  }
-  rect {
-    fill: var(--valley);
+  div {
+    height: 9rem;
   }
   text {
     fill: var(--on-valley);
-    font: 700 18px var(--font-display);
+    stroke: var(--valley);
+    stroke-width: 5;
+    font: 700 var(--text-2) var(--font-display);
+    paint-order: stroke;
     text-anchor: end;
   }
 </style>

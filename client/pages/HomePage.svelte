@@ -10,7 +10,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import { m } from '../i18n/generated/messages.js';
   import CourseStart from '../course/CourseStart.svelte';
-  import Valley from '../map/Valley.svelte';
+  import Valley from '../home/Valley.svelte';
   import { recallName } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { OFFLINE, type Reply } from '../net/response.ts';

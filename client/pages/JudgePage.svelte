@@ -4,7 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { keeperOf } from '../library/store-session.ts';
   import { library } from '../library/library.ts';
-  import Valley from '../map/Valley.svelte';
+  import Valley from '../home/Valley.svelte';
   import Page from '../parts/Page.svelte';
   import { goToReplay } from '../browser/navigation.ts';
   import { pagePart } from '../protocols.ts';

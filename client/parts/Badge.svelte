@@ -2,7 +2,7 @@
   import { isAcceptor, type Seat } from '../../shared/game/seats.ts';
   import { castHere } from './cast.ts';
 
-  /** A general's shield or an officer's round seal, in the army's colour and with its emblem. */
+  /** A general's shield or an officer's round seal, in the army's colour and with its emblem. A lone officer has a pen. */
   let { seat }: { seat: Seat } = $props();
 
   const cast = castHere();
@@ -11,7 +11,7 @@
 
 <svg class="badge a{army}" aria-hidden="true" style:--emblem-ink="var(--army-{army}, var(--ink-2))">
   <use href="#{isAcceptor(seat) ? 'shield' : 'seal'}" />
-  {#if army > 0}<use class="face" href="#emblem-{army}" x="16%" y="13%" width="68%" height="68%" />{/if}
+  <use class="face" href={army > 0 ? `#emblem-${army}` : '#i-write'} x="16%" y="13%" width="68%" height="68%" />
 </svg>
 
 <style>

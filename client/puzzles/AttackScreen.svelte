@@ -42,6 +42,11 @@
 
   const remark = $derived(kit.remark?.(challenge, position, unaided !== undefined) ?? null);
 
+  function play(id: string): void {
+    const move = kit.model.legalMove(challenge, position, id);
+    if (move !== undefined) attempt.play(move);
+  }
+
   function askHint(): void {
     if (search.failed) search.start(challenge, moves);
     asked += 1;
@@ -58,19 +63,16 @@
 <Screen
   bind:this={screen}
   heading={isWon ? won.heading : kit.goalWords(challenge, position)}
+  board={{
+    scene: kit.sceneOf(challenge, positions),
+    onmove: isWon ? undefined : play,
+    hinted: hint?.move && kit.model.moveId(hint.move),
+  }}
   code={isWon && won.faulty
     ? { plan, active: [won.faulty], faulty: [won.faulty] }
     : { plan, active: hint?.line === undefined ? kit.linesRun(challenge, position) : [hint.line] }}
 >
   {#snippet status()}<kit.Status {position} />{/snippet}
-  {#snippet board()}
-    <kit.Board
-      setup={challenge}
-      {positions}
-      onmove={isWon ? undefined : (move: T['move']) => attempt.play(move)}
-      hinted={hint?.move}
-    />
-  {/snippet}
   <div class="stack-1" role="status">
     {#if isWon}
       <Note tone="good">{won.words}</Note>

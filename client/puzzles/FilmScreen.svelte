@@ -71,10 +71,10 @@
 <Screen
   bind:this={screen}
   {heading}
+  board={{ scene: kit.sceneOf(setup, shown) }}
   code={{ plan: kit.planOf(setup), added, active: frame === from || isOver ? added : kit.linesRun(setup, position) }}
 >
   {#snippet status()}<kit.Status {position} />{/snippet}
-  {#snippet board()}<kit.Board {setup} positions={shown} />{/snippet}
   <div aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
     {#if isOver}{@render verdict()}
     {:else if frame === from}<p>{intro}</p>

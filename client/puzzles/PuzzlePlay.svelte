@@ -1,7 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { PuzzleId } from '../../shared/puzzles/puzzles.ts';
+  import { protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { provideCast } from '../parts/cast.ts';
   import { puzzleTitle } from '../words/puzzles.ts';
   import type { Kit } from './kit.ts';
   import { PuzzleRun } from './puzzle-run.svelte.ts';
@@ -11,6 +12,8 @@
 
   /** One puzzle, from its brief to its summary. A different puzzle creates a new component. */
   let { kit, id }: { kit: Kit; id: PuzzleId } = $props();
+
+  provideCast(() => protocolOfPuzzle(id));
 
   const run = untrack(() => new PuzzleRun(kit, id));
   $effect(() => run.save());

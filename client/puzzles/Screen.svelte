@@ -2,6 +2,7 @@
   import { onMount, type ComponentProps, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import PlanCard from '../parts/PlanCard.svelte';
+  import PuzzleBoard from './PuzzleBoard.svelte';
 
   /** The layout of every stage of a puzzle. On a phone, the plan folds down to one line while the board is shown. */
   interface Props {
@@ -10,13 +11,14 @@
     status?: Snippet;
     /** Left out for a picture that needs the room. */
     code?: Omit<ComponentProps<typeof PlanCard>, 'folded'>;
-    board?: Snippet;
+    board?: ComponentProps<typeof PuzzleBoard>;
     children: Snippet;
     actions: Snippet;
   }
   let { heading, status, code, board, children, actions }: Props = $props();
 
   const wide = new MediaQuery('min-width: 60rem');
+  const sideways = new MediaQuery('(max-height: 500px) and (min-width: 36rem) and (max-width: 59.99rem)');
   const folded = $derived(board !== undefined && !wide.current);
   let title = $state<HTMLElement>();
 
@@ -31,12 +33,12 @@
   });
 </script>
 
-<div class="screen" class:playing={board} class:planned={code}>
+<div class="screen" class:playing={board} class:planned={code} class:sideways={board && sideways.current}>
   <div class="head">
     <h2 class="no-outline" class:heading-4={!board} tabindex="-1" bind:this={title}>{heading}</h2>
     {@render status?.()}
   </div>
-  {#if board}<div class="board">{@render board()}</div>{/if}
+  {#if board}<div class="board"><PuzzleBoard {...board} compact={sideways.current} /></div>{/if}
   <div class="say stack-2">{@render children()}</div>
   {#if code}
     <div class="code">
@@ -48,7 +50,6 @@
 
 <style>
   .screen {
-    --board-size: 0.75rem;
     display: flex;
     flex-direction: column;
     gap: var(--s-3);
@@ -105,7 +106,7 @@
     align-items: center;
     gap: var(--s-2);
     margin-top: auto;
-    padding: var(--s-1) 0 var(--s-2);
+    padding: var(--s-1) 0;
     background: var(--paper);
   }
   .actions > :global(.button) {
@@ -119,6 +120,26 @@
   .actions > :global(.square) {
     flex: none;
     padding: 0;
+  }
+  .sideways {
+    display: grid;
+    grid-template: auto auto 1fr auto / minmax(0, 1fr) minmax(22.5rem, 63%);
+    column-gap: var(--s-2);
+    max-width: none;
+    padding-right: 0;
+  }
+  .sideways .board {
+    grid-area: 1 / 2 / 5;
+    align-self: start;
+    min-height: calc(100dvh - 3.25rem);
+    margin: 0;
+  }
+  .sideways .code {
+    height: auto;
+  }
+  .sideways .actions {
+    --s-2: var(--s-1);
+    flex-wrap: wrap;
   }
   @media (min-width: 60rem) {
     .screen {

@@ -1,26 +1,7 @@
 import type { Component } from 'svelte';
 import type { Model, Types } from '../../shared/puzzles/part.ts';
 import type { PlanSection } from '../parts/plan-sections.ts';
-
-export interface BoardProps<T extends Types> {
-  setup: T['challenge'];
-  /** The game so far. The board shows the last position. */
-  positions: readonly T['position'][];
-  /** Left out while the student only watches. */
-  onmove?: ((move: T['move']) => void) | undefined;
-  hinted?: T['move'] | undefined;
-}
-
-/** A move as a board shows it. */
-export interface Offered {
-  readonly id: string;
-  readonly isHinted: boolean;
-  /** Undefined while the student only watches. */
-  readonly press: (() => void) | undefined;
-}
-
-/** Null if the move isn't legal now. */
-export type Offer<Move> = (move: Move) => Offered | null;
+import type { Scene } from './scene.ts';
 
 /** A hint may also point at a line of the plan, or at a move on the board. */
 export interface Hint<T extends Types> {
@@ -46,7 +27,8 @@ export interface Kit<T extends Types = Types> {
   readonly model: Model<T>;
   /** Starts a worker that calls `serveSearches` with the model. */
   readonly newWorker: () => Worker;
-  readonly Board: Component<BoardProps<T>>;
+  /** Describes the last position of a game. */
+  readonly sceneOf: (challenge: T['challenge'], positions: readonly T['position'][]) => Scene;
   /** A few words beside the heading on how things stand. */
   readonly Status: Component<{ position: T['position'] }>;
 

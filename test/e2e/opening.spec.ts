@@ -29,7 +29,7 @@ test('the home page addresses three visitors, and the opening works by keyboard 
   expect(await violations(page)).toEqual([]);
   await press('Let the letter to general 1 through');
   await expect(page.getByRole('heading', { name: '06:00 is chosen' })).toBeVisible();
-  await expect(picture).toHaveAccessibleName('General 1: 06:00, General 2: empty, General 3: 06:00');
+  await expect(page.locator('[data-seat^=A]')).toHaveText([/06:00\s+chosen/, /empty/, /06:00\s+chosen/]);
   await expect(page.getByRole('link', { name: /^Next: / })).toHaveAttribute('href', '/puzzles/accept-everything');
 
   await page.goto('/');

@@ -16,6 +16,20 @@ async function move(page: Page, ids: readonly string[] | string): Promise<void> 
   for (const id of typeof ids === 'string' ? ids.split(' ') : ids) await page.locator(`[data-move=${id}]`).click();
 }
 
+/** The moves that overlap another, or that stick out of the window. */
+function misplacedMoves(page: Page): Promise<readonly unknown[]> {
+  return page.locator('[data-move]').evaluateAll((moves) =>
+    moves.flatMap((one) => {
+      const a = one.getBoundingClientRect();
+      const covers = moves.some((other) => {
+        const b = other.getBoundingClientRect();
+        return other !== one && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+      });
+      return covers || a.left < 0 || a.right > innerWidth ? [one.dataset['move']] : [];
+    }),
+  );
+}
+
 // The site has an origin of its own, which the usual fixture would report.
 unwatched(
   'offline, every puzzle is solved on par and repaired, and an attack opens in the replay',
@@ -150,6 +164,44 @@ test('the most crowded board and the longest plan have room', async ({ page }) =
   await page.goto('/sandbox');
   await expect(page.getByRole('checkbox').first()).toBeVisible();
   await lookAround(page, 'sandbox-rules');
+});
+
+test('no move covers another or needs scrolling, on a phone held either way', async ({ page }) => {
+  for (const query of [
+    'off=senders.store&generals=5&moves=s10.d11.d12.d13.s20.d24.d21.s30',
+    'off=store&moves=s10.d11.d12.s20.s30',
+  ]) {
+    await page.goto(`/sandbox?${query}`);
+    await expect(page.locator('[data-move=r01]')).toBeVisible();
+    for (const [width, height] of [
+      [390, 664],
+      [360, 664],
+      [844, 390],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await expect.poll(() => misplacedMoves(page), `${query} at ${width} px`).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollHeight), `${width} px`).toBe(height);
+    }
+  }
+});
+
+test('a reply travels back to its officer, and the focus moves to the next letter', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.clock.install();
+  await page.goto('/sandbox?moves=s10.s20');
+  const letter = page.locator('[data-move=d21]');
+  await letter.focus();
+  await page.clock.pauseAt(Date.now() + 600_000);
+  await letter.press('Enter');
+  await expect(page.locator('[data-move=d22]')).toBeFocused();
+
+  const reply = page.locator('.travelling', { hasText: 'nothing' });
+  await page.clock.runFor(400);
+  const early = await reply.boundingBox();
+  await page.clock.runFor(400);
+  expect((await reply.boundingBox())?.y).toBeGreaterThan(early?.y ?? Infinity);
+  await page.clock.runFor(400);
+  await expect(reply).toHaveCount(0);
 });
 
 test('leaving after yes splits the armies, the repair blocks, and Practice asks about it', async ({ page }) => {

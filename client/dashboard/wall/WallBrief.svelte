@@ -2,6 +2,7 @@
   import type { Slide } from '../../../shared/class/plan.ts';
   import type { Named } from '../../../shared/protocols.ts';
   import { classPart } from '../../class/load-parts.ts';
+  import { provideCast } from '../../parts/cast.ts';
   import Part from '../../parts/Part.svelte';
 
   /** A slide of the briefing. It is laid out at one size and scaled to fit, so the dashboard's preview is exact. */
@@ -9,6 +10,8 @@
 
   const WIDTH = 1280;
   const HEIGHT = 720;
+
+  provideCast(() => of);
 
   const text = $derived(classPart(of, 'dashboard')?.lecture.slides[slide]);
 

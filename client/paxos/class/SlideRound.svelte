@@ -1,15 +1,14 @@
 <script lang="ts">
-  import { prefersReducedMotion } from 'svelte/motion';
   import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
   import { movesNamed, positionsOf, type Setup } from '../../../shared/paxos/puzzles/position.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Board from '../puzzles/Board.svelte';
+  import SlideBoard from '../../puzzles/SlideBoard.svelte';
+  import { sceneOf } from '../puzzles/scene.ts';
   import { turnWords } from '../puzzles/words.ts';
 
-  /** Plays one part of a game of Paxos on the puzzle board, and tells each move as it happens. */
+  /** Plays one part of a game of Paxos on the board, and tells each move as it happens. */
   let { part }: { part: keyof typeof PARTS } = $props();
 
-  const MOVE_MS = 2500;
   const SETUP: Setup = { plan: PAXOS, cast: { generals: 3, officers: 2 } };
   /** Officer 1 never reaches general 3, and officer 2 never reaches general 1. */
   const GAME = positionsOf(SETUP, movesNamed(SETUP, 's10 d11 d12 d11 d12 s20 d23 d22'.split(' ')));
@@ -18,31 +17,21 @@
   const RULES = { 'phase-1': m.slide_prepare_rule, 'phase-2': m.slide_accept_rule, failure: m.slide_adopt_rule };
 
   const [first, last] = $derived(PARTS[part]);
-  let at: number = $derived(prefersReducedMotion.current ? last : first);
-  const positions = $derived(GAME.slice(0, at + 1));
-
-  $effect(() => {
-    if (at === last) return undefined;
-    const timer = setTimeout(() => (at += 1), MOVE_MS);
-    return () => clearTimeout(timer);
-  });
+  const games = $derived(GAME.map((_, i) => GAME.slice(0, i + 1)).slice(first, last + 1));
 </script>
 
-<div class="stage"><Board setup={SETUP} {positions} /></div>
-<div>
-  <p class="card">{RULES[part]()}</p>
-  <ol>
-    {#each positions.keys() as i (i)}
-      {#if i > first}<li class:muted={i < at}>{turnWords(SETUP, GAME.slice(0, i + 1))}</li>{/if}
-    {/each}
-  </ol>
-</div>
+<SlideBoard scenes={games.map((game) => sceneOf(SETUP, game))}>
+  {#snippet children(at)}
+    <div>
+      <p class="card">{RULES[part]()}</p>
+      <ol>
+        {#each games.slice(1, at + 1) as game, i (i)}<li class:muted={i + 1 < at}>{turnWords(SETUP, game)}</li>{/each}
+      </ol>
+    </div>
+  {/snippet}
+</SlideBoard>
 
 <style>
-  .stage {
-    --board-size: 19px;
-    display: grid;
-  }
   ol {
     display: grid;
     gap: 14px;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { acceptorOf, armiesOf, quorumOf } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Emblem from '../../parts/Emblem.svelte';
+  import Badge from '../../parts/Badge.svelte';
   import { seatLabel } from '../../words/judge.ts';
   import { capitalised, listed } from '../../words/text.ts';
   import Note from '../../puzzles/Note.svelte';
@@ -49,7 +49,7 @@
         aria-pressed={asked.includes(general)}
         onclick={() => toggle(general)}
       >
-        <Emblem army={general} />
+        <Badge seat={acceptorOf(general)} />
         <span class="hidden">{capitalised(seatLabel(acceptorOf(general)))}</span>
         <span class="small">{VOTERS.includes(general) ? '06:00' : m.puzzle_vote_none()}</span>
       </button>

@@ -8,10 +8,10 @@ import { SAME_TIME, type PuzzleId, type RepairId } from '../../../shared/paxos/p
 import { m } from '../../i18n/generated/messages.js';
 import type { Kit } from '../../puzzles/kit.ts';
 import { planSections } from '../words/plan.ts';
-import Board from './Board.svelte';
 import ChosenTimes from './ChosenTimes.svelte';
 import Overlap from './Overlap.svelte';
 import Recap from './Recap.svelte';
+import { sceneOf } from './scene.ts';
 import { puzzleWords, repairWords } from './texts.ts';
 import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
 
@@ -30,7 +30,7 @@ function remark(challenge: Challenge, position: Position, unaided: boolean): Ret
 const kit: Kit<Types> = {
   model: puzzles,
   newWorker: () => new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' }),
-  Board,
+  sceneOf,
   Status: ChosenTimes,
   planOf: ({ plan }) => planSections(plan),
   linesRun: ({ plan }, { last }) => linesRun(plan, last),

@@ -2,7 +2,7 @@
 import { puzzles, type PuzzleId, type RepairId, type Types } from '../../../shared/two-phase-commit/puzzles/model.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Kit, PuzzleWords } from '../../puzzles/kit.ts';
-import Board from './Board.svelte';
+import { sceneOf } from './scene.ts';
 import Standing from './Standing.svelte';
 import { hints, linesRun, lossWords, planOf, turnWords } from './words.ts';
 
@@ -35,7 +35,7 @@ const REPAIRS: Readonly<Record<RepairId, readonly [text: () => string, verdict: 
 const kit: Kit<Types> = {
   model: puzzles,
   newWorker: () => new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' }),
-  Board,
+  sceneOf,
   Status: Standing,
   planOf,
   linesRun,

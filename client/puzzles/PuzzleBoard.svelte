@@ -1,0 +1,311 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { prefersReducedMotion, Tween } from 'svelte/motion';
+  import type { Seat } from '../../shared/game/seats.ts';
+  import Board, { type Flight } from '../board/Board.svelte';
+  import Card from '../board/Card.svelte';
+  import { roadOf } from '../board/layout.ts';
+  import Stamp from '../board/Stamp.svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import Badge from '../parts/Badge.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import CampLines from './CampLines.svelte';
+  import { leastHeight, rowsIn } from './rows.ts';
+  import type { Action, Scene, Stop } from './scene.ts';
+
+  /** The board with nothing hidden, where letters wait until they are let through. `--board-size` sets its text size. */
+  interface Props {
+    scene: Scene;
+    /** Left out while the student only watches. Moves go by their ids. */
+    onmove?: ((id: string) => void) | undefined;
+    hinted?: string | undefined;
+    compact?: boolean;
+  }
+  let { scene, onmove, hinted, compact = false }: Props = $props();
+
+  /** The time in which a letter arrives and its reply returns, and the letter's share of it. */
+  const TRIP_MS = 950;
+  const OUTWARD = 0.2;
+
+  let board = $state<HTMLElement>();
+  let height = $state(0);
+  const least = $derived(leastHeight(scene));
+  const rows = $derived(rowsIn(scene, Math.max(height, least)));
+  /** Between two generals' roads, so that no letter waits on top of it. */
+  const redAt = $derived(Math.ceil(scene.generals.length / 2) / scene.generals.length);
+
+  const turn = $derived(scene.turn);
+  let shown = Number.NaN;
+  const isMoving = $derived.by(() => {
+    const before = shown;
+    shown = turn;
+    return turn === before + 1 && !prefersReducedMotion.current;
+  });
+
+  const trip = new Tween(1);
+  $effect(() => {
+    void turn;
+    void trip.set(isMoving ? 0 : 1, { duration: 0 });
+    if (isMoving) void trip.set(1, { duration: TRIP_MS });
+  });
+
+  function placeOf({ from, row }: Stop): number {
+    const progress = rows.progress[row] ?? 0;
+    return scene.officers.includes(from) ? progress : 1 - progress;
+  }
+
+  type Piece = Flight & Partial<Stop> & { readonly text?: string };
+  const waiting = $derived(
+    scene.stops.map((stop): Piece => ({ ...stop, key: `${stop.from} ${stop.to}`, progress: placeOf(stop) })),
+  );
+  const travelling = $derived.by((): readonly Piece[] => {
+    const [{ delivered, reply }, t] = [scene, trip.current];
+    if (t < OUTWARD && delivered) {
+      const progress = placeOf(delivered) + ((1 - placeOf(delivered)) * t) / OUTWARD;
+      return [{ key: 'out', from: delivered.from, to: delivered.to, progress, text: '' }];
+    }
+    return t >= OUTWARD && t < 1 && reply ? [{ ...reply, key: 'back', progress: (t - OUTWARD) / (1 - OUTWARD) }] : [];
+  });
+
+  const labelOf = ({ id, label }: Action): string => (id === hinted ? m.puzzle_hinted({ move: label }) : label);
+
+  /** The pressed control usually disappears. The focus then goes to the same seat's next letter, if there is one. */
+  async function press(id: string, seat: Seat): Promise<void> {
+    onmove?.(id);
+    await tick();
+    if (document.activeElement !== document.body) return;
+    [`[data-from=${seat}] button`, '.stamp', '[data-from] button', 'button']
+      .map((selector) => board?.querySelector<HTMLElement>(selector))
+      .find(Boolean)
+      ?.focus({ preventScroll: true });
+  }
+</script>
+
+{#snippet powers(actions: readonly Action[], seat: Seat)}
+  <div class="powers">
+    {#each onmove ? actions : [] as action (action.id)}
+      <button
+        class:hinted={action.id === hinted}
+        data-move={action.id}
+        aria-label={labelOf(action)}
+        onclick={() => void press(action.id, seat)}
+      >
+        {action.title}
+      </button>
+    {/each}
+  </div>
+{/snippet}
+
+<div class="puzzle" style:--valley-height="{least}px" style:--gate-inset="{rows.inset}px" bind:this={board}>
+  <Board
+    far={scene.generals}
+    near={scene.officers}
+    down={scene.down ?? []}
+    letters={[...waiting, ...travelling]}
+    {redAt}
+    {compact}
+    bind:height
+  >
+    {#snippet camp(seat)}
+      {@const camp = scene.campOf(seat)}
+      {@const start = onmove && camp.start}
+      <div class="camp" style:--room={camp.room}>
+        {#if start}
+          <Stamp
+            {...start}
+            move={start.id}
+            label={labelOf(start)}
+            hinted={start.id === hinted}
+            onpress={() => press(start.id, seat)}
+          />
+        {:else}<CampLines {camp} active={seat === scene.active} />{/if}
+      </div>
+    {/snippet}
+    {#snippet gate(seat)}{@render powers(scene.campOf(seat).powers ?? [], seat)}{/snippet}
+    {#snippet ground(layout)}
+      {#each scene.used as { from, to } (`${from} ${to}`)}<path d={roadOf(layout, from, to)} />{/each}
+      {#if scene.red}<text x={layout.width * redAt} y="50%" dy={layout.height / 8 + 12}>{scene.red}</text>{/if}
+    {/snippet}
+    {#snippet letter({ from, letter, power, trace, text })}
+      {#if letter}
+        {#key `${letter.title} ${letter.detail}`}
+          <div
+            class={['envelope', letter.look, { sent: isMoving, late: scene.reply ?? scene.delivered }]}
+            data-from={from}
+          >
+            <Card
+              move={letter.id}
+              title={letter.title}
+              detail={letter.detail}
+              label={onmove && labelOf(letter)}
+              hinted={letter.id === hinted}
+              onpress={onmove && (() => press(letter.id, from))}
+            />
+            <Badge seat={from} />
+            {#if letter.note}<i>{letter.note}</i>{/if}
+          </div>
+        {/key}
+      {:else if power && onmove}
+        {@render powers([power], from)}
+      {:else if trace}
+        <span class="trace" class:chosen={trace.isChosen}><Icon name={trace.icon} /></span>
+      {:else if text !== undefined}
+        <b class="travelling" aria-hidden="true"><Icon name="slip" />{text}</b>
+      {/if}
+    {/snippet}
+  </Board>
+</div>
+
+<style>
+  .puzzle {
+    --size: var(--board-size, 0.75rem);
+    --line-height: calc(1.4 * var(--size));
+    /* A letter is bright in both themes. */
+    --bright: #fffdf7;
+    --on-bright: #241d14;
+    --s-1: 2px;
+    min-width: 0;
+  }
+  .camp,
+  .powers,
+  .envelope,
+  .trace,
+  .travelling {
+    font-size: var(--size);
+  }
+  .camp {
+    display: flex;
+    min-height: calc(var(--room) * var(--line-height) + 2px);
+  }
+  path {
+    fill: none;
+    stroke: var(--on-valley);
+    stroke-width: 2;
+  }
+  text {
+    fill: var(--red-on-valley);
+    stroke: var(--valley);
+    stroke-width: 5;
+    font: var(--slanted) var(--text-2) var(--font-display);
+    paint-order: stroke;
+    text-anchor: middle;
+  }
+  /* The gradients draw the flap. */
+  .envelope {
+    --flap: #e3d6b8;
+    --slip:
+      linear-gradient(to top right, transparent 49%, var(--flap) 51%) 0 0 / 50% 45% no-repeat,
+      linear-gradient(to top left, transparent 49%, var(--flap) 51%) 100% 0 / 50% 45% no-repeat var(--bright);
+    --ink: var(--on-bright);
+    --lift-1: 0 0 14px 2px rgb(244 207 124 / 0.28);
+    --text-1: var(--size);
+    --text-2: calc(1.1 * var(--size));
+    --s-1: 0px;
+    position: relative;
+    display: grid;
+    width: 5.5em;
+    min-height: 3.5em;
+    white-space: nowrap;
+  }
+  .ask {
+    --flap: #c9d6ea;
+  }
+  .lost {
+    --slip: var(--valley-deep);
+    --ink: var(--red-on-valley);
+    --edge: var(--red-on-valley);
+    --lift-1: none;
+  }
+  .lost :global(b) {
+    text-decoration: line-through;
+  }
+  .envelope :global(small) {
+    font-weight: 700;
+  }
+  .envelope > :global(.badge) {
+    position: absolute;
+    top: -0.6em;
+    left: -0.25em;
+    width: 1.45em;
+    height: 1.45em;
+    filter: drop-shadow(0 0 1px var(--bright));
+    pointer-events: none;
+  }
+  i {
+    position: absolute;
+    top: 105%;
+    left: 0;
+    color: var(--on-valley);
+    font: var(--slanted) var(--text-2) var(--font-display);
+  }
+  .sent {
+    animation: sent 280ms var(--ease) backwards;
+  }
+  .sent.late {
+    animation: sent 400ms 200ms var(--ease) backwards;
+  }
+  @keyframes sent {
+    from {
+      transform: translate(var(--from-x), var(--from-y)) scale(0);
+    }
+  }
+  .travelling,
+  .trace {
+    display: flex;
+    align-items: center;
+    gap: 0.25em;
+    padding: 3px;
+    border: 1px solid var(--valley-line);
+    border-radius: var(--r-round);
+    background: var(--valley-deep);
+    color: var(--on-valley-2);
+  }
+  .travelling {
+    border-radius: var(--r-paper);
+    background: var(--bright);
+    color: var(--on-bright);
+  }
+  :is(.travelling, .trace) > :global(.icon) {
+    width: 1.2em;
+    height: 1.2em;
+  }
+  .chosen {
+    border-color: transparent;
+    background: var(--chosen);
+    color: var(--on-bright);
+  }
+  .powers {
+    display: flex;
+    justify-content: center;
+    gap: 3px;
+  }
+  .powers button {
+    position: relative;
+    flex: 0 1 auto;
+    min-width: var(--touch);
+    height: 2rem;
+    padding: 0 0.4em;
+    border: 1px solid var(--red-on-valley);
+    border-radius: var(--r-round);
+    background: var(--valley-deep);
+    color: var(--red-on-valley);
+    font-size: inherit;
+    font-weight: 600;
+    white-space: nowrap;
+    cursor: pointer;
+  }
+  /* Enlarges the touch target. */
+  .powers button::after {
+    content: '';
+    position: absolute;
+    inset: -0.4rem 0;
+  }
+  :is(.envelope, .powers) :global(.hinted) {
+    box-shadow: 0 0 0 6px var(--violation);
+  }
+  @media (forced-colors: active) {
+    .chosen {
+      border: 4px double;
+    }
+  }
+</style>
