@@ -1,4 +1,4 @@
-/** Renders parts of the page without a browser, for tools/first-screen.ts and tools/moving-picture.ts. */
+/** Renders parts of the page without a browser, for tools/first-screen.ts. */
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';

@@ -4,7 +4,6 @@
  */
 import { ensureChromium } from './chromium.ts';
 import { runPackage } from './command.ts';
-import { writeMovingPicture } from './moving-picture.ts';
 import { writeTablesPicture } from './tables-picture.ts';
 
 const LOOKING = [
@@ -19,7 +18,6 @@ const LOOKING = [
   'assignment',
 ];
 
-await writeMovingPicture();
 const trouble = ensureChromium();
 if (trouble !== null) console.error(trouble);
 const files = LOOKING.map((name) => `e2e/${name}.spec`);

@@ -18,7 +18,7 @@
   import { castHere } from '../parts/cast.ts';
   import Term from '../parts/Term.svelte';
   import Landscape from './Landscape.svelte';
-  import { pointOn, ridgeOf, roadOf, type Layout } from './layout.ts';
+  import { keepApart, pointOn, ridgeOf, roadOf, type Layout } from './layout.ts';
 
   /**
    * The board: one row of camps along each edge, and the valley between them. It knows no protocol, and shows only what
@@ -32,6 +32,8 @@
     /** Seats that have been raided or cut off. */
     down?: readonly Seat[];
     letters?: readonly F[];
+    /** The size of a letter, in pixels. With it, letters give way to each other. */
+    apart?: Pick<Layout, 'width' | 'height'>;
     /** Draws a letter, centred on its place on the road. */
     letter?: Snippet<[F]>;
     /** What is pinned under a seat's name. */
@@ -57,6 +59,7 @@
     fog = false,
     down = [],
     letters = [],
+    apart,
     letter,
     camp,
     gate,
@@ -127,7 +130,7 @@
       </g>
       {@render ground?.(layout)}
     </Landscape>
-    {#each letters as flight (flight.key)}
+    {#each apart === undefined ? letters : keepApart(layout, letters, apart) as flight (flight.key)}
       {@const { x, y } = pointOn(layout, flight.from, flight.to, flight.progress)}
       {@const start = pointOn(layout, flight.from, flight.to, 0)}
       <!-- A letter can animate its walk from the offset `--from-x`, `--from-y`. -->

@@ -23,13 +23,13 @@
   import { m } from '../i18n/generated/messages.js';
   import Soon from '../parts/Soon.svelte';
   import { eventWords, formatGameTime, seatingTime } from '../words/events.ts';
-  import { pagePartOf } from '../protocols.ts';
+  import { castHere } from '../parts/cast.ts';
   import { Drawing } from './drawing.ts';
   import { gestures } from './gestures.ts';
   import { itemNear, itemsOf } from './items.ts';
   import LaneHeads from './LaneHeads.svelte';
   import PictureShapes from './PictureShapes.svelte';
-  import { pictureWords, summaryWords } from './picture-words.ts';
+  import { namedPart, pictureWords, summaryWords } from './picture-words.ts';
   import Spots from './Spots.svelte';
 
   interface Props {
@@ -48,8 +48,6 @@
     hasty?: boolean;
     /** The viewport, in drawn time. Null while the diagram follows the game. */
     stretch?: Viewport | null;
-    /** The picture's least length in units while time runs across. A longer picture is drawn smaller and lower. */
-    least?: number;
     filter?: Filter;
     steps?: Steps;
     /** Called with the event of a letter or mark that the user picked. */
@@ -63,7 +61,6 @@
     cursor = null,
     seq = null,
     hasty = false,
-    least = 0,
     filter = EVERYTHING,
     steps,
     onpick,
@@ -73,6 +70,7 @@
   const LISTED = 60;
 
   const id = $props.id();
+  const here = castHere();
   const drawing = new Drawing();
   let width = $state(0);
   let svg = $state<SVGSVGElement | null>(null);
@@ -81,7 +79,7 @@
   /** The viewport's length while the diagram follows the game. */
   let followed = $state(IN_VIEW);
 
-  const part = $derived(pagePartOf(setting, 'diagram'));
+  const part = $derived(namedPart(setting, here.names));
   const turned = $derived(width > 0 && width < TURNED_BELOW);
   // The fold mutates its state, so Svelte sees no change. Values that depend on it must be read here.
   const drawn = $derived.by(() => {
@@ -92,7 +90,7 @@
   const live = $derived(cursor === null && seq === null);
   const whole = $derived(live ? wholeSoFar(total) : wholeOf(total));
   const shown = $derived(within(stretch ?? { start: live ? total - followed : 0, length: followed }, whole));
-  const size = $derived(turned ? { breadth: width } : { units: unitsFor(width, least) });
+  const size = $derived(turned ? { breadth: width } : { units: unitsFor(width) });
   const look = $derived({ moment: now, viewport: shown, turned, filter, steps, rough, ...size });
   const sheet = $derived(sheetOf(drawn.state, look));
   const picture = $derived(pictureOf(drawn.state, look, pictureWords(part)));
@@ -348,10 +346,10 @@
   .drawn {
     min-width: 0;
   }
-  /* The names of the lanes stay in sight, below whatever covers the top of the page. */
+  /* The names of the lanes stay in sight. */
   .heads {
     position: sticky;
-    top: var(--covered, 0);
+    top: 0;
     display: block;
     width: 100%;
     background: var(--raised);

@@ -12,9 +12,9 @@
   import { language } from '../i18n/language.svelte.ts';
   import { saveFile } from '../browser/save-file.ts';
   import Icon from '../parts/Icon.svelte';
-  import { pagePartOf } from '../protocols.ts';
+  import { castHere } from '../parts/cast.ts';
   import { Drawing } from './drawing.ts';
-  import { mermaidWords, pictureWords, summaryWords } from './picture-words.ts';
+  import { mermaidWords, namedPart, pictureWords, summaryWords } from './picture-words.ts';
   import { pngOf } from './png.ts';
   import { svgText } from './svg-text.ts';
 
@@ -37,7 +37,8 @@
   /** The name without the record's file extension. */
   const stem = $derived(name.replace(/\.(jsonl|json|txt)$/i, ''));
 
-  const part = $derived(pagePartOf(setting, 'diagram'));
+  const here = castHere();
+  const part = $derived(namedPart(setting, here.names));
   const id = $props.id();
   let range = $state<'whole' | 'stretch'>('whole');
   let failed = $state(false);

@@ -1,41 +1,58 @@
 <script lang="ts">
+  import { widthOf } from '../../shared/diagram/labels.ts';
   import type { Picture } from '../../shared/diagram/picture.ts';
-  import { isAcceptor } from '../../shared/game/seats.ts';
+  import { isAcceptor, type Seat } from '../../shared/game/seats.ts';
+  import type { NamedCast } from '../parts/cast.ts';
   import type { Cast } from '../words/protocol-words.ts';
 
-  /** The seat label of each lane: on its left, or above it when time runs down. */
-  let { cast, picture }: { cast: Cast; picture: Picture } = $props();
+  /** The badge and name of each lane: on its left, or above it when time runs down. */
+  let { cast, picture }: { cast: Cast & Partial<Pick<NamedCast, 'player'>>; picture: Picture } = $props();
 
-  /** The room for a label, in pixels and in the Latin characters that fit it. The textbook's longer words are narrowed. */
-  const ROOM = { role: [46, 7], near: [67, 9], afar: [82, 9] } as const;
+  /** The room for a label in pixels, and its size relative to the font that `widthOf` measures. */
+  const ROOM = { role: [46, 0.7], near: [67, 0.85], afar: [82, 1] } as const;
+  /** A label can be narrowed by this much and still be read. */
+  const SQUEEZE = 1.25;
 
-  function fitted(label: string, [pixels, characters]: readonly [number, number]): Record<string, string | number> {
-    return label.length > characters ? { textLength: pixels, lengthAdjust: 'spacingAndGlyphs' } : {};
+  const player = (seat: Seat): string | null => cast.player?.(seat) ?? null;
+
+  /** The textbook's longer words are narrowed, and a long name is cut short. */
+  function fitted(label: string, [pixels, size]: readonly [number, number], isName: boolean) {
+    const signs = [...label];
+    while (isName && signs.length > 2 && widthOf(signs.join('')) * size > pixels * SQUEEZE) signs.splice(-2, 2, '…');
+    const text = signs.join('');
+    return { text, fit: widthOf(text) * size > pixels ? { textLength: pixels, lengthAdjust: 'spacingAndGlyphs' } : {} };
   }
 
-  /** Where lanes of one role are too close for a name each, only the first has it. */
-  function isNamed({ seat, at }: Picture['lanes'][number]): boolean {
+  const gapTo = (lane: number): number =>
+    Math.min(...picture.lanes.map(({ at }) => (at === lane ? Infinity : Math.abs(at - lane))));
+
+  /** Where lanes of one role are too close for a word each, only the first has it. */
+  function hasRole({ seat, at }: Picture['lanes'][number]): boolean {
     const isJustBefore = (other: number): boolean => other < at && at - other < ROOM.role[0];
     return !picture.lanes.some((lane) => isAcceptor(lane.seat) === isAcceptor(seat) && isJustBefore(lane.at));
   }
 </script>
 
+{#snippet badge(seat: Seat, army: number, x: number, y: number)}
+  <use href="#{isAcceptor(seat) ? 'shield' : 'seal'}" x={x - 12} y={y - 12} width="24" height="24" />
+  {#if army > 0}<text class="badge-number" {x} y={y + 4.5}>{army}</text>{/if}
+{/snippet}
+
 {#each picture.lanes as lane (lane.seat)}
   {@const { seat, army, at } = lane}
+  {@const name = player(seat)}
   <g class="a{army}">
+    {#if name !== null}<title>{cast.titled(seat, name)}</title>{/if}
     {#if picture.turned}
-      {@const role = cast.role(seat)}
-      <use href="#emblem-{army}" x={at - 11} y="4" width="22" height="22" />
-      <text class="seat middle" x={at} y="42">{cast.sign(seat)}</text>
-      {#if isNamed(lane)}<text class="role" x={at} y="57" {...fitted(role, ROOM.role)}>{role}</text>{/if}
+      {@const room = name === null ? ROOM.role : ([Math.min(ROOM.role[0], gapTo(at) - 3), ROOM.role[1]] as const)}
+      {@const { text, fit } = fitted(name ?? cast.role(seat), room, name !== null)}
+      {@render badge(seat, army, at, 15)}
+      <text class="seat middle" x={at} y="43">{cast.sign(seat)}</text>
+      {#if name !== null || hasRole(lane)}<text class="role" x={at} y="57" {...fit}>{text}</text>{/if}
     {:else}
-      {@const label = cast.label(seat)}
-      <use href="#emblem-{army}" x="4" y={at - 12} width="24" height="24" />
-      {#if picture.afar}
-        <text class="seat" x="34" y={at + 6} {...fitted(label, ROOM.afar)}>{label}</text>
-      {:else}
-        <text class="seat near" x="33" y={at + 5} {...fitted(label, ROOM.near)}>{label}</text>
-      {/if}
+      {@const { text, fit } = fitted(cast.label(seat), picture.afar ? ROOM.afar : ROOM.near, name !== null)}
+      {@render badge(seat, army, 16, at)}
+      <text class="seat" class:near={!picture.afar} x="33" y={at + 5} {...fit}>{text}</text>
     {/if}
   </g>
 {/each}

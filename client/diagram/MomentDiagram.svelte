@@ -6,10 +6,10 @@
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import { countUpTo } from '../../shared/replay/value-timeline.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { pagePartOf } from '../protocols.ts';
+  import { castHere } from '../parts/cast.ts';
   import { Drawing } from './drawing.ts';
   import PictureShapes from './PictureShapes.svelte';
-  import { pictureWords, summaryWords } from './picture-words.ts';
+  import { namedPart, pictureWords, summaryWords } from './picture-words.ts';
 
   /** A diagram of the events that led to a moment, sized to fill its container. It omits later events. */
   interface Props {
@@ -24,11 +24,12 @@
   const USUAL = 2.5;
 
   const id = $props.id();
+  const here = castHere();
   const drawing = new Drawing();
   let width = $state(0);
   let height = $state(0);
 
-  const part = $derived(pagePartOf(index.header, 'diagram'));
+  const part = $derived(namedPart(index.header, here.names));
   const drawn = $derived.by(() => {
     const { header, seen, seqs } = index;
     const state = drawing.upTo(header.id, header, seen.slice(0, countUpTo(seqs, seq)));

@@ -1,7 +1,7 @@
 /** What a protocol supplies to the diagram: its notation, and its words. Each call reads the current language. */
 import type { Notation, ProtocolMark, SpaceTime } from '../../shared/diagram/space-time.ts';
 import type { Letter } from '../../shared/game/message-log.ts';
-import type { Words } from '../words/protocol-words.ts';
+import type { Cast, Words } from '../words/protocol-words.ts';
 
 export interface DiagramPart {
   readonly notation: Notation;
@@ -11,9 +11,9 @@ export interface DiagramPart {
   /** The label of a diamond, an eye or a pennant, and the text on a page. */
   label(mark: ProtocolMark): string;
   /** A mark as a sentence. */
-  title(mark: ProtocolMark): string;
+  title(mark: ProtocolMark, cast: Cast): string;
   /** Says what has been decided so far, for screen readers. */
-  outcome(state: SpaceTime): string;
+  outcome(state: SpaceTime, cast: Cast): string;
   /** The legend for the protocol's marks in a thumbnail. */
   readonly key: readonly (readonly [
     shape: 'bracket' | 'stamp' | 'page' | 'diamond' | 'eye' | 'doubt',

@@ -3,9 +3,18 @@ import type { MermaidWords } from '../../shared/diagram/mermaid.ts';
 import type { PictureLetter } from '../../shared/diagram/picture.ts';
 import type { Words } from '../../shared/diagram/picture-labels.ts';
 import type { Mark, SpaceTime } from '../../shared/diagram/space-time.ts';
+import type { Named } from '../../shared/protocols.ts';
 import { m } from '../i18n/generated/messages.js';
+import { namedCast, type Names } from '../parts/cast.ts';
+import { pagePartOf } from '../protocols.ts';
 import { mishapWords } from '../words/events.ts';
 import type { DiagramPart } from './diagram-part.ts';
+
+/** A protocol's part, whose texts call the players by their names. */
+export function namedPart(named: Named, names: Names): DiagramPart {
+  const part = pagePartOf(named, 'diagram');
+  return { ...part, words: { ...part.words, cast: namedCast(named, names) } };
+}
 
 export function pictureWords(part: DiagramPart): Words {
   return {
@@ -29,7 +38,7 @@ export function letterTitle(part: DiagramPart, { letter, fate }: Pick<PictureLet
 
 export function markTitle(part: DiagramPart, mark: Mark): string {
   if (mark.shape === 'badge') return mishapWords(mark, part.words.cast);
-  if (mark.shape !== 'triangle') return part.title(mark);
+  if (mark.shape !== 'triangle') return part.title(mark, part.words.cast);
   return m.diagram_mark_violation({ who: part.words.cast.label(mark.seat), rules: mark.rules.join(m.list_comma()) });
 }
 
@@ -46,5 +55,5 @@ export function mermaidWords(part: DiagramPart): MermaidWords {
 /** Summarises the picture in two sentences, for screen readers. */
 export function summaryWords(part: DiagramPart, state: SpaceTime): string {
   const letters = m.diagram_summary({ letters: state.posted.size, walking: state.flights.open.size });
-  return `${letters} ${part.outcome(state)}`;
+  return `${letters} ${part.outcome(state, part.words.cast)}`;
 }

@@ -73,13 +73,9 @@ function plainRules(): string {
     const colour = values.get(`army-${army}`) ?? values.get('ink-2') ?? 'black';
     return `.a${army}{color:${colour}}`;
   });
-  const emblems = [
-    `.space-time .emblem-number,.emblem-number{font-family:serif;font-weight:700;text-anchor:middle;fill:${values.get('raised') ?? 'white'}}`,
-    '.emblem-number.outside{fill:currentColor}',
-  ];
   const plain = rules
     .replaceAll(/\/\*[\s\S]*?\*\//g, '')
     .replaceAll(/\s+/g, ' ')
     .replaceAll(/var\(--([\w-]+)\)/g, (_, name: string) => values.get(name) ?? 'black');
-  return [...armies, ...emblems, plain.trim()].join('\n');
+  return [...armies, plain.trim()].join('\n');
 }

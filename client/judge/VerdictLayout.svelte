@@ -4,7 +4,7 @@
   import type { Verdict } from '../../shared/game/verdict.ts';
   import { saveText } from '../browser/save-file.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { provideCast } from '../parts/cast.ts';
+  import { castHere, provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import QuadrantChip from '../parts/QuadrantChip.svelte';
   import ChargeList from './ChargeList.svelte';
@@ -22,7 +22,11 @@
   }
   let { verdict, meaning, under, own, children }: Props = $props();
 
-  provideCast(() => verdict);
+  const outer = castHere();
+  provideCast(
+    () => verdict,
+    () => outer.names,
+  );
 </script>
 
 <p class="headline line-0"><QuadrantChip of={verdict} quadrant={verdict.quadrant} /><span>{meaning}</span></p>

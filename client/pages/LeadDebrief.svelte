@@ -45,7 +45,7 @@
   >
     {#snippet acts()}<button class="button" onclick={end}>{m.debrief_end()}</button>{/snippet}
   </DebriefBar>
-  <div class="room">
+  <div>
     <h1 class="hidden">{m.replay_page({ name })}</h1>
     <OpenDebrief {line}>
       {#snippet children(whole)}<LeadReplay {line} session={whole} {name} />{/snippet}
@@ -70,10 +70,5 @@
   }
   h1 {
     font: 700 var(--text-5) / 1.2 var(--font-display);
-  }
-  @media (max-width: 760px) {
-    .room {
-      padding-bottom: 4rem;
-    }
   }
 </style>

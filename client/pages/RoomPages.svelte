@@ -62,7 +62,7 @@
   $effect(() => {
     const verdict = (): void => {
       void import('./VerdictPage.svelte').catch(() => undefined);
-      prefetchParts(named, 'ending', 'words', 'verdict');
+      prefetchParts(named, 'ending', 'words', 'verdict', 'replay', 'diagram');
     };
     if (current === 'lobby') prefetchParts(named, 'rules', 'player', 'table');
     if (current === 'over') verdict();

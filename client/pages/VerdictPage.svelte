@@ -1,12 +1,20 @@
 <script lang="ts">
-  import { castOf } from '../protocols.ts';
+  import { untrack } from 'svelte';
+  import type { Verdict } from '../../shared/game/verdict.ts';
+  import { castOf, pagePart } from '../protocols.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import AttemptOver from '../class/AttemptOver.svelte';
   import { lessonPlayed } from '../lessons/lesson-at.ts';
   import { isAlone } from '../net/alone-room-code.ts';
+  import { provideCast } from '../parts/cast.ts';
   import Fold from '../parts/Fold.svelte';
   import PrintButton from '../parts/PrintButton.svelte';
+  import { hideRuleIds } from '../parts/RuleMark.svelte';
+  import { ReplayedGame } from '../replay/game.svelte.ts';
+  import { rememberNames } from '../replay/known-names.ts';
+  import { openBody, type FullSession } from '../replay/open-session.ts';
+  import { playersOf } from '../room/players-of.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import HostDesk from '../room/HostDesk.svelte';
   import LinkedVerdict from '../room/LinkedVerdict.svelte';
@@ -30,6 +38,45 @@
   const seat = $derived(model.play?.seat ?? null);
   /** The room runs in this browser, so no one else can take a seat. */
   const solo = $derived(isAlone(view.code));
+
+  /** Null if this member may not have the record. Undefined while it loads. */
+  let game = $state.raw<ReplayedGame<FullSession> | null>();
+  const names = $derived(playersOf(view, model.seated, game?.session.index));
+
+  provideCast(
+    () => verdict ?? view,
+    () => names,
+  );
+  hideRuleIds();
+
+  // The record may be released some time after the game ends.
+  const released = $derived(view.record);
+  const judged = $derived(verdict?.record);
+  $effect(() => {
+    const shown = judged === undefined ? null : untrack(() => verdict);
+    if (shown === null) return undefined;
+    let current = true;
+    const opening = released ? untrack(() => open(shown)) : withoutRecord(shown);
+    void opening
+      .catch(() => null)
+      .then((opened) => {
+        if (current) game = opened;
+      });
+    return () => (current = false);
+  });
+  $effect(() => {
+    if (view.game !== null) rememberNames(view.game.session, names);
+  });
+
+  async function open(shown: Verdict): Promise<ReplayedGame<FullSession> | null> {
+    const reply = await model.record();
+    const opened = reply.ok ? await openBody({ kind: 'record', text: reply.text }) : null;
+    if (opened?.ok !== true || opened.session.kind !== 'record') return withoutRecord(shown);
+    return new ReplayedGame(opened.session, shown);
+  }
+
+  /** Loads what it takes to draw the battle from the verdict alone. */
+  const withoutRecord = (shown: Verdict): Promise<null> => pagePart(shown, 'replay').then(() => null);
 </script>
 
 {#snippet next()}
@@ -55,7 +102,7 @@
     {#if !view.you.host}{@render next()}{/if}
   {:else}
     <Part of={verdict} name="ending">
-      {#snippet children(Ending)}<Ending {model} {view} {verdict} {lead} {next} />{/snippet}
+      {#snippet children(Ending)}<Ending {model} {view} {verdict} {game} {lead} {next} />{/snippet}
     </Part>
     <div class="stack-2">
       <Part of={verdict} name="words">

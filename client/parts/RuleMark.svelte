@@ -1,3 +1,12 @@
+<script lang="ts" module>
+  import { hasContext, setContext } from 'svelte';
+
+  const NO_IDS = Symbol('no rule ids');
+
+  /** Below the calling component, marks have no ids. A player's screen names rules in words. */
+  export const hideRuleIds = (): void => void setContext(NO_IDS, true);
+</script>
+
 <script lang="ts">
   import type { RuleId } from '../../shared/protocols.ts';
   import type { Severity } from '../../shared/game/verdict.ts';
@@ -5,11 +14,13 @@
 
   /** Filled for a violation that can break agreement, outlined for the others. */
   let { rule, severity }: { rule: RuleId; severity: Severity } = $props();
+
+  const plain = hasContext(NO_IDS);
 </script>
 
-<svg class:unsafe={severity === 'unsafe'} viewBox="0 0 36 31" role="img" aria-label={m.rule_label({ id: rule })}>
+<svg class:unsafe={severity === 'unsafe'} viewBox="0 0 36 31" role="img" aria-hidden={plain} aria-label={plain ? undefined : m.rule_label({ id: rule })}>
   <path d="M18 2L34.5 29.5H1.5z" />
-  <text x="18" y="26">{rule}</text>
+  <text x="18" y="26">{plain ? '!' : rule}</text>
 </svg>
 
 <style>

@@ -4,6 +4,7 @@ import type { Seat } from '../../shared/game/seats.ts';
 import type { Named } from '../../shared/protocols.ts';
 import { castOf } from '../protocols.ts';
 import type { Cast } from '../words/protocol-words.ts';
+import { capitalised } from '../words/text.ts';
 
 /** The names of the people who play, by seat. A bot's seat has none. */
 export type Names = ReadonlyMap<Seat, string>;
@@ -13,6 +14,9 @@ export interface NamedCast extends Cast {
   readonly player: (seat: Seat) => string | null;
   /** "general 2", whoever plays it. */
   readonly seat: Cast['label'];
+  readonly names: Names;
+  /** Capitalises a sentence, unless it begins with a player's name. */
+  readonly sentence: (text: string) => string;
 }
 
 const CAST = Symbol('cast');
@@ -20,7 +24,9 @@ const CAST = Symbol('cast');
 export function namedCast(named: Named, names: Names = new Map()): NamedCast {
   const cast = castOf(named);
   const player = (seat: Seat): string | null => names.get(seat) ?? null;
-  return { ...cast, player, seat: cast.label, label: (who) => player(who as Seat) ?? cast.label(who) };
+  const sentence = (text: string): string =>
+    [...names.values()].some((name) => text.startsWith(name)) ? text : capitalised(text);
+  return { ...cast, names, sentence, player, seat: cast.label, label: (who) => player(who as Seat) ?? cast.label(who) };
 }
 
 /** Without `names`, seats are nameless again below this component, as they must be in a position from another game. */

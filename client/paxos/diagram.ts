@@ -3,7 +3,7 @@ import type { Letter } from '../../shared/paxos/letters.ts';
 import { notation, type Mark, type SpaceTime } from '../../shared/paxos/notation.ts';
 import type { DiagramPart } from '../diagram/diagram-part.ts';
 import { m } from '../i18n/generated/messages.js';
-import { seatLabel } from '../words/judge.ts';
+import type { Cast } from '../words/protocol-words.ts';
 import { ballotLabel, kindWords, letterLabel, pairLabel } from './words/letters.ts';
 import words from './words/words.ts';
 
@@ -19,11 +19,11 @@ function letterLines(letter: Letter): readonly string[] {
 
 function label(mark: Mark): string {
   if (mark.type === 'knows') return m.watch_knows({ value: mark.value });
-  return mark.type === 'order' ? (mark.value ?? m.order_hold()) : title(mark);
+  return mark.type === 'order' ? (mark.value ?? m.order_hold()) : title(mark, words.cast);
 }
 
-function title(mark: Mark): string {
-  const who = seatLabel(mark.seat);
+function title(mark: Mark, cast: Cast): string {
+  const who = cast.label(mark.seat);
   switch (mark.type) {
     case 'promise':
       return m.diagram_mark_promise({ who, n: mark.n });

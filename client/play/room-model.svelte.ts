@@ -42,6 +42,8 @@ export class RoomModel {
   refusal = $state.raw<Refused | null>(null);
   /** The library's id for this player's log of the last game. Null until that log is saved. */
   ownSession = $state.raw<string | null>(null);
+  /** The seats as they were while the last game was on, if this page saw it. They can change once it is over. */
+  seated = $state.raw<RoomView['seats']>([]);
   /** The debrief of this room. */
   readonly debrief: DebriefFollow;
   readonly #connection: Connection;
@@ -229,6 +231,8 @@ export class RoomModel {
 
   /** Returns true if this member now has a new, empty log. */
   #show(room: RoomView): boolean {
+    if (room.phase === 'playing') this.seated = room.seats;
+    else if (room.game?.session !== this.view?.game?.session) this.seated = [];
     this.view = room;
     this.#seenAt = performance.now();
     const { game, you } = room;

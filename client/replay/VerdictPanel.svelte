@@ -6,8 +6,8 @@
   import { offerGoTo } from '../parts/event-target.ts';
   import Soon from '../parts/Soon.svelte';
   import type { FullSession } from './open-session.ts';
-  import type { Playhead } from './playhead.svelte.ts';
-  import { showThere } from './show-event.ts';
+  import { showThere, type Playhead } from './playhead.svelte.ts';
+  
 
   /** The judge's verdict on the whole session. Each event in it, and in `children`, links to its moment in the replay. */
   interface Props {
@@ -18,7 +18,7 @@
   }
   let { session, verdict, head, children }: Props = $props();
 
-  offerGoTo((seq) => void showThere(head, seq));
+  offerGoTo((seq) => showThere(head, seq));
 </script>
 
 <section class="card stack-3 pad-4-5" aria-labelledby="why-heading">

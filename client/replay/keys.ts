@@ -1,7 +1,11 @@
 /** Keyboard shortcuts for the replay, like those of video players. */
+import { countUpTo } from '../../shared/replay/value-timeline.ts';
 import { keyOf } from '../browser/keyboard.ts';
+import type { ReplayedGame } from './game.svelte.ts';
+import type { Playhead } from './playhead.svelte.ts';
+import type { Viewpoint } from './track.ts';
 
-export type Order =
+type Order =
   | { readonly type: 'toggle' | 'first' | 'last' | 'rejoin' | 'keys' }
   | { readonly type: 'step' | 'other-step' | 'ten' | 'moment' | 'speed'; readonly by: 1 | -1 }
   | { readonly type: 'tenth'; readonly tenth: number };
@@ -45,8 +49,37 @@ export function orderOf(event: KeyboardEvent): Order | null {
   return order?.type === 'step' && event.shiftKey ? { ...order, type: 'other-step' } : order;
 }
 
+/** Carries out the orders that move the playhead. */
+export function carryOut(order: Order, head: Playhead, game: ReplayedGame, as: Viewpoint): void {
+  const { seqs, steps } = game.track(as);
+  const halts = () => game.stops(as).map(({ seq }) => seq);
+  switch (order.type) {
+    case 'toggle':
+      return head.toggle(halts());
+    case 'first':
+      return head.go(0);
+    case 'last':
+      return head.go(head.last);
+    case 'step':
+      return head.step(head.finely ? steps.letters : steps.acts, order.by);
+    case 'other-step':
+      return head.step(head.finely ? steps.acts : steps.letters, order.by);
+    case 'ten':
+      return head.go(seqs[countUpTo(seqs, head.seq) - 1 + 10 * order.by] ?? (order.by < 0 ? 0 : head.last));
+    case 'moment':
+      return head.step(halts(), order.by);
+    case 'tenth':
+      return head.go(seqs[Math.ceil((seqs.length * order.tenth) / 10) - 1] ?? 0);
+    case 'speed':
+      return head.hasten(order.by);
+    default:
+      return undefined;
+  }
+}
+
 function isElsewhere(element: Element | null, key: string): boolean {
-  if (SLIDER.has(key)) return element?.getAttribute('role') !== 'slider';
+  if (element?.matches('.controls input') === true) return false;
+  if (SLIDER.has(key)) return true;
   if (element === null) return false;
   if (element.closest('textarea, select, dialog, [contenteditable]') !== null) return true;
   const input = element.closest('input');

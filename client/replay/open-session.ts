@@ -3,7 +3,6 @@ import type { Setting } from '../../shared/game/header.ts';
 import type { RecordError } from '../../shared/game/record-error.ts';
 import type { SessionRecord } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import type { Verdict } from '../../shared/game/verdict.ts';
 import { protocolIn, readRecord } from '../../shared/judge/judge.ts';
 import { loadProtocol, outlineOf } from '../../shared/protocols.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
@@ -22,8 +21,6 @@ export interface FullSession {
 export interface OwnSession {
   readonly kind: 'own';
   readonly log: PlayerLog;
-  /** The server's verdict on the whole game, sent when the game ended. */
-  readonly verdict: Verdict | null;
 }
 
 export type Session = FullSession | OwnSession;
@@ -40,9 +37,7 @@ export async function openBody(body: StoredBody): Promise<Opened> {
 }
 
 export function readBody(body: StoredBody): Opened {
-  if (body.kind === 'own') {
-    return { ok: true, session: { kind: 'own', log: body.log, verdict: body.verdict?.verdict ?? null } };
-  }
+  if (body.kind === 'own') return { ok: true, session: { kind: 'own', log: body.log } };
   const read = readRecord(body.text);
   if (!read.ok) return read;
   const { record } = read;

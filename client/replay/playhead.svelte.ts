@@ -9,6 +9,9 @@ export const SPEEDS = [0.5, 1, 2, 4, 8, 16] as const;
 /** The longest wait for the next event, in milliseconds of game time. The diagram folds time in the same way. */
 const LONGEST_WAIT = 8000;
 
+/** Between turning points, in milliseconds: the longest walk to the next one, and the time to read a caption. */
+const [WALK, READ] = [1800, 3200];
+
 interface Stamped {
   readonly seq: number;
   readonly at: number;
@@ -21,6 +24,13 @@ export class Playhead {
   moment = $state(0);
   playing = $state(false);
   speed = $state<number>(1);
+  /** The replay goes event by event and in game time, instead of from one turning point to the next. */
+  finely = $state(false);
+  /** The slider is being dragged. */
+  dragged = $state(false);
+  #halts: readonly number[] = [];
+  /** The event at which playback pauses next, the game time that passes in a millisecond until then, and the pause. */
+  #leg = { to: 0, pace: 1, wait: 0 };
   readonly #seqs: readonly number[];
   readonly #times: readonly number[];
   #frame = 0;
@@ -46,10 +56,10 @@ export class Playhead {
     this.#goTo(countUpTo(this.#seqs, seq));
   }
 
-  /** Seeks to a game time. All events up to that time count as past. */
-  seekTime(moment: number): void {
-    const by = Math.min(Math.max(0, moment), this.ends);
-    this.#goTo(countUpTo(this.#times, by), by);
+  /** Pauses right after an event. */
+  go(seq: number): void {
+    this.pause();
+    this.seek(seq);
   }
 
   /** Seeks to a time between an event and the next one. */
@@ -59,20 +69,21 @@ export class Playhead {
 
   /** Seeks to the next or previous event in `steps`, an ascending list of seqs. */
   step(steps: readonly number[], by: 1 | -1): void {
-    this.pause();
-    this.seek(stepFrom(steps, this.seq, by));
+    this.go(stepFrom(steps, this.seq, by));
   }
 
-  toggle(): void {
+  toggle(halts: readonly number[]): void {
     if (this.playing) this.pause();
-    else this.play();
+    else this.play(halts);
   }
 
-  /** At the end, playback restarts from the beginning. */
-  play(): void {
+  /** Pauses for a while at each of `halts`. At the end, playback restarts from the beginning. */
+  play(halts: readonly number[]): void {
     if (this.playing) return;
     if (this.seq >= this.last) this.seek(0);
     this.playing = true;
+    this.#halts = halts;
+    this.#setOut(0);
     this.#before = performance.now();
     this.#frame = requestAnimationFrame(this.#tick);
   }
@@ -94,18 +105,36 @@ export class Playhead {
     this.#clock = this.moment;
   }
 
+  #setOut(wait: number): void {
+    const to = this.#halts.find((seq) => seq > this.seq) ?? this.last;
+    const time = (this.#times[countUpTo(this.#seqs, to) - 1] ?? 0) - this.moment;
+    this.#leg = { to, pace: Math.max(1, time / WALK), wait };
+  }
+
   readonly #tick = (now: number): void => {
     const passed = Math.max(0, now - this.#before) * this.speed;
     this.#before = now;
-    const next = this.#times[countUpTo(this.#seqs, this.seq)] ?? this.ends;
-    const clock = Math.min(Math.max(this.#clock + passed, next - LONGEST_WAIT), this.ends);
-    // With reduced motion, the replay jumps from event to event and does not animate messengers.
-    if (!prefersReducedMotion.current) this.seekTime(clock);
-    else {
-      if (clock >= next) this.#goTo(countUpTo(this.#times, clock));
-      this.#clock = clock;
-    }
-    if (this.seq >= this.last) this.pause();
-    else this.#frame = requestAnimationFrame(this.#tick);
+    const { to, pace, wait } = this.finely ? { to: this.last, pace: 1, wait: 0 } : this.#leg;
+    if (wait > 0) this.#leg.wait -= passed;
+    else this.#walk(passed * pace, countUpTo(this.#seqs, to));
+    if (this.seq >= this.last) return this.pause();
+    if (this.seq >= this.#leg.to) this.#setOut(READ);
+    this.#frame = requestAnimationFrame(this.#tick);
   };
+
+  /** Lets game time pass, until `most` events have happened. */
+  #walk(time: number, most: number): void {
+    const next = this.#times[countUpTo(this.#seqs, this.seq)] ?? this.ends;
+    const clock = Math.min(Math.max(this.#clock + time, next - LONGEST_WAIT), this.#times[most - 1] ?? 0);
+    const count = Math.min(most, countUpTo(this.#times, clock));
+    // With reduced motion, the replay jumps from event to event and does not animate messengers.
+    this.#goTo(count, prefersReducedMotion.current ? undefined : clock);
+    this.#clock = clock;
+  }
+}
+
+/** For links to an event, which lie below the player. */
+export function showThere(head: Playhead, seq: number): void {
+  head.go(seq);
+  scrollTo({ top: 0, behavior: prefersReducedMotion.current ? 'instant' : 'smooth' });
 }

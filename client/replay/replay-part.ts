@@ -1,32 +1,43 @@
 /** What a protocol supplies to the replay. Each call that returns words reads the current language. */
-import type { Component, Snippet } from 'svelte';
+import type { Component } from 'svelte';
 import type { SessionRecord } from '../../shared/game/record.ts';
 import type { PlayerEvent } from '../../shared/game/redact.ts';
+import type { Seat } from '../../shared/game/seats.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
+import type { Cast, Face } from '../words/protocol-words.ts';
 import type { FullSession, Session } from './open-session.ts';
 import type { Playhead } from './playhead.svelte.ts';
 import type { Scale } from './scale.ts';
-import type { Track, ValueMark, Viewpoint } from './track.ts';
+import type { Viewpoint } from './track.ts';
 
-/** A turning point of a game. */
+/** A turning point of a game. It reveals no later event. */
 export interface Stop {
   readonly seq: number;
+  /** Marks the points that decided the game. */
   readonly icon?: 'diamond' | 'eye' | 'warn' | undefined;
-  readonly words: () => string;
-  /** Why it matters. Null if it needs no explanation. */
-  readonly reason: () => string | null;
+  readonly words: (cast: Cast) => string;
+  /** Why it matters. */
+  readonly reason?: (cast: Cast) => string | null;
 }
 
-export interface BoardsProps {
-  readonly index: SessionIndex;
-  readonly seq: number;
-  /** Game time. */
-  readonly moment: number;
-  readonly onseek: (seq: number) => void;
-  /** Commentary, which goes near the top. */
-  readonly aside: Snippet | undefined;
+/** What the board shows under a seat's name: its notebook, or how far its round has come. */
+export interface Standing extends Face {
+  /** `chosen`: the detail is one number's majority. `conflict`: so is another value. `blank`: nothing is written. */
+  readonly look?: 'chosen' | 'conflict' | 'blank' | undefined;
+  /** `known`: the seat has proof. `fault`: the notebook isn't what the seat's letters bind it to. */
+  readonly note?: { readonly words: string; readonly look?: 'known' | 'fault' } | undefined;
+}
+
+/** What the armies did at dawn. */
+export interface Battle {
+  readonly won: boolean;
+  readonly orders: readonly {
+    readonly seat: Seat;
+    readonly words: string;
+    readonly fate: 'stays' | 'attacks' | 'repelled';
+  }[];
 }
 
 type Lazy<Props extends Record<string, unknown>> = () => Promise<{ readonly default: Component<Props> }>;
@@ -35,25 +46,23 @@ export interface ReplayPart {
   /** The protocol's other members get the index that this returns. */
   index(record: SessionRecord): SessionIndex;
 
-  /** A mark on the scrubber, and the name of the button that jumps to the diamonds. */
-  markWords(mark: ValueMark): string;
-  readonly decisionWords: () => string;
+  /** The game's few turning points, in order. */
+  stops(index: SessionIndex, verdict: Verdict): readonly Stop[];
+  takeaways(index: SessionIndex, verdict: Verdict): readonly string[];
+  /** Looks up a seat's standing after an event. Null if the game has no notebooks. */
+  standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null;
+  /** Null if the game stopped before a battle. `index` is null for a viewer who may not have the record. */
+  battle(verdict: Verdict, index: SessionIndex | null): Battle | null;
+
   /** What a player has learned, each with the number of events in its log by then. */
   learned?(log: PlayerLog): Iterable<readonly [value: string, count: number]>;
   /** Describes an event that occurs only in a player's log. Null for any other event. */
   ownWords?(event: PlayerEvent): string | null;
 
-  /** The few stops of the guided tour, in order. */
-  tour(index: SessionIndex, verdict: Verdict): readonly Stop[];
-  /** What a presenter can say along the way, if that is more than the tour. No remark reveals later events. */
-  remarks?(index: SessionIndex, verdict: Verdict): readonly Stop[];
-  /** `guided`: they are shown below a tour. */
-  takeaways(index: SessionIndex, verdict: Verdict, guided: boolean): readonly string[];
-
-  /** Everyone's state at one moment, beside the diagram. */
-  readonly Boards: Component<BoardsProps>;
+  /** What holds at this moment that the board doesn't show. */
+  readonly Facts?: Component<{ index: SessionIndex; seq: number }>;
   /** Below the diagram, on the same time axis. `place` is the cursor's drawn time. */
-  readonly Bars?: Component<{ index: SessionIndex; track: Track; scale: Scale; place: number }>;
+  readonly Bars?: Component<{ index: SessionIndex; scale: Scale; place: number }>;
   /** Offers to play on from this moment, or to correct a mistake. `id` is null unless the session is in the library. */
   readonly TryAgain?: Component<{ session: Session; id: string | null; seq: number; as: Viewpoint }>;
   /** The verdict, and whatever explains it. */

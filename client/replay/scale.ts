@@ -11,22 +11,17 @@ export interface Scale {
   readonly whole: number;
 }
 
-/** A margin on each side, so that the thumb is visible at the ends. */
+/** A margin on each side, where the diagram's time runs down. */
 const SIDE = 14;
 
-/** `beside`: below a diagram, which is at least `least` units long. */
-export function scaleFor(width: number, total: number, beside: boolean, least = 0): Scale {
-  if (!beside || width < TURNED_BELOW) {
+export function scaleFor(width: number, total: number): Scale {
+  if (width < TURNED_BELOW) {
     return { width, start: SIDE, end: Math.max(SIDE + 1, width - SIDE), whole: Math.max(1, total) };
   }
-  const { before, after } = marginsFor(width, least);
+  const { before, after } = marginsFor(width);
   return { width, start: before * width, end: (1 - after) * width, whole: wholeOf(total).length };
 }
 
 export function xOf({ start, end, whole }: Scale, place: number): number {
   return Math.round((start + ((end - start) * place) / whole) * 10) / 10;
-}
-
-export function placeAtX({ start, end, whole }: Scale, x: number): number {
-  return Math.min(whole, Math.max(0, ((x - start) / (end - start)) * whole));
 }

@@ -6,6 +6,8 @@ import type { Verdict } from '../../shared/game/verdict.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
+import type { ReplayedGame } from '../replay/game.svelte.ts';
+import type { FullSession } from '../replay/open-session.ts';
 import type { Difficulty } from '../words/protocol-words.ts';
 import type { EditableSettings } from './settings-editor.svelte.ts';
 
@@ -30,6 +32,8 @@ export interface EndingProps<V = Verdict> {
   model: RoomModel;
   view: RoomView;
   verdict: V;
+  /** Null if the reader may not have the record. Undefined while it loads. */
+  game: ReplayedGame<FullSession> | null | undefined;
   /** The replay button, and what to do next. It follows the headline. */
   lead: Snippet;
   /** What to do next, alone, for a lesson's debrief. */

@@ -3,6 +3,7 @@ import type { SpaceTime } from '../../shared/diagram/space-time.ts';
 import { notation, type Mark } from '../../shared/two-phase-commit/notation.ts';
 import type { DiagramPart } from '../diagram/diagram-part.ts';
 import { m } from '../i18n/generated/messages.js';
+import type { Cast } from '../words/protocol-words.ts';
 import { listed } from '../words/text.ts';
 import words from './words.ts';
 
@@ -12,15 +13,15 @@ function label(mark: Mark): string {
   return mark.type === 'entry' ? words.notebook({ state: mark.value }) : DECISIONS[mark.value]();
 }
 
-function title(mark: Mark): string {
+function title(mark: Mark, cast: Cast): string {
   if (mark.type === 'decision') return label(mark);
-  return m.watch_wrote({ who: words.cast.label(mark.seat), notebook: label(mark) });
+  return m.watch_wrote({ who: cast.label(mark.seat), notebook: label(mark) });
 }
 
-function outcome({ chosen, periods }: SpaceTime): string {
+function outcome({ chosen, periods }: SpaceTime, cast: Cast): string {
   const [decision] = chosen as Mark[];
   const decided = decision === undefined ? m.tpc_diagram_open() : m.tpc_diagram_decided({ decision: label(decision) });
-  const waiting = [...periods.open].filter(({ kind }) => kind === 'doubt').map(({ seat }) => words.cast.label(seat));
+  const waiting = [...periods.open].filter(({ kind }) => kind === 'doubt').map(({ seat }) => cast.label(seat));
   return waiting.length === 0 ? decided : `${decided} ${m.tpc_diagram_waiting({ who: listed(waiting) })}`;
 }
 

@@ -66,7 +66,7 @@ export function eventWords(words: Words, any: AnyEvent, find: Find, seating = 0)
     case 'ended':
       return m.watch_ended();
     default:
-      return words.move?.(any) ?? null;
+      return words.move?.(any, cast) ?? null;
   }
 }
 

@@ -60,7 +60,7 @@ export interface Words {
   readonly kind: (letter: Letter) => string;
   readonly notebook: (notebook: object) => string;
   /** Describes an event of one of the protocol's own types. `eventWords` handles the engine's. */
-  readonly move?: (event: { readonly type: string }) => string | null;
+  readonly move?: (event: { readonly type: string }, cast: Cast) => string | null;
   /** Replaces the standard missions' names and briefings. The last one repeats. */
   readonly missions?: readonly (readonly [name: () => string, briefing: () => string])[];
   /** A few words for one of the verdict's outcomes. */

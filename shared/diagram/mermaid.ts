@@ -25,7 +25,7 @@ export function mermaidText(state: SpaceTime, words: MermaidWords): string {
   const meant = state.marks.map((mark) => ({ seq: mark.seq, lines: noteLines(mark, ends, words) }));
   return [
     'sequenceDiagram',
-    ...lanes.map((seat) => `  participant ${seat} as ${aliasOf(words.who(seat))}`),
+    ...lanes.map((seat) => `  participant ${seat} as ${aliasOf(words.who(seat)) || seat}`),
     ...[...landed, ...meant].sort((a, b) => a.seq - b.seq).flatMap(({ lines }) => lines),
     ...[...open].map((flight) => letterLine(flight, words)),
   ].join('\n');
@@ -49,7 +49,7 @@ function noteLines(mark: Mark, ends: readonly Seat[], words: MermaidWords): read
 /** Line ends, semicolons and sharps would end a text. The other escaped characters would be read as markup. */
 function escaped(text: string): string {
   const flat = text.replaceAll(/[\p{C}\p{Z}]+/gu, ' ').trim();
-  return flat.replaceAll(/[#;<>&%"]/g, (sign) => `#${sign.charCodeAt(0)};`);
+  return flat.replaceAll(/[#;<>&%"$`]/g, (sign) => `#${sign.charCodeAt(0)};`);
 }
 
 /** Removes special characters, because participant names do not support every escape. */

@@ -8,6 +8,7 @@ import { newWatchedGame, watchEvent } from '../diagram/watched-game.ts';
 import type { GameEvent } from '../game/events.ts';
 import type { Header } from '../game/header.ts';
 import type { SessionRecord } from '../game/record.ts';
+import type { Seat } from '../game/seats.ts';
 import type { Referee } from '../game/state.ts';
 import type { JudgedEvent } from '../game/verdict.ts';
 import { replayable } from './tolerant-reader.ts';
@@ -26,6 +27,8 @@ export interface SessionIndex {
   /** Messengers under way, oldest first. Holds only the newest `WALKERS`. */
   readonly walkers: ValueTimeline<readonly MessengerProgress[]>;
   readonly captured: ValueTimeline<number>;
+  /** The seats that a raid has taken down. */
+  readonly down: ValueTimeline<readonly Seat[]>;
   readonly paused: ValueTimeline<boolean>;
 }
 
@@ -48,12 +51,16 @@ export function indexRecord(
     drawing: newSpaceTime(notation, header),
     walkers: newTimeline<readonly MessengerProgress[]>([]),
     captured: newTimeline(0),
+    down: newTimeline<readonly Seat[]>([]),
     paused: newTimeline(false),
   };
   for (const event of events) {
     const judged = watchEvent(game, event);
     draw(index.drawing, judged);
     take(index, game.walkers, event);
+    if (event.type === 'crashed' || event.type === 'recovered') {
+      note(index.down, event.seq, [...game.referee.messages.down.keys()]);
+    }
     each?.(judged, game.referee);
   }
   return index;

@@ -4,10 +4,12 @@
   import SeatName from '../../parts/SeatName.svelte';
   import EventLink from '../../parts/EventLink.svelte';
   import RuleMark from '../../parts/RuleMark.svelte';
-  import { seatLabel } from '../../words/judge.ts';
+  import { castHere } from '../../parts/cast.ts';
 
   /** `under` is the level of the parent heading. */
   let { blame, under }: { blame: readonly Violation[]; under: number } = $props();
+
+  const cast = castHere();
 </script>
 
 <section>
@@ -17,7 +19,7 @@
       <li>
         <RuleMark {rule} {severity} />
         <p class="wrap-0-3">
-          {#if world === true}{m.blame_rain_on({ who: seatLabel(by) })}{:else}<SeatName who={by} />{/if}<EventLink
+          {#if world === true}{m.blame_rain_on({ who: cast.label(by) })}{:else}<SeatName who={by} />{/if}<EventLink
             {seq}
             words={m.at_event({ seq })}
           />

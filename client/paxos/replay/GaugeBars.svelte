@@ -3,27 +3,25 @@
   import { lozenge } from '../../../shared/diagram/geometry.ts';
   import { timeOfSeq } from '../../../shared/diagram/time-scale.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { boardDataOf, type Bar } from './board-data.ts';
+  import { barsIn, type Bar } from './bars.ts';
   import { xOf, type Scale } from '../../replay/scale.ts';
-  import type { Track } from '../../replay/track.ts';
 
   /** Shows how long each time could be chosen. A bar ends only once. The chosen time's bar turns gold. */
   interface Props {
     index: SessionIndex;
-    track: Track;
     scale: Scale;
     /** Where the cursor is drawn. */
     place: number;
   }
-  let { index, track, scale, place }: Props = $props();
+  let { index, scale, place }: Props = $props();
 
-  const facts = $derived(boardDataOf(index));
+  const facts = $derived(barsIn(index));
   const uid = $props.id();
   /** If there is no room beside a bar, its name goes above it. */
   const beside = $derived(scale.start > 80);
   const gap = $derived(beside ? 20 : 34);
   const height = $derived(facts.bars.length * gap + 4);
-  const end = $derived(xOf(scale, track.total));
+  const end = $derived(xOf(scale, index.drawing.time));
   const x = $derived(xOf(scale, place));
 
   const rows = $derived(
@@ -36,7 +34,7 @@
   );
 
   function at(seq: number): number {
-    return xOf(scale, timeOfSeq(track.drawn, seq));
+    return xOf(scale, timeOfSeq(index.drawing, seq));
   }
 
   const nameOf = ({ value }: Bar) => (value === 'open' ? m.replay_any_other() : value);

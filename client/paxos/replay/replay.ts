@@ -1,18 +1,19 @@
 /** Paxos in the replay. */
+import { acceptorOf, type Seat } from '../../../shared/game/seats.ts';
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { PlayerEvent } from '../../../shared/paxos/play/redact.ts';
 import { newView, viewEvent } from '../../../shared/paxos/play/view.ts';
+import { endsOnChoice } from '../../../shared/paxos/replay/reasons.ts';
 import type { PlayerLog } from '../../../shared/paxos/replay/retry.ts';
 import { sessionIndexOf, type SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
 import { takeawaysOf } from '../../../shared/paxos/replay/takeaways.ts';
-import { remarksOf, stopsOf, tourOf, type Stop } from '../../../shared/paxos/replay/tour.ts';
+import { tourOf, type Stop } from '../../../shared/paxos/replay/tour.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type * as Replay from '../../replay/replay-part.ts';
-import type { ValueMark } from '../../replay/track.ts';
-import { seatLabel } from '../../words/judge.ts';
-import Boards from './Boards.svelte';
+import Facts from './Facts.svelte';
 import GaugeBars from './GaugeBars.svelte';
 import TryAgain from './retry/TryAgain.svelte';
+import { standingOf } from './standing.ts';
 import { stopReason, stopWords, takeawayWords } from './stop-words.ts';
 
 const ICONS: Readonly<Partial<Record<Stop['type'], Replay.Stop['icon']>>> = {
@@ -22,24 +23,36 @@ const ICONS: Readonly<Partial<Record<Stop['type'], Replay.Stop['icon']>>> = {
   chosen: 'diamond',
 };
 
-function told(stop: Stop): Replay.Stop {
-  return { seq: stop.seq, icon: ICONS[stop.type], words: () => stopWords(stop), reason: () => stopReason(stop) };
-}
+const told = (stop: Stop): Replay.Stop => ({
+  seq: stop.seq,
+  icon: ICONS[stop.type],
+  words: (cast) => stopWords(stop, cast),
+  reason: (cast) => stopReason(stop, cast),
+});
 
-const MARKS = { chosen: m.replay_mark_chosen, knows: m.replay_mark_knows, vote: m.replay_mark_vote };
+function battle({ battle: { outcome, armies, value: won } }: Verdict, index: SessionIndex | null): Replay.Battle | null {
+  if (index !== null && endsOnChoice(index)) return null;
+  return {
+    won: outcome === 'victory',
+    orders: armies.map(({ army, value }) => ({
+      seat: acceptorOf(army),
+      words: value === null ? m.army_holds() : m.army_attacks({ value }),
+      fate: value === null ? 'stays' : value === won ? 'attacks' : 'repelled',
+    })),
+  };
+}
 
 export default {
   index: sessionIndexOf,
-  markWords: ({ type, seat, value }: ValueMark) => MARKS[type]({ who: seatLabel(seat), value }),
-  decisionWords: m.replay_jump_chosen,
+  stops: (index: SessionIndex, verdict: Verdict) => tourOf(index, verdict).map(told),
+  // The takeaways are about Paxos, which a game of announcements doesn't use.
+  takeaways: (index: SessionIndex, verdict: Verdict) =>
+    index.header.letters === 'announcements' ? [] : takeawaysOf(index, verdict).map(takeawayWords),
+  standings: (index: SessionIndex) => (seat: Seat, seq: number) => standingOf(index, seat, seq),
+  battle,
   learned: ({ header, seat, events }: PlayerLog) => events.reduce(viewEvent, newView(header, seat)).knowledge.known,
   ownWords: (event: PlayerEvent) => (event.type === 'voted' ? m.replay_event_voted(event.vote) : null),
-  tour: (index: SessionIndex, verdict: Verdict) => tourOf(index, verdict).map(told),
-  remarks: (index: SessionIndex, verdict: Verdict) => remarksOf(stopsOf(index, verdict)).map(told),
-  // The takeaways are about Paxos, which a game of announcements doesn't use.
-  takeaways: (index: SessionIndex, verdict: Verdict, guided: boolean) =>
-    index.header.letters === 'announcements' && guided ? [] : takeawaysOf(index, verdict).map(takeawayWords),
-  Boards,
+  Facts,
   Bars: GaugeBars,
   TryAgain,
   why: () => import('./why/WhyPanel.svelte'),

@@ -1,41 +1,42 @@
-/** A stop of the guided tour, in the reader's language. */
+/** A turning point, in the reader's language. */
 import { armyOf, type Seat } from '../../../shared/game/seats.ts';
 import type { Takeaway } from '../../../shared/paxos/replay/takeaways.ts';
 import type { Stop } from '../../../shared/paxos/replay/tour.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
+import type { Cast } from '../../words/protocol-words.ts';
 import { listed } from '../../words/text.ts';
 
-export function stopWords(stop: Stop): string {
+export function stopWords(stop: Stop, { label }: Cast): string {
+  const listWords = (seats: readonly Seat[]) => listed(seats.toSorted((a, b) => armyOf(a) - armyOf(b)).map(label));
   switch (stop.type) {
     case 'start':
       return m.tour_start({ armies: stop.armies, quorum: stop.quorum });
     case 'proposal':
-      return m.tour_proposal({ who: seatLabel(stop.seat), n: stop.n });
+      return m.tour_proposal({ who: label(stop.seat), n: stop.n });
     case 'captured':
-      return m.tour_captured({ from: seatLabel(stop.seat), to: seatLabel(stop.to), count: stop.count });
+      return m.tour_captured({ from: label(stop.seat), to: label(stop.to) });
     case 'free':
-      return m.tour_free({ who: seatLabel(stop.seat), n: stop.n });
+      return m.tour_free({ who: label(stop.seat), n: stop.n });
     case 'bound': {
-      const params = { who: seatLabel(stop.seat), n: stop.n, value: stop.values.join(m.list_comma()) };
+      const params = { who: label(stop.seat), n: stop.n, value: stop.values.join(m.list_comma()) };
       return stop.values.length === 1 ? m.tour_bound(params) : m.tour_bound_several(params);
     }
     case 'overtaken':
-      return m.tour_overtaken({ who: seatLabel(stop.seat), n: stop.n, promised: stop.promised });
+      return m.tour_overtaken({ who: label(stop.seat), n: stop.n, promised: stop.promised });
     case 'minority':
       return m.tour_minority({ value: stop.value, n: stop.n, who: listWords(stop.by) });
     case 'violation': {
       const { by, rule } = stop.violation;
       if (stop.reuse !== undefined) {
         const { n, first, meantFor } = stop.reuse;
-        return m.tour_reused({ n, first: seatLabel(first), who: seatLabel(by), owner: seatLabel(meantFor) });
+        return m.tour_reused({ n, first: label(first), who: label(by), owner: label(meantFor) });
       }
-      return m.tour_violation({ who: seatLabel(by), name: m[`rule_${rule}_name` as const]() });
+      return m.tour_violation({ who: label(by), name: m[`rule_${rule}_name` as const]() });
     }
     case 'mishap':
-      return MISHAPS[stop.what].words({ who: seatLabel(stop.seat) });
+      return MISHAPS[stop.what].words({ who: label(stop.seat) });
     case 'forgot':
-      return m.tour_forgot({ who: seatLabel(stop.by) });
+      return m.tour_forgot({ who: label(stop.by) });
     case 'chosen':
       return m.tour_chosen({ value: stop.value, n: stop.n, who: listWords(stop.by) });
     case 'again':
@@ -43,13 +44,13 @@ export function stopWords(stop: Stop): string {
     case 'broken':
       return m.tour_broken({ value: stop.value, before: stop.before });
     case 'knows':
-      return m.tour_knows({ who: seatLabel(stop.seat), value: stop.value });
+      return m.tour_knows({ who: label(stop.seat), value: stop.value });
     case 'undecided':
       return m.tour_undecided();
     case 'letter':
       return (stop.arrived ? m.tour_letter_arrived : m.tour_letter_lost)({
-        from: seatLabel(stop.seat),
-        to: seatLabel(stop.to),
+        from: label(stop.seat),
+        to: label(stop.to),
       });
     case 'unknowing':
       return m.tour_unknowing({ who: listWords(stop.generals) });
@@ -59,7 +60,7 @@ export function stopWords(stop: Stop): string {
 }
 
 /** Explains why a stop matters. Null if it needs no explanation. */
-export function stopReason(stop: Stop): string | null {
+export function stopReason(stop: Stop, { label }: Cast): string | null {
   switch (stop.type) {
     case 'violation':
       return m[`rule_${stop.violation.rule}_why` as const]();
@@ -82,7 +83,7 @@ export function stopReason(stop: Stop): string | null {
     case 'captured':
       return m.tour_captured_why();
     case 'letter':
-      return (stop.arrived ? m.tour_letter_arrived_why : m.tour_letter_lost_why)({ from: seatLabel(stop.seat) });
+      return (stop.arrived ? m.tour_letter_arrived_why : m.tour_letter_lost_why)({ from: label(stop.seat) });
     default:
       return null;
   }
@@ -101,10 +102,6 @@ const BATTLES = {
   defeat: m.tour_battle_defeat,
   stalemate: m.tour_battle_stalemate,
 } as const;
-
-function listWords(seats: readonly Seat[]): string {
-  return listed([...seats].sort((a, b) => armyOf(a) - armyOf(b)).map(seatLabel));
-}
 
 const LINES: Readonly<Record<Takeaway, () => string>> = {
   storage: m.take_storage,

@@ -2,11 +2,11 @@
 import type { Battle, Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { Violation } from '../../../shared/paxos/finding.ts';
 import { armyOf, quorumOf, seatsOf, type Acceptor, type Seat } from '../../../shared/game/seats.ts';
-import type { Scene } from '../../../shared/paxos/replay/film.ts';
-import type { Insight, Reason } from '../../../shared/paxos/replay/reasons.ts';
+import { endsOnChoice, insightOf, reasonOf, type Insight, type Reason } from '../../../shared/paxos/replay/reasons.ts';
+import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
-import { capitalised, listed } from '../../words/text.ts';
+import type { NamedCast } from '../../parts/cast.ts';
+import { listed } from '../../words/text.ts';
 import type { Headline } from '../../words/protocol-words.ts';
 
 export function battleHeadline(battle: Battle): Headline {
@@ -38,8 +38,36 @@ export function battleWords({ outcome, earned }: Battle): string {
   }
 }
 
+interface Reader {
+  readonly seat: Seat | null;
+  readonly cast: NamedCast;
+  /** The game had only announcements, so the reader may not know any Paxos terms yet. */
+  readonly plain: boolean;
+  /** Nothing was chosen, as the lesson intends, so nobody is named as the cause. */
+  readonly intended: boolean;
+}
+
+/** What decided the game, and whether the reader could have known. `index` is null without the record. */
+export function endingFacts(verdict: Verdict, index: SessionIndex | null, reader: Reader): readonly string[] {
+  const { seat, cast, plain, intended } = reader;
+  const reason = reasonOf(index, verdict, seat);
+  if (plain) {
+    return [
+      ...ordersWords(verdict.battle),
+      ...(verdict.battle.outcome === 'victory' ? [m.outcome_unsure()] : []),
+      ...(reason.type === 'unconfirmed' ? reasonWords(reason, reader) : []),
+    ];
+  }
+  const insight = seat === null ? null : insightOf(index, verdict, seat);
+  return [
+    ...(index !== null && endsOnChoice(index) ? [] : attackWords(verdict)),
+    ...(intended ? [] : reasonWords(reason, reader)),
+    ...(insight === null ? [] : [insightWords(insight, cast)]),
+  ];
+}
+
 /** Says which armies attacked together, and why a victory was only luck or an agreement led to none. */
-export function attackWords({ battle, outcome, knows, told }: Verdict): readonly string[] {
+function attackWords({ battle, outcome, knows, told }: Verdict): readonly string[] {
   const { armies, value: won, earned } = battle;
   const attacks = ordersWords(battle);
   if (won === null) {
@@ -53,16 +81,7 @@ export function attackWords({ battle, outcome, knows, told }: Verdict): readonly
     guessed.length === 0
       ? m.outcome_never_chosen({ value: won })
       : m.outcome_guessed({ armies: armiesWords(guessed.map(({ army }) => army)) });
-  return [...attacks, capitalised(luck)];
-}
-
-/** Tells a game that had only announcements, without any Paxos terms. */
-export function unconfirmedWords(battle: Battle, reason: Reason, seat: Seat | null): readonly string[] {
-  return [
-    ...ordersWords(battle),
-    ...(battle.outcome === 'victory' ? [m.outcome_unsure()] : []),
-    ...(reason.type === 'unconfirmed' ? reasonWords(reason, seat) : []),
-  ];
+  return [...attacks, luck];
 }
 
 function ordersWords({ armies }: Battle): readonly string[] {
@@ -70,16 +89,13 @@ function ordersWords({ armies }: Battle): readonly string[] {
   return times.map((value) => {
     const together = armies.filter((one) => one.value === value).map(({ army }) => army);
     const words = armiesWords(together);
-    return capitalised(
-      together.length === 1 ? m.outcome_alone({ army: words, value }) : m.outcome_together({ armies: words, value }),
-    );
+    return together.length === 1 ? m.outcome_alone({ army: words, value }) : m.outcome_together({ armies: words, value });
   });
 }
 
-/** `seat`: the reader's seat. */
-export function reasonWords(reason: Reason, seat: Seat | null): readonly string[] {
-  const who = (one: Violation['by']) => (one === seat ? m.valley_you() : seatLabel(one));
-  const all = (generals: readonly Acceptor[]) => generalsWords(generals, seat);
+function reasonWords(reason: Reason, { seat, cast }: Reader): readonly string[] {
+  const who = (one: Violation['by']) => (one === seat ? m.valley_you() : cast.label(one));
+  const all = (generals: readonly Acceptor[]) => generalsWords(generals, cast, seat);
   switch (reason.type) {
     case 'chosen': {
       const { value, n, by } = reason;
@@ -89,27 +105,27 @@ export function reasonWords(reason: Reason, seat: Seat | null): readonly string[
     case 'broken': {
       const { values, by, rule } = reason;
       const name = m[`rule_${rule}_name` as const]();
-      return [m.reason_broken({ values: listed(values) }), capitalised(m.reason_broke({ who: who(by), name }))];
+      return [m.reason_broken({ values: listed(values) }), m.reason_broke({ who: who(by), name })];
     }
     case 'rain':
       return [
         m.reason_broken({ values: listed(reason.values) }),
-        reason.on === seat ? m.reason_rain_own() : m.reason_rain({ who: seatLabel(reason.on) }),
+        reason.on === seat ? m.reason_rain_own() : m.reason_rain({ who: cast.label(reason.on) }),
       ];
     case 'undecided':
       return [m.reason_undecided()];
     case 'unconfirmed':
-      return [capitalised(m.reason_unconfirmed({ who: who(reason.by) }))];
+      return [m.reason_unconfirmed({ who: who(reason.by) })];
     case 'promises': {
       const { officer, n, by } = reason;
       const lack =
         by.length === 0
           ? m.reason_no_promises({ who: who(officer), n })
           : m.reason_promises({ who: who(officer), n, generals: all(by) });
-      return [m.reason_undecided(), capitalised(lack)];
+      return [m.reason_undecided(), lack];
     }
     case 'unasked':
-      return [m.reason_undecided(), capitalised(m.reason_unasked({ who: who(reason.officer), n: reason.n }))];
+      return [m.reason_undecided(), m.reason_unasked({ who: who(reason.officer), n: reason.n })];
     case 'acceptances': {
       const { n, value, by } = reason;
       const lack =
@@ -119,44 +135,24 @@ export function reasonWords(reason: Reason, seat: Seat | null): readonly string[
   }
 }
 
-export function insightWords(insight: Insight): string {
+function insightWords(insight: Insight, cast: NamedCast): string {
   switch (insight.type) {
     case 'knew':
-      return insight.by.length === 0 ? m.insight_knew() : m.insight_knew_by({ generals: generalsWords(insight.by) });
+      return insight.by.length === 0 ? m.insight_knew() : m.insight_knew_by({ generals: generalsWords(insight.by, cast) });
     case 'knew-again':
-      return m.insight_knew_again({ n: insight.n, generals: generalsWords(insight.by) });
+      return m.insight_knew_again({ n: insight.n, generals: generalsWords(insight.by, cast) });
     case 'told':
       return m.insight_told();
     case 'answers':
       return insight.by.length === 0
         ? m.insight_no_answers()
-        : m.insight_answers({ generals: generalsWords(insight.by) });
+        : m.insight_answers({ generals: generalsWords(insight.by, cast) });
     case 'general':
       return m.insight_general();
   }
 }
 
-/** The caption of a scene in the film. */
-export function sceneWords({ letter }: Scene): string {
-  switch (letter.kind) {
-    case 'prepare':
-      return capitalised(m.film_prepare({ who: seatLabel(letter.from), n: letter.n }));
-    case 'accept':
-      return capitalised(m.film_accept({ who: seatLabel(letter.from), value: letter.value }));
-    case 'announce':
-      return capitalised(m.film_announce({ who: seatLabel(letter.from), value: letter.value }));
-    case 'promise':
-      return letter.accepted === null
-        ? m.film_promise({ who: seatLabel(letter.to), n: letter.n })
-        : m.film_report({ who: seatLabel(letter.to), value: letter.accepted.value });
-    case 'accepted':
-      return m.film_accepted({ who: seatLabel(letter.to), value: letter.value });
-    case 'reject':
-      return m.film_reject({ who: seatLabel(letter.to), n: letter.n });
-  }
-}
-
-/** The caption of the film's last scene. */
+/** Tells the battle without calling it won or lost. */
 export function dawnWords({ outcome }: Battle): string {
   return { victory: m.film_dawn_victory, defeat: m.film_dawn_defeat, stalemate: m.film_dawn_stalemate }[outcome]();
 }
@@ -167,11 +163,9 @@ function armiesWords(armies: readonly number[]): string {
 }
 
 /** The reader comes first. */
-function generalsWords(generals: readonly Acceptor[], reader: Seat | null = null): string {
-  const others = generals.filter((one) => one !== reader).map(armyOf);
-  const [army = 0, ...more] = others;
-  const names =
-    more.length === 0 ? m.seat_general({ army }) : m.lesson_generals({ numbers: listed(others.map(String)) });
-  if (others.length === generals.length) return names;
-  return others.length === 0 ? m.valley_you() : listed([m.valley_you(), names]);
+function generalsWords(generals: readonly Acceptor[], cast: NamedCast, reader: Seat | null = null): string {
+  const others = generals.filter((one) => one !== reader);
+  const nameless = others.length > 1 && others.every((one) => cast.player(one) === null);
+  const names = nameless ? [m.lesson_generals({ numbers: listed(others.map(armyOf)) })] : others.map(cast.label);
+  return listed(others.length === generals.length ? names : [m.valley_you(), ...names]);
 }

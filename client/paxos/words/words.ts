@@ -3,18 +3,17 @@ import type { Letter } from '../../../shared/paxos/letters.ts';
 import type { Notebook } from '../../../shared/paxos/notebook.ts';
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
-import type { Words } from '../../words/protocol-words.ts';
+import type { Cast, Words } from '../../words/protocol-words.ts';
 import { meaningWords } from '../../words/quadrants.ts';
 import { cast } from '../parts.ts';
 import { faceOf, kindWords, letterLabel, notebookWords } from './letters.ts';
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 
-function moveWords(event: GameEvent): string | null {
-  if (event.type === 'claimed') return m.watch_claimed({ who: seatLabel(event.by), n: event.n, value: event.value });
+function moveWords(event: GameEvent, { label }: Cast): string | null {
+  if (event.type === 'claimed') return m.watch_claimed({ who: label(event.by), n: event.n, value: event.value });
   if (event.type !== 'ordered') return null;
-  const who = seatLabel(event.by);
+  const who = label(event.by);
   return event.value === null ? m.watch_ordered_hold({ who }) : m.watch_ordered({ who, value: event.value });
 }
 
@@ -35,7 +34,7 @@ export default {
   face: (letter) => faceOf(letter as Letter),
   kind: (letter) => kindWords((letter as Letter).kind),
   notebook: (notebook) => notebookWords(notebook as Notebook),
-  move: (event) => moveWords(event as GameEvent),
+  move: (event, named) => moveWords(event as GameEvent, named),
   outcome: outcomeWords,
   meaning: meaningWords,
   knew: (verdict, seat) => knewWords(verdict as Verdict, seat),

@@ -2,19 +2,15 @@
   import { onDestroy, untrack } from 'svelte';
   import type { DebriefCursor } from '../../../shared/wire/debrief.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Later from '../../parts/Later.svelte';
   import { Playhead } from '../playhead.svelte.ts';
   import ReplayDesk from '../ReplayDesk.svelte';
   import { stampsOf, type FullSession } from '../open-session.ts';
   import type { Viewpoint } from '../track.ts';
-  import { TourState } from '../tour/tour-state.svelte.ts';
-  import TourStop from '../tour/TourStop.svelte';
-  import { VerdictOn } from '../verdict.svelte.ts';
+  import { ReplayedGame } from '../game.svelte.ts';
+  import { namesIn } from '../known-names.ts';
   import DebriefBar from './DebriefBar.svelte';
   import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
-  import InTheMiddle from './InTheMiddle.svelte';
   import { movePlayhead } from './move-playhead.ts';
-  import Talk from './Talk.svelte';
 
   /** Follows the presenter, until the viewer moves the replay. A button returns to the presenter. */
   interface Props {
@@ -30,11 +26,9 @@
   // svelte-ignore state_referenced_locally (another session is another page)
   const head = new Playhead(stampsOf(session));
   // svelte-ignore state_referenced_locally
-  const judged = new VerdictOn(session);
-  const guide = new TourState(head);
+  const game = new ReplayedGame(session);
   // svelte-ignore state_referenced_locally
   let as = $state<Viewpoint>(movePlayhead(head, session, line.cursor));
-  const began = head.seq;
   let wanders = $state(false);
   /** The position that the presenter's cursor set. Any other position means that the viewer moved the replay. */
   let put = { seq: head.seq, moment: head.moment };
@@ -52,10 +46,7 @@
     const stance = wanders ? 'wanders' : 'follows';
     untrack(() => line.follow(stance));
   });
-  onDestroy(() => {
-    head.pause();
-    line.follow('away');
-  });
+  onDestroy(() => line.follow('away'));
 
   function obey(cursor: DebriefCursor): void {
     as = movePlayhead(head, session, cursor);
@@ -71,8 +62,6 @@
   function rejoin(): void {
     if (!wanders) return;
     wanders = false;
-    // Rejoining ends the viewer's own tour.
-    guide.leave();
     onsay(m.debrief_came_back);
   }
 
@@ -100,27 +89,13 @@
 <div>
   <h1 class="hidden">{m.replay_page({ name })}</h1>
   <ReplayDesk
-    {session}
+    {game}
     {name}
     {head}
-    {as}
-    onas={choose}
-    presenter={{ seq: wanders ? (line.cursor?.seq ?? null) : null, hushed: !wanders, onrejoin: rejoin }}
-  >
-    {#snippet caption()}
-      {#if as === 'all' && guide.at !== null}
-        <TourStop {guide} />
-      {:else if as === 'all' && !wanders && judged.verdict !== null}
-        <InTheMiddle {head} {began} follows />
-        <Talk {session} verdict={judged.verdict} seq={head.seq} />
-      {/if}
-    {/snippet}
-    {#snippet below()}<Later part={() => import('./DebriefBelow.svelte')}>
-        {#snippet children(DebriefBelow)}
-          <DebriefBelow {session} {judged} {head} guide={wanders ? guide : undefined} follows={!wanders} />
-        {/snippet}
-      </Later>{/snippet}
-  </ReplayDesk>
+    bind:as={() => as, choose}
+    names={namesIn(session.index.header.id)}
+    presenter={{ follows: !wanders, onrejoin: rejoin }}
+  />
 </div>
 
 <style>

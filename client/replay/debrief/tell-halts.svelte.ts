@@ -1,16 +1,14 @@
 /** Gives the debrief the positions at which the presenter pauses, once the presented game is judged. */
-import { haltsOf } from '../../../shared/replay/talking-point.ts';
 import { countUpTo } from '../../../shared/replay/value-timeline.ts';
 import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
-import { pagePartOf } from '../../protocols.ts';
 import type { FullSession } from '../open-session.ts';
-import type { VerdictOn } from '../verdict.svelte.ts';
+import type { ReplayedGame } from '../game.svelte.ts';
 
-export function tellHalts(line: DebriefFollow, { index }: FullSession, judged: VerdictOn): void {
+export function tellHalts(line: DebriefFollow, game: ReplayedGame<FullSession>): void {
+  const { index } = game.session;
   $effect(() => {
-    const { verdict, failed } = judged;
-    if (verdict === null && !failed) return;
-    const seqs = verdict === null ? [] : haltsOf(pagePartOf(index.header, 'replay').tour(index, verdict));
+    if (game.verdict === null && !game.failed) return;
+    const seqs = game.stops('all').flatMap(({ seq }, i, all) => (seq === all[i - 1]?.seq ? [] : [seq]));
     const places = seqs.map((seq) => ({ seq, at: index.events[countUpTo(index.seqs, seq) - 1]?.at ?? 0 }));
     line.halts = { session: index.header.id, places };
   });

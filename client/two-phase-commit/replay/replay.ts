@@ -1,19 +1,62 @@
 /** Two-phase commit in the replay. */
 import type { SessionRecord } from '../../../shared/game/record.ts';
-import { indexRecord } from '../../../shared/replay/session-index.ts';
-import { notation, type Mark } from '../../../shared/two-phase-commit/notation.ts';
+import { isAcceptor, type Seat } from '../../../shared/game/seats.ts';
+import { CheckpointedFold } from '../../../shared/replay/checkpointed-fold.ts';
+import { indexRecord, type SessionIndex } from '../../../shared/replay/session-index.ts';
+import { countUpTo } from '../../../shared/replay/value-timeline.ts';
+import type { ProtocolEvent } from '../../../shared/two-phase-commit/events.ts';
+import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
+import { STATE_OF } from '../../../shared/two-phase-commit/letters.ts';
+import { notation } from '../../../shared/two-phase-commit/notation.ts';
+import { isProtocolEvent } from '../../../shared/two-phase-commit/record.ts';
+import { advance, newReferee, type Referee } from '../../../shared/two-phase-commit/referee.ts';
+import { isInDoubt } from '../../../shared/two-phase-commit/rules.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { ReplayPart } from '../../replay/replay-part.ts';
-import diagram from '../diagram.ts';
-import Boards from './Boards.svelte';
-import { takeaways, tour } from './tour.ts';
+import type { Battle, ReplayPart, Standing } from '../../replay/replay-part.ts';
+import { seatsIn } from '../verdict/story.ts';
+import { stateWords } from '../words.ts';
+import { stops, takeaways } from './stops.ts';
+
+function standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null {
+  const events = index.events.filter(isProtocolEvent) as readonly ProtocolEvent[];
+  const seqs = events.map((event) => event.seq);
+  const fold = new CheckpointedFold<Referee, ProtocolEvent>(events, {
+    start: () => newReferee(index.header),
+    step: advance,
+    copy: (referee) => structuredClone(referee),
+  });
+  return (seat, seq) => {
+    const own = fold.after(countUpTo(seqs, seq)).seats.get(seat);
+    if (own === undefined) return null;
+    const [{ state }, { duty }] = [own.notebook, own];
+    const owed = duty.decision === null ? (duty.promised ? 'prepared' : state) : STATE_OF[duty.decision];
+    const fault = { words: m.watch_owed({ duty: stateWords(owed) }), look: 'fault' } as const;
+    const note = owed !== state ? fault : isInDoubt(duty) ? { words: m.tpc_in_doubt() } : undefined;
+    return state === 'working'
+      ? { title: stateWords(state), look: 'blank', note }
+      : { title: '', detail: stateWords(state), note };
+  };
+}
+
+/** The attack needs every army. */
+function battle(verdict: Verdict): Battle {
+  const won = verdict.outcome === 'committed';
+  const orders = seatsIn(verdict)
+    .filter(isAcceptor)
+    .map((seat): Battle['orders'][number] => {
+      const decision = verdict.decided[seat]?.value;
+      if (decision === 'commit') return { seat, words: m.tpc_dawn_attacks(), fate: won ? 'attacks' : 'repelled' };
+      const undecided = verdict.inDoubt.includes(seat) ? m.tpc_in_doubt() : m.tpc_stands_unvoted();
+      return { seat, words: decision === 'abort' ? m.tpc_dawn_home() : undecided, fate: 'stays' };
+    });
+  return { won, orders };
+}
 
 export default {
   index: (record: SessionRecord) => indexRecord(record, notation),
-  markWords: (mark) => diagram.title({ ...mark, type: mark.type === 'chosen' ? 'decision' : 'entry' } as Mark),
-  decisionWords: m.tpc_jump_decision,
-  tour,
+  stops,
   takeaways,
-  Boards,
+  standings,
+  battle,
   why: () => import('../../replay/VerdictPanel.svelte'),
 } satisfies ReplayPart;

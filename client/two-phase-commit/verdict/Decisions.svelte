@@ -6,8 +6,8 @@
   import SeatName from '../../parts/SeatName.svelte';
   import { seatsIn, standingOf } from './story.ts';
 
-  /** Who decided what. `linked`: each decision names its event. */
-  let { verdict, linked = false }: { verdict: Verdict; linked?: boolean } = $props();
+  /** Who decided what, and at which event. */
+  let { verdict }: { verdict: Verdict } = $props();
 </script>
 
 <ul aria-label={m.tpc_decisions()}>
@@ -20,7 +20,7 @@
           verdict,
           seat,
         )}
-        {#if linked && decided !== null}<EventLink seq={decided.seq} words={m.at_event({ seq: decided.seq })} />{/if}
+        {#if decided !== null}<EventLink seq={decided.seq} words={m.at_event({ seq: decided.seq })} />{/if}
       </span>
     </li>
   {/each}

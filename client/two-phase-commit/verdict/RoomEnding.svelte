@@ -6,12 +6,15 @@
   import { lessonPlayed } from '../../lessons/lesson-at.ts';
   import { goalsHeadline } from '../../words/lesson-result.ts';
   import type { Headline } from '../../words/protocol-words.ts';
-  import Ending from './Ending.svelte';
-  import { headlineOf } from './story.ts';
+  import { castHere } from '../../parts/cast.ts';
+  import GameEnding from '../../room/GameEnding.svelte';
+  import { headlineOf, storyOf } from './story.ts';
   import type { EndingProps } from '../../room/protocol-parts.ts';
 
-  let { model, view, verdict, lead, next }: EndingProps<Verdict> = $props();
+  let { model, view, verdict, game, lead, next }: EndingProps<Verdict> = $props();
 
+  const cast = castHere();
+  const facts = $derived(storyOf(verdict, cast));
   const lesson = $derived(lessonPlayed(view));
   const seat = $derived(model.play?.seat ?? null);
   const outcome = $derived(headlineOf(verdict, view.you.role === 'red'));
@@ -25,9 +28,9 @@
 {#if lesson !== null && view.game !== null}
   <Debrief {model} {view} {lesson} {verdict} session={view.game.session} role={seat} headlineOf={lessonHeadline} {next}>
     {#snippet ending(headline: Headline, result: Snippet, story: Snippet)}
-      <Ending {headline} {verdict} lead={result} children={story} />
+      <GameEnding {view} {headline} {verdict} {game} {facts} lead={result} children={story} />
     {/snippet}
   </Debrief>
 {:else}
-  <Ending headline={outcome} {verdict} {lead} />
+  <GameEnding {view} headline={outcome} {verdict} {game} {facts} {lead} />
 {/if}

@@ -4,11 +4,8 @@ import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
 import type { Decision } from '../../../shared/two-phase-commit/letters.ts';
 import { OFFICER } from '../../../shared/two-phase-commit/outline.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { Headline } from '../../words/protocol-words.ts';
-import { capitalised, listed } from '../../words/text.ts';
-import { cast } from '../parts.ts';
-
-const list = (seats: readonly Seat[]): string => listed(seats.map((seat) => cast.label(seat)));
+import type { Cast, Headline } from '../../words/protocol-words.ts';
+import { listed } from '../../words/text.ts';
 
 export const seatsIn = ({ decided }: Verdict): readonly Seat[] => Object.keys(decided) as Seat[];
 
@@ -28,14 +25,15 @@ export function headlineOf({ outcome }: Verdict, red: boolean): Headline {
 }
 
 /** Why the game ended as it did, and who made the first unsafe move. */
-export function storyOf(verdict: Verdict): readonly string[] {
+export function storyOf(verdict: Verdict, cast: Cast): readonly string[] {
   const unsafe = verdict.violations.find(({ severity, world }) => severity === 'unsafe' && world !== true);
   const fault =
     unsafe && m.reason_broke({ who: cast.label(unsafe.by), name: m[`rule_${unsafe.rule}_name` as const]() });
-  return [...reasons(verdict), ...(fault === undefined ? [] : [fault])].map(capitalised);
+  return [...reasons(verdict, cast), ...(fault === undefined ? [] : [fault])];
 }
 
-function reasons(verdict: Verdict): readonly string[] {
+function reasons(verdict: Verdict, cast: Cast): readonly string[] {
+  const list = (seats: readonly Seat[]): string => listed(seats.map(cast.label));
   const { outcome, decided, inDoubt, broken } = verdict;
   const doubt = inDoubt.length === 0 ? [] : [m.tpc_story_doubt({ who: list(inDoubt) })];
   switch (outcome) {

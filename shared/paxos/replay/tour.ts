@@ -33,8 +33,8 @@ interface Reuse {
 export type Stop = { readonly seq: number } & (
   | { readonly type: 'start'; readonly armies: number; readonly quorum: number }
   | { readonly type: 'proposal'; readonly seat: Proposer; readonly n: number }
-  /** The first messenger that is caught, and how many there were in all. */
-  | { readonly type: 'captured'; readonly seat: Seat; readonly to: Seat; readonly count: number }
+  /** The first messenger that is caught. */
+  | { readonly type: 'captured'; readonly seat: Seat; readonly to: Seat }
   /** A quorum of promises is in, and no general reported anything: any value will do. */
   | { readonly type: 'free'; readonly seat: Proposer; readonly n: number }
   /** A quorum of promises has arrived, and the reports allow only these values. */
@@ -79,7 +79,7 @@ export function tourOf(index: SessionIndex, verdict: Verdict): readonly Stop[] {
 }
 
 /** All stops, in game order. Within one moment, the cause comes first. */
-export function stopsOf(index: SessionIndex, verdict: Verdict): readonly Stop[] {
+function stopsOf(index: SessionIndex, verdict: Verdict): readonly Stop[] {
   const last = index.seqs.at(-1) ?? 0;
   const { armies } = index.header;
   const battle: Stop = { seq: last, type: 'battle', outcome: battleOutcome(verdict) };
@@ -156,11 +156,10 @@ function letters({ events, drawing }: SessionIndex): readonly Stop[] {
 }
 
 function captures({ events, drawing }: SessionIndex): readonly Stop[] {
-  const caught = events.filter((event) => event.type === 'captured');
-  const [first] = caught;
+  const first = events.find((event) => event.type === 'captured');
   const letter = first === undefined ? null : (drawing.posted.get(first.letter)?.letter ?? null);
   if (first === undefined || letter === null) return [];
-  return [{ seq: first.seq, type: 'captured', seat: letter.from, to: letter.to, count: caught.length }];
+  return [{ seq: first.seq, type: 'captured', seat: letter.from, to: letter.to }];
 }
 
 /** The moment at which an officer has a quorum of promises, once for each of its ballot numbers. */
@@ -271,9 +270,4 @@ function firstToKnow({ knows }: Verdict): readonly Stop[] {
 function unknowing({ seqs, generals }: SessionIndex, { knows, told }: Verdict): readonly Stop[] {
   const never = [...generals.keys()].filter((seat) => knows[seat] === null && told[seat] === null);
   return never.length === 0 ? [] : [{ seq: seqs.at(-1) ?? 0, type: 'unknowing', generals: never }];
-}
-
-/** The stops as a presenter tells them along the way. The count of captures would include later ones. */
-export function remarksOf(stops: readonly Stop[]): readonly Stop[] {
-  return stops.map((stop) => (stop.type === 'captured' ? { ...stop, count: 1 } : stop));
 }

@@ -3,7 +3,7 @@
   import { seatsOf, type Seat } from '../../../../shared/game/seats.ts';
   import { mistakesIn, type PlayerLog } from '../../../../shared/paxos/replay/retry.ts';
   import { m } from '../../../i18n/generated/messages.js';
-  import { seatLabel } from '../../../words/judge.ts';
+  import { castHere } from '../../../parts/cast.ts';
   import { openFork, type ForkReply } from '../../../net/fork-game.ts';
   import { recallName } from '../../../net/credentials.ts';
   import { refusalWords } from '../../../words/refusals.ts';
@@ -25,6 +25,8 @@
   }
   let { session, id, seq, as }: Props = $props();
 
+  const cast = castHere();
+
   /** The seq at which the dialog was opened. */
   let asked = $state<number | null>(null);
   let seat = $state<Seat | null>(null);
@@ -33,7 +35,7 @@
 
   const optionsFor = ({ record }: FullSession) =>
     [null, ...seatsOf(record.header.armies)].map((one) => ({
-      label: one === null ? m.fork_watch() : seatLabel(one),
+      label: one === null ? m.fork_watch() : cast.label(one),
       hint: one === null ? m.fork_hint_watch() : m.fork_hint_seat(),
       chosen: one === seat,
       choose: () => (seat = one),

@@ -3,6 +3,7 @@
   import { chainsOf, firstOfEachValue } from '../../../../shared/paxos/replay/causes.ts';
   import type { SessionIndex } from '../../../../shared/paxos/replay/session-index.ts';
   import { m } from '../../../i18n/generated/messages.js';
+  import { castHere } from '../../../parts/cast.ts';
   import EventLink from '../../../parts/EventLink.svelte';
   import RuleMark from '../../../parts/RuleMark.svelte';
   import { actWordsAt } from './act-words.ts';
@@ -10,6 +11,7 @@
   /** Shows the chains from the two chosen times back to the blamed acts. */
   let { index, verdict }: { index: SessionIndex; verdict: Verdict } = $props();
 
+  const cast = castHere();
   const pairs = $derived(firstOfEachValue(verdict.chosen));
   const chains = $derived(chainsOf(index, verdict));
 </script>
@@ -35,7 +37,7 @@
           ></span>{/if}
         <div>
           <p class="because muted">{i === 0 ? m.why_because_vote() : m.why_because()}</p>
-          <EventLink {seq} words={m.why_act({ seq, words: actWordsAt(index, seq) })} />
+          <EventLink {seq} words={m.why_act({ seq, words: actWordsAt(index, seq, cast) })} />
           {#if last}
             <p><b>{m.rule_broken({ name: m[`rule_${blamed.rule}_name` as const]() })}</b></p>
             <p class="quiet">{m[`rule_${blamed.rule}_why` as const]()}</p>

@@ -6,7 +6,7 @@
   import Diagram from '../../../diagram/Diagram.svelte';
   import { m } from '../../../i18n/generated/messages.js';
   import EventLink from '../../../parts/EventLink.svelte';
-  import { seatLabel } from '../../../words/judge.ts';
+  import { castHere } from '../../../parts/cast.ts';
   import type { Playhead } from '../../../replay/playhead.svelte.ts';
   import type { FullSession } from '../../../replay/open-session.ts';
   import { indexOf } from '../../replayed-session.ts';
@@ -18,6 +18,7 @@
   /** Only this many changes are listed. The rest follow from them. */
   const SHOWN = 20;
 
+  const cast = castHere();
   const blamed = $derived(new Set(verdict.blame.map(({ seq }) => seq)));
   const repaired = $derived(repairedGame(session.record as SessionRecord, blamed));
   const byRain = $derived(verdict.blame.every(({ world }) => world === true));
@@ -51,9 +52,9 @@
     {@const cause = verdict.blame.find((each) => each.seq === seq)}
     <li class="wrap-0-3" class:blamed={cause !== undefined}>
       <EventLink {seq} words={m.at_event({ seq })} />
-      <s class="quiet">{actWordsAt(indexOf(session), seq)}</s>
-      <span>{now === null ? m.why_change_gone() : actWordsAt(repaired.index, seq)}</span>
-      {#if cause !== undefined && cause.world !== true}<b>{m.why_change_mended({ who: seatLabel(cause.by) })}</b>{/if}
+      <s class="quiet">{actWordsAt(indexOf(session), seq, cast)}</s>
+      <span>{now === null ? m.why_change_gone() : actWordsAt(repaired.index, seq, cast)}</span>
+      {#if cause !== undefined && cause.world !== true}<b>{m.why_change_mended({ who: cast.label(cause.by) })}</b>{/if}
     </li>
   {/each}
 </ul>

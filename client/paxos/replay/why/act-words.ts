@@ -3,6 +3,7 @@ import type { GameEvent } from '../../../../shared/paxos/play/events.ts';
 import type { SessionIndex } from '../../../../shared/paxos/replay/session-index.ts';
 import { countUpTo } from '../../../../shared/replay/value-timeline.ts';
 import { eventWords } from '../../../words/events.ts';
+import type { Cast } from '../../../words/protocol-words.ts';
 import paxosWords from '../../words/words.ts';
 
 function eventAt({ events, seqs }: SessionIndex, seq: number): GameEvent | null {
@@ -13,8 +14,8 @@ function eventAt({ events, seqs }: SessionIndex, seq: number): GameEvent | null 
   return event?.seq === seq ? event : null;
 }
 
-export function actWordsAt(index: SessionIndex, seq: number): string {
+export function actWordsAt(index: SessionIndex, seq: number, cast: Cast): string {
   const event = eventAt(index, seq);
   if (event === null) return '';
-  return eventWords(paxosWords, event, (id) => index.drawing.posted.get(id)?.letter ?? null) ?? '';
+  return eventWords({ ...paxosWords, cast }, event, (id) => index.drawing.posted.get(id)?.letter ?? null) ?? '';
 }

@@ -15,16 +15,14 @@
   import { stopsBefore } from '../../play/red-army-view.ts';
   import type { RoomModel } from '../../play/room-model.svelte.ts';
   import { redGoalOf } from '../../red/red-goal.ts';
-  import { seatLabel } from '../../words/judge.ts';
   import type { Headline } from '../../words/protocol-words.ts';
-  import { capitalised } from '../../words/text.ts';
-  import Ending from './Ending.svelte';
+  import SeatName from '../../parts/SeatName.svelte';
   import AnswerLines from '../lessons/AnswerLines.svelte';
   import { answers as kept } from '../lessons/answers.ts';
   import { lessonHeadline } from '../lessons/headline.ts';
   import LessonScore from '../lessons/LessonScore.svelte';
 
-  /** Adds Paxos's own parts to a lesson's debrief: the film, the red army's score, saboteurs and fixed questions. */
+  /** Adds Paxos's own parts to a lesson's debrief: the red army's score, saboteurs and fixed questions. */
   interface Props {
     model: RoomModel;
     view: RoomView;
@@ -38,10 +36,12 @@
     chosenAt: number | null;
     /** The headline for a reader whom the lesson gives no goals. */
     headline: Headline;
+    /** Lays out the game around the result and the story. */
+    layout: Snippet<[headline: Headline, result: Snippet, story: Snippet]>;
     /** What a guest or a class does next. */
     children: Snippet;
   }
-  let { model, view, lesson, verdict, session, index, chosenAt, headline: general, children }: Props = $props();
+  let { model, view, lesson, verdict, session, index, chosenAt, headline: general, layout, children }: Props = $props();
 
   /**
    * The player's seat in the finished game, even if the player has changed seats since. The red army has goals only in
@@ -99,28 +99,21 @@
   retries={!plain}
 >
   {#snippet ending(headline: Headline, lead: Snippet, story: Snippet)}
-    <Ending
-      {headline}
-      {verdict}
-      {index}
-      seat={model.play?.seat ?? null}
-      {plain}
-      {lead}
-      intended={headline.won === true && lesson.headline !== undefined && verdict.outcome === 'undecided'}
-    >
+    {#snippet more()}
       {#if delay !== null && index}
         <LessonScore {score} {delay} {budget} best={progress.climbed(lesson.id)?.fewest ?? null} />
       {/if}
       {#each view.lesson?.saboteurs ?? [] as { seat, rule } (seat)}
         <p class="saboteur">
-          <b>{capitalised(seatLabel(seat))}</b>
+          <SeatName who={seat} />
           {m.lesson_saboteur({ name: m[`rule_${rule}_name` as const]() })}
           {m.lesson_secret_words()}
         </p>
       {/each}
       {@render story()}
       {#if answers.length > 0}<Fold heading={m.lesson_answers()} kept><AnswerLines {answers} /></Fold>{/if}
-    </Ending>
+    {/snippet}
+    {@render layout(headline, lead, more)}
   {/snippet}
 </Debrief>
 

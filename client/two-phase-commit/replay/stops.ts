@@ -6,44 +6,41 @@ import type { JudgedEvent, Verdict } from '../../../shared/two-phase-commit/judg
 import { OFFICER } from '../../../shared/two-phase-commit/outline.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Stop } from '../../replay/replay-part.ts';
-import { cast } from '../parts.ts';
 
 /** A stop is made only for the first event with its key. */
 type Point = Omit<Stop, 'seq'> & { readonly key: string };
 
-const noReason = (): null => null;
-
-export function tour(index: SessionIndex, verdict: AnyVerdict): readonly Stop[] {
+export function stops(index: SessionIndex, verdict: AnyVerdict): readonly Stop[] {
   const { header, seen, seqs } = index;
-  const start = { seq: 0, words: () => m.tpc_tour_start({ armies: header.armies }), reason: noReason };
-  const stops = new Map<string, Stop>([['start', start]]);
+  const start = { seq: 0, words: () => m.tpc_tour_start({ armies: header.armies }) };
+  const found = new Map<string, Stop>([['start', start]]);
   for (const judged of seen as readonly JudgedEvent[]) {
     for (const { key, ...stop } of [...stepsIn(index, judged), ...resultsIn(judged, verdict as Verdict)]) {
-      if (!stops.has(key)) stops.set(key, { ...stop, seq: judged.event.seq });
+      if (!found.has(key)) found.set(key, { ...stop, seq: judged.event.seq });
     }
   }
   // A game may stop being blocked, so a game that ends undecided says so even then.
-  const end = { seq: seqs.at(-1) ?? 0, words: m.tpc_tour_undecided, reason: noReason };
-  return [...stops.values(), ...(verdict.outcome === 'undecided' ? [end] : [])];
+  const end = { seq: seqs.at(-1) ?? 0, words: m.tpc_tour_undecided };
+  return [...found.values(), ...(verdict.outcome === 'undecided' ? [end] : [])];
 }
 
 function stepsIn({ drawing }: SessionIndex, { event, move }: JudgedEvent): readonly Point[] {
   if (event.type === 'crashed') {
-    const words = () => m.watch_raided({ who: cast.label(event.seat) });
+    const words: Stop['words'] = (cast) => m.watch_raided({ who: cast.label(event.seat) });
     return [{ key: `raid ${event.seat}`, words, reason: m.tpc_tour_raid_why }];
   }
   if (event.type === 'recovered') {
-    const words = () => m.watch_recovered({ who: cast.label(event.seat) });
+    const words: Stop['words'] = (cast) => m.watch_recovered({ who: cast.label(event.seat) });
     return [{ key: `recovery ${event.seat}`, words, reason: m.tpc_tour_recovery_why }];
   }
   if (event.type === 'captured') {
     const letter = drawing.posted.get(event.letter)?.letter;
     if (letter === undefined) return [];
-    const words = () => m.tour_captured({ from: cast.label(letter.from), to: cast.label(letter.to), count: 1 });
+    const words: Stop['words'] = (cast) => m.tour_captured({ from: cast.label(letter.from), to: cast.label(letter.to) });
     return [{ key: 'captured', words, reason: m.tpc_tour_captured_why }];
   }
   if (move === null) return [];
-  const by = (say: (params: { who: string }) => string) => () => say({ who: cast.label(move.seat) });
+  const by = (say: (params: { who: string }) => string): Stop['words'] => (cast) => say({ who: cast.label(move.seat) });
   if (move.seat === OFFICER && move.decided !== null) {
     const words = move.decided === 'commit' ? m.tpc_tour_commit : m.tpc_tour_abort;
     return [{ key: 'decision', icon: 'diamond', words, reason: m.tpc_tour_decision_why }];
@@ -51,7 +48,7 @@ function stepsIn({ drawing }: SessionIndex, { event, move }: JudgedEvent): reado
   const kind = letterSentBy(event)?.kind;
   switch (kind) {
     case 'prepare':
-      return [{ key: kind, words: m.tpc_tour_prepare, reason: noReason }];
+      return [{ key: kind, words: m.tpc_tour_prepare }];
     case 'yes':
       return move.inDoubt ? [{ key: kind, words: by(m.tpc_tour_yes), reason: m.tpc_tour_yes_why }] : [];
     case 'no':
@@ -71,7 +68,7 @@ function stepsIn({ drawing }: SessionIndex, { event, move }: JudgedEvent): reado
 function resultsIn({ move, broken, outcome }: JudgedEvent, verdict: Verdict): readonly Point[] {
   const violations = broken.flatMap((rule): Point[] => {
     if (move === null) return [];
-    const words = () => m.tour_violation({ who: cast.label(move.seat), name: m[`rule_${rule}_name`]() });
+    const words: Stop['words'] = (cast) => m.tour_violation({ who: cast.label(move.seat), name: m[`rule_${rule}_name`]() });
     return [{ key: rule, icon: 'warn', words, reason: m[`rule_${rule}_why`] }];
   });
   switch (outcome) {
@@ -79,14 +76,14 @@ function resultsIn({ move, broken, outcome }: JudgedEvent, verdict: Verdict): re
       const { atomicity, validity } = verdict.broken;
       const isSplit = (atomicity ?? Infinity) <= (validity ?? Infinity);
       const words = isSplit ? m.tpc_tour_split : m.tpc_tour_invalid;
-      return [...violations, { key: outcome, icon: 'warn', words, reason: noReason }];
+      return [...violations, { key: outcome, icon: 'warn', words }];
     }
     case 'blocked':
       return [...violations, { key: outcome, words: m.tpc_tour_blocked, reason: m.tpc_tour_blocked_why }];
     case 'committed':
-      return [...violations, { key: outcome, words: m.tpc_tour_committed, reason: noReason }];
+      return [...violations, { key: outcome, words: m.tpc_tour_committed }];
     case 'aborted':
-      return [...violations, { key: outcome, words: m.tpc_tour_aborted, reason: noReason }];
+      return [...violations, { key: outcome, words: m.tpc_tour_aborted }];
     case 'undecided':
       return violations;
   }

@@ -1,0 +1,48 @@
+/** The bars below the diagram, which show how long each time could be chosen. */
+import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
+
+/** How long a value could be chosen, in events. Once it cannot, it never can again. */
+export interface Bar {
+  /** "open" stands for every value that nobody has named. */
+  readonly value: string;
+  /** The event after which the value could not be chosen. Null if the session ends first. */
+  readonly until: number | null;
+  /** The event that made it chosen. */
+  readonly chosen: number | null;
+}
+
+/** More bars than these push the diagram out of sight. */
+const BARS = 6;
+
+/** "open" first, then by name. Values that were never chosen are dropped first, and `more` counts them. */
+export function barsIn(index: SessionIndex): { readonly bars: readonly Bar[]; readonly more: number } {
+  const bars = barsOf(index);
+  return { bars: bars.slice(0, BARS).sort(byName), more: Math.max(0, bars.length - BARS) };
+}
+
+function barsOf({ gauge, chosen }: SessionIndex): readonly Bar[] {
+  const made = new Map<string, number>();
+  chosen.values.forEach((values, i) => {
+    for (const value of values) if (!made.has(value)) made.set(value, chosen.seqs[i] ?? 0);
+  });
+  const values = new Set(['open', ...gauge.values.flat(), ...made.keys()]);
+  const ended = new Map<string, number>();
+  gauge.values.forEach((reading, i) => {
+    const can = new Set(reading);
+    for (const value of values) {
+      if (!ended.has(value) && !can.has(value) && !can.has('open')) ended.set(value, gauge.seqs[i] ?? 0);
+    }
+  });
+  const bars = [...values].map((value): Bar => ({
+    value,
+    until: ended.get(value) ?? null,
+    chosen: made.get(value) ?? null,
+  }));
+  const rank = ({ value, chosen }: Bar) => (value === 'open' ? 0 : chosen === null ? 2 : 1);
+  return bars.sort((a, b) => rank(a) - rank(b) || byName(a, b));
+}
+
+function byName(a: Bar, b: Bar): number {
+  if (a.value === 'open' || b.value === 'open') return a.value === 'open' ? -1 : 1;
+  return a.value < b.value ? -1 : 1;
+}

@@ -1,0 +1,55 @@
+/** What the board shows under each name, after an event of a game of Paxos. */
+import { isAcceptor, quorumOf, type Acceptor, type Proposer, type Seat } from '../../../shared/game/seats.ts';
+import { samePair, type Pair } from '../../../shared/paxos/letters.ts';
+import { BLANK_GENERAL, BLANK_MIND, BLANK_OFFICER } from '../../../shared/paxos/replay/seat-at.ts';
+import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
+import { valueAt, type ValueTimeline } from '../../../shared/replay/value-timeline.ts';
+import { m } from '../../i18n/generated/messages.js';
+import type { Standing } from '../../replay/replay-part.ts';
+import { ballotLabel, pairSign } from '../words/letters.ts';
+
+const at = <T>(timeline: ValueTimeline<T> | undefined, seq: number, blank: T): T =>
+  timeline === undefined ? blank : valueAt(timeline, seq);
+
+export function standingOf(index: SessionIndex, seat: Seat, seq: number): Standing | null {
+  if (index.header.letters === 'announcements') return null;
+  const { known, told } = at(index.minds.get(seat), seq, BLANK_MIND);
+  const own = isAcceptor(seat) ? generalAt(index, seat, seq) : officerAt(index, seat as Proposer, seq);
+  if (own.note !== undefined) return own;
+  if (known.length > 0) {
+    return { ...own, note: { words: m.watch_knows({ value: known.join(m.list_comma()) }), look: 'known' } };
+  }
+  return told.length > 0 ? { ...own, note: { words: m.replay_told({ value: told.join(m.list_comma()) }) } } : own;
+}
+
+function generalAt(index: SessionIndex, seat: Acceptor, seq: number): Standing {
+  const { notebook, owed } = at(index.generals.get(seat), seq, BLANK_GENERAL);
+  const { promised, accepted } = notebook;
+  const duty = samePair(accepted, owed.accepted)
+    ? promised !== owed.promised && ballotLabel(owed.promised)
+    : owed.accepted === null
+      ? m.general_empty()
+      : pairSign(owed.accepted);
+  const note = duty === false ? undefined : ({ words: m.watch_owed({ duty }), look: 'fault' } as const);
+  if (accepted === null && promised === 0) return { title: m.general_empty(), look: 'blank', note };
+  const title = promised === 0 ? '' : m.face_promised({ n: promised });
+  return accepted === null
+    ? { title, note }
+    : { title, detail: pairSign(accepted), look: lookOf(index, accepted, seq), note };
+}
+
+/** Gold marks the latest majority for the time that was chosen first. A majority for another time is a conflict. */
+function lookOf({ drawing }: SessionIndex, pair: Pair, seq: number): Standing['look'] {
+  const chosen = drawing.chosen.filter((one) => one.seq <= seq);
+  const latest = chosen.findLast(({ value }) => value === pair.value);
+  if (latest?.n !== pair.n) return undefined;
+  return pair.value === chosen[0]?.value ? 'chosen' : 'conflict';
+}
+
+function officerAt({ header, officers }: SessionIndex, seat: Proposer, seq: number): Standing {
+  const { n, value, promises } = at(officers.get(seat), seq, BLANK_OFFICER);
+  if (n === 0) return { title: m.replay_no_number(), look: 'blank' };
+  if (value !== null) return { title: m.replay_proposes(), detail: pairSign({ n, value }) };
+  const detail = m.replay_promises({ count: promises.length, quorum: quorumOf(header.armies) });
+  return { title: m.replay_asks({ n }), detail };
+}

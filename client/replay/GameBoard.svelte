@@ -1,0 +1,155 @@
+<script lang="ts">
+  import type { Setting } from '../../shared/game/header.ts';
+  import { isAcceptor, isProposer, type Seat } from '../../shared/game/seats.ts';
+  import { outlineOf } from '../../shared/protocols.ts';
+  import Board from '../board/Board.svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import { castHere } from '../parts/cast.ts';
+  import Icon from '../parts/Icon.svelte';
+  import { pagePartOf } from '../protocols.ts';
+  import Dawn from './Dawn.svelte';
+  import type { RoadLetter } from './letters-on-roads.ts';
+  import type { Battle, Standing } from './replay-part.ts';
+
+  /** The board without fog: every letter on its road, every notebook under its name, and at dawn the battle. */
+  interface Props {
+    setting: Pick<Setting, 'protocol' | 'armies'>;
+    standing?: (seat: Seat) => Standing | null;
+    letters?: readonly RoadLetter[];
+    down?: readonly Seat[];
+    battle?: Battle | null;
+  }
+  let { setting, standing, letters = [], down = [], battle = null }: Props = $props();
+
+  /** The room that a letter takes, in pixels. */
+  const LETTER = { width: 76, height: 38 };
+
+  const cast = castHere();
+  const seats = $derived(outlineOf(setting).seats(setting.armies));
+  const [far, near] = $derived([seats.filter(isProposer), seats.filter(isAcceptor)]);
+  const words = $derived(pagePartOf(setting, 'diagram').words);
+</script>
+
+<div class={['game', battle !== null && (battle.won ? 'sunrise' : 'overcast')]}>
+  <Board {far} {near} {down} {letters} apart={LETTER} fallen={battle?.won === true}>
+    {#snippet camp(seat)}
+      {@const { title, detail = '', look, note } = standing?.(seat) ?? {}}
+      {@const order = battle?.orders.find((one) => one.seat === seat)}
+      {#if title !== undefined}
+        <p class={['page', look]}>
+          <span>{title}</span>
+          {#if detail !== ''}<b>{detail}</b>{/if}
+          {#if look === 'chosen' || look === 'conflict'}<span class="hidden">{m.replay_chosen()}</span>{/if}
+        </p>
+      {/if}
+      <p class={['note', order === undefined ? note?.look : 'bold']}>{order?.words ?? note?.words}</p>
+    {/snippet}
+    {#snippet letter({ letter: one, captured })}
+      {@const { title, detail = '' } = words.face(one)}
+      <p class={['slip', `a${cast.army(one.from)}`, { captured }]}>
+        <span class="hidden">
+          {(captured ? m.diagram_letter_captured : m.diagram_letter)({
+            from: cast.label(one.from),
+            to: cast.label(one.to),
+            letter: words.letter(one),
+          })}
+        </span>
+        <b aria-hidden="true">{title}</b><span aria-hidden="true">{detail}</span>
+        {#if captured}<Icon name="close" />{/if}
+      </p>
+    {/snippet}
+    {#snippet ground(layout)}
+      {#if battle !== null}<Dawn {battle} {layout} />{/if}
+    {/snippet}
+  </Board>
+</div>
+
+<style>
+  .game {
+    height: 100%;
+  }
+  p {
+    font-size: var(--text-1);
+    line-height: 1.2;
+    text-align: center;
+  }
+  .page {
+    display: grid;
+    place-content: center;
+    min-height: 2.5rem;
+    border: 1px solid var(--edge);
+    border-radius: var(--r-paper);
+    background: var(--notebook);
+  }
+  .page b {
+    justify-self: center;
+    padding: 0 2px;
+    border-radius: var(--r-paper);
+  }
+  .blank {
+    border-style: dashed;
+    background: none;
+    color: var(--ink-2);
+  }
+  .chosen b {
+    background: var(--chosen-soft);
+    box-shadow: 0 0 0 2px var(--chosen);
+  }
+  .conflict b {
+    background: var(--violation-soft);
+    outline: 2px dashed var(--violation);
+  }
+  /* The line is kept free, so that the valley doesn't change its height from step to step. */
+  .note {
+    min-height: 1.2em;
+  }
+  .known {
+    color: var(--known);
+    font-weight: 700;
+  }
+  .fault {
+    color: var(--violation);
+    font-weight: 700;
+  }
+  .slip {
+    display: grid;
+    padding: 1px 3px;
+    border-left: 4px solid;
+  }
+  .slip > * {
+    color: var(--ink);
+  }
+  .captured {
+    background: var(--violation-soft);
+    rotate: -6deg;
+  }
+  .captured b {
+    text-decoration: line-through;
+  }
+  .captured :global(.icon) {
+    position: absolute;
+    top: -0.5rem;
+    right: -0.5rem;
+    width: 1rem;
+    height: 1rem;
+    border-radius: 50%;
+    background: var(--violation);
+    color: var(--raised);
+  }
+  .game :global(.valley) {
+    transition: background-color var(--t-mark) var(--ease);
+  }
+  /* The sky at dawn: the paper colour, mixed with some of the night and sun colours. */
+  @supports (color: color-mix(in srgb, red, red)) {
+    .sunrise {
+      --valley: color-mix(in srgb, var(--lantern) 36%, var(--day));
+      --valley-deep: var(--day);
+      --red-on-valley: var(--captured);
+      --day: color-mix(in srgb, var(--valley-line) 22%, var(--paper));
+    }
+    /* Without a victory, the valley only turns grey. */
+    .overcast {
+      --valley: color-mix(in srgb, var(--valley-deep) 55%, gray);
+    }
+  }
+</style>

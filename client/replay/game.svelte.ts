@@ -1,0 +1,78 @@
+/** A finished game as the player shows it: its verdict, and its events and turning points from each viewpoint. */
+import type { Setting } from '../../shared/game/header.ts';
+import type { Verdict } from '../../shared/game/verdict.ts';
+import { perspectiveOf, type Perspective } from '../../shared/replay/perspective.ts';
+import { m } from '../i18n/generated/messages.js';
+import { judgeInWorker } from '../judge/judge-in-worker.ts';
+import { pagePartOf } from '../protocols.ts';
+import { settingOf, type Session } from './open-session.ts';
+import type { ReplayPart, Stop } from './replay-part.ts';
+import { trackOfAll, trackOfOne, type Track, type Viewpoint } from './track.ts';
+
+const judge = judgeInWorker();
+
+export class ReplayedGame<S extends Session = Session> {
+  readonly session: S;
+  readonly setting: Setting;
+  readonly part: ReplayPart;
+  /** Null until the worker has judged the record. A player's own log is never judged here. */
+  verdict = $state.raw<Verdict | null>(null);
+  failed = $state(false);
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- A cache, whose entries never change.
+  readonly #tracks = new Map<Viewpoint, Track>();
+
+  /** `verdict`: the caller has it already. */
+  constructor(session: S, verdict?: Verdict) {
+    this.session = session;
+    this.setting = settingOf(session);
+    this.part = pagePartOf(this.setting, 'replay');
+    if (verdict !== undefined) this.verdict = verdict;
+    else if (session.kind === 'record') void this.#judge(session.text);
+  }
+
+  /** A player's own log has only one viewpoint, whichever is asked for. */
+  track(as: Viewpoint): Track {
+    const track = this.#tracks.get(as) ?? trackOf(this.session, as);
+    this.#tracks.set(as, track);
+    return track;
+  }
+
+  /** In order. One moment may have several. */
+  stops(as: Viewpoint): readonly Stop[] {
+    const [{ session, verdict }, track] = [this, this.track(as)];
+    if (track.log !== null) return this.#ownStops(track, track.log);
+    return verdict === null || session.kind !== 'record' ? [] : this.part.stops(session.index, verdict);
+  }
+
+  /** A seat's turning points are its moves, its mistakes, and the moments at which it learns something. */
+  #ownStops({ steps, words }: Track, log: Perspective): readonly Stop[] {
+    const { seat, seqs } = log;
+    const moves = steps.acts.map((seq): Stop => ({ seq, words: (cast) => words(seq, cast) }));
+    const learned = [...(this.part.learned?.(log) ?? [])].map(([value, count]): Stop => ({
+      seq: seqs[count - 1] ?? 0,
+      icon: 'eye',
+      words: (cast) => m.tour_knows({ who: cast.label(seat), value }),
+    }));
+    const mistakes = (this.verdict?.violations ?? [])
+      .filter(({ by, world }) => by === seat && world !== true)
+      .map(({ seq, rule }): Stop => ({
+        seq,
+        icon: 'warn',
+        words: (cast) => m.tour_violation({ who: cast.label(seat), name: m[`rule_${rule}_name`]() }),
+      }));
+    return [...mistakes, ...moves.filter(({ seq }) => !mistakes.some((one) => one.seq === seq)), ...learned].sort(
+      (a, b) => a.seq - b.seq,
+    );
+  }
+
+  async #judge(text: string): Promise<void> {
+    const judged = await judge(text).catch(() => null);
+    if (judged?.ok === true) this.verdict = judged.verdict;
+    else this.failed = true;
+  }
+}
+
+function trackOf(session: Session, as: Viewpoint): Track {
+  if (session.kind === 'own') return trackOfOne({ ...session.log, seqs: session.log.events.map((_, i) => i + 1) });
+  return as === 'all' ? trackOfAll(session.index) : trackOfOne(perspectiveOf(session.index, as));
+}
