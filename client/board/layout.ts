@@ -62,7 +62,10 @@ export function keepApart<F extends { readonly from: Seat; readonly to: Seat; re
   return letters.map((letter) => {
     const at = (t: number) => pointOn(layout, letter.from, letter.to, t);
     const covered = (t: number, { x, y } = at(t)) =>
-      taken.reduce((sum, one) => sum + Math.max(0, width - Math.abs(one.x - x)) * Math.max(0, height - Math.abs(one.y - y)), 0);
+      taken.reduce(
+        (sum, one) => sum + Math.max(0, width - Math.abs(one.x - x)) * Math.max(0, height - Math.abs(one.y - y)),
+        0,
+      );
     const progress = NUDGES.map((by) => Math.min(1 - end, Math.max(end, letter.progress + by))).reduce((best, t) =>
       covered(t) < covered(best) ? t : best,
     );

@@ -18,7 +18,13 @@
   const plain = hasContext(NO_IDS);
 </script>
 
-<svg class:unsafe={severity === 'unsafe'} viewBox="0 0 36 31" role="img" aria-hidden={plain} aria-label={plain ? undefined : m.rule_label({ id: rule })}>
+<svg
+  class:unsafe={severity === 'unsafe'}
+  viewBox="0 0 36 31"
+  role="img"
+  aria-hidden={plain}
+  aria-label={plain ? undefined : m.rule_label({ id: rule })}
+>
   <path d="M18 2L34.5 29.5H1.5z" />
   <text x="18" y="26">{plain ? '!' : rule}</text>
 </svg>

@@ -17,7 +17,8 @@
   const red = $derived({ x: layout.width / 2, y: layout.height / 2 });
   const rays = $derived.by(() => {
     const far = layout.width + layout.height;
-    const corner = (step: number) => `${far * Math.cos((step * Math.PI) / RAYS)} ${far * Math.sin((step * Math.PI) / RAYS)}`;
+    const corner = (step: number) =>
+      `${far * Math.cos((step * Math.PI) / RAYS)} ${far * Math.sin((step * Math.PI) / RAYS)}`;
     return Array.from({ length: RAYS }, (_, i) => `M0 0L${corner(2 * i)}L${corner(2 * i + 1)}Z`).join('');
   });
 

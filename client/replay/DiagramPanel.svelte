@@ -37,7 +37,10 @@
   $effect(() => {
     void [head.seq, width];
     void tick().then(() => {
-      const [cursor, box] = [panel.querySelector('.sheet .cursor')?.getBoundingClientRect(), panel.getBoundingClientRect()];
+      const [cursor, box] = [
+        panel.querySelector('.sheet .cursor')?.getBoundingClientRect(),
+        panel.getBoundingClientRect(),
+      ];
       if (cursor === undefined || cursor.height > cursor.width) return;
       const place = (cursor.top - box.top) / box.height;
       if (place < 0.3 || place > 0.85) panel.scrollTop += (place - 0.55) * box.height;
@@ -57,7 +60,11 @@
       onpick={(seq) => head.go(seq)}
     />
     <Soon>
-      <Bars {index} scale={scaleFor(width, index.drawing.time)} place={timeAfter(index.drawing, head.seq, head.moment)} />
+      <Bars
+        {index}
+        scale={scaleFor(width, index.drawing.time)}
+        place={timeAfter(index.drawing, head.seq, head.moment)}
+      />
       <div class="screen-only wrap-2-4 tools">
         <DiagramFilter seats={seatsIn(session)} numbers={numbersIn(index.drawing)} bind:filter />
         <ExportMenu {...game} name={name === '' ? index.header.id : name} {stretch} {filter} />

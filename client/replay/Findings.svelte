@@ -3,7 +3,7 @@
   import { castHere } from '../parts/cast.ts';
   import Fold from '../parts/Fold.svelte';
   import Later from '../parts/Later.svelte';
-  
+
   import type { ReplayedGame } from './game.svelte.ts';
   import type { FullSession } from './open-session.ts';
   import { showThere, type Playhead } from './playhead.svelte.ts';

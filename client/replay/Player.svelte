@@ -56,37 +56,37 @@
 </script>
 
 <div class="player" role="group" aria-label={m.replay_stage()}>
-    {#if bar}<div class="bar screen-only">{@render bar()}</div>{/if}
-    <div class="picture">
-      {#if picture}{@render picture()}
-      {:else if track.log !== null}
-        {#key track.log}<SeatTable log={track.log} {seq} />{/key}
-      {:else if index !== null}
-        <GameBoard
-          setting={game.setting}
-          standing={(seat) => standings?.(seat, seq) ?? null}
-          letters={battle === null ? lettersOnRoads(index, seq, head.moment, since) : []}
-          {down}
-          {battle}
-        />
-      {/if}
-    </div>
-    <div class="helm">
-      <div class="caption">
-        <p class="where">
-          <span>
-            {#if here.length > 0 && !led}{m.tour_of({ at: halts.indexOf(told) + 1, count: halts.length })}{/if}
-          </span>
-          <span>{m.replay_at({ at: seq, of: last })}</span>
-          <span>{formatGameTime(head.moment)}</span>
-        </p>
-        <div aria-live={head.playing || head.dragged || led ? 'off' : 'polite'}>
-          <p class="words breaks">{caption}</p>
-          {#if reason !== null}<p class="reason breaks">{reason}</p>{/if}
-        </div>
+  {#if bar}<div class="bar screen-only">{@render bar()}</div>{/if}
+  <div class="picture">
+    {#if picture}{@render picture()}
+    {:else if track.log !== null}
+      {#key track.log}<SeatTable log={track.log} {seq} />{/key}
+    {:else if index !== null}
+      <GameBoard
+        setting={game.setting}
+        standing={(seat) => standings?.(seat, seq) ?? null}
+        letters={battle === null ? lettersOnRoads(index, seq, head.moment, since) : []}
+        {down}
+        {battle}
+      />
+    {/if}
+  </div>
+  <div class="helm">
+    <div class="caption">
+      <p class="where">
+        <span>
+          {#if here.length > 0 && !led}{m.tour_of({ at: halts.indexOf(told) + 1, count: halts.length })}{/if}
+        </span>
+        <span>{m.replay_at({ at: seq, of: last })}</span>
+        <span>{formatGameTime(head.moment)}</span>
+      </p>
+      <div aria-live={head.playing || head.dragged || led ? 'off' : 'polite'}>
+        <p class="words breaks">{caption}</p>
+        {#if reason !== null}<p class="reason breaks">{reason}</p>{/if}
       </div>
-      {#if controls}<Controls {head} {track} {halts} {caption} marks={led ? [] : stops} />{/if}
     </div>
+    {#if controls}<Controls {head} {track} {halts} {caption} marks={led ? [] : stops} />{/if}
+  </div>
 </div>
 
 <style>

@@ -86,7 +86,9 @@
       <select class="select" bind:value={as}>
         <option value="all">{m.replay_as_all()}</option>
         {#each seatsIn(game.session) as seat (seat)}
-          <option value={seat}>{cast.player(seat) === null ? cast.seat(seat) : cast.titled(seat, cast.label(seat))}</option>
+          <option value={seat}>
+            {cast.player(seat) === null ? cast.seat(seat) : cast.titled(seat, cast.label(seat))}
+          </option>
         {/each}
       </select>
     </label>
@@ -103,7 +105,12 @@
     <div class="moment"><MomentDiagram index={whole.index} seq={head.seq} moment={head.moment} /></div>
   {:else if whole !== null}
     <Later part={() => import('./DiagramPanel.svelte')}>
-      {#snippet children(DiagramPanel)}<DiagramPanel session={whole} {head} {name} entire={entire && wide.current} />{/snippet}
+      {#snippet children(DiagramPanel)}<DiagramPanel
+          session={whole}
+          {head}
+          {name}
+          entire={entire && wide.current}
+        />{/snippet}
     </Later>
   {/if}
 {/snippet}

@@ -7,7 +7,6 @@
   import Soon from '../parts/Soon.svelte';
   import type { FullSession } from './open-session.ts';
   import { showThere, type Playhead } from './playhead.svelte.ts';
-  
 
   /** The judge's verdict on the whole session. Each event in it, and in `children`, links to its moment in the replay. */
   interface Props {

@@ -71,7 +71,7 @@ export function trackOfOne(log: Perspective): Track {
 }
 
 /** Describes every event, including minor events that lists leave out. */
-function wordsOf(words: Words, event: GameEvent, find: Find, seating?: number): string {
+export function wordsOf(words: Words, event: GameEvent, find: Find, seating?: number): string {
   const listed = eventWords(words, event, find, seating);
   if (listed !== null) return listed;
   if (event.type === 'seated') return m.replay_event_seated({ who: words.cast.label(event.seat) });

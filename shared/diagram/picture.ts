@@ -112,17 +112,17 @@ export const TURNED_BELOW = 760;
  * A picture is as many units wide as it has pixels, within limits. So words keep their size. `least` is the least length
  * of the whole picture: a longer picture is drawn smaller, and so takes less height.
  */
-export function unitsFor(width: number): number {
+export function unitsFor(width: number, least = 0): number {
   if (width === 0) return UNITS;
-  return Math.min(1300, Math.max(TURNED_BELOW, width) - EDGE - AFTER);
+  return Math.max(Math.min(1300, Math.max(TURNED_BELOW, width) - EDGE - AFTER), least - EDGE - AFTER);
 }
 
 /** The units on the time axis of a picture of this height, when time runs down. */
 export const unitsIn = (height: number): number => Math.max(MARGIN * 2, height - TURNED_EDGE - AFTER);
 
 /** The fractions of the picture's length before the first event and after the last one. */
-export function marginsFor(width: number): { readonly before: number; readonly after: number } {
-  const length = EDGE + unitsFor(width) + AFTER;
+export function marginsFor(width: number, least = 0): { readonly before: number; readonly after: number } {
+  const length = EDGE + unitsFor(width, least) + AFTER;
   return { before: (EDGE + MARGIN) / length, after: AFTER / length };
 }
 

@@ -28,7 +28,17 @@
 {/snippet}
 
 {#if lesson !== null && view.game !== null}
-  <LessonDebrief {model} {view} {lesson} {verdict} session={view.game.session} {index} {chosenAt} headline={outcome} layout={ending}>
+  <LessonDebrief
+    {model}
+    {view}
+    {lesson}
+    {verdict}
+    session={view.game.session}
+    {index}
+    {chosenAt}
+    headline={outcome}
+    layout={ending}
+  >
     {@render next()}
   </LessonDebrief>
 {:else}

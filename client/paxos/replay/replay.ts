@@ -30,7 +30,10 @@ const told = (stop: Stop): Replay.Stop => ({
   reason: (cast) => stopReason(stop, cast),
 });
 
-function battle({ battle: { outcome, armies, value: won } }: Verdict, index: SessionIndex | null): Replay.Battle | null {
+function battle(
+  { battle: { outcome, armies, value: won } }: Verdict,
+  index: SessionIndex | null,
+): Replay.Battle | null {
   if (index !== null && endsOnChoice(index)) return null;
   return {
     won: outcome === 'victory',

@@ -89,7 +89,9 @@ function ordersWords({ armies }: Battle): readonly string[] {
   return times.map((value) => {
     const together = armies.filter((one) => one.value === value).map(({ army }) => army);
     const words = armiesWords(together);
-    return together.length === 1 ? m.outcome_alone({ army: words, value }) : m.outcome_together({ armies: words, value });
+    return together.length === 1
+      ? m.outcome_alone({ army: words, value })
+      : m.outcome_together({ armies: words, value });
   });
 }
 
@@ -138,7 +140,9 @@ function reasonWords(reason: Reason, { seat, cast }: Reader): readonly string[] 
 function insightWords(insight: Insight, cast: NamedCast): string {
   switch (insight.type) {
     case 'knew':
-      return insight.by.length === 0 ? m.insight_knew() : m.insight_knew_by({ generals: generalsWords(insight.by, cast) });
+      return insight.by.length === 0
+        ? m.insight_knew()
+        : m.insight_knew_by({ generals: generalsWords(insight.by, cast) });
     case 'knew-again':
       return m.insight_knew_again({ n: insight.n, generals: generalsWords(insight.by, cast) });
     case 'told':

@@ -36,11 +36,15 @@ function stepsIn({ drawing }: SessionIndex, { event, move }: JudgedEvent): reado
   if (event.type === 'captured') {
     const letter = drawing.posted.get(event.letter)?.letter;
     if (letter === undefined) return [];
-    const words: Stop['words'] = (cast) => m.tour_captured({ from: cast.label(letter.from), to: cast.label(letter.to) });
+    const words: Stop['words'] = (cast) =>
+      m.tour_captured({ from: cast.label(letter.from), to: cast.label(letter.to) });
     return [{ key: 'captured', words, reason: m.tpc_tour_captured_why }];
   }
   if (move === null) return [];
-  const by = (say: (params: { who: string }) => string): Stop['words'] => (cast) => say({ who: cast.label(move.seat) });
+  const by =
+    (say: (params: { who: string }) => string): Stop['words'] =>
+    (cast) =>
+      say({ who: cast.label(move.seat) });
   if (move.seat === OFFICER && move.decided !== null) {
     const words = move.decided === 'commit' ? m.tpc_tour_commit : m.tpc_tour_abort;
     return [{ key: 'decision', icon: 'diamond', words, reason: m.tpc_tour_decision_why }];
@@ -68,7 +72,8 @@ function stepsIn({ drawing }: SessionIndex, { event, move }: JudgedEvent): reado
 function resultsIn({ move, broken, outcome }: JudgedEvent, verdict: Verdict): readonly Point[] {
   const violations = broken.flatMap((rule): Point[] => {
     if (move === null) return [];
-    const words: Stop['words'] = (cast) => m.tour_violation({ who: cast.label(move.seat), name: m[`rule_${rule}_name`]() });
+    const words: Stop['words'] = (cast) =>
+      m.tour_violation({ who: cast.label(move.seat), name: m[`rule_${rule}_name`]() });
     return [{ key: rule, icon: 'warn', words, reason: m[`rule_${rule}_why`] }];
   });
   switch (outcome) {

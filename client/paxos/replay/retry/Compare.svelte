@@ -5,8 +5,8 @@
   import QuadrantChip from '../../../parts/QuadrantChip.svelte';
   import { m } from '../../../i18n/generated/messages.js';
   import type { FullSession } from '../../../replay/open-session.ts';
-  import { VerdictOn } from '../../../replay/verdict.svelte.ts';
-  import { wordsOf } from '../../../replay/event-texts.ts';
+  import { ReplayedGame } from '../../../replay/game.svelte.ts';
+  import { wordsOf } from '../../../replay/track.ts';
   import words from '../../words/words.ts';
   import { indexOf } from '../../replayed-session.ts';
   import { firstDifference, type Side } from './first-difference.ts';
@@ -17,8 +17,8 @@
   const uid = $props.id();
 
   const sides = $derived([
-    { key: 'before', name: m.fork_before(), judged: new VerdictOn(parent) },
-    { key: 'now', name: m.fork_now(), judged: new VerdictOn(fork) },
+    { key: 'before', name: m.fork_before(), judged: new ReplayedGame(parent) },
+    { key: 'now', name: m.fork_now(), judged: new ReplayedGame(fork) },
   ]);
   const parting = $derived(firstDifference(indexOf(parent), indexOf(fork)));
 
