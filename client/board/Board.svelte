@@ -83,6 +83,7 @@
   const layout = $derived({ far, near, width: width || 390, height: height || 240 });
   /** The width that each camp has to itself. */
   const room = $derived(layout.width / Math.max(far.length, near.length));
+  const margin = $derived((apart?.width ?? 0) / 2);
 </script>
 
 {#snippet camps(seats: readonly Seat[])}
@@ -136,7 +137,7 @@
       <!-- A letter can animate its walk from the offset `--from-x`, `--from-y`. -->
       <div
         class="letter"
-        style:left="{x}px"
+        style:left="clamp({margin}px, {x}px, 100% - {margin}px)"
         style:top="{y}px"
         style:--from-x="{start.x - x}px"
         style:--from-y="{start.y - y}px"

@@ -48,6 +48,8 @@
     hasty?: boolean;
     /** The viewport, in drawn time. Null while the diagram follows the game. */
     stretch?: Viewport | null;
+    /** The picture's least length in units while time runs across. A longer picture is drawn smaller and lower. */
+    least?: number;
     filter?: Filter;
     steps?: Steps;
     /** Called with the event of a letter or mark that the user picked. */
@@ -61,6 +63,7 @@
     cursor = null,
     seq = null,
     hasty = false,
+    least = 0,
     filter = EVERYTHING,
     steps,
     onpick,
@@ -90,7 +93,7 @@
   const live = $derived(cursor === null && seq === null);
   const whole = $derived(live ? wholeSoFar(total) : wholeOf(total));
   const shown = $derived(within(stretch ?? { start: live ? total - followed : 0, length: followed }, whole));
-  const size = $derived(turned ? { breadth: width } : { units: unitsFor(width) });
+  const size = $derived(turned ? { breadth: width } : { units: unitsFor(width, least) });
   const look = $derived({ moment: now, viewport: shown, turned, filter, steps, rough, ...size });
   const sheet = $derived(sheetOf(drawn.state, look));
   const picture = $derived(pictureOf(drawn.state, look, pictureWords(part)));

@@ -1,8 +1,9 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { EVERYTHING, numbersIn, type Filter } from '../../shared/diagram/filter.ts';
+  import { sheetOf } from '../../shared/diagram/picture.ts';
   import { timeAfter } from '../../shared/diagram/time-scale.ts';
-  import type { Viewport } from '../../shared/diagram/viewport.ts';
+  import { wholeOf, type Viewport } from '../../shared/diagram/viewport.ts';
   import Diagram from '../diagram/Diagram.svelte';
   import DiagramFilter from '../diagram/DiagramFilter.svelte';
   import ExportMenu from '../diagram/ExportMenu.svelte';
@@ -27,16 +28,26 @@
   const { Bars } = $derived(pagePartOf(index.header, 'replay'));
   const game = $derived({ setting: index.header, session: index.header.id, seen: index.seen, now: head.ends });
 
-  let panel: HTMLElement;
+  let panel = $state<HTMLElement>();
   let width = $state(0);
+  let height = $state(0);
   let filter = $state.raw<Filter>(EVERYTHING);
   // svelte-ignore state_referenced_locally (from then on, the reader zooms)
   let stretch = $state.raw<Viewport | null>(entire ? { start: 0, length: Number.MAX_SAFE_INTEGER } : null);
+
+  /** The pixels that the diagram's own buttons need, and the least that its picture gets. */
+  const [BUTTONS, LOWEST] = [72, 380];
+  /** The length at which the picture, scaled to the panel's width, fits its height. */
+  const least = $derived.by(() => {
+    const sheet = sheetOf(index.drawing, { moment: head.ends, viewport: wholeOf(index.drawing.time), turned: false });
+    return Math.ceil((width * sheet.height) / Math.max(LOWEST, height - BUTTONS));
+  });
 
   // Where time runs down, the cursor may be out of sight. Only the panel scrolls, so the page stays where it is.
   $effect(() => {
     void [head.seq, width];
     void tick().then(() => {
+      if (!panel) return;
       const [cursor, box] = [
         panel.querySelector('.sheet .cursor')?.getBoundingClientRect(),
         panel.getBoundingClientRect(),
@@ -48,13 +59,14 @@
   });
 </script>
 
-<div class="panel" bind:this={panel}>
+<div class="panel" bind:this={panel} bind:clientHeight={height}>
   <div class="stack-2" bind:clientWidth={width}>
     <Diagram
       {...game}
       cursor={head.moment}
       seq={head.seq}
       hasty={head.dragged}
+      {least}
       {filter}
       bind:stretch
       onpick={(seq) => head.go(seq)}
@@ -62,7 +74,7 @@
     <Soon>
       <Bars
         {index}
-        scale={scaleFor(width, index.drawing.time)}
+        scale={scaleFor(width, index.drawing.time, least)}
         place={timeAfter(index.drawing, head.seq, head.moment)}
       />
       <div class="screen-only wrap-2-4 tools">

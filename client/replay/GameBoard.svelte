@@ -22,11 +22,11 @@
   let { setting, standing, letters = [], down = [], battle = null }: Props = $props();
 
   /** The room that a letter takes, in pixels. */
-  const LETTER = { width: 76, height: 38 };
+  const LETTER = { width: 84, height: 38 };
 
   const cast = castHere();
   const seats = $derived(outlineOf(setting).seats(setting.armies));
-  const [far, near] = $derived([seats.filter(isProposer), seats.filter(isAcceptor)]);
+  const [far, near] = $derived([seats.filter(isAcceptor), seats.filter(isProposer)]);
   const words = $derived(pagePartOf(setting, 'diagram').words);
 </script>
 
@@ -76,6 +76,7 @@
   .page {
     display: grid;
     place-content: center;
+    gap: 2px;
     min-height: 2.5rem;
     border: 1px solid var(--edge);
     border-radius: var(--r-paper);

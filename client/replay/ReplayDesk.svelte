@@ -138,7 +138,7 @@
     {@render children?.()}
     {#if whole !== null}
       <game.part.Facts index={whole.index} seq={head.seq} />
-      {#if !follows}
+      {#if !follows || head.seq === head.last}
         <Later part={() => import('./Findings.svelte')}>
           {#snippet children(Findings)}<Findings {game} session={whole} {head} />{/snippet}
         </Later>

@@ -14,11 +14,12 @@ export interface Scale {
 /** A margin on each side, where the diagram's time runs down. */
 const SIDE = 14;
 
-export function scaleFor(width: number, total: number): Scale {
+/** The diagram is at least `least` units long. */
+export function scaleFor(width: number, total: number, least: number): Scale {
   if (width < TURNED_BELOW) {
     return { width, start: SIDE, end: Math.max(SIDE + 1, width - SIDE), whole: Math.max(1, total) };
   }
-  const { before, after } = marginsFor(width);
+  const { before, after } = marginsFor(width, least);
   return { width, start: before * width, end: (1 - after) * width, whole: wholeOf(total).length };
 }
 
