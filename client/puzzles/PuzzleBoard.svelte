@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import { prefersReducedMotion, Tween } from 'svelte/motion';
   import type { Seat } from '../../shared/game/seats.ts';
-  import Board, { type Flight } from '../board/Board.svelte';
+  import Board from '../board/Board.svelte';
   import Card from '../board/Card.svelte';
   import { roadOf } from '../board/layout.ts';
   import Stamp from '../board/Stamp.svelte';
@@ -54,7 +54,7 @@
     return scene.officers.includes(from) ? progress : 1 - progress;
   }
 
-  type Piece = Flight & Partial<Stop> & { readonly text?: string };
+  type Piece = Omit<Stop, 'row'> & { readonly key: string; readonly progress: number; readonly text?: string };
   const waiting = $derived(
     scene.stops.map((stop): Piece => ({ ...stop, key: `${stop.from} ${stop.to}`, progress: placeOf(stop) })),
   );
@@ -126,7 +126,7 @@
       {#each scene.used as { from, to } (`${from} ${to}`)}<path d={roadOf(layout, from, to)} />{/each}
       {#if scene.red}<text x={layout.width * redAt} y="50%" dy={layout.height / 8 + 12}>{scene.red}</text>{/if}
     {/snippet}
-    {#snippet letter({ from, letter, power, trace, text })}
+    {#snippet letter({ from, letter, power, trace, text }: Piece)}
       {#if letter}
         {#key `${letter.title} ${letter.detail}`}
           <div
