@@ -59,7 +59,7 @@
     padding: var(--s-2) var(--s-3) 0;
   }
   .playing {
-    gap: var(--s-1);
+    gap: 3px;
     padding-top: 0;
   }
   .head {

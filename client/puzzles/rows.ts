@@ -7,8 +7,8 @@ type Rows = Pick<Scene, 'rows' | 'targets' | 'officers'>;
 const ROW = 46;
 /** The height of a camp's powers, and of the part of each hill that a letter may not cover. */
 const POWERS = 35;
-const FAR_HILL = 20;
-const NEAR_HILL = 30;
+const FAR_HILL = 17;
+const NEAR_HILL = 33;
 
 export function leastHeight({ rows, targets }: Rows): number {
   return (targets === undefined ? FAR_HILL : POWERS) + rows * ROW + (targets === 'all' ? POWERS : NEAR_HILL);
