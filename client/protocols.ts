@@ -10,11 +10,10 @@ import * as paxos from './paxos/parts.ts';
 import type { Kit } from './puzzles/kit.ts';
 import type { Presenter } from './questions/presenter.ts';
 import type { ReplayPart } from './replay/replay-part.ts';
-import type { TableProps } from './table/protocol-parts.ts';
+import type { DeskProps } from './seat/desk-props.ts';
 import * as twoPhaseCommit from './two-phase-commit/parts.ts';
 import type { Cast, Words } from './words/protocol-words.ts';
 import type { PlayerFold } from './play/player-game.ts';
-import type { LetterProps } from './letters/letter-props.ts';
 import type { EndingProps, SettingsProps, SoloSettings, StateProps, VerdictProps } from './room/protocol-parts.ts';
 
 /** What a protocol supplies to the page, with its types erased. */
@@ -32,8 +31,7 @@ export interface Parts {
   readonly lessonSheet?: Component<{ lesson: Lesson }>;
   readonly puzzles: Kit;
   readonly player: PlayerFold;
-  readonly table: Component<TableProps>;
-  readonly letter: Component<LetterProps>;
+  readonly table: Component<DeskProps>;
   readonly words: Words;
   readonly state: Component<StateProps>;
   readonly verdict: Component<VerdictProps>;

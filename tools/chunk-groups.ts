@@ -7,7 +7,7 @@ import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { ROOT } from './command.ts';
 
 const HOME = 'pages/HomePage.svelte';
-const GAME = ['pages/RoomPage', 'pages/RoomPages', 'paxos/table/PlayerTable', 'paxos/player-game.ts'];
+const GAME = ['pages/RoomPage', 'pages/RoomPages', 'paxos/desk/Desk', 'paxos/player-game.ts'];
 /** Paxos's lazy parts share files with the pages that load them, so that they cost no further request. */
 const DIAGRAM = ['paxos/diagram.ts', '../shared/paxos/protocol.ts'];
 const LESSONS = ['../shared/paxos/lessons/lessons.ts'];

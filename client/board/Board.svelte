@@ -272,7 +272,7 @@
   .letter {
     --focus: var(--on-valley);
   }
-  .over :global(:is(button, .note)) {
+  .over :global(:is(button, dialog, .note)) {
     pointer-events: auto;
   }
   .over,

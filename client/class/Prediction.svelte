@@ -2,12 +2,13 @@
   import { onMount, type ComponentProps } from 'svelte';
   import { PREDICTION_DELAY_MS } from '../../shared/class/quiz.ts';
   import { m } from '../i18n/generated/messages.js';
+  import Dialog from '../parts/Dialog.svelte';
   import Quiz from './Quiz.svelte';
 
   /** A question for a student who has to wait. It stays open on the server while a letter takes its place. */
   let { quiz, send }: Omit<ComponentProps<typeof Quiz>, 'children'> = $props();
 
-  const uid = $props.id();
+  let isOpen = $state(false);
   let isDue = $state(false);
 
   onMount(() => {
@@ -17,18 +18,11 @@
 </script>
 
 {#if isDue}
-  <section class="card stack-2 pad-4" aria-labelledby={uid}>
-    <h2 class="eyebrow" id={uid}>{m.quiz_prediction()}</h2>
+  <button class="button" type="button" onclick={() => (isOpen = true)}>{m.quiz_prediction()}</button>
+{/if}
+{#if isOpen}
+  <Dialog title={m.quiz_prediction()} close={m.lesson_close()} onclose={() => (isOpen = false)} low>
     <p class="muted small">{m.quiz_prediction_words()}</p>
     <Quiz {quiz} {send} />
-  </section>
+  </Dialog>
 {/if}
-
-<style>
-  section {
-    grid-template-columns: minmax(0, 1fr);
-    max-width: 34rem;
-    width: 100%;
-    margin-inline: auto;
-  }
-</style>

@@ -30,10 +30,10 @@
   let refused = $state.raw<Refused | null>(null);
   let sending = false;
 
-  /** The step whose question is due. The player opens their letters first, because it may be about them. */
+  /** The step whose question is due. */
   const due = $derived.by(() => {
     const { cue, ended } = play.view;
-    return cue?.task === 'ask' && !ended && (play.unopened ?? 0) === 0 ? cue.step : null;
+    return cue?.task === 'ask' && !ended ? cue.step : null;
   });
 
   $effect(() => {

@@ -128,14 +128,9 @@ export class LearnerProgress {
     }));
   }
 
-  /** True if the player no longer needs this kind of command filled in. */
+  /** True if the player no longer needs this kind of move named. */
   can(act: Practised): boolean {
     return (this.#kept.streaks[act] ?? 0) >= ENOUGH;
-  }
-
-  /** True if the player's last attempt at this was right and unaided. */
-  hasPractised(act: Practised): boolean {
-    return (this.#kept.streaks[act] ?? 0) > 0;
   }
 
   practised(act: Practised, right: boolean): void {

@@ -10,7 +10,7 @@ export const RULE_IDS: readonly RuleId[] = OUTLINES.flatMap(({ rules }) => rules
 
 export const PROGRESS_FORMAT = 'three-armies.progress/1';
 
-/** What a player can show that they have mastered. Help with a move then stops, and a routine press is skipped. */
+/** What a player can show that they have mastered. Help with a move then stops. The last three are only preserved. */
 export const PRACTISED = [
   'prepare',
   'accept',

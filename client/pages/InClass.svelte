@@ -10,7 +10,7 @@
   import RoomNote from '../parts/RoomNote.svelte';
   import ClassBar from '../class/ClassBar.svelte';
   import { ClassModel } from '../class/class-model.svelte.ts';
-  import TableBar from '../table/TableBar.svelte';
+  import SeatBar from '../seat/SeatBar.svelte';
 
   let { place, onlost, onswitch }: { place: Credential; onlost: () => void; onswitch: () => void } = $props();
 
@@ -27,7 +27,7 @@
   const play = $derived(room?.view?.phase === 'playing' ? room.play : null);
 </script>
 
-{#snippet seat()}{#if play !== null}<TableBar {play} />{/if}{/snippet}
+{#snippet seat()}{#if play !== null}<SeatBar {play} />{/if}{/snippet}
 
 <Page title={m.class_title({ code })} footer={!playing && !isPuzzle} seat={play === null ? undefined : seat}>
   {#snippet bar()}<ClassBar {model} code={place.code} {onswitch} />{/snippet}

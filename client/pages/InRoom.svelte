@@ -10,7 +10,7 @@
   import Page from '../parts/Page.svelte';
   import DebriefPages from './DebriefPages.svelte';
   import { goToAssignment, searchOf, showInRoom } from '../browser/navigation.ts';
-  import TableBar from '../table/TableBar.svelte';
+  import SeatBar from '../seat/SeatBar.svelte';
   import ResumedNotice from '../room/ResumedNotice.svelte';
   import RoomBar from '../room/RoomBar.svelte';
   import { RoomModel } from '../play/room-model.svelte.ts';
@@ -42,7 +42,7 @@
   {/if}
 {/snippet}
 
-{#snippet seat()}{#if play !== null}<TableBar {play} />{/if}{/snippet}
+{#snippet seat()}{#if play !== null}<SeatBar {play} />{/if}{/snippet}
 
 <Page {title} footer={view?.phase !== 'playing'} seat={play === null ? undefined : seat}>
   {#snippet bar()}<RoomBar {model} code={place.code} />{/snippet}

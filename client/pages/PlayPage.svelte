@@ -4,7 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { isAlone, lessonAt } from '../lessons/lesson-at.ts';
-  import { makeReadOnly } from '../letters/read-only.ts';
+  import { provideCast } from '../parts/cast.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SpectatorPage from './SpectatorPage.svelte';
   import Part from '../parts/Part.svelte';
@@ -12,7 +12,6 @@
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
   const beside = $derived(view.you.role === 'partner');
-  makeReadOnly(() => beside);
 
   /** A phone that sleeps while its player waits for letters loses its connection, and holds up the others. */
   const live = $derived(!isAlone(view) && view.game?.running === true);
@@ -23,9 +22,13 @@
   const names = $derived(
     new Map(
       view.seats.flatMap(({ seat, name, program }) =>
-        name === null || seat === view.you.seat ? [] : [[seat, program ? m.lobby_program() : name] as const],
+        name === null ? [] : [[seat, program ? m.lobby_program() : name] as const],
       ),
     ),
+  );
+  provideCast(
+    () => view.game?.header ?? view,
+    () => names,
   );
 
   /** The longest wait for dawn after the player's last move, in milliseconds of game time. */
@@ -46,10 +49,9 @@
   {@const { play } = model}
   {#key play}
     <Part of={play.header} name="table">
-      {#snippet children(PlayerTable)}
-        <PlayerTable
+      {#snippet children(Desk)}
+        <Desk
           {play}
-          {names}
           room={model}
           act={model.act}
           now={model.now}

@@ -16,7 +16,7 @@
   import RoomPages from './RoomPages.svelte';
   import type { ClassModel } from '../class/class-model.svelte.ts';
   import HomeworkList from '../class/HomeworkList.svelte';
-  import { offerWhileWaiting } from '../table/while-waiting.ts';
+  import { offerWhileWaiting } from '../seat/while-waiting.ts';
   import NewSeat from '../class/NewSeat.svelte';
   import NudgeNotice from '../class/NudgeNotice.svelte';
   import { stumbles } from '../class/stumbles.ts';

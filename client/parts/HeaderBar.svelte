@@ -108,7 +108,7 @@
     padding: 0 0.25rem 0 1rem;
     border-bottom: 0;
   }
-  .seated > :global(.seal) {
+  .seated > :global(.badge) {
     width: 2rem;
     height: 2rem;
   }

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { armyOf, proposersOf } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { timeIn } from '../letters/field-text.ts';
+  import { timeIn } from './words/typed-time.ts';
   import Emblem from '../parts/Emblem.svelte';
   import { seatLabel } from '../words/judge.ts';
   import type { EditableSettings } from '../room/settings-editor.svelte.ts';

@@ -17,7 +17,6 @@ export class LivePlayerGame implements PlayerGame {
   tried: ((command: Move) => void) | undefined;
   objected: ((rule: RuleId | null) => void) | undefined;
   aided: ((aid: Aid) => void) | undefined;
-  unopened = $state(0);
   #step = $state(0);
 
   constructor(header: PlayerHeader, seat: Seat, fold: PlayerFold) {

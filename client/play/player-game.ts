@@ -1,4 +1,4 @@
-/** What a player's table is given, in a live or a replayed game. A protocol narrows the view and the commands. */
+/** What a player's desk is given, in a live or a replayed game. A protocol narrows the view and the commands. */
 import type { Move } from '../../shared/game/commands.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
@@ -21,7 +21,7 @@ export interface PlayerGame<View extends PlayerView = PlayerView, Command extend
   readonly view: View;
   /** The notebook after each act, oldest first. Changed entries are shown struck out, not removed. */
   readonly notebooks: readonly View['notebook'][];
-  /** Called with each act that the player is about to seal, before the referee checks it. */
+  /** Called with each act that the player is about to send, before the referee checks it. */
   tried?: ((command: Command) => void) | undefined;
   /**
    * Called with the rule when the referee objects to an act. Called with null once an act is logged without objection.
@@ -29,11 +29,9 @@ export interface PlayerGame<View extends PlayerView = PlayerView, Command extend
   readonly objected?: ((rule: RuleId | null) => void) | undefined;
   /** Called when the referee stops a move, and when the player asks for help. */
   readonly aided?: ((aid: Aid) => void) | undefined;
-  /** The number of unopened letters on the table, for code outside the table. */
-  unopened?: number;
 }
 
-/** A replayed game is read-only. Nothing can be written or sent, and its drafts stay unchanged. */
+/** A replayed game is read-only. Nothing can be written or sent. */
 export interface Past {
   /** The letter at the replay's current position. It is shown open. */
   readonly letter: string | null;

@@ -7,7 +7,3 @@ import type { Cast } from './protocol-words.ts';
 export function wayWords({ from, to }: Pick<Letter, 'from' | 'to'>, { label }: Cast): string {
   return m.letter_way({ from: label(from), to: label(to) });
 }
-
-export function unopenedWords(count: number): string {
-  return count === 0 ? m.letter_unopened_none() : m.letter_unopened({ count });
-}

@@ -20,10 +20,9 @@ const ELSEWHERE = {
     ...['board_slips', 'board_slip_times', 'marks_stopped', 'marks_broke'],
     ...['people_broken', 'people_stuck_claim', 'people_stuck_errs', 'people_short_claim'],
   ],
-  editor: ['lesson_fault_goal_needs_saboteur', 'lesson_cites', 'own_scene_routine', 'own_step_claim'],
+  editor: ['lesson_fault_goal_needs_saboteur', 'lesson_cites', 'own_step_claim'],
   replay: ['rule_label', 'diagram_mark_violation', 'replay_mark_violation'],
   pastGames: ['library_search_hint', 'library_rules', 'library_rules_own'],
-  forms: ['paperwork_claim', 'officer_claimed', 'compose_claim', 'compose_claimed', 'claim_seal'],
 };
 
 const narrationOf = ({ scene }: Lesson): readonly Text[] =>

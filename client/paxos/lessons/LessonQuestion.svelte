@@ -12,7 +12,6 @@
   import AnswerGrade from './AnswerGrade.svelte';
   import AskForm from './AskForm.svelte';
   import { isAlone, lessonAt } from '../../lessons/lesson-at.ts';
-  import { lessonContext } from './lesson-context.svelte.ts';
   import { askWords } from './script-words.ts';
   import WhatIRead from './WhatIRead.svelte';
   import type { PlayerGame } from '../player-game.ts';
@@ -24,19 +23,17 @@
   let answered = $state.raw<readonly Answered[]>(answers.of(session));
   /** The latest answer, kept until the player has read its grade. */
   let graded = $state.raw<Answered | null>(null);
-  const here = lessonContext();
 
   /** The view changes in place, so it is read through the game each time. */
   const game = $derived(model.play as PlayerGame | null);
   const questions = $derived(
     view.lesson === null || !isAlone(view) ? [] : ((lessonAt(view.lesson)?.questions ?? []) as readonly Question[]),
   );
-  /** The index of the due, unanswered question; -1 for none. No question is asked while letters are unopened. */
+  /** The index of the due, unanswered question; -1 for none. */
   const index = $derived.by(() => {
     const play = game?.view;
     if (play === undefined || play.ended) return -1;
     if (graded !== null) return graded.index;
-    if ((model.play?.unopened ?? 0) > 0) return -1;
     return questions.findIndex(({ at }, i) => !answered.some((one) => one.index === i) && hasCome(play, at));
   });
   const question = $derived(questions[index] ?? null);
@@ -79,12 +76,6 @@
     answered = [...answered, one];
     graded = one;
   }
-
-  /** The player has read the letter that the question was about, so this closes the letter too. */
-  function goOn(): void {
-    graded = null;
-    here?.table?.goOn();
-  }
 </script>
 
 {#if question !== null}
@@ -101,7 +92,7 @@
           {#if graded !== null}<AnswerGrade view={game.view} answered={graded} />{/if}
         </div>
         {#if graded !== null}
-          <button class="button primary" onclick={goOn}>{m.lesson_ask_go_on()}</button>
+          <button class="button primary" onclick={() => (graded = null)}>{m.lesson_ask_go_on()}</button>
         {/if}
       {/if}
     </AskSheet>

@@ -1,92 +1,104 @@
-/** Describes a player's next step in a lesson. Each call reads the current language, so the calling page updates. */
-import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
-import { adviceForOfficer, adviceOn } from '../../../shared/paxos/play/help.ts';
-import { isRefused } from '../../../shared/paxos/play/patience.ts';
+/** What a player's desk asks of them now. Each call reads the current language, so the calling page updates. */
+import { isAcceptor } from '../../../shared/game/seats.ts';
+import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
+import { actIn } from '../../../shared/paxos/lessons/decisions.ts';
+import { isRequest, type Request } from '../../../shared/paxos/letters.ts';
+import { firstOwnNumbers } from '../../../shared/paxos/own-numbers.ts';
+import { dutifully } from '../../../shared/paxos/play/bots/general-bot.ts';
 import { roundInHand } from '../../../shared/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+import { adviceForOfficer, hintsOn } from '../../../shared/paxos/play/help.ts';
+import { isRefused } from '../../../shared/paxos/play/patience.ts';
 import { moveAsked } from '../../../shared/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
-import { actIn } from '../../../shared/paxos/lessons/decisions.ts';
-import { isRequest } from '../../../shared/paxos/letters.ts';
-import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
-import { firstOwnNumbers } from '../../../shared/paxos/own-numbers.ts';
-import { isAcceptor } from '../../../shared/game/seats.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
+import { progress } from '../../lessons/progress.svelte.ts';
+import type { Cast } from '../../words/protocol-words.ts';
 import { adviceWords } from '../words/advice.ts';
-import { decisionWords, helpWords } from './decision-words.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
+import { decisionWords, helpWords } from './decision-words.ts';
 import type { LessonContext } from './lesson-context.svelte.ts';
-import { cueActionWords } from './script-words.ts';
 import { cueOf } from './part.ts';
-
-/** Help that is revealed on request, one step at a time. */
-export interface Help {
-  /** Where to look, then the rule. */
-  readonly steps: readonly string[];
-  /** The command that the last step fills in; null if it is not revealed. */
-  readonly act: PlayerCommand | null;
-}
+import { cueActionWords } from './script-words.ts';
 
 export interface NextStep {
   readonly words: string;
-  readonly kind: 'now' | 'wait';
-  /** The button beside the text. It fills a form with a command, or opens the next letter. */
-  readonly button: { readonly does: 'open' } | { readonly does: 'write'; readonly act: PlayerCommand } | null;
-  /** Nothing is left to do, so a solo player may end the night. */
-  readonly free: boolean;
-  /** Help for a decision that the player makes alone. */
-  readonly help: Help | null;
+  /** The correct move, if the lesson or the level of help has one in mind. Only the guided level ever shows it. */
+  readonly move: PlayerCommand | null;
+  /** Hints, from where to look to the rule. Empty if the words name the move, and null if no help is offered. */
+  readonly help: readonly string[] | null;
+  readonly waits: boolean;
+  /** No move is due, so a solo player may end the night. */
+  readonly isFree: boolean;
+  /** A script asks for a move that no stamp makes. */
+  readonly isForged?: boolean;
 }
 
-const OPEN = { does: 'open' } as const;
-
-export function nextStepFor(here: LessonContext, view: PlayerView): NextStep {
-  const { part } = here;
-  const isExam = view.header.level === 'exam';
-  // The correct next step may depend on an unopened letter.
-  const letter = isAcceptor(view.seat) ? answerTo(here, view) : null;
-  if (letter !== null) return letter;
-  if ((here.table?.pressing() ?? 0) > 0 && !(isExam && !hasCues(here, view))) {
-    return { ...now(m.officer_advice_open()), button: OPEN };
+/** `letter` is the request on a general's desk, and `now` is game time. */
+export function nextStepFor(
+  here: LessonContext,
+  view: PlayerView,
+  letter: Request | null,
+  now: number,
+  cast: Cast,
+): NextStep {
+  // The board already tells a raided player what has happened.
+  if (view.down) return waitFor(m.lesson_wait_letters());
+  if (letter !== null) return answering(here, view, letter, cast);
+  const asked = here.asked(view);
+  if (asked?.type === 'answer') return ask(m.desk_letter_aside());
+  if (view.ends !== null && view.order === undefined) return ask(m.order_dawn());
+  if (here.isDirected(view)) return inScene(here, view, asked);
+  const cue = here.part === null ? null : cueOf(here.part);
+  if (cue !== null && asked !== null) {
+    const isForged = isAcceptor(view.seat) && asked.type !== 'order';
+    return { ...stepTo(here, view, asked, cueActionWords(cue.do)), isForged };
   }
-  if (here.isDirected(view)) return inScene(here, view);
+  if (cue !== null)
+    return waitFor(view.sent.length + view.received.size === 0 ? m.lesson_turn_later() : waitingWords(view));
   if (view.header.letters === 'announcements') return announcing(view);
-  const cue = part === null ? null : cueOf(part);
-  if (cue !== null) {
-    const asked = here.asked(view);
-    if (asked !== null) return stepTo(here, view, asked, cueActionWords(cue.do));
-    const isFirst = view.sent.length === 0 && view.received.size === 0;
-    return waitFor(isFirst ? m.lesson_turn_later() : waitingWords(view), false);
-  }
-  if (part?.rests === true) return waitFor(part.cues.length === 0 ? m.lesson_watches() : m.lesson_rests(), true);
-  return isExam && !hasCues(here, view) ? silently(view, (part?.breaks ?? null) !== null) : freely(here, view);
+  if (here.part?.rests === true)
+    return waitFor(here.part.cues.length === 0 ? m.lesson_watches() : m.lesson_rests(), true);
+  return view.header.level === 'exam' ? unaided(here, view) : freely(here, view, now);
 }
 
-function hasCues(here: LessonContext, view: PlayerView): boolean {
-  return here.isDirected(view) || (here.part?.cues.length ?? 0) > 0;
+/** Whether the order belongs on the desk now. It can be given at any other time from its drawer. */
+export function isOrderDue(here: LessonContext, view: PlayerView, { move }: NextStep): boolean {
+  if (view.down || view.order !== undefined) return move?.type === 'order';
+  if (move?.type === 'order' || view.ends !== null) return true;
+  if (here.isDirected(view) || here.bound) return false;
+  return view.header.letters === 'announcements'
+    ? isConfirmed(view)
+    : view.claims.length + view.knowledge.told.size > 0;
+}
+
+function answering(here: LessonContext, view: PlayerView, letter: Request, cast: Cast): NextStep {
+  const asked = here.asked(view);
+  const move = asked?.type === 'answer' && asked.re === letter.id ? asked : dutifully(view, letter);
+  const cue = here.part === null ? null : cueOf(here.part);
+  if (cue !== null && move === asked && hintsOn(view, move).length > 0) {
+    return { ...ask(cueActionWords(cue.do), move), isForged: true };
+  }
+  const words = (letter.kind === 'prepare' ? m.desk_asks : m.desk_proposes)({ who: cast.label(letter.from) });
+  return helped(view, ask(words, move), helpWords(`answer-${letter.kind}`));
 }
 
 /** The prompt follows from the player's cue and their own letters. Only the guided level ever names the move. */
-function inScene(here: LessonContext, view: PlayerView): NextStep {
+function inScene(here: LessonContext, view: PlayerView, move: PlayerCommand | null): NextStep {
   const { cue, header } = view;
-  const move = here.asked(view);
-  if (move === null) return waitFor(cue?.task === 'ask' ? m.lesson_question_due() : sceneWaitWords(view), false);
+  if (move === null) return waitFor(cue?.task === 'ask' ? m.lesson_question_due() : sceneWaitWords(view));
   if (header.letters === 'announcements') {
-    if (move.type === 'order') return now(m.lesson_order_enough());
-    return now(view.received.size === 0 ? m.lesson_name_time() : m.lesson_confirm());
+    if (move.type === 'order') return ask(m.lesson_order_enough(), move);
+    return ask(view.received.size === 0 ? m.lesson_name_time() : m.lesson_confirm(), move);
   }
   const act = actIn(move, view);
   const isResent = move.type === 'accept' && view.proposer.accepts.has(move.n);
-  if (act === null || isResent) return { ...now(adviceWords(move, view, 0)), button: writeButton(view, move) };
   const isOpen = cue?.open === true;
-  if (header.level === 'guided' && !isOpen && !here.decides(move, view)) {
-    return stepTo(here, view, move, adviceWords(move, view, 0));
+  if (act === null || isResent || (header.level === 'guided' && !isOpen && !here.decides(move, view))) {
+    return helped(view, ask(adviceWords(move, view), move), []);
   }
-  const steps = move.type === 'prepare' ? prepareHelp(view, isOpen) : helpWords(act.act);
-  return {
-    ...now(isOpen ? m.table_what_now() : view.sent.length === 0 ? m.table_first_letter() : decisionWords(act)),
-    help: header.level === 'exam' ? null : { steps, act: header.level === 'guided' ? move : null },
-  };
+  const words = isOpen ? m.table_what_now() : view.sent.length === 0 ? m.table_first_letter() : decisionWords(act);
+  return helped(view, ask(words, move), move.type === 'prepare' ? prepareHelp(view, isOpen) : helpWords(act.act));
 }
 
 function prepareHelp({ seat, header, sent }: PlayerView, isOpen: boolean): readonly string[] {
@@ -113,9 +125,7 @@ export function againWords(view: PlayerView): string {
 }
 
 function sceneWaitWords(view: PlayerView): string {
-  const { seat, header, sent, received, order, down, lastSentAt } = view;
-  // The table already tells a raided player what has happened.
-  if (down) return '';
+  const { seat, header, sent, received, order, lastSentAt } = view;
   if (order !== undefined) return m.officer_advice_done();
   if (isAcceptor(seat)) return m.lesson_wait_letters();
   if (!header.officers?.some((officer) => officer === seat)) return m.lesson_watches();
@@ -126,108 +136,64 @@ function sceneWaitWords(view: PlayerView): string {
     : m.lesson_under_way();
 }
 
-/** Names the correct command, and offers to fill it in at the guided level. Does neither if the player must decide. */
-function stepTo(here: LessonContext, view: PlayerView, act: PlayerCommand, sentence: string): NextStep {
-  const { level } = view.header;
-  if (level !== 'exam' && here.decides(act, view)) return decide(view, act);
-  return { ...now(sentence), button: writeButton(view, act) };
+/** Names the move in `words`, unless the lesson leaves it to the player. */
+function stepTo(here: LessonContext, view: PlayerView, move: PlayerCommand, words: string): NextStep {
+  const act = actIn(move, view);
+  return act !== null && view.header.level !== 'exam' && here.decides(move, view)
+    ? helped(view, ask(decisionWords(act), move), helpWords(act.act))
+    : helped(view, ask(words, move), []);
 }
 
-function writeButton({ header }: PlayerView, act: PlayerCommand): NextStep['button'] {
-  return header.level === 'guided' ? { does: 'write', act } : null;
-}
-
-function decide(view: PlayerView, act: PlayerCommand): NextStep {
-  const decision = actIn(act, view);
-  if (decision === null) return now(m.lesson_next_letter());
-  const written = view.header.level === 'guided' ? act : null;
-  return { ...now(decisionWords(decision)), help: { steps: helpWords(decision.act), act: written } };
-}
-
-/** The next step when no part prescribes one. */
-function freely(here: LessonContext, view: PlayerView): NextStep {
-  // Every player gives last orders.
-  if (view.ends !== null && view.order === undefined) return now(m.order_dawn());
-  const isGuided = view.header.level === 'guided';
-  const isOrdered = view.order !== undefined;
-  if (isAcceptor(view.seat)) {
-    const order = isGuided ? adviceForOrder(view) : null;
-    if (order !== null) return stepTo(here, view, order, adviceWords(order, view, 0));
-    if (isOrdered) return waitFor(m.officer_advice_done(), true);
-    return waitFor(m.lesson_wait_letters(), view.received.size > 0);
+/** The next step when no lesson prescribes one. */
+function freely(here: LessonContext, view: PlayerView, now: number): NextStep {
+  const { seat, header, sent, order, knowledge } = view;
+  const isGuided = header.level === 'guided';
+  if (isAcceptor(seat)) {
+    if (order !== undefined) return waitFor(m.officer_advice_done(), true);
+    const heard = firstKnownAt(knowledge.known) ?? firstKnownAt(knowledge.told);
+    if (heard === null) return waitFor(m.lesson_wait_letters(), view.received.size > 0);
+    const move = { type: 'order', value: heard.value } as const;
+    return helped(view, ask(isGuided ? adviceWords(move, view) : m.order_heading(), move), []);
   }
-  const advice = here.table?.advice() ?? adviceForOfficer(view, view.at, here.company);
-  if (advice === null && isOrdered) return waitFor(m.officer_advice_done(), true);
-  // The text does not say how long to wait. At the guided level and in missions, the advice says when to retry.
-  if (advice === null) {
-    const isAdvised = isGuided || view.header.mission !== undefined;
-    return waitFor(isAdvised || view.sent.length === 0 ? waitingWords(view) : m.lesson_wait_or_retry(), false);
+  const move = adviceForOfficer(view, now, here.company);
+  if (move === null) {
+    if (order !== undefined) return waitFor(m.officer_advice_done(), true);
+    // At the guided level and in missions, the advice says when to retry.
+    const isAdvised = isGuided || header.mission !== undefined;
+    return waitFor(isAdvised || sent.length === 0 ? waitingWords(view) : m.lesson_wait_or_retry());
   }
-  if (advice.type === 'prepare' && view.sent.length === 0 && (!isGuided || here.decides(advice, view))) {
-    return firstLetter(view, isGuided ? advice : null);
+  const act = actIn(move, view);
+  const decides = here.decides(move, view);
+  if (move.type === 'prepare' && sent.length === 0 && (!isGuided || decides)) {
+    const [n = 1] = firstOwnNumbers(seat, header);
+    return helped(view, ask(m.table_first_prepare({ n }), move), prepareHelp(view, false));
   }
   // In a mission, the officer also decides which kind of move is due.
-  if (view.header.mission !== undefined && here.decides(advice, view)) {
-    return { ...decide(view, advice), words: m.table_what_now() };
-  }
-  if (isGuided || advice.type === 'announce' || here.decides(advice, view)) {
-    return stepTo(here, view, advice, adviceWords(advice, view, 0));
-  }
-  const decision = actIn(advice, view);
-  return {
-    ...now(m.lesson_next_letter()),
-    free: isOrdered,
-    help: decision === null ? null : { steps: helpWords(decision.act), act: null },
-  };
+  const isOwn = decides ? header.mission !== undefined : !isGuided || (act !== null && progress.can(act.act));
+  if (act === null || !isOwn) return stepTo(here, view, move, adviceWords(move, view));
+  return { ...helped(view, ask(m.table_what_now(), move), helpWords(act.act)), isFree: order !== undefined };
 }
 
-function firstLetter({ seat, header }: PlayerView, act: PlayerCommand | null): NextStep {
-  const [n = 1] = firstOwnNumbers(seat, header);
-  return { ...now(m.table_first_prepare({ n })), help: { steps: [ownNumbersWords(seat, header)], act } };
-}
-
-/** At the exam level, the player gets no advice, only notice that the night is ending. */
-function silently({ ends, order, sent, received }: PlayerView, secretly: boolean): NextStep {
+/** At the exam level, the player gets no advice. */
+function unaided({ part }: LessonContext, { seat, order, sent, received }: PlayerView): NextStep {
   if (order !== undefined) return waitFor(m.officer_advice_done(), true);
-  if (ends !== null) return now(m.order_dawn());
-  return { ...now(secretly ? m.lesson_free_secretly() : m.lesson_free()), free: sent.length > 0 || received.size > 0 };
+  const words = part?.breaks ? m.lesson_free_secretly() : m.lesson_free();
+  return { ...ask(words), waits: isAcceptor(seat), isFree: sent.length + received.size > 0 };
 }
 
 /** This many confirmations show that further ones add no certainty. */
 const ENOUGH = 2;
 
-export function isConfirmed({ sent, received }: Pick<PlayerView, 'sent' | 'received'>): boolean {
-  return received.size >= ENOUGH && sent.length >= ENOUGH;
-}
+const isConfirmed = ({ sent, received }: PlayerView): boolean => received.size >= ENOUGH && sent.length >= ENOUGH;
 
 /** With announcements only, agreement is impossible. The player names a time, confirms letters, and finally stops. */
-function announcing({ ends, order, sent, received, lastSentAt }: PlayerView): NextStep {
+function announcing(view: PlayerView): NextStep {
+  const { order, sent, received, lastSentAt } = view;
   if (order !== undefined) return waitFor(m.officer_advice_done(), true);
-  if (ends !== null) return now(m.order_dawn());
-  if (isConfirmed({ sent, received })) return now(m.lesson_order_enough());
+  if (isConfirmed(view)) return ask(m.lesson_order_enough());
   const last = Math.max(-1, ...[...received.values()].map(({ firstAt }) => firstAt));
-  if (sent.length === 0) return now(last === -1 ? m.lesson_name_time() : m.lesson_confirm());
-  return last > lastSentAt ? { ...now(m.lesson_confirm()), free: true } : waitFor(m.lesson_no_word(), last !== -1);
-}
-
-/** The step for a letter that a general must answer, whether it is open or not. */
-function answerTo(here: LessonContext, view: PlayerView): NextStep | null {
-  if (view.header.level === 'exam' && !hasCues(here, view)) return null;
-  const waiting = [...view.received.values()].find(({ letter, answered }) => !answered && isRequest(letter));
-  if (waiting === undefined) return null;
-  const { letter } = waiting;
-  if (here.table?.reading() !== letter.id) {
-    return { ...now(m.table_has_written({ who: seatLabel(letter.from) })), button: OPEN };
-  }
-  const act: PlayerCommand = { type: 'answer', re: letter.id, ...adviceOn(view, letter.id) };
-  // An open letter shows its own question.
-  return here.decides(act, view) ? decide(view, act) : now('');
-}
-
-/** A general that was told a time attacks at it. */
-function adviceForOrder({ knowledge, order }: PlayerView): PlayerCommand | null {
-  const heard = firstKnownAt(knowledge.known) ?? firstKnownAt(knowledge.told);
-  return heard === null || order !== undefined ? null : { type: 'order', value: heard.value };
+  if (sent.length === 0) return ask(last === -1 ? m.lesson_name_time() : m.lesson_confirm());
+  return last > lastSentAt ? { ...ask(m.lesson_confirm()), isFree: true } : waitFor(m.lesson_no_word(), last !== -1);
 }
 
 /** The text shown while waiting. It reveals nothing about later events. */
@@ -236,10 +202,14 @@ function waitingWords(view: PlayerView): string {
   return isRefused(view) ? m.lesson_other_first() : m.lesson_under_way();
 }
 
-function now(words: string): NextStep {
-  return { words, kind: 'now', button: null, free: false, help: null };
+function helped({ header }: PlayerView, step: NextStep, help: readonly string[]): NextStep {
+  return header.level === 'exam' ? step : { ...step, help };
 }
 
-function waitFor(words: string, free: boolean): NextStep {
-  return { words, kind: 'wait', button: null, free, help: null };
+function ask(words: string, move: PlayerCommand | null = null): NextStep {
+  return { words, move, help: null, waits: false, isFree: false };
+}
+
+function waitFor(words: string, isFree = false): NextStep {
+  return { words, move: null, help: null, waits: true, isFree };
 }

@@ -7,6 +7,7 @@ import { isRequest, type LetterKind, type Request } from '../../../shared/paxos/
 import type { RuleId } from '../../../shared/paxos/rules.ts';
 import { isAcceptor, quorumOf } from '../../../shared/game/seats.ts';
 import { m } from '../../i18n/generated/messages.js';
+import { progress } from '../../lessons/progress.svelte.ts';
 import { ownNumbersWords } from '../words/own-numbers.ts';
 
 export interface CardRule {
@@ -126,4 +127,13 @@ const ORDER: CardRule = {
 export function rulesOf({ seat, header }: Pick<PlayerView, 'seat' | 'header'>): readonly CardRule[] {
   if (header.letters === 'announcements') return [ORDER];
   return [...(isAcceptor(seat) ? OF_GENERALS : OF_OFFICERS), ANNOUNCE, ORDER];
+}
+
+/** The rules that the player has met so far. */
+export const rulesMet = (view: PlayerView): readonly CardRule[] => rulesOf(view).filter(({ isMet }) => isMet(view));
+
+/** Names the rules that the card hasn't shown yet. Undefined if there are none. */
+export function newRules(view: PlayerView): string | undefined {
+  const names = rulesMet(view).flatMap(({ ids, name }) => (progress.hasShown(ids[0]) ? [] : [name()]));
+  return names.length === 0 ? undefined : m.lesson_rules_news({ names: names.join(m.list_comma()) });
 }

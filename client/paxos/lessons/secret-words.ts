@@ -4,17 +4,16 @@
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import type { RuleId } from '../../../shared/paxos/rules.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { seatLabel } from '../../words/judge.ts';
+import type { Cast } from '../../words/protocol-words.ts';
 
-/** `isOpened`: the text reveals nothing from unopened letters. */
-export function secretWords(rule: RuleId, view: PlayerView, isOpened: (id: string) => boolean): string {
+export function secretWords(rule: RuleId, view: PlayerView, { label }: Cast): string {
   const { wish } = view.header;
   if (wish === null || (rule !== 'O3' && rule !== 'O4')) {
     return m.lesson_secret_order({ name: m[`rule_${rule}_name` as const]() });
   }
   const reports = [...view.received.values()].flatMap(({ letter }) =>
-    letter.kind === 'promise' && letter.n === view.proposer.highest && letter.accepted !== null && isOpened(letter.id)
-      ? [{ who: seatLabel(letter.from), ...letter.accepted }]
+    letter.kind === 'promise' && letter.n === view.proposer.highest && letter.accepted !== null
+      ? [{ who: label(letter.from), ...letter.accepted }]
       : [],
   );
   const [highest] = reports.sort((one, other) => other.n - one.n);

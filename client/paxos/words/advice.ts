@@ -3,9 +3,7 @@ import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import { m } from '../../i18n/generated/messages.js';
 
-export function adviceWords(advice: PlayerCommand | null, { order, sent }: PlayerView, unopened: number): string {
-  // The correct action may depend on an unopened letter.
-  if (unopened > 0) return m.officer_advice_open();
+export function adviceWords(advice: PlayerCommand | null, { order, sent }: PlayerView): string {
   switch (advice?.type) {
     case 'prepare':
       return sent.some(({ kind }) => kind === 'prepare')

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Goal } from '../../../../shared/paxos/lessons/lesson.ts';
   import { RULES, type RuleId } from '../../../../shared/paxos/rules.ts';
-  import { timeIn } from '../../../letters/field-text.ts';
+  import { timeIn } from '../../words/typed-time.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import { goalWords } from '../../../words/lessons.ts';
   import type { EditedLesson } from './edited-lesson.svelte.ts';

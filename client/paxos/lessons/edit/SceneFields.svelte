@@ -54,15 +54,6 @@
   {/each}
   <PickField
     {editing}
-    path="routine"
-    label={m.own_scene_routine()}
-    options={[
-      ['by-hand', m.own_scene_by_hand()],
-      ['quick', m.own_scene_quick()],
-    ]}
-  />
-  <PickField
-    {editing}
     path="saboteur.seat"
     label={m.own_scene_saboteur()}
     options={[['', m.own_scene_nobody()], ...seatOptions(officers)]}

@@ -1,11 +1,11 @@
 <script lang="ts">
   import { toReply } from '../../../../shared/paxos/answer.ts';
+  import { enter } from '../../../../shared/paxos/play/commands.ts';
   import { adviceOn } from '../../../../shared/paxos/play/help.ts';
-  import type { Request } from '../../../../shared/paxos/letters.ts';
+  import { samePair, type Request } from '../../../../shared/paxos/letters.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import { letterWords } from '../../words/letters.ts';
   import AdviceNote from '../../../parts/AdviceNote.svelte';
-  import { sheetOf, YES } from '../../table/answer-sheet.ts';
   import type { PlayerGame } from '../../player-game.ts';
 
   interface Props {
@@ -16,15 +16,16 @@
   let { play, letter }: Props = $props();
 
   const answer = $derived(adviceOn(play.view, letter.id));
-  const sheet = $derived(sheetOf(play.view, answer));
   const reply = $derived(answer.reply);
-  const words = $derived([
-    ...(sheet.promised === '' ? [] : [m.general_advice_promised({ n: sheet.promised })]),
-    ...(sheet.strike === YES ? [m.general_advice_strike()] : []),
-    ...(sheet.acceptedNumber === ''
-      ? []
-      : [m.general_advice_accepted({ n: sheet.acceptedNumber, value: sheet.acceptedTime })]),
-  ]);
+  const words = $derived.by(() => {
+    const { notebook } = play.view;
+    const { promised, accepted } = enter(notebook, answer.entry);
+    const vote = accepted === null ? m.general_advice_strike() : m.general_advice_accepted(accepted);
+    return [
+      ...(promised === notebook.promised ? [] : [m.general_advice_promised({ n: promised })]),
+      ...(samePair(accepted, notebook.accepted) ? [] : [vote]),
+    ];
+  });
 </script>
 
 <AdviceNote heading={m.general_advice()}>

@@ -5,11 +5,11 @@
   import type { Refused } from '../../../../shared/wire/refusal.ts';
   import { m } from '../../../i18n/generated/messages.js';
   import { seatLabel } from '../../../words/judge.ts';
-  import Hint from '../../../letters/Hint.svelte';
+  import Hint from '../../../seat/Hint.svelte';
   import { adviceWords } from '../../words/advice.ts';
   import Icon from '../../../parts/Icon.svelte';
   import { formatGameTime } from '../../../words/events.ts';
-  import PlayerTable from '../../table/PlayerTable.svelte';
+  import Desk from '../../desk/Desk.svelte';
   import AnswerAdvice from './AnswerAdvice.svelte';
   import { playBefore, RetrySession, type Task } from './retry-session.svelte.ts';
   import { uncapitalised } from '../../../words/text.ts';
@@ -58,7 +58,7 @@
 
   function solutionWords(): string {
     const solution = rehearsal.solution();
-    return solution === null || play === null ? m.retry_solution_nothing() : adviceWords(solution, play.view, 0);
+    return solution === null || play === null ? m.retry_solution_nothing() : adviceWords(solution, play.view);
   }
 </script>
 
@@ -132,11 +132,16 @@
     {/if}
   </section>
   {#key `${rehearsal.index} ${rehearsal.tries}`}
-    <PlayerTable play={playBefore(task)} {act} now={() => play.view.at} connected paused={false} {past} />
+    <div class="seat">
+      <Desk play={playBefore(task)} {act} now={() => play.view.at} connected paused={false} {past} />
+    </div>
   {/key}
 {/if}
 
 <style>
+  .seat {
+    height: min(36rem, 100dvh);
+  }
   .desk,
   .none {
     max-width: 84rem;

@@ -1,0 +1,261 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { SvelteSet } from 'svelte/reactivity';
+  import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../shared/game/seats.ts';
+  import { isRequest, samePair, type Letter, type Request } from '../../../shared/paxos/letters.ts';
+  import { dutifully } from '../../../shared/paxos/play/bots/general-bot.ts';
+  import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+  import { hintsOn } from '../../../shared/paxos/play/help.ts';
+  import type { PlayerView } from '../../../shared/paxos/play/view.ts';
+  import type { RuleId } from '../../../shared/paxos/rules.ts';
+  import type { Pin } from '../../board/FogBoard.svelte';
+  import Note from '../../board/Note.svelte';
+  import Stamp from '../../board/Stamp.svelte';
+  import { pseudocode } from '../../browser/pseudocode.svelte.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { isChosenWell, noteShown } from '../../lessons/choices.ts';
+  import { castHere } from '../../parts/cast.ts';
+  import Later from '../../parts/Later.svelte';
+  import { Ticking } from '../../parts/ticking.svelte.ts';
+  import type { DeskProps } from '../../seat/desk-props.ts';
+  import type { Drawer } from '../../seat/Drawers.svelte';
+  import { Inbox } from '../../seat/inbox.svelte.ts';
+  import Knowledge from '../../seat/Knowledge.svelte';
+  import PlayerBoard from '../../seat/PlayerBoard.svelte';
+  import Row from '../../seat/Row.svelte';
+  import { Submission } from '../../seat/submission.svelte.ts';
+  import { rightWords } from '../lessons/decision-words.ts';
+  import { lessonIn, NO_LESSON } from '../lessons/lesson-context.svelte.ts';
+  import LessonQuestion from '../lessons/LessonQuestion.svelte';
+  import { againWords, isOrderDue, nextStepFor } from '../lessons/next-step.ts';
+  import { Practice } from '../lessons/practice.ts';
+  import { newRules } from '../lessons/rule-cards.ts';
+  import RuleCard from '../lessons/RuleCard.svelte';
+  import SecretOrder from '../lessons/SecretOrder.svelte';
+  import { faceOf, letterWords } from '../words/letters.ts';
+  import words from '../words/words.ts';
+  import GeneralDesk from './GeneralDesk.svelte';
+  import { knowledgeWords } from './knowledge.ts';
+  import OfficerDesk from './OfficerDesk.svelte';
+  import { lettersOf, numbersFor, pinnedFrom, timesIn, voteIn, type Pinned } from './pins.ts';
+
+  /** A seat in a game of Paxos. */
+  const desk: DeskProps<PlayerView, PlayerCommand> = $props();
+
+  const cast = castHere();
+  // Another game makes another desk.
+  const { play, room = null, past = null } = untrack(() => desk);
+  const { header, seat } = play;
+  const isGeneral = isAcceptor(seat);
+  const isPaxos = header.letters !== 'announcements';
+  const far: readonly Seat[] = (isGeneral || !isPaxos ? proposersOf : acceptorsOf)(header.armies).filter(
+    (one) => one !== seat,
+  );
+
+  const here = room === null ? NO_LESSON : lessonIn(room);
+  const practice = new Practice(play);
+  const inbox = new Inbox<Letter>({ view: () => play.view, past: () => desk.past, isDue: isRequest });
+  const submission = new Submission({ props: () => desk, hintsOn, onobjected: practice.missed, onsent });
+  const picks = new SvelteSet<string>();
+  /** Only an officer who is being advised is told when it is time to retry. */
+  const clock =
+    !isGeneral && (header.level === 'guided' || header.mission !== undefined) ? new Ticking(() => desk.now()) : null;
+
+  /** Why the last decision was right. */
+  let praise = $state('');
+  /** The situation in which the player asked to be shown the move. */
+  let shownIn = $state<string | null>(null);
+
+  const letter = $derived(inbox.open as Request | null);
+  const step = $derived(nextStepFor(here, play.view, letter, clock?.now ?? play.view.at, cast));
+  const orders = $derived(isOrderDue(here, play.view, step));
+  const asked = $derived(here.asked(play.view));
+  const pinned = $derived(far.flatMap((from) => pinnedFrom(play.view, from)));
+  const picked = $derived(pinned.filter(({ key }) => picks.has(key)).map((pin) => pin.letter));
+  const times = $derived(
+    timesIn(
+      play.view,
+      [...play.view.sent, ...lettersOf(play.view)],
+      step.move?.type === 'order' ? step.move.value : null,
+    ),
+  );
+  const knowledge = $derived(knowledgeWords(play.view, cast));
+
+  /** A scene or a script says whose turn it is. Otherwise an officer may write at any time. */
+  const writes = $derived(
+    !play.view.down &&
+      step.move?.type !== 'order' &&
+      (here.isDirected(play.view) || here.bound ? asked !== null : !step.waits || play.view.order === undefined),
+  );
+  const situation = $derived(
+    [letter?.id, writes, orders, play.view.sent.length, isGeneral ? '' : numbersFor(play.view), times].join(' '),
+  );
+  const shown = $derived(shownIn === situation ? step.move : null);
+
+  // The last orders come before any letter that is still waiting.
+  const isDawn = $derived(play.view.ends !== null);
+  $effect(() => {
+    if (isDawn && past === null) untrack(() => lettersOf(play.view).forEach(({ id }) => inbox.putAside(id)));
+  });
+
+  function onsent(command: PlayerCommand): void {
+    practice.done(command);
+    const isPraised = header.level !== 'exam' && isChosenWell(here.decisions, header.id, play.view, command);
+    if (isPraised || command.type !== 'announce') praise = isPraised ? rightWords(command, play.view) : '';
+    picks.clear();
+    if (command.type === 'answer') inbox.putAside(command.re);
+  }
+
+  // Praise would be read as advice on the next letter.
+  const arrived = $derived(play.view.received.size);
+  $effect(() => {
+    void arrived;
+    if (untrack(() => play.view.narration) !== null) praise = '';
+  });
+
+  function show(move: PlayerCommand): void {
+    shownIn = situation;
+    practice.shown();
+    noteShown(here.decisions, header.id, play.view, move);
+  }
+
+  function pinOf({ key, letter: one, isCopy }: Pinned): Pin {
+    const { title, detail } = faceOf(one);
+    const label = m.board_letter_from({ who: cast.label(one.from), letter: letterWords(one) });
+    const face = {
+      key,
+      title: isCopy ? m.board_copy({ letter: title }) : title,
+      detail,
+      label: isCopy ? m.board_copy({ letter: label }) : label,
+    };
+    if (play.view.ended || (past !== null && past.retried !== true)) return face;
+    if (one.kind !== 'promise' && one.kind !== 'accepted') {
+      return { ...face, onpress: play.view.received.get(one.id)?.answered === true ? undefined : inbox.opener(one) };
+    }
+    const supports =
+      shown?.type === 'claim'
+        ? samePair(voteIn(one), shown)
+        : shown?.type === 'accept' && one.kind === 'promise' && one.n === shown.n;
+    return { ...face, picked: picks.has(key), hinted: supports && !isCopy, onpress: () => pick(key) };
+  }
+
+  function pick(key: string): void {
+    submission.dismiss();
+    if (!picks.delete(key)) picks.add(key);
+  }
+
+  /** Announcements from the near side have no camp to be pinned under. */
+  const heard = $derived(lettersOf(play.view).findLast(({ kind, from }) => kind === 'announce' && !far.includes(from)));
+  const standing = $derived.by(() => {
+    const { order } = play.view;
+    if (order === undefined) return m.order_standing_none();
+    return order === null ? m.order_standing_hold() : m.order_standing_attack({ value: order });
+  });
+
+  const draft = $derived.by((): PlayerCommand => {
+    if (here.bound && asked !== null) return asked;
+    if (letter !== null) return { type: 'answer', re: letter.id, entry: {}, reply: null };
+    if (!isPaxos) return { type: 'announce', to: far, value: header.wish ?? '' };
+    return isGeneral
+      ? { type: 'write', entry: {} }
+      : { type: 'prepare', to: acceptorsOf(header.armies), n: Math.max(1, play.view.proposer.highest) };
+  });
+
+  const drawers = $derived<readonly Drawer[]>([
+    { name: m.lesson_rules(), icon: 'rules', content: rules, news: newRules(play.view) },
+    { name: m.desk_order(), icon: 'attack', content: orderDrawer },
+    { name: m.free_title(), icon: 'write', content: freely, news: step.isForged ? step.words : undefined },
+  ]);
+</script>
+
+{#snippet rules()}<RuleCard {play} />{/snippet}
+{#snippet freely()}
+  <Later part={() => import('./WriteFreely.svelte')}>
+    {#snippet children(WriteFreely)}<WriteFreely {play} {submission} {draft} />{/snippet}
+  </Later>
+{/snippet}
+{#snippet orderDrawer()}
+  <p>{standing}</p>
+  {@render orderStamps()}
+{/snippet}
+{#snippet orderStamps()}
+  <Row label={m.order_heading()} bare>
+    {#each [...times, null] as value (value)}
+      <Stamp
+        title={value === null ? m.desk_hold() : m.desk_attack({ value })}
+        hinted={shown?.type === 'order' && shown.value === value}
+        onpress={() => submission.submit({ type: 'order', value })}
+      />
+    {/each}
+  </Row>
+{/snippet}
+{#snippet closing()}
+  {#if orders}
+    {@render orderStamps()}
+  {:else if desk.ondawn && header.officers === undefined && step.isFree}
+    <Row label={m.lesson_dawn()} bare>
+      <Stamp title={m.lesson_dawn()} onpress={() => desk.ondawn?.(play.view.order !== undefined)} />
+    </Row>
+  {:else if isGeneral}
+    <Row label={m.desk_reply()} bare />
+  {/if}
+{/snippet}
+
+<PlayerBoard
+  {desk}
+  {submission}
+  {inbox}
+  {words}
+  {far}
+  pins={(from: Seat) => pinned.filter((pin) => pin.letter.from === from).map(pinOf)}
+  prompt={step.isForged ? `${step.words} ${m.free_needed()}` : step.words}
+  {situation}
+  help={step.help && {
+    steps: step.help,
+    show: header.level === 'guided' && step.move !== null ? () => step.move && show(step.move) : null,
+  }}
+  {knowledge}
+  waits={step.waits}
+  {drawers}
+>
+  {#snippet notes()}
+    {#if here.part?.breaks}<SecretOrder rule={here.part.breaks as RuleId} {play} />{/if}
+    {#if praise !== ''}<Note>{letter === null ? praise : m.right_last_reply({ why: praise })}</Note>{/if}
+    {#if play.view.order !== undefined}<Note>{standing}</Note>
+    {:else if heard !== undefined}
+      <Note>{m.board_letter_from({ who: cast.label(heard.from), letter: letterWords(heard) })}</Note>
+    {/if}
+    {#if past === null && againWords(play.view) !== ''}<Note>{againWords(play.view)}</Note>{/if}
+    {#if pseudocode.shown && isPaxos && past === null && header.level !== 'exam'}
+      <Later part={() => import('./PseudocodeLine.svelte')}>
+        {#snippet children(Line)}
+          <Line {play} due={letter === null ? step.move : dutifully(play.view, letter)} decisions={here.decisions} />
+        {/snippet}
+      </Later>
+    {/if}
+  {/snippet}
+  {#if isGeneral}
+    <GeneralDesk {play} {letter} {submission} {shown} onaside={(id: string) => inbox.putAside(id)} children={closing}>
+      {#snippet instead()}<Knowledge {...knowledge} />{/snippet}
+    </GeneralDesk>
+  {:else if past !== null && past.retried !== true}
+    <Knowledge {...knowledge} />
+  {:else}
+    {#if !writes}<Knowledge {...knowledge} />{/if}
+    {@render closing()}
+    {#if writes}
+      <OfficerDesk
+        {play}
+        {submission}
+        pinned={pinned.map((pin) => pin.letter)}
+        {picked}
+        {asked}
+        dictated={here.bound}
+        {shown}
+      />
+    {/if}
+  {/if}
+</PlayerBoard>
+{#if room?.view && desk.lesson?.questions !== undefined}
+  <LessonQuestion model={room} view={room.view} session={header.id} />
+{/if}

@@ -1,0 +1,142 @@
+<script lang="ts">
+  import { acceptorsOf, proposersOf, seatsOf } from '../../../shared/game/seats.ts';
+  import { isRequest, samePair, type Letter, type Pair, type Request } from '../../../shared/paxos/letters.ts';
+  import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+  import Stamp from '../../board/Stamp.svelte';
+  import { m } from '../../i18n/generated/messages.js';
+  import Row from '../../seat/Row.svelte';
+  import type { PlayerGame, Submission } from '../player-game.ts';
+  import { ballotLabel, letterLabel } from '../words/letters.ts';
+  import { isUnpicked, lettersOf, numberOf, numbersFor, pairOf, timesIn, voteIn } from './pins.ts';
+
+  /** An officer's stamps. Rows are added at the top as the round goes on, so no stamp ever moves. */
+  interface Props {
+    play: PlayerGame;
+    submission: Submission;
+    /** The letters on the board, and those of them that the player relies on. */
+    pinned: readonly Letter[];
+    picked: readonly Letter[];
+    /** The move that a lesson asks for. It decides who gets the letter. */
+    asked: PlayerCommand | null;
+    /** The lesson's script dictates that move, so its number and time are on the desk, whatever they are. */
+    dictated: boolean;
+    /** The move whose taps are pointed at. */
+    shown: PlayerCommand | null;
+  }
+  let { play, submission, pinned, picked, asked, dictated, shown }: Props = $props();
+
+  const given = $derived(dictated ? asked : shown);
+  const numbers = $derived(
+    [...new Set([...numbersFor(play.view), ...(given?.type === 'prepare' ? [given.n] : [])])].sort((a, b) => a - b),
+  );
+  const times = $derived(timesIn(play.view, pinned, given !== null && 'value' in given ? given.value : null));
+  const last = $derived(play.view.sent.findLast(isRequest));
+  const pair = $derived(pairOf(play.view, picked));
+  /** The lesson wants the proof, but not yet the announcement. */
+  const isQuiet = $derived(
+    asked?.type === 'claim' && (dictated || play.view.cue?.task === 'claim' || play.view.cue?.task === 'order'),
+  );
+
+  const generalsFor = (type: 'prepare' | 'accept') =>
+    asked?.type === type ? asked.to : acceptorsOf(play.header.armies);
+
+  function propose(value: string): void {
+    const n = dictated && asked?.type === 'accept' ? asked.n : numberOf(play.view, picked);
+    const isPromise = (letter: Letter): boolean => letter.kind === 'promise' && letter.n === n;
+    if (isUnpicked(play.view, picked, isPromise)) submission.remind(m.desk_pick_promises);
+    else submission.submit({ type: 'accept', to: generalsFor('accept'), n, value });
+  }
+
+  /** Sends the last request again, to the generals who haven't answered it, or else to all. */
+  function resend(request: Request): void {
+    const asks = play.view.sent.filter((letter) => letter.kind === request.kind && letter.n === request.n);
+    const replies = lettersOf(play.view).filter((letter) => 're' in letter && asks.some(({ id }) => id === letter.re));
+    const all = generalsFor(request.kind);
+    const silent = all.filter((general) => !replies.some(({ from }) => from === general));
+    const [to, n] = [silent.length === 0 || asked?.type === request.kind ? all : silent, request.n];
+    submission.submit(
+      request.kind === 'prepare' ? { type: 'prepare', to, n } : { type: 'accept', to, n, value: request.value },
+    );
+  }
+
+  function announce(chosen: Pair): void {
+    const others = seatsOf(play.header.armies).filter((seat) => seat !== play.seat);
+    const to = asked?.type === 'announce' ? asked.to : others;
+    const tell: readonly PlayerCommand[] = isQuiet ? [] : [{ type: 'announce', to, value: chosen.value }];
+    const isClaimed = play.view.claims.some((claim) => samePair(claim, chosen));
+    if (!isQuiet && (isClaimed || (dictated && asked?.type === 'announce'))) submission.submit(...tell);
+    else if (isUnpicked(play.view, picked, (letter) => samePair(voteIn(letter), chosen)))
+      submission.remind(m.desk_pick_proof);
+    else submission.submit({ type: 'claim', ...chosen, evidence: [...new Set(picked.map(({ id }) => id))] }, ...tell);
+  }
+
+  function tell(value: string): void {
+    const others = proposersOf(play.header.armies).filter((seat) => seat !== play.seat);
+    submission.submit({ type: 'announce', to: asked?.type === 'announce' ? asked.to : others, value });
+  }
+
+  const isResent = $derived(shown?.type === 'accept' && last?.kind === 'accept' && last.n === shown.n);
+</script>
+
+{#if play.header.letters === 'announcements'}
+  <Row label={m.desk_tell()}>
+    {#each times as time (time)}
+      <Stamp
+        title={m.letter_announce({ value: time })}
+        hinted={shown?.type === 'announce' && shown.value === time}
+        onpress={() => tell(time)}
+      />
+    {/each}
+  </Row>
+{:else}
+  {#if pair !== null || pinned.some(voteIn)}
+    <Row label={m.desk_prove()}>
+      <Stamp
+        title={pair === null ? m.desk_announce_any() : (isQuiet ? m.desk_declare : m.desk_announce)(pair)}
+        hinted={shown?.type === 'claim' || shown?.type === 'announce'}
+        onpress={() => (pair === null ? submission.remind(m.desk_pick_proof) : announce(pair))}
+      />
+    </Row>
+  {/if}
+  {#if last !== undefined || given?.type === 'accept'}
+    <Row label={m.desk_propose()}>
+      {#each times as time (time)}
+        <Stamp
+          title={time}
+          detail={time === play.header.wish ? m.desk_yours() : ''}
+          label={m.desk_propose_label({ time })}
+          hinted={shown?.type === 'accept' && shown.value === time && !isResent}
+          onpress={() => propose(time)}
+        />
+      {/each}
+    </Row>
+  {/if}
+  <Row label={m.desk_ask()}>
+    {#each numbers as n (n)}
+      <Stamp
+        title={ballotLabel(n)}
+        label={m.desk_ask_label({ n })}
+        hinted={shown?.type === 'prepare' && shown.n === n}
+        onpress={() => submission.submit({ type: 'prepare', to: generalsFor('prepare'), n })}
+      />
+    {/each}
+    {#if last === undefined}
+      <span class="reserved"></span>
+    {:else}
+      <Stamp
+        title={m.desk_resend()}
+        label={m.desk_resend_label({ letter: letterLabel(last) })}
+        hinted={isResent}
+        onpress={() => resend(last)}
+      />
+    {/if}
+  </Row>
+{/if}
+
+<style>
+  /* The place of Resend. */
+  .reserved {
+    flex: 1 1 0;
+    padding: 0 0.375rem;
+  }
+</style>

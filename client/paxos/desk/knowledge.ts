@@ -1,0 +1,32 @@
+/** What a Paxos player knows, and what they can't know. Each call reads the current language, so callers redraw. */
+import { isAcceptor, type Seat } from '../../../shared/game/seats.ts';
+import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
+import { isRequest } from '../../../shared/paxos/letters.ts';
+import type { PlayerView } from '../../../shared/paxos/play/view.ts';
+import { m } from '../../i18n/generated/messages.js';
+import type { Cast } from '../../words/protocol-words.ts';
+import { listed } from '../../words/text.ts';
+import { lettersOf } from './pins.ts';
+
+export function knowledgeWords(view: PlayerView, { label }: Cast): { known: string; unknown: string } {
+  const { seat, sent, notebook, knowledge } = view;
+  const proven = firstKnownAt(knowledge.known);
+  const chosen = proven === null ? null : m.wait_chosen(proven);
+  if (isAcceptor(seat)) {
+    const promised = notebook.promised > 0 ? m.wait_promised({ n: notebook.promised }) : '';
+    const known = chosen ?? (notebook.accepted === null ? promised : m.wait_accepted(notebook.accepted));
+    return { known, unknown: sent.length === 0 ? '' : m.wait_general() };
+  }
+  const last = sent.findLast(isRequest);
+  if (last === undefined) return { known: chosen ?? '', unknown: '' };
+  const round = sent.filter((letter) => letter.kind === last.kind && letter.n === last.n);
+  const replies = lettersOf(view).filter((letter) => 're' in letter && round.some(({ id }) => id === letter.re));
+  const list = (seats: readonly Seat[]): string => listed([...new Set(seats)].sort().map(label));
+  const who = list(replies.filter(({ kind }) => kind !== 'reject').map(({ from }) => from));
+  const silent = list(round.map(({ to }) => to).filter((to) => !replies.some(({ from }) => from === to)));
+  const agreed =
+    last.kind === 'accept'
+      ? m.wait_have_accepted({ who, value: last.value })
+      : m.wait_have_promised({ who, n: last.n });
+  return { known: chosen ?? (who === '' ? '' : agreed), unknown: silent === '' ? '' : m.wait_silent({ who: silent }) };
+}

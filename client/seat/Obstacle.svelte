@@ -1,0 +1,32 @@
+<script lang="ts" generics="View extends PlayerView, Command extends Move">
+  import type { Move } from '../../shared/game/commands.ts';
+  import type { PlayerView } from '../../shared/game/view.ts';
+  import Note from '../board/Note.svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import { refusalWords } from '../words/refusals.ts';
+  import Hint from './Hint.svelte';
+  import type { Submission } from './submission.svelte.ts';
+
+  /** Says why the last tap sent nothing. */
+  let { submission }: { submission: Submission<View, Command> } = $props();
+
+  const { obstacle } = $derived(submission);
+</script>
+
+{#key obstacle}
+  {#if obstacle?.kind === 'objection'}
+    <div class="stack-1" role="alert">
+      {#each obstacle.hints.slice(0, 1) as hint (hint.rule)}
+        <Hint {hint} blocks={obstacle.blocks}>
+          {#if !obstacle.blocks}
+            <button class="button" type="button" onclick={() => submission.insist()}>{m.letter_anyway()}</button>
+          {/if}
+        </Hint>
+      {/each}
+    </div>
+  {:else if obstacle?.kind === 'refusal'}
+    <Note tone="warning"><p role="alert">{refusalWords(obstacle.refused)}</p></Note>
+  {:else if obstacle !== null}
+    <Note><p class="bold" role="alert">{obstacle.words()}</p></Note>
+  {/if}
+{/key}

@@ -1,0 +1,299 @@
+<script lang="ts" module>
+  /** Help that is revealed on request, one step at a time. */
+  export interface Help {
+    /** Where to look, then the rule. */
+    readonly steps: readonly string[];
+    /** The last step, which points at the taps to make. */
+    readonly show: (() => void) | null;
+  }
+</script>
+
+<script lang="ts" generics="L extends Letter, View extends PlayerView<L>, Command extends Move">
+  import { tick, untrack, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { Move } from '../../shared/game/commands.ts';
+  import type { Letter } from '../../shared/game/message-log.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
+  import type { PlayerView } from '../../shared/game/view.ts';
+  import FogBoard, { type Pin } from '../board/FogBoard.svelte';
+  import Note from '../board/Note.svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import Said from '../lessons/Said.svelte';
+  import type { Words } from '../words/protocol-words.ts';
+  import Arrivals from './Arrivals.svelte';
+  import Countdown from './Countdown.svelte';
+  import type { DeskProps } from './desk-props.ts';
+  import Drawers, { type Drawer } from './Drawers.svelte';
+  import History from './History.svelte';
+  import type { Inbox } from './inbox.svelte.ts';
+  import Knowledge from './Knowledge.svelte';
+  import LessonStory from './LessonStory.svelte';
+  import Obstacle from './Obstacle.svelte';
+  import OwnNotes from './OwnNotes.svelte';
+  import type { Submission } from './submission.svelte.ts';
+  import { whileWaiting } from './while-waiting.ts';
+
+  /** A seat's screen in any protocol: the board in the fog, the desk on its near edge, and the drawers. */
+  interface Props {
+    desk: DeskProps<View, Command>;
+    submission: Submission<View, Command>;
+    inbox: Inbox<L>;
+    words: Words;
+    far: readonly Seat[];
+    pins: (from: Seat) => readonly Pin[];
+    /** Names the next step. */
+    prompt: string;
+    /** Changes whenever the controls take on another meaning. */
+    situation: string;
+    help: Help | null;
+    knowledge: { readonly known: string; readonly unknown: string };
+    /** The player has nothing to do. */
+    waits: boolean;
+    /** How many sent letters a raid has wiped from the player's memory. */
+    forgotten?: number;
+    /** The protocol's own notes, and its own drawers. */
+    notes?: Snippet;
+    drawers: readonly Drawer[];
+    children: Snippet;
+  }
+  let {
+    desk,
+    submission,
+    inbox,
+    words,
+    far,
+    pins,
+    prompt,
+    situation,
+    help,
+    knowledge,
+    waits,
+    forgotten = 0,
+    notes,
+    drawers,
+    children,
+  }: Props = $props();
+
+  const uid = $props.id();
+  const laptop = new MediaQuery('(min-width: 62rem) and (min-height: 501px)');
+  const meanwhile = whileWaiting();
+
+  const { play, past = null, lesson = null } = $derived(desk);
+  const isLive = $derived(past === null && !play.view.ended);
+  const isOver = $derived(play.view.ended || (past !== null && past.retried !== true));
+
+  /** Letters that were sent before the page opened don't walk again. */
+  const sentBefore = untrack(() => play.view.sent.length);
+  const leaving = $derived(past === null ? play.view.sent.slice(sentBefore).slice(-far.length) : []);
+
+  let heading = $state<HTMLElement>();
+  let open = $state<string | null>(null);
+  let hints = $state(0);
+
+  $effect.pre(() => {
+    void situation;
+    hints = 0;
+    untrack(() => submission.dismiss());
+  });
+
+  // A pause may bring a question, and an open drawer would cover it.
+  $effect(() => {
+    if (desk.paused) open = null;
+  });
+
+  // After a move, the keyboard starts again at the prompt. It does so too if the focused control has left the desk.
+  $effect(() => {
+    if (submission.made > 0) void backToDesk();
+  });
+  $effect(() => {
+    void situation;
+    void tick().then(() => {
+      if (submission.made > 0 && document.activeElement === document.body) heading?.focus({ preventScroll: true });
+    });
+  });
+
+  async function backToDesk(): Promise<void> {
+    open = null;
+    await tick();
+    heading?.focus({ preventScroll: true });
+  }
+
+  function opener(letter: L): (() => void) | undefined {
+    const pick = isOver ? undefined : inbox.opener(letter);
+    return pick && (() => (pick(), void backToDesk()));
+  }
+
+  function hint({ steps, show }: Help): void {
+    submission.dismiss();
+    if (hints === 0) play.aided?.({ type: 'helped', re: inbox.open?.id ?? null });
+    if (hints < steps.length) hints += 1;
+    else show?.();
+  }
+
+  const all = $derived<readonly Drawer[]>([
+    ...(laptop.current ? [] : [{ name: m.table_letters(), icon: 'letters', content: history } as const]),
+    ...(lesson === null ? [] : [{ name: m.table_goal(), icon: 'ask', content: story } as const]),
+    ...drawers,
+  ]);
+</script>
+
+{#snippet history()}
+  <Knowledge {...knowledge} />
+  <History {play} {words} {forgotten} {opener} />
+  <OwnNotes {play} />
+{/snippet}
+{#snippet story()}{#if lesson !== null}<LessonStory {lesson} />{/if}{/snippet}
+
+<div class="seat" class:past={past !== null}>
+  <div class="field">
+    <FogBoard seat={play.seat} {far} {pins} {leaving}>
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls if the notes outgrow the valley) -->
+      <div class="messages stack-1" role="region" aria-label={m.board_notes()} tabindex="0">
+        {#if open === null}<Obstacle {submission} />{/if}
+        <div class="stack-1 no-gap" role="status" hidden={submission.obstacle !== null}>
+          {#if hints > 0 && help !== null}
+            <Note>{help.steps[hints - 1]}</Note>
+          {:else}
+            {@const { mishap, down, narration } = play.view}
+            {@render notes?.()}
+            {#if mishap !== null}
+              <Note tone="warning">
+                {mishap === 'rain' ? m.table_rain() : down ? m.table_raided() : m.table_recovered()}
+              </Note>
+            {/if}
+            {#if narration !== null && isLive}<Note><Said text={narration} /></Note>{/if}
+          {/if}
+          {#if submission.pending && !desk.connected}<Note>{m.letter_kept()}</Note>{/if}
+        </div>
+        {#if waits && isLive}{@render meanwhile?.()}{/if}
+      </div>
+    </FogBoard>
+  </div>
+  <section class="desk" aria-labelledby="{uid}-prompt">
+    <div class="prompt row-2" class:hidden={past !== null}>
+      <h2 class="no-outline capital" id="{uid}-prompt" tabindex="-1" aria-live="polite" bind:this={heading}>
+        {past === null ? (play.view.ended ? m.general_over() : prompt) : m.board_desk()}
+      </h2>
+      {#if isLive && inbox.waiting > 0}<span class="chip">{m.board_waiting({ count: inbox.waiting })}</span>{/if}
+      {#if isLive && play.view.ends !== null}<Countdown ends={play.view.ends} now={desk.now} />{/if}
+      {#if isLive && help !== null && (hints < help.steps.length || help.show !== null)}
+        <button class="button plain" type="button" onclick={() => hint(help)}>
+          {hints >= help.steps.length ? m.help_show() : hints === 0 ? m.help_button() : m.help_more()}
+        </button>
+      {/if}
+    </div>
+    <fieldset class="controls" disabled={isOver || desk.paused} aria-busy={submission.pending}>
+      {@render children()}
+    </fieldset>
+    {#key situation}<div class="settling"></div>{/key}
+  </section>
+  {#if past?.retried === true || isLive}
+    <!-- A lesson's first screen shows only its first move. -->
+    <div class="bar" class:later={lesson !== null && play.view.sent.length + play.view.received.size === 0}>
+      <Drawers drawers={all} bind:open><Obstacle {submission} /></Drawers>
+    </div>
+  {/if}
+  {#if past === null}
+    {#if laptop.current}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+      <aside class="stack-3" aria-labelledby="{uid}-letters" tabindex="0">
+        <h2 class="heading-4" id="{uid}-letters">{m.table_letters()}</h2>
+        {@render history()}
+      </aside>
+    {/if}
+    <Arrivals {play} {words} />
+  {/if}
+</div>
+
+<style>
+  .seat {
+    position: relative;
+    display: grid;
+    grid-template: 'field' 1fr 'desk' auto 'bar' auto / minmax(0, 1fr);
+    min-height: calc(100dvh - 3.25rem - var(--notices, 0px));
+  }
+  .past {
+    height: 100%;
+    min-height: 0;
+  }
+  .field {
+    grid-area: field;
+    min-height: 9rem;
+    contain: size;
+  }
+  .messages {
+    align-content: start;
+    max-width: 34rem;
+    padding: 1px;
+    overflow-y: auto;
+  }
+  .messages > [hidden] {
+    display: none;
+  }
+  .desk {
+    position: relative;
+    display: grid;
+    grid-area: desk;
+    align-content: end;
+    width: 100%;
+    max-width: 38rem;
+    margin: 0 auto;
+    padding: 0 var(--s-2) var(--s-2);
+  }
+  .prompt {
+    min-height: var(--touch);
+  }
+  h2.capital {
+    flex: 1;
+    padding-left: var(--s-1);
+    font: 700 1rem / 1.2 var(--font-display);
+    overflow-wrap: anywhere;
+  }
+  .prompt .button {
+    padding: 0 var(--s-2);
+    text-decoration: underline;
+  }
+  .controls {
+    display: grid;
+    gap: 0.375rem;
+  }
+  /* Takes the taps that come just after the desk has changed. They were meant for what was there before. */
+  .settling {
+    position: absolute;
+    inset: 0;
+    visibility: hidden;
+    animation: settle var(--t-settle) step-end;
+  }
+  @keyframes settle {
+    from {
+      visibility: visible;
+    }
+  }
+  .bar {
+    grid-area: bar;
+  }
+  .later {
+    visibility: hidden;
+  }
+  aside {
+    grid-area: side;
+    align-content: start;
+    padding: var(--s-3) var(--s-4);
+    overflow-y: auto;
+    border-left: 1px solid var(--edge);
+    contain: size;
+  }
+  @media (min-width: 62rem) and (min-height: 501px) {
+    .seat:not(.past) {
+      grid-template: 'field side' 1fr 'desk side' auto 'bar side' auto / minmax(0, 1fr) 22rem;
+    }
+    h2.capital {
+      font-size: var(--text-4);
+    }
+  }
+  @media (max-height: 500px) and (min-width: 36rem) {
+    .seat {
+      grid-template: 'field desk' 1fr 'bar desk' auto / minmax(0, 1fr) minmax(18rem, 44%);
+    }
+  }
+</style>

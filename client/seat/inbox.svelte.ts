@@ -1,0 +1,50 @@
+/** Decides which letter lies open on a desk. Letters that call for an answer come to it one at a time, oldest first. */
+import { SvelteSet } from 'svelte/reactivity';
+import type { Letter } from '../../shared/game/message-log.ts';
+import type { PlayerView } from '../../shared/game/view.ts';
+import type { Past } from '../play/player-game.ts';
+
+interface Source<L> {
+  readonly view: () => PlayerView<L>;
+  readonly past: () => Past | null | undefined;
+  /** Whether a letter calls for an answer. */
+  readonly isDue: (letter: L) => boolean;
+}
+
+export class Inbox<L extends Letter> {
+  readonly #source: Source<L>;
+  readonly #aside = new SvelteSet<string>();
+  #picked = $state<string | null>(null);
+
+  readonly #queue = $derived.by(() => {
+    const { view, isDue } = this.#source;
+    return [...view().received.values()]
+      .filter(({ letter, answered }) => !answered && isDue(letter) && !this.#aside.has(letter.id))
+      .map(({ letter }) => letter);
+  });
+
+  readonly open = $derived.by((): L | null => {
+    const { view, past, isDue } = this.#source;
+    const letter = view().received.get(this.#picked ?? past()?.letter ?? '')?.letter;
+    if (letter !== undefined && isDue(letter)) return letter;
+    return view().ended ? null : (this.#queue[0] ?? null);
+  });
+
+  /** How many more letters are waiting. */
+  readonly waiting = $derived.by(() => this.#queue.filter((letter) => letter !== this.open).length);
+
+  constructor(source: Source<L>) {
+    this.#source = source;
+  }
+
+  /** Returns the action that brings a letter to the desk, even an answered one. Undefined if it calls for no answer. */
+  opener(letter: L): (() => void) | undefined {
+    return this.#source.isDue(letter) ? () => (this.#picked = letter.id) : undefined;
+  }
+
+  /** The letter leaves the desk, and comes back only if the player picks it. */
+  putAside(id: string): void {
+    this.#aside.add(id);
+    if (this.#picked === id) this.#picked = null;
+  }
+}

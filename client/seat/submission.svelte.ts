@@ -1,0 +1,100 @@
+/**
+ * Submits a seat's moves. The level of help decides how a move is checked first. Guided blocks a move that is certainly
+ * wrong. Coached warns and lets the player continue. Exam gives no hints.
+ */
+import type { Move } from '../../shared/game/commands.ts';
+import { isBlocked } from '../../shared/game/header.ts';
+import type { Severity } from '../../shared/game/verdict.ts';
+import type { PlayerView } from '../../shared/game/view.ts';
+import type { RuleId } from '../../shared/protocols.ts';
+import type { Refused } from '../../shared/wire/refusal.ts';
+import type { DeskProps } from './desk-props.ts';
+
+/** What the referee would find in a move before it is made. */
+export interface Hint {
+  readonly rule: RuleId;
+  readonly severity: Severity;
+  /** False if the finding depends on something that the player can't know. */
+  readonly certain: boolean;
+  /** Names the message `remark_…`, which `facts` fill. */
+  readonly sentence: string;
+  readonly facts: Readonly<Record<string, string | number>>;
+}
+
+/** Why the last tap sent nothing. */
+type Obstacle<Command> =
+  | { readonly kind: 'objection'; readonly moves: readonly Command[]; hints: readonly Hint[]; blocks: boolean }
+  | { readonly kind: 'refusal'; readonly refused: Refused }
+  /** A step is missing. */
+  | { readonly kind: 'reminder'; readonly words: () => string };
+
+interface Desk<View extends PlayerView, Command extends Move> {
+  readonly props: () => Pick<DeskProps<View, Command>, 'play' | 'act' | 'paused'>;
+  readonly hintsOn: (view: View, command: Command) => readonly Hint[];
+  readonly onobjected?: (command: Command) => void;
+  /** Called once the move is in the log. */
+  readonly onsent: (command: Command) => void;
+}
+
+export class Submission<View extends PlayerView = PlayerView, Command extends Move = Move> {
+  obstacle = $state.raw<Obstacle<Command> | null>(null);
+  /** A move has been sent, and is not in the log yet. */
+  pending = $state(false);
+  /** How many taps have made a move. */
+  made = $state(0);
+  readonly #desk: Desk<View, Command>;
+
+  constructor(desk: Desk<View, Command>) {
+    this.#desk = desk;
+  }
+
+  /** Checks the moves of one tap, and sends them in order unless the referee objects to one. */
+  submit(...moves: readonly Command[]): void {
+    const { play, paused } = this.#desk.props();
+    if (this.pending || paused) return;
+    const { level } = play.header;
+    for (const command of moves) {
+      play.tried?.(command);
+      const hints = level === 'exam' ? [] : this.#desk.hintsOn(play.view, command);
+      const [first] = hints;
+      if (first === undefined) continue;
+      const blocks = hints.some((hint) => isBlocked(level, hint));
+      this.obstacle = { kind: 'objection', moves, hints, blocks };
+      play.objected?.(first.rule);
+      play.aided?.({ type: 'stopped', command });
+      this.#desk.onobjected?.(command);
+      return;
+    }
+    void this.#send(moves).then((sent) => sent && play.objected?.(null));
+  }
+
+  /** Sends the moves despite the warning, exactly as they were when checked. */
+  insist(): void {
+    const { obstacle } = this;
+    if (this.pending || this.#desk.props().paused || obstacle?.kind !== 'objection' || obstacle.blocks) return;
+    void this.#send(obstacle.moves);
+  }
+
+  remind(words: () => string): void {
+    this.obstacle = { kind: 'reminder', words };
+  }
+
+  dismiss(): void {
+    this.obstacle = null;
+  }
+
+  async #send(moves: readonly Command[]): Promise<boolean> {
+    const { act } = this.#desk.props();
+    this.obstacle = null;
+    this.pending = true;
+    let refused: Refused | null = null;
+    for (const command of moves) {
+      refused ??= await act(command);
+      if (refused === null) this.#desk.onsent(command);
+    }
+    this.pending = false;
+    if (refused === null) this.made += 1;
+    else this.obstacle = { kind: 'refusal', refused };
+    return refused === null;
+  }
+}

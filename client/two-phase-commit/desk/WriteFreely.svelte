@@ -1,0 +1,78 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import {
+    kindsSentBy,
+    REPLIES,
+    statesOf,
+    type ReplyKind,
+    type SentKind,
+  } from '../../../shared/two-phase-commit/letters.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { castHere } from '../../parts/cast.ts';
+  import FreeForm from '../../seat/FreeForm.svelte';
+  import Ticks from '../../seat/Ticks.svelte';
+  import type { PlayerGame, Submission } from '../player-game.ts';
+  import { stateWords } from '../words.ts';
+  import { addressable } from './turn.ts';
+
+  /** Any move that the protocol can express: any entry, any reply, and a letter to any of the seats. */
+  let { play, submission }: { play: PlayerGame; submission: Submission } = $props();
+
+  const cast = castHere();
+
+  const letters = $derived([...play.view.received.values()].map(({ letter }) => letter));
+  const kinds = $derived([
+    ...kindsSentBy(play.seat).map((kind) => [kind, m.tpc_option_sends({ kind })] as const),
+    ['write', m.general_write()] as const,
+    ...(letters.length > 0 ? [['answer', m.free_answer()] as const] : []),
+  ]);
+
+  const form = $state(
+    untrack(() => ({
+      kind: 'write' as SentKind | 'write' | 'answer',
+      state: play.view.notebook.state,
+      to: [...addressable(play.view)],
+      re: letters.at(-1)?.id ?? '',
+      reply: null as ReplyKind | null,
+    })),
+  );
+  const replies = $derived(REPLIES[play.view.received.get(form.re)?.letter.kind ?? 'yes']);
+
+  function submit(): void {
+    const { kind, state, re, reply } = form;
+    if (kind === 'write') submission.submit({ type: 'write', entry: { state } });
+    else if (kind === 'answer')
+      submission.submit({ type: 'answer', re, entry: { state }, reply: reply && { kind: reply } });
+    else if (form.to.length === 0) submission.remind(m.free_nobody);
+    else submission.submit({ type: 'send', kind, to: [...form.to] });
+  }
+</script>
+
+<FreeForm {kinds} bind:kind={form.kind} onsubmit={submit}>
+  {#if form.kind === 'answer'}
+    <label>
+      {m.free_letter()}
+      <select class="select" bind:value={form.re} onchange={() => (form.reply = null)}>
+        {#each letters as { id, from, kind } (id)}
+          <option value={id}>{m.board_letter_from({ who: cast.label(from), letter: kind })}</option>
+        {/each}
+      </select>
+    </label>
+    <label>
+      {m.desk_reply()}
+      <select class="select" bind:value={form.reply}>
+        {#each [null, ...replies] as kind (kind)}<option value={kind}>{kind ?? m.stamp_silence()}</option>{/each}
+      </select>
+    </label>
+  {/if}
+  {#if form.kind === 'answer' || form.kind === 'write'}
+    <label>
+      {m.general_notebook()}
+      <select class="select" bind:value={form.state}>
+        {#each statesOf(play.seat) as state (state)}<option value={state}>{stateWords(state)}</option>{/each}
+      </select>
+    </label>
+  {:else}
+    <Ticks legend={m.free_to()} options={addressable(play.view)} name={cast.label} bind:ticked={form.to} />
+  {/if}
+</FreeForm>
