@@ -15,7 +15,7 @@
   <p class="row-2" data-cuts>
     <Badge seat={from} /><b class:capital={cast.player(from) === null}>{cast.label(from)}</b>
   </p>
-  <p class="words"><b>{kind}</b> {words}</p>
+  <p class="words"><b>{kind}:</b> {words}</p>
   {@render children?.()}
 </article>
 

@@ -82,6 +82,11 @@
   const isLive = $derived(past === null && !play.view.ended);
   const isOver = $derived(play.view.ended || (past !== null && past.retried !== true));
 
+  const mishap = $derived.by(() => {
+    if (play.view.mishap !== 'raid') return play.view.mishap && m.table_rain();
+    return play.view.down ? m.table_raided() : m.table_recovered();
+  });
+
   /** Letters that were sent before the page opened don't walk again. */
   const sentBefore = untrack(() => play.view.sent.length);
   const leaving = $derived(past === null ? play.view.sent.slice(sentBefore).slice(-far.length) : []);
@@ -154,14 +159,9 @@
           {#if hints > 0 && help !== null}
             <Note>{help.steps[hints - 1]}</Note>
           {:else}
-            {@const { mishap, down, narration } = play.view}
+            {#if mishap !== null}<Note tone="warning">{mishap}</Note>{/if}
+            {#if play.view.narration !== null && isLive}<Note><Said text={play.view.narration} /></Note>{/if}
             {@render notes?.()}
-            {#if mishap !== null}
-              <Note tone="warning">
-                {mishap === 'rain' ? m.table_rain() : down ? m.table_raided() : m.table_recovered()}
-              </Note>
-            {/if}
-            {#if narration !== null && isLive}<Note><Said text={narration} /></Note>{/if}
           {/if}
           {#if submission.pending && !desk.connected}<Note>{m.letter_kept()}</Note>{/if}
         </div>

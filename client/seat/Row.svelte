@@ -19,6 +19,6 @@
   }
   span {
     align-self: center;
-    width: 3.6rem;
+    min-width: 4.2rem;
   }
 </style>

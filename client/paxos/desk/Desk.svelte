@@ -106,13 +106,6 @@
     if (command.type === 'answer') inbox.putAside(command.re);
   }
 
-  // Praise would be read as advice on the next letter.
-  const arrived = $derived(play.view.received.size);
-  $effect(() => {
-    void arrived;
-    if (untrack(() => play.view.narration) !== null) praise = '';
-  });
-
   function show(move: PlayerCommand): void {
     shownIn = situation;
     practice.shown();

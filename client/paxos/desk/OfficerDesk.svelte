@@ -31,7 +31,9 @@
   );
   const times = $derived(timesIn(play.view, pinned, given !== null && 'value' in given ? given.value : null));
   const last = $derived(play.view.sent.findLast(isRequest));
-  const pair = $derived(pairOf(play.view, picked));
+  const pair = $derived(
+    dictated && asked?.type === 'announce' ? { n: 0, value: asked.value } : pairOf(play.view, picked),
+  );
   /** The lesson wants the proof, but not yet the announcement. */
   const isQuiet = $derived(
     asked?.type === 'claim' && (dictated || play.view.cue?.task === 'claim' || play.view.cue?.task === 'order'),
@@ -89,7 +91,7 @@
     {/each}
   </Row>
 {:else}
-  {#if pair !== null || pinned.some(voteIn)}
+  {#if play.view.proposer.accepts.size > 0 || pinned.some(voteIn) || given?.type === 'announce'}
     <Row label={m.desk_prove()}>
       <Stamp
         title={pair === null ? m.desk_announce_any() : (isQuiet ? m.desk_declare : m.desk_announce)(pair)}

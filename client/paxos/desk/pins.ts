@@ -70,12 +70,15 @@ export function numberOf({ proposer }: PlayerView, picked: readonly Letter[]): n
   return numbers.length === 0 ? proposer.highest : Math.max(...numbers);
 }
 
-/** What the picked letters are offered as proof of. Without any, it is what the officer last proved or proposed. */
+/**
+ * What the picked letters are offered as proof of; null if they name different times. Without any, it is what the officer
+ * last proved or proposed.
+ */
 export function pairOf({ claims, sent }: PlayerView, picked: readonly Letter[]): Pair | null {
-  const acceptances = picked.filter(({ kind }) => kind === 'accepted');
-  const votes = (acceptances.length > 0 ? acceptances : picked).map(voteIn).filter((vote) => vote !== null);
+  const votes = picked.map(voteIn).filter((vote) => vote !== null);
   const pair = votes.sort((a, b) => b.n - a.n)[0] ?? claims.at(-1) ?? sent.findLast((one) => one.kind === 'accept');
-  return pair === undefined ? null : { n: pair.n, value: pair.value };
+  if (pair === undefined || votes.some(({ value }) => value !== pair.value)) return null;
+  return { n: pair.n, value: pair.value };
 }
 
 /**
