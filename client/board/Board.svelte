@@ -211,6 +211,12 @@
     color: var(--violation);
     text-decoration: line-through;
   }
+  /* A crowded camp may show nothing but its badge. */
+  .down :global(.badge) {
+    border-radius: 50%;
+    outline: 2px dashed var(--violation);
+    opacity: 0.6;
+  }
   .narrow .name {
     font-size: var(--text-1);
   }

@@ -78,6 +78,9 @@
   small {
     font: 400 var(--text-1) / 1.2 var(--font-body);
   }
+  :global(.crowded) .face {
+    padding-inline: 0;
+  }
   :global(.crowded) b {
     font-size: var(--text-1);
   }

@@ -1,5 +1,6 @@
 /** The geometry of the valley, in pixels. One row of camps is along its top edge, and the other along its bottom. */
-import type { Seat } from '../../shared/game/seats.ts';
+import { isAcceptor, isProposer, type Seat } from '../../shared/game/seats.ts';
+import { outlineOf, type Named } from '../../shared/protocols.ts';
 import type { Point } from './hill.ts';
 
 export interface Layout {
@@ -7,6 +8,12 @@ export interface Layout {
   readonly near: readonly Seat[];
   readonly width: number;
   readonly height: number;
+}
+
+/** The two edges for someone without a seat: the generals far, and the officers near. */
+export function sidesOf(game: Named & { readonly armies: number }): Pick<Layout, 'far' | 'near'> {
+  const seats = outlineOf(game).seats(game.armies);
+  return { far: seats.filter(isAcceptor), near: seats.filter(isProposer) };
 }
 
 /** The most that a lane lies to the side of its camp. */

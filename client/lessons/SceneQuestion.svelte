@@ -8,6 +8,7 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import AskSheet from '../parts/AskSheet.svelte';
+  import { namesAt, provideCast } from '../parts/cast.ts';
   import { questionWords } from '../questions/words.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { sceneAnswers } from './choices.ts';
@@ -24,6 +25,11 @@
     open: boolean;
   }
   let { model, play, isPrologue, open = $bindable() }: Props = $props();
+
+  provideCast(
+    () => play.header,
+    () => namesAt(model.view ?? { seats: [] }),
+  );
 
   let asked = $state.raw<{ readonly step: number; readonly question: Question; readonly own: boolean } | null>(null);
   let answer = $state<string | null>(null);
@@ -76,8 +82,8 @@
 {#if asked !== null}
   {@const { step, question, own } = asked}
   {#key step}
-    <AskSheet heading={questionWords(question)} eyebrow={own ? m.question_own_game() : m.question_other_game()} tall>
-      <QuestionCard {question} {answer} onanswer={(option: string) => void choose(option)} />
+    <AskSheet heading={questionWords(question)} eyebrow={own ? m.question_own_game() : m.question_other_game()}>
+      <QuestionCard {question} {answer} {own} onanswer={(option: string) => void choose(option)} />
       {#if refused !== null}<p class="fault-text" role="alert">{refusalWords(refused)}</p>{/if}
       {#if answer !== null}<button class="button primary" onclick={goOn}>{m.lesson_ask_go_on()}</button>{/if}
     </AskSheet>

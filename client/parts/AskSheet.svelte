@@ -4,19 +4,14 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from './Icon.svelte';
 
-  /**
-   * A sheet of questions, shown while the game is paused. It covers only the lower end of the table.
-   * The table stays unchanged and visible, because the player needs it to answer.
-   */
+  /** A sheet with a question and its position. It lies over the live board and dims it, and can be folded away. */
   interface Props {
     heading: string;
     /** A line above the heading that says what the question is about. */
     eyebrow?: string;
-    /** The question shows its own letters, so the sheet covers the table and dims what is left of it. */
-    tall?: boolean;
     children: Snippet;
   }
-  let { heading, eyebrow, tall = false, children }: Props = $props();
+  let { heading, eyebrow, children }: Props = $props();
 
   const uid = $props.id();
 
@@ -39,7 +34,6 @@
 <div
   class="sheet"
   class:folded
-  class:tall
   role="dialog"
   aria-labelledby="{uid}-heading"
   aria-describedby={eyebrow === undefined ? undefined : `${uid}-about`}
@@ -52,8 +46,7 @@
   {#if eyebrow !== undefined}<p class="about" id="{uid}-about">{eyebrow}</p>{/if}
   <h2>
     <button aria-expanded={!folded} aria-controls="{uid}-body" onclick={() => (folded = !folded)}>
-      <Icon name="pause" />
-      <span class="heading-4" id="{uid}-heading">{heading}</span>
+      <span class="heading-3-tight" id="{uid}-heading">{heading}</span>
       <span class="fold">
         {folded ? m.class_ask_unfold() : m.class_ask_fold()}<Icon name={folded ? 'up' : 'down'} />
       </span>
@@ -68,14 +61,14 @@
 
 <style>
   .sheet {
-    position: sticky;
-    bottom: 0;
+    position: fixed;
+    inset: auto 0 0;
     z-index: 3;
     display: flex;
     flex-direction: column;
     width: min(46rem, 100%);
-    max-height: 62vh;
-    margin: var(--s-4) auto 0;
+    max-height: 100dvh;
+    margin: 0 auto;
     border: 1px solid var(--line);
     border-bottom: 0;
     border-radius: var(--r-control) var(--r-control) 0 0;
@@ -83,20 +76,14 @@
     color: var(--ink);
     box-shadow: var(--lift-2);
   }
-  .tall {
-    max-height: 100dvh;
-  }
-  .tall:not(.folded) {
+  .sheet:not(.folded) {
     box-shadow: 0 0 0 100vmax color-mix(in srgb, var(--valley) 85%, transparent);
   }
   .about {
-    padding: var(--s-2) var(--s-4);
+    padding: var(--s-1) var(--s-3);
     border-radius: var(--r-control) var(--r-control) 0 0;
     background: var(--sunk);
     font-weight: 700;
-  }
-  .about + h2 button {
-    border-top: 0;
   }
   /* The whole heading folds and unfolds the sheet. */
   h2 button {
@@ -105,9 +92,8 @@
     gap: var(--s-2);
     width: 100%;
     min-height: var(--touch);
-    padding: var(--s-2) var(--s-4);
+    padding: var(--s-1) var(--s-3);
     border: 0;
-    border-top: 4px solid var(--chosen);
     background: none;
     color: inherit;
     text-align: start;
@@ -126,7 +112,7 @@
   }
   .body {
     min-height: 0;
-    padding: 0 var(--s-4) var(--s-4);
+    padding: 0 var(--s-3) var(--s-2);
     overflow: auto;
     /* Keeps the send button from covering the focused element. */
     scroll-padding-bottom: 5rem;
@@ -135,9 +121,8 @@
     display: none;
   }
   @media (max-height: 500px) {
-    /* The heading scrolls away with the rest, so that the answers get all the height below the page's header. */
+    /* The heading scrolls away with the rest, so that the answers get all the height. */
     .sheet {
-      max-height: calc(100dvh - 4.5rem);
       overflow: auto;
     }
     .sheet > * {

@@ -2,6 +2,7 @@
 import { getContext, setContext } from 'svelte';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Named } from '../../shared/protocols.ts';
+import type { RoomView } from '../../shared/wire/room-view.ts';
 import { castOf } from '../protocols.ts';
 import type { Cast } from '../words/protocol-words.ts';
 import { capitalised } from '../words/text.ts';
@@ -17,6 +18,10 @@ export interface NamedCast extends Cast {
   readonly names: Names;
   /** Capitalises a sentence, unless it begins with a player's name. */
   readonly sentence: (text: string) => string;
+}
+
+export function namesAt({ seats }: Pick<RoomView, 'seats'>): Names {
+  return new Map(seats.flatMap(({ seat, name }) => (name === null ? [] : [[seat, name] as const])));
 }
 
 const CAST = Symbol('cast');

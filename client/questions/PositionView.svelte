@@ -4,19 +4,19 @@
   import { provideCast } from '../parts/cast.ts';
   import Later from '../parts/Later.svelte';
   import { loadPresenter, presenterOf } from './load.ts';
+  import PositionBoard from './PositionBoard.svelte';
 
-  /** What the seat of a question sees, as its protocol shows it. */
-  let { question }: { question: PosedQuestion } = $props();
+  /** What the seat of a question sees. `own`: it is from the game on screen, and so keeps the players' names. */
+  let { question, own = false }: { question: PosedQuestion; own?: boolean } = $props();
 
-  provideCast(() => protocolOfTopic(question.concept));
+  // svelte-ignore state_referenced_locally (a context can be set only once)
+  if (!own) provideCast(() => protocolOfTopic(question.concept));
 
-  const presenter = $derived(presenterOf(question.concept));
+  const picture = $derived(presenterOf(question.concept)?.pictureOf(question));
 </script>
 
-{#if presenter === undefined}
-  <Later part={() => loadPresenter(protocolOfTopic(question.concept))}>
-    {#snippet children(loaded)}<loaded.PositionView {question} />{/snippet}
-  </Later>
-{:else}
-  <presenter.PositionView {question} />
+{#if picture === undefined}
+  <Later part={() => loadPresenter(protocolOfTopic(question.concept))} />
+{:else if picture !== null}
+  <PositionBoard {picture} />
 {/if}

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Icon from '../parts/Icon.svelte';
-  import { explanationWords, misconceptionWords, optionWords, resultWords } from './words.ts';
+  import { explanationWords, faceWords, misconceptionWords, optionFace } from './words.ts';
+  import OptionStamps from './OptionStamps.svelte';
   import PositionView from './PositionView.svelte';
   import WitnessGames from './WitnessGames.svelte';
 
@@ -14,23 +14,22 @@
     answer: string | null;
     /** False in an exam, where an answer is only a selection that the student may change. */
     marked?: boolean;
+    /** The position is from the game on screen. */
+    own?: boolean;
     onanswer: (id: string) => void;
   }
-  let { question, answer: selected, marked = true, onanswer }: Props = $props();
-
-  /** Options up to this length fit side by side on a phone. */
-  const SHORT = 12;
+  let { question, answer: selected, marked = true, own = false, onanswer }: Props = $props();
 
   let result = $state<HTMLElement>();
 
   const keyed = $derived(marked && 'key' in question ? question : null);
   const answer = $derived(keyed === null ? null : selected);
-  const options = $derived(question.options.map((option) => ({ id: option.id, text: optionWords(question, option) })));
+  const right = $derived(keyed?.options.find(({ id }) => id === keyed.key));
   const misconception = $derived(answer === null ? undefined : keyed?.explanation.misconceptions[answer]);
 
   function pick(id: string): void {
     isPicked = true;
-    if (answer === null) onanswer(id);
+    onanswer(id);
   }
 
   /** A card that opens with its answer doesn't move the page. */
@@ -42,37 +41,21 @@
   });
 </script>
 
-<div class="question stack-3">
-  <PositionView {question} />
-  <div
-    class="options"
-    class:short={options.every(({ text }) => text.length <= SHORT)}
-    class:pairs={options.length === 4 && question.options[0]?.kind !== 'count'}
-    role="group"
-    aria-label={m.question_options()}
-  >
-    {#each options as { id, text } (id)}
-      {@const isKey = answer !== null && id === keyed?.key}
-      <button
-        class="button"
-        class:key={isKey}
-        class:picked={id === answer}
-        aria-disabled={answer !== null}
-        aria-pressed={marked && (keyed !== null || selected === null) ? undefined : id === selected}
-        data-option={id}
-        onclick={() => pick(id)}
-      >
-        {#if isKey}<Icon name="check" />{:else if id === answer}<Icon name="close" />{/if}
-        <span>{text}</span>
-        {#if isKey || id === answer}
-          <span class="hidden">({isKey ? m.question_mark_key() : m.question_mark_yours()})</span>
-        {/if}
-      </button>
-    {/each}
-  </div>
+<div class="question stack-2">
+  <PositionView {question} {own} />
+  <OptionStamps
+    {question}
+    picked={selected}
+    key={answer === null ? undefined : keyed?.key}
+    onpick={answer === null ? pick : undefined}
+  />
   <div class="result stack-2" role="status" bind:this={result}>
-    {#if keyed !== null && answer !== null}
-      <p class="bold" class:right={answer === keyed.key}>{resultWords(keyed, answer)}</p>
+    {#if keyed !== null && right !== undefined && answer !== null}
+      {#if answer === right.id}
+        <p class="bold right">{m.question_right()}</p>
+      {:else}
+        <p class="bold">{m.question_wrong()} <span class="hidden">{faceWords(optionFace(question, right))}</span></p>
+      {/if}
       {#if misconception !== undefined}
         <p class="muted">{m.question_belief({ belief: misconceptionWords(misconception) })}</p>
       {/if}
@@ -86,66 +69,12 @@
   .question {
     grid-template-columns: minmax(0, 1fr);
   }
-  .options {
-    display: grid;
-    grid-auto-rows: 1fr;
-    gap: var(--s-2);
-  }
-  .options.short {
-    grid-template-columns: repeat(auto-fit, minmax(4rem, 1fr));
-  }
-  .options.short.pairs {
-    grid-template-columns: 1fr 1fr;
-  }
-  .button {
-    gap: var(--s-1);
-    font-weight: 400;
-    justify-content: start;
-    padding: var(--s-1) var(--s-2);
-    font-size: var(--text-2);
-    line-height: 1.3;
-    text-align: start;
-    white-space: pre-line;
-  }
-  .short .button {
-    justify-content: center;
-    font-weight: 600;
-    padding-inline: var(--s-1);
-    text-align: center;
-  }
-  .button[aria-disabled='true'] {
-    opacity: 1;
-    color: var(--ink-2);
-    cursor: default;
-  }
-  .button.picked {
-    border-color: var(--ink);
-    background: var(--sunk);
-    color: var(--ink);
-  }
-  .button[aria-pressed='true'] {
-    border-color: var(--action);
-    background: var(--sunk);
-    box-shadow: inset 0 0 0 2px var(--action);
-  }
-  .button.key {
-    border-color: var(--army-3);
-    background: var(--army-3-soft);
-    color: var(--ink);
-  }
   .result {
+    position: relative;
     scroll-margin-bottom: var(--s-4);
     line-height: 1.4;
   }
   .right {
     color: var(--army-3);
-  }
-  @media (forced-colors: active) {
-    .button.picked {
-      border: 3px dashed;
-    }
-    .button.key {
-      border: 4px double;
-    }
   }
 </style>

@@ -3,22 +3,23 @@ import { conceptOfMisconception, type Concept, type Misconception } from '../../
 import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
 import { m } from '../i18n/generated/messages.js';
 import { presenterOf } from './load.ts';
+import type { OptionFace } from './presenter.ts';
 
 /** The question itself, for a heading. */
 export function questionWords(question: PosedQuestion): string {
   return presenterOf(question.concept)?.questionWords(question) ?? '';
 }
 
-/** An option's text. A move has two lines, separated by a line break. */
-export function optionWords(question: PosedQuestion, option: PosedQuestion['options'][number]): string {
-  return presenterOf(question.concept)?.optionWords(question, option) ?? '';
+export function optionFace(question: PosedQuestion, option: PosedQuestion['options'][number]): OptionFace {
+  return presenterOf(question.concept)?.optionFace(question, option) ?? { title: '' };
 }
 
-/** Says whether the answer is right, and names the right one if it is not. */
-export function resultWords(question: Question, answer: string): string {
-  const key = question.options.find(({ id }) => id === question.key);
-  if (key === undefined || answer === key.id) return m.question_right();
-  return m.question_wrong({ answer: optionWords(question, key).replace('\n', ' · ') });
+/** A card, a stamp or a notebook, read aloud. */
+export function faceWords({ title, detail = '', notebook }: OptionFace): string {
+  const face = `${title} ${detail}`.trim();
+  if (notebook === undefined) return face;
+  const lines = notebook.map(({ label, entry }) => `${label} ${entry === '' ? m.general_empty() : entry}`);
+  return `${m.question_notebook({ lines: lines.join(m.list_comma()) })} ${face}`.trim();
 }
 
 export function explanationWords(question: Question): string {

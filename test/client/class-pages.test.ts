@@ -323,7 +323,8 @@ describe('during a discussion', () => {
     await press(button(/^B/));
     expect(line().take('study').request.command).toEqual({ type: 'vote', discussion: 1, option: second?.id });
     await show(discussing({ stage: 'talk', first: second?.id ?? null }));
-    expect(within(screen.getByRole('list', { name: 'Answers' })).queryByRole('button')).toBeNull();
+    const stamps = within(screen.getByRole('list', { name: 'Answers' })).getAllByRole('button');
+    expect(new Set(stamps.map((stamp) => stamp.getAttribute('aria-disabled')))).toEqual(new Set(['true']));
   });
 
   test('the second vote starts blank, and recalls the first', async () => {
@@ -336,6 +337,6 @@ describe('during a discussion', () => {
     const outcome = { question, first: { [question.key]: 7 }, second: { [question.key]: 19 }, origin: null };
     await come(discussing({ stage: 'revealed', outcome }));
     expect(screen.getByText(explanationWords(question))).toBeTruthy();
-    expect(screen.getByText('(right answer)').closest('li')?.textContent).toMatch(/1st vote\s*7\s*2nd vote\s*19/);
+    expect(button(/\(right answer\)$/).closest('li')?.textContent).toMatch(/1st vote\s*7\s*2nd vote\s*19/);
   });
 });

@@ -22,7 +22,7 @@ afterEach(() => {
 });
 
 const options = (): readonly HTMLElement[] =>
-  within(screen.getByRole('group', { name: 'Answers' })).getAllByRole('button');
+  within(screen.getByRole('list', { name: 'Answers' })).getAllByRole('button');
 const press = (name: string | RegExp): Promise<boolean> => fireEvent.click(screen.getByRole('button', { name }));
 
 function firstQuestion(concept: Concept, fits: (question: Question) => boolean): Question {
@@ -49,7 +49,7 @@ describe('a question card', () => {
     const onanswer = vi.fn<(id: string) => void>();
     render(QuestionCard, { question, answer: 'no', onanswer });
     const { textContent } = screen.getByRole('status');
-    expect(textContent).toContain('The right answer is “I can’t tell”');
+    expect(textContent).toContain('The right answer is ticked. I can’t tell');
     expect(textContent).toContain('what you haven’t heard about hasn’t happened');
     expect(screen.getAllByRole('table')).toHaveLength(2);
     await press('Yes');
@@ -60,7 +60,7 @@ describe('a question card', () => {
     const copied = firstQuestion('unreliable', ({ position: { letters } }) => new Set(letters).size < letters.length);
     render(QuestionCard, { question: copied, answer: null, onanswer: () => undefined });
     const promises = copied.position.letters.filter(({ kind }) => kind === 'promise');
-    expect(screen.getAllByText(/^ok #/)).toHaveLength(promises.length);
+    expect(screen.getAllByText(/^ok #/, { selector: 'b' })).toHaveLength(promises.length);
   });
 });
 
@@ -91,7 +91,7 @@ describe('the Practice page', () => {
 
   test('asks five questions on a linked concept, and then shows the score and the standing', async () => {
     open('/practice?concept=chosen');
-    await screen.findByRole('group', { name: 'Answers' });
+    await screen.findByRole('list', { name: 'Answers' });
     let right = 0;
     for (const number of [1, 2, 3, 4, 5]) {
       expect(screen.getByText(`Question ${number} of 5 · When a time is chosen`)).toBeTruthy();
@@ -124,7 +124,7 @@ describe('the Practice page', () => {
     open('/practice');
     for (const start of [name, '5 more questions']) {
       await press(start);
-      await screen.findByRole('group', { name: 'Answers' });
+      await screen.findByRole('list', { name: 'Answers' });
       for (const number of [1, 2, 3, 4, 5]) {
         await fireEvent.click(options()[0] ?? document.body);
         await press(number < 5 ? 'Next question' : 'See results');

@@ -1,8 +1,14 @@
 /** The text of generated questions gives nothing away, in either language. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { explanationWords, misconceptionWords, optionWords, questionWords } from '../../client/questions/words.ts';
-import { settingWords, shownLetterWords } from '../../client/paxos/questions/words.ts';
+import {
+  explanationWords,
+  faceWords,
+  misconceptionWords,
+  optionFace,
+  questionWords,
+} from '../../client/questions/words.ts';
+import { pictureOf } from '../../client/paxos/questions/picture.ts';
 import { ALL_CONCEPTS } from '../../shared/questions/concepts.ts';
 import { generateQuestion, type Question } from '../../shared/questions/question.ts';
 import { isLong } from '../support/seeds.ts';
@@ -14,6 +20,8 @@ afterEach(() => {
 const QUESTIONS = ALL_CONCEPTS.flatMap((concept) =>
   Array.from({ length: isLong ? 2000 : 200 }, (_, seed) => generateQuestion(concept, String(seed))),
 );
+const optionWords = (question: Question, option: Question['options'][number]): string =>
+  faceWords(optionFace(question, option));
 const textsOf = (question: Question): readonly string[] =>
   question.options.map((option) => optionWords(question, option));
 
@@ -61,7 +69,9 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
   test('a question about a report does not show that report in an earlier promise', () => {
     language.choose(locale);
     const promises = QUESTIONS.filter(({ prompt }) => prompt.form === 'report').flatMap((question) =>
-      question.position.letters.filter(({ kind }) => kind === 'promise').map((one) => shownLetterWords(question, one)),
+      pictureOf(question)
+        .story.map(faceWords)
+        .filter((text) => text.startsWith('ok')),
     );
     expect(new Set(promises.map((text) => text.replace(/\d+/, 'n')))).toEqual(new Set(['ok #n']));
   });
@@ -72,7 +82,7 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     const texts = early.flatMap((question) => [
       questionWords(question),
       explanationWords(question),
-      ...settingWords(question),
+      ...pictureOf(question).setting,
       ...textsOf(question),
       ...Object.values(question.explanation.misconceptions).map(misconceptionWords),
     ]);

@@ -78,7 +78,7 @@ test('practice questions need no network after the first visit, and answers surv
   await page.goto(`${home}lessons`);
   await page.getByRole('link', { name: 'Practice questions' }).click();
   await page.getByRole('button', { name: 'Start 5 questions' }).click();
-  await page.getByRole('group', { name: 'Answers' }).getByRole('button').first().click();
+  await page.getByRole('list', { name: 'Answers' }).getByRole('button').first().click();
   await expect(page.getByRole('button', { name: 'Next question' })).toBeVisible();
   expect(await violations(page)).toEqual([]);
 

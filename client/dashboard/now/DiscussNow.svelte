@@ -6,9 +6,10 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
+  import OptionStamps from '../../questions/OptionStamps.svelte';
   import PositionView from '../../questions/PositionView.svelte';
   import { optionLetter, originWords, votedWords } from '../../words/discussion.ts';
-  import { explanationWords, misconceptionWords, optionWords, questionWords } from '../../questions/words.ts';
+  import { explanationWords, misconceptionWords, questionWords } from '../../questions/words.ts';
   import { momentToReplay, nextStep } from '../plan/next-press.ts';
   import { nameWords } from '../seats/seat-options.ts';
 
@@ -109,21 +110,20 @@
       <div class="stack-2">
         <p><b>{m.discuss_answer({ letter: optionLetter(question, key) })}</b> {explanationWords(notes.question)}</p>
         {#if usual !== undefined}<p class="bold">{m.discuss_usual({ letter: optionLetter(question, usual) })}</p>{/if}
-        <ul class="stack-1">
-          {#each question.options as option (option.id)}
-            {@const belief = explanation.misconceptions[option.id]}
-            <li class:key={option.id === key}>
-              <p class="bold">{optionLetter(question, option.id)}. {optionWords(question, option)}</p>
-              {#if belief !== undefined}<p class="muted">
-                  {m.discuss_belief({ belief: misconceptionWords(belief) })}
-                </p>{/if}
+        <OptionStamps {question} {key} lettered>
+          {#snippet below(id)}
+            {@const belief = explanation.misconceptions[id]}
+            <div class="small breaks">
+              {#if belief !== undefined}
+                <p class="muted">{m.discuss_belief({ belief: misconceptionWords(belief) })}</p>
+              {/if}
               {#each ROUNDS as [when, name] (when)}
-                {@const voters = votersFor(option.id, when)}
+                {@const voters = votersFor(id, when)}
                 {#if voters.length > 0}<p><b>{name()} ({voters.length})</b> {namesOf(voters)}</p>{/if}
               {/each}
-            </li>
-          {/each}
-        </ul>
+            </div>
+          {/snippet}
+        </OptionStamps>
         {#if notes.origin !== null}
           {@const { students } = notes.origin}
           <p class="muted">
@@ -142,16 +142,5 @@
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
     align-items: start;
     gap: var(--s-4);
-  }
-  li {
-    padding: var(--s-1) var(--s-2);
-    border-inline-start: 4px solid var(--edge);
-    font-size: var(--text-2);
-    overflow-wrap: anywhere;
-    white-space: pre-line;
-  }
-  li.key {
-    border-color: var(--army-3);
-    background: var(--army-3-soft);
   }
 </style>

@@ -11,9 +11,10 @@
 
   const { discussion } = $derived(view);
 
-  /** The position and the options each shrink to fit, because nobody can scroll a projector. */
-  const heights = $state({ room: 0, position: 0, options: 0 });
-  const scaleFor = (needed: number): number => (needed > heights.room ? heights.room / needed : 1);
+  /** The position and the options are laid out as on a phone, and scaled to fit, because nobody can scroll a projector. */
+  const sizes = $state({ width: 0, height: 0, position: 0, options: 0 });
+  const WIDTH = 420;
+  const scaleFor = (height: number): number => Math.min(sizes.width / WIDTH, sizes.height / height) || 1;
 </script>
 
 <div class="paper">
@@ -25,13 +26,13 @@
       <p class="muted">{discussion.played ? m.discuss_played() : m.discuss_generated()}</p>
       <h1>{questionWords(question)}</h1>
     </header>
-    <div class="fit" bind:clientHeight={heights.room}>
-      <div bind:offsetHeight={heights.position} style:scale={scaleFor(heights.position)}>
+    <div class="fit" bind:clientWidth={sizes.width} bind:clientHeight={sizes.height}>
+      <div bind:offsetHeight={sizes.position} style:width="{WIDTH}px" style:scale={scaleFor(sizes.position)}>
         <PositionView {question} />
       </div>
     </div>
     <div class="fit">
-      <div bind:offsetHeight={heights.options} style:scale={scaleFor(heights.options)}>
+      <div bind:offsetHeight={sizes.options} style:width="{WIDTH}px" style:scale={scaleFor(sizes.options)}>
         <VoteOptions {discussion} />
       </div>
     </div>
@@ -51,10 +52,8 @@
 
 <style>
   .paper {
-    --text-2: 1em;
-    --option-width: 45%;
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 5fr) minmax(0, 6fr);
+    grid-template: auto minmax(0, 1fr) auto / repeat(2, minmax(0, 1fr));
     align-items: start;
     gap: 2vh 3vw;
     min-height: 0;
@@ -71,12 +70,17 @@
     font-variant-numeric: lining-nums;
   }
   .fit {
-    --label-width: 7.5em;
+    display: flex;
+    align-items: start;
+    justify-content: center;
     height: 100%;
     overflow: hidden;
   }
   .fit > div {
-    transform-origin: top left;
+    flex: none;
+    padding: var(--s-2);
+    font-size: var(--text-2);
+    transform-origin: top;
   }
   .stage {
     display: flex;

@@ -1,12 +1,9 @@
 /** The text of Paxos's generated questions, in the reader's language. */
-import type { Letter } from '../../../shared/paxos/letters.ts';
-import type { Notebook } from '../../../shared/paxos/notebook.ts';
 import { acceptorOf, quorumOf } from '../../../shared/game/seats.ts';
 import type { Misconception } from '../../../shared/paxos/questions/concepts.ts';
-import type { Option, PosedQuestion, Prompt, Question, Reason } from '../../../shared/paxos/questions/question.ts';
+import type { PosedQuestion, Question, Reason } from '../../../shared/paxos/questions/question.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
-import { letterWords } from '../../paxos/words/letters.ts';
 import { capitalised, listed } from '../../words/text.ts';
 
 const generalLabel = (army: number): string => seatLabel(acceptorOf(army));
@@ -58,72 +55,6 @@ export function questionWords({ prompt }: PosedQuestion): string {
       return m.question_ask_is_open();
     case 'two-generals':
       return m.question_ask_two_generals();
-  }
-}
-
-/** These use the word "chosen" without testing its definition, so the definition gives nothing away. */
-const DEFINES_CHOSEN: ReadonlySet<Prompt['form']> = new Set([
-  'is-chosen',
-  'is-open',
-  'duel-two-times',
-  'duel-forever',
-  'duel-must-end',
-  'duel-recovers',
-]);
-
-/** What the student needs to know besides the letters. */
-export function settingWords({ prompt, position }: PosedQuestion): readonly string[] {
-  if (prompt.form === 'two-generals') return [];
-  return [
-    m.question_you({ who: seatLabel(position.seat), armies: position.armies }),
-    ...(prompt.form === 'allowed-times' ? [m.question_wish(prompt)] : []),
-    ...(DEFINES_CHOSEN.has(prompt.form) ? [m.question_chosen_means()] : []),
-  ];
-}
-
-/** A letter in the position. When the question asks for a report, earlier promises must not show it. */
-export function shownLetterWords({ prompt }: PosedQuestion, letter: Letter): string {
-  return prompt.form === 'report' && letter.kind === 'promise' ? m.letter_short_promise(letter) : letterWords(letter);
-}
-
-export function notebookWords({ promised, accepted }: Notebook): string {
-  if (accepted !== null) return m.question_notebook_says({ promised, ...accepted });
-  return promised === 0 ? m.question_notebook_empty() : m.question_notebook_unvoted({ promised });
-}
-
-/** An option's text. A move has two lines, separated by a line break. */
-export function optionWords({ prompt }: PosedQuestion, option: Option): string {
-  switch (option.kind) {
-    case 'verdict':
-      return { yes: m.question_yes, no: m.question_no, unknown: m.question_unknown }[option.verdict]();
-    case 'count':
-      return String(option.count);
-    case 'request': {
-      const { n, value } = option;
-      return value === null ? m.letter_prepare({ n }) : m.letter_accept({ n, value });
-    }
-    case 'move':
-      return [
-        m.question_move({ reply: letterWords(option.reply) }),
-        m.question_move_notebook({ notebook: notebookWords(option.notebook) }),
-      ].join('\n');
-    case 'notebook':
-      return capitalised(notebookWords(option.notebook));
-    case 'report':
-      return option.accepted === null ? m.question_report_nothing() : m.question_report(option.accepted);
-    case 'time':
-      return prompt.form === 'allowed-times' ? m.question_only_time(option) : option.value;
-    case 'any-time':
-      return m.question_any_time();
-    case 'no-time':
-      return prompt.form === 'allowed-times' ? m.question_no_time_yet() : m.question_no_time();
-    case 'certainty':
-      return {
-        now: m.question_certain_now,
-        'one-more': m.question_certain_one_more,
-        many: m.question_certain_many,
-        never: m.question_certain_never,
-      }[option.after]();
   }
 }
 

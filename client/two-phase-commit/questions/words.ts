@@ -1,16 +1,9 @@
 /** The text of two-phase commit's generated questions, in the reader's language. */
 import type { Misconception } from '../../../shared/two-phase-commit/concepts.ts';
-import type {
-  Option,
-  PosedQuestion,
-  Prompt,
-  Question,
-  Reason,
-} from '../../../shared/two-phase-commit/questions/question.ts';
+import type { PosedQuestion, Prompt, Question, Reason } from '../../../shared/two-phase-commit/questions/question.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { listed } from '../../words/text.ts';
 import { cast } from '../parts.ts';
-import { stateWords } from '../words.ts';
 
 type Message = (params: { who: string }) => string;
 
@@ -29,38 +22,6 @@ const QUESTIONS: Readonly<Record<Prompt['form'], Message>> = {
 
 export function questionWords({ prompt }: PosedQuestion): string {
   return QUESTIONS[prompt.form]({ who: 'general' in prompt ? cast.label(prompt.general) : '' });
-}
-
-/** What the student needs to know besides the letters. */
-export function settingWords({ prompt, position: { seat, armies, down } }: PosedQuestion): readonly string[] {
-  return [
-    m.tpc_question_you({ who: cast.label(seat), armies }),
-    ...(down.length > 0 ? [m.tpc_question_down({ who: listed(down.map(cast.label)) })] : []),
-    ...(prompt.form === 'which-protocol' ? [m.tpc_question_paxos()] : []),
-  ];
-}
-
-export function optionWords({ prompt }: PosedQuestion, option: Option): string {
-  switch (option.kind) {
-    case 'verdict':
-      return { yes: m.question_yes, no: m.question_no, unknown: m.question_unknown }[option.verdict]();
-    case 'decisions': {
-      const [first, second] = option.decisions;
-      if (first === undefined) return m.tpc_question_may_neither();
-      if (second !== undefined) return m.tpc_question_may_either();
-      return first === 'commit' ? m.tpc_question_may_commit() : m.tpc_question_may_abort();
-    }
-    case 'move': {
-      const { state, sends } = option;
-      const written = m.question_move_notebook({ notebook: stateWords(state) });
-      if (sends === null) return `${written}\n${m.tpc_question_send_nothing()}`;
-      const isReply = prompt.form !== 'after-raid';
-      return `${written}\n${isReply ? m.question_move({ reply: sends }) : m.tpc_question_send({ letter: sends })}`;
-    }
-    case 'protocols':
-      if (option.commit) return option.paxos ? m.tpc_question_both() : m.tpc_question_only_commit();
-      return option.paxos ? m.tpc_question_only_paxos() : m.tpc_question_neither();
-  }
 }
 
 const REASONS: Readonly<Record<Reason['code'], Message>> = {

@@ -1,0 +1,121 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { PosedQuestion } from '../../shared/questions/question.ts';
+  import Notebook from '../board/Notebook.svelte';
+  import Stamp from '../board/Stamp.svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import Icon from '../parts/Icon.svelte';
+  import { optionLetter } from '../words/discussion.ts';
+  import { faceWords, optionFace } from './words.ts';
+
+  /** A question's options, as the stamps of a desk. */
+  interface Props {
+    question: PosedQuestion;
+    picked?: string | null;
+    /** The right option, once it may be shown. */
+    key?: string | undefined;
+    /** Options have letters where a class talks about them. */
+    lettered?: boolean;
+    /** Without it, the stamps can't be pressed. */
+    onpick?: ((id: string) => void) | undefined;
+    below?: Snippet<[id: string]>;
+  }
+  let { question, picked = null, key, lettered = false, onpick, below }: Props = $props();
+
+  /** Titles up to this length fit in one row on a phone. */
+  const SHORT = 12;
+
+  const options = $derived(question.options.map((option) => ({ id: option.id, ...optionFace(question, option) })));
+  const columns = $derived.by(() => {
+    const longest = Math.max(...options.map((face) => (face.notebook ? Infinity : face.title.length)));
+    return below === undefined && longest <= (options.length > 3 ? 2 : SHORT) ? options.length : 2;
+  });
+</script>
+
+<ul aria-label={m.question_options()} style:--columns={columns}>
+  {#each options as { id, ...face } (id)}
+    {@const letter = lettered ? optionLetter(question, id) : ''}
+    {@const mark = id === key ? m.question_mark_key() : id === picked && !onpick ? m.question_mark_yours() : ''}
+    <li>
+      <Stamp
+        title={face.title}
+        detail={face.detail}
+        label={[letter, faceWords(face), mark && `(${mark})`].filter(Boolean).join(' ')}
+        class={{ key: id === key, picked: id === picked, lettered }}
+        pressed={onpick && (lettered || picked !== null) ? id === picked : undefined}
+        aria-disabled={onpick === undefined}
+        data-option={id}
+        onpress={() => onpick?.(id)}
+      >
+        {#if face.notebook}<div aria-hidden="true"><Notebook lines={face.notebook} /></div>{/if}
+        {#if lettered}<span class="letter heading-3">{letter}</span>{/if}
+        {#if key !== undefined && mark !== ''}<Icon name={id === key ? 'check' : 'close'} />{/if}
+      </Stamp>
+      {@render below?.(id)}
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+    gap: var(--s-2);
+    max-width: 44rem;
+  }
+  li {
+    display: grid;
+    grid-row: span 2;
+    grid-template: subgrid / minmax(0, 1fr);
+    gap: 0;
+  }
+  li > :global(button.stamp) {
+    position: relative;
+    min-width: 0;
+    padding: var(--s-1);
+    color: var(--ink);
+  }
+  li > :global(button.stamp[aria-pressed='true']) {
+    color: var(--on-action);
+  }
+  li > :global(.stamp.picked[aria-disabled='true']) {
+    border: 2px dashed var(--ink);
+    background: var(--sunk);
+  }
+  li > :global(.stamp.key[aria-disabled='true']) {
+    border: 2px solid var(--army-3);
+    background: var(--army-3-soft);
+  }
+  /* The notebook is written before the letter is stamped. */
+  div {
+    order: -1;
+    color: var(--ink);
+    text-align: start;
+  }
+  div :global(section) {
+    padding: 0 var(--s-1);
+  }
+  div :global(dd) {
+    font-size: var(--text-2);
+  }
+  div :global(.eyebrow) {
+    display: none;
+  }
+  .letter,
+  li :global(.stamp > .icon) {
+    position: absolute;
+    top: -0.7rem;
+    width: 1.25rem;
+    border-radius: 50%;
+    background: var(--action);
+    color: var(--on-action);
+    line-height: 1.25rem;
+  }
+  .letter {
+    left: -0.4rem;
+  }
+  li :global(.stamp > .icon) {
+    right: -0.4rem;
+    padding: 2px;
+  }
+</style>
