@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
+  import Board from '../board/Board.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import WayMap from '../map/WayMap.svelte';
+  import { sidesOf } from '../board/layout.ts';
   import LeaveButton from '../room/LeaveButton.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SeatBoard from '../room/SeatBoard.svelte';
@@ -15,7 +16,7 @@
   <div class="side stack-4">
     <h1 class="heading-6">{m.watch_spectator()}</h1>
     <p class="muted large">{m.watch_spectator_words()}</p>
-    <WayMap armies={view.armies} ways={[]} label={m.watch_map({ count: 0 })} />
+    <div class="valley"><Board {...sidesOf(view)} /></div>
     {#if view.class === null}<LeaveButton {model} code={view.code} />{/if}
   </div>
   <section class="stack-4" aria-labelledby="players-heading">
@@ -32,12 +33,13 @@
     gap: var(--s-5) var(--s-6);
     align-items: start;
   }
-  .side,
-  section {
+  .side {
     justify-items: start;
   }
-  section {
-    justify-items: stretch;
+  .valley {
+    --valley-height: 14rem;
+    justify-self: stretch;
+    min-width: 0;
   }
   @media (max-width: 1000px) {
     .spectator {

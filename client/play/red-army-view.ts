@@ -21,9 +21,9 @@ export interface Walker {
   readonly slowed: boolean;
 }
 
-/** The latest event that happened to a messenger. */
+/** The latest event that happened to a messenger on its way. */
 export interface News {
-  readonly what: 'departed' | 'held' | 'goes' | 'slowed' | 'delivered' | 'captured';
+  readonly what: 'held' | 'goes' | 'slowed' | 'delivered' | 'captured';
   readonly walker: Walker;
 }
 
@@ -48,11 +48,7 @@ export function followRedView(state: RedView, event: RedEvent): void {
     case 'departed': {
       const { letter, copy, from, to, at } = event;
       const key = `${letter} ${copy}`;
-      step(
-        state,
-        { key, letter, copy, from, to, left: at, since: at, gone: 0, held: false, slowed: false },
-        'departed',
-      );
+      state.walkers.set(key, { key, letter, copy, from, to, left: at, since: at, gone: 0, held: false, slowed: false });
       return;
     }
     case 'diverted': {
@@ -63,7 +59,8 @@ export function followRedView(state: RedView, event: RedEvent): void {
       const slowed = !held && !before.held;
       const walker = { ...before, since: at, gone: progressOf(before, at), held, slowed };
       noteStop(state, walker, at);
-      step(state, walker, held ? 'held' : slowed ? 'slowed' : 'goes');
+      state.walkers.set(walker.key, walker);
+      state.news = { what: held ? 'held' : slowed ? 'slowed' : 'goes', walker };
       return;
     }
     case 'delivered':
@@ -89,11 +86,6 @@ export function followRedView(state: RedView, event: RedEvent): void {
     case 'ended':
       return;
   }
-}
-
-function step(state: RedView, walker: Walker, what: News['what']): void {
-  state.walkers.set(walker.key, walker);
-  state.news = { what, walker };
 }
 
 function noteStop({ stops }: RedView, { key }: Walker, at: number): void {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { Goal } from '../../shared/lessons/lesson.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -8,7 +9,7 @@
   import { formatGameTime } from '../words/events.ts';
   import { castHere } from '../parts/cast.ts';
 
-  /** The red army's goal, its clock and its control over the game. The bar stays in view while the page scrolls. */
+  /** The red army's goal, its clock the catches it has left, and its control over the game. */
   interface Props {
     model: Pick<RoomModel, 'rule' | 'ends'>;
     view: RoomView;
@@ -18,8 +19,10 @@
     now: number;
     /** Counts the messengers that were stopped before a game time. */
     stopped: (before: number) => number;
+    /** Shown beside the clock. */
+    children?: Snippet;
   }
-  let { model, view, goal, now, stopped }: Props = $props();
+  let { model, view, goal, now, stopped, children }: Props = $props();
 
   const cast = castHere();
 
@@ -43,18 +46,19 @@
   }
 </script>
 
-<section class="card sticky-top full-row" aria-label={m.red_bar()}>
-  <div class="goal spread">
+<section class="line-1-2" aria-label={m.red_bar()}>
+  <div class="goal">
     <p class="bold">{delay === null ? cast.redGoal() : m.red_goal_delay({ seconds: Math.round(delay / 1000) })}</p>
     {#if budget !== null}
-      <p class={{ bold: spent > budget }} role="status">
-        {spent > budget ? m.red_budget_over({ spent, budget }) : m.red_budget({ spent, budget })}
+      <p class={['small', spent > budget && 'bold fault-text']} role="status">
+        {spent > budget ? m.red_budget_over({ spent, budget }) : m.red_budget({ left: budget - spent, budget })}
       </p>
     {/if}
   </div>
   <p class="clock" role="timer">
-    <b class="heading-6">{formatGameTime(shown)}</b> <span class="small muted">{clockWords()}</span>
+    <b class="heading-5">{formatGameTime(shown)}</b> <span class="small muted">{clockWords()}</span>
   </p>
+  {@render children?.()}
   {#if view.you.host || view.attempt !== null}
     <div class="row-2">
       <button
@@ -69,52 +73,19 @@
       {/if}
     </div>
   {/if}
-  {#if delay !== null}
-    <div class="track" aria-hidden="true"><div style:width="{Math.min(1, now / delay) * 100}%"></div></div>
-  {/if}
 </section>
 
 <style>
-  section {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s-1) var(--s-3);
-    padding: var(--s-2) var(--s-3);
-  }
   .goal {
-    flex: 100 1 22rem;
-    gap: 0 var(--s-3);
-    font-variant-numeric: tabular-nums;
+    display: flex;
+    flex: 100 1 100%;
+    flex-wrap: wrap;
+    align-items: baseline;
+    justify-content: space-between;
+    column-gap: var(--s-2);
   }
   .clock {
-    flex: 1 1 0;
+    flex: 1;
     white-space: nowrap;
-    font-variant-numeric: tabular-nums;
-  }
-  .track {
-    flex-basis: 100%;
-    height: 6px;
-    border-radius: var(--r-round);
-    background: var(--edge);
-  }
-  .track div {
-    height: 100%;
-    border-radius: inherit;
-    background: var(--captured);
-  }
-  @media (min-height: 501px) {
-    /* Keeps the bar from covering the focused button. */
-    :global(:root:has(.clock[role='timer'])) {
-      scroll-padding-top: 9.5rem;
-    }
-  }
-  @media (forced-colors: active) {
-    .track {
-      outline: 1px solid;
-    }
-    .track div {
-      background: Highlight;
-    }
   }
 </style>

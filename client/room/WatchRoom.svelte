@@ -1,24 +1,25 @@
 <script lang="ts">
+  import { isWaitingItsTurn, progressOf, type MessengerProgress } from '../../shared/diagram/messenger-progress.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import { stoppedBefore } from '../../shared/lessons/goals.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import WayMap from '../map/WayMap.svelte';
-  import { waysOf } from '../map/messengers.ts';
   import { lessonAt } from '../lessons/lesson-at.ts';
-  import Fold from '../parts/Fold.svelte';
+  import Dialog from '../parts/Dialog.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import LiveBoard from '../red/LiveBoard.svelte';
+  import type { Walking } from '../red/Messengers.svelte';
   import { redGoalOf } from '../red/red-goal.ts';
   import RedBar from '../red/RedBar.svelte';
   import Diagram from '../diagram/Diagram.svelte';
   import EventList from './EventList.svelte';
   import HostControls from './HostControls.svelte';
-  import MessengerList from './MessengerList.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import SeatStrip from './SeatStrip.svelte';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import type { HostView } from '../play/host-view.svelte.ts';
   import Part from '../parts/Part.svelte';
-  import Raids from '../red/Raids.svelte';
-  import { provideCast } from '../parts/cast.ts';
+  import type { Words } from '../words/protocol-words.ts';
+  import { namesAt, provideCast } from '../parts/cast.ts';
 
   /** The view of a host without a seat. It shows the whole game. */
   interface Props {
@@ -30,15 +31,20 @@
   }
   let { model, view, watch, within = false }: Props = $props();
 
-  provideCast(() => watch.header);
+  // Once the game is over, other people may take its seats.
+  provideCast(
+    () => watch.header,
+    () => (view.phase === 'playing' ? namesAt(view) : new Map()),
+  );
   const clock = new Ticking(() => model.now());
 
+  let isBehindScenes = $state(false);
+
   const over = $derived(view.phase !== 'playing');
-  /** With a goal, the host commands the red army, and everything but the messengers is folded away. */
+  /** With a goal, the host commands the red army, and everything but the board is in a dialog. */
   const goal = $derived(redGoalOf(view.lesson === null ? null : lessonAt(view.lesson), view));
 
   const events = $derived(watch.game.seen.map(({ event }) => event));
-  const walkers = $derived([...watch.game.walkers.values()]);
   const raided = $derived(
     new Map(
       [...watch.game.referee.messages.down].map((seat) => [
@@ -47,10 +53,73 @@
       ]),
     ),
   );
-  const ways = $derived(waysOf(walkers, clock.now));
+
+  function stateWords(walker: MessengerProgress): string {
+    const { due, fate } = walker.messenger;
+    if (over) return m.watch_was_on_way();
+    if (isWaitingItsTurn(walker, view.settings ?? {})) return m.watch_is_waiting();
+    if (due === null) return m.watch_is_held();
+    const seconds = Math.max(0, Math.ceil((due - clock.now) / 1000));
+    return fate === 'capture' ? m.watch_is_doomed({ seconds }) : m.watch_arrives({ seconds });
+  }
+
+  const messengersIn = (words: Words): readonly Walking[] =>
+    [...watch.game.walkers].map(([key, walker]) => {
+      const { id, from, to } = walker.letter;
+      const { copy, due, fate } = walker.messenger;
+      return {
+        ...{ key, letter: id, copy, from, to, held: due === null, doomed: !over && fate === 'capture' },
+        ...{ progress: progressOf(walker, clock.now), state: stateWords(walker), face: words.face(walker.letter) },
+      };
+    });
 </script>
 
-{#snippet diagram()}
+{#snippet board()}
+  <Part of={watch.header} name="words">
+    {#snippet children(words)}
+      <LiveBoard
+        {model}
+        {view}
+        messengers={messengersIn(words)}
+        {raided}
+        {pinned}
+        now={clock.now}
+        empty={goal === null ? m.watch_valley_empty() : m.red_waiting()}
+        goal={goal === null ? undefined : bar}
+      />
+    {/snippet}
+  </Part>
+{/snippet}
+{#snippet pinned(seat: Seat)}
+  {@const one = view.seats.find((place) => place.seat === seat)}
+  {#if one !== undefined && one.member !== null && !over}
+    {#if one.program}<p class="presence small">{m.lobby_program()}</p>{/if}
+    {#if one.bot || !one.here}<p class="presence small soft-away">
+        {one.bot ? m.lobby_bot_keeps() : m.lobby_away()}
+      </p>{/if}
+  {/if}
+{/snippet}
+{#snippet bar()}
+  <RedBar {model} {view} {goal} now={clock.now} stopped={(before: number) => stoppedBefore(events, before)}>
+    <button
+      class="button square"
+      aria-label={m.red_more()}
+      title={m.red_more()}
+      onclick={() => (isBehindScenes = true)}
+    >
+      <Icon name="notes" />
+    </button>
+  </RedBar>
+{/snippet}
+{#snippet panels()}
+  <div class="stack-4">
+    {#if !over}<div class="card pad-4"><HostControls {model} {view} /></div>{/if}
+    <Part of={watch.header} name="state">
+      {#snippet children(State)}<State referee={() => watch.game.referee} />{/snippet}
+    </Part>
+  </div>
+{/snippet}
+{#snippet history()}
   {#if view.game !== null}
     {@const { session } = view.game}
     <div class="card diagram">
@@ -59,93 +128,45 @@
       </Part>
     </div>
   {/if}
-{/snippet}
-{#snippet map()}<WayMap
-    red={goal !== null}
-    armies={watch.header.armies}
-    down={[...raided.keys()]}
-    {ways}
-    label={m.watch_map({ count: ways.length })}
-  />{/snippet}
-{#snippet messengers()}
-  <Part of={watch.header} name="words">
-    {#snippet children(words)}<MessengerList {model} {walkers} {words} now={clock.now} {over} />{/snippet}
-  </Part>
-{/snippet}
-{#snippet raids()}<Raids {model} {view} {raided} now={clock.now} />{/snippet}
-{#snippet boards()}
-  <Part of={watch.header} name="state">
-    {#snippet children(State)}<State referee={() => watch.game.referee} />{/snippet}
-  </Part>
   <Part of={watch.header} name="words">{#snippet children(words)}<EventList {watch} {words} />{/snippet}</Part>
 {/snippet}
-{#snippet controls()}
-  {#if !over}<div class="card pad-4"><HostControls {model} {view} /></div>{/if}
-  <SeatStrip {view} />
-{/snippet}
 
-<div class="watch" class:commanding={goal !== null}>
-  {#if !within}<h1 class="hidden">{goal === null ? m.watch_heading() : m.red_heading()}</h1>{/if}
-  {#if goal === null}
-    {@render diagram()}
-    <div class="stack-4">
-      {@render map()}
-      {@render raids()}
-      {@render messengers()}
-    </div>
-    <div class="stack-4">{@render boards()}</div>
-    <div class="controls stack-4">{@render controls()}</div>
-  {:else}
-    <RedBar {model} {view} {goal} now={clock.now} stopped={(before: number) => stoppedBefore(events, before)} />
-    {@render map()}
-    <div class="stack-2">
-      {@render messengers()}
-      {#if walkers.length === 0}<p class="quiet">{m.red_waiting()}</p>{/if}
-      {@render raids()}
-    </div>
-    <div class="full-row">
-      <Fold heading={m.red_more()}>
-        <div class="stack-4">{@render diagram()}{@render boards()}{@render controls()}</div>
-      </Fold>
-    </div>
+{#if !within}<h1 class="hidden">{goal === null ? m.watch_heading() : m.red_heading()}</h1>{/if}
+{#if goal === null}
+  <div class="watch">
+    <div class="stack-4">{@render board()}{@render history()}</div>
+    {@render panels()}
+  </div>
+{:else}
+  {@render board()}
+  {#if isBehindScenes}
+    <Dialog title={m.red_more()} close={m.lesson_close()} onclose={() => (isBehindScenes = false)}>
+      {@render history()}{@render panels()}
+    </Dialog>
   {/if}
-</div>
+{/if}
 
 <style>
   .watch {
     display: grid;
-    grid-template-columns: minmax(0, 1.1fr) minmax(0, 1.2fr) minmax(0, 0.8fr);
+    grid-template-columns: minmax(0, 2.4fr) minmax(0, 1fr);
     gap: var(--s-4) var(--s-5);
     align-items: start;
     max-width: 100rem;
     margin: 0 auto;
     padding: var(--s-4) var(--s-5);
   }
+  .presence {
+    text-align: center;
+  }
   .diagram {
-    grid-column: 1 / -1;
     min-width: 0;
     padding: var(--s-3) var(--s-4);
   }
-  @media (max-width: 1100px) {
-    .watch {
-      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
-    }
-    .controls {
-      grid-row: 1;
-      grid-column: 1 / -1;
-    }
-  }
-  .commanding {
-    grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr);
-    max-width: 84rem;
-  }
-  @media (max-width: 760px) {
+  @media (max-width: 900px) {
     .watch {
       grid-template-columns: minmax(0, 1fr);
-      padding: var(--s-3) var(--s-4);
-    }
-    .commanding {
-      gap: var(--s-2);
+      padding: var(--s-3) 0;
     }
   }
 </style>

@@ -251,7 +251,8 @@ describe('a room whose game is over', () => {
     await one.line.flush();
     await board([one]);
     await fireEvent.click(button(/^Open room 1, /));
-    expect(screen.getByText('still on the way when the game ended')).toBeTruthy();
+    await fireEvent.click(document.querySelector('.messenger'));
+    expect(screen.getByText(/still on the way when the game ended/)).toBeTruthy();
     for (const name of ['Capture', 'Hold', 'End now', 'Resume', 'Call last orders'])
       expect(screen.queryByRole('button', { name })).toBeNull();
     expect(button('Download record')).toBeTruthy();
@@ -267,7 +268,7 @@ describe('a room whose game is over', () => {
     expect(within(card(1)).queryByText('Rules broken: O1')).toBeNull();
     expect(within(card(1)).queryByRole('img', { name: /thumbnail/ })).toBeNull();
     await fireEvent.click(button('Open room 1, not started'));
-    expect(screen.queryByText('In the valley')).toBeNull();
+    expect(screen.queryByRole('region', { name: 'In the valley' })).toBeNull();
   });
 });
 

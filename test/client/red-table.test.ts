@@ -1,6 +1,9 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { Point } from '../../client/board/hill.ts';
+import { sidesOf } from '../../client/board/layout.ts';
+import { placeInLanes } from '../../client/red/lanes.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { Connection } from '../../client/net/connection.svelte.ts';
 import { followRedView, newRedView, progressOf, type RedView } from '../../client/play/red-army-view.ts';
@@ -122,53 +125,60 @@ describe('the red table', () => {
     await tick();
   }
 
+  const button = (name: string | RegExp) => screen.getByRole('button', { name });
+  const press = (name: string | RegExp) => fireEvent.click(button(name), { detail: 1 });
+  /** A click without a pointer. */
+  const enter = (name: string) => fireEvent.click(button(name));
+  const way = 'officer 1 to general 2';
+
   test('raids a camp, shows for how long it is down, and ends the raid with the same button', async () => {
     open(() => 12_000);
-    const button = screen.getByRole('button', { name: 'Raid general 2' });
-    await fireEvent.click(button);
+    const camp = button('Raid general 2');
+    await fireEvent.click(camp);
     await take({ at: 2000, type: 'crashed', seat: 'A2' });
-    expect(button.closest('li')?.textContent).toContain('down for 20 s more');
-    await fireEvent.click(button);
+    expect(camp.closest('[data-seat=A2]')?.textContent).toMatch(/raided\s*End raid · 20 s/);
+    await fireEvent.click(camp);
     expect(ordered).toEqual([
       { type: 'raid', seat: 'A2' },
       { type: 'recover', seat: 'A2' },
     ]);
     await take({ at: 13_000, type: 'recovered', seat: 'A2' });
-    expect(screen.queryByText(/down for \d+ s more/)).toBeNull();
+    expect(screen.queryByText(/End raid|raided/)).toBeNull();
   });
 
   test('offers no raids in a lesson, but shows the scene’s', async () => {
     open(undefined, { lesson: { id: 'unknown', own: null, played: 'unknown', saboteurs: [] } });
-    expect(screen.queryByRole('region', { name: 'Raids' })).toBeNull();
     await take({ at: 2000, type: 'crashed', seat: 'P1' });
-    const raids = within(screen.getByRole('region', { name: 'Raids' }));
-    expect([raids.getByRole('listitem').textContent, raids.queryByRole('button')]).toEqual([
-      expect.stringMatching(/officer 1\s*raided/),
-      null,
+    expect(screen.getByText('raided').closest('li')?.dataset['seat']).toBe('P1');
+    expect(screen.queryByRole('button', { name: /raid/i })).toBeNull();
+  });
+
+  test('a messenger that has been tapped can be captured, held, slowed down and copied, and nothing else', async () => {
+    open();
+    expect(screen.getByText(/can’t alter or forge a letter/)).toBeTruthy();
+    await take(departed('L1', 'P1', 'A2'));
+    const stamps = [...document.querySelectorAll('.stamp')];
+    expect(stamps.map((stamp) => stamp.textContent.trim())).toEqual(['Capture', 'Hold', 'Delay 10 s', 'Copy']);
+    await press('Capture');
+    expect(ordered).toEqual([]);
+    await press(way);
+    for (const stamp of stamps) await fireEvent.click(stamp);
+    const one = { letter: 'L1', copy: 1 };
+    expect(ordered).toEqual([
+      { type: 'capture', ...one },
+      { type: 'hold', ...one },
+      { type: 'delay', ...one, by: 10_000 },
+      { type: 'copy', ...one },
     ]);
   });
 
-  const names = () =>
-    screen.queryAllByRole('button', { name: /^(?!Raid )/ }).map((button) => button.getAttribute('aria-label'));
-  const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
-
-  test('each messenger can be captured, held, slowed down and copied, and nothing else', async () => {
-    await take(departed('L1', 'P1', 'A2'));
+  test('a stamp that comes too late doesn’t fall on another messenger', async () => {
     open();
-    const way = 'officer 1 to general 2';
-    expect(names()).toEqual([`Capture: ${way}`, `Hold: ${way}`, `Delay by 10 s: ${way}`, `Copy: ${way}`]);
-    for (const name of names()) await press(name ?? '');
-    const one = { letter: 'L1', copy: 1 };
-    expect(ordered).toEqual([
-      ...[
-        { type: 'capture', ...one },
-        { type: 'hold', ...one },
-        { type: 'delay', ...one, by: 10_000 },
-      ],
-      { type: 'copy', ...one },
-    ]);
-    expect(screen.getByText(/can’t alter or forge a letter/)).toBeTruthy();
-    expect(screen.queryByRole('textbox')).toBeNull();
+    await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
+    await press(way);
+    await take(gone('delivered', 'L1'));
+    await press('Capture');
+    expect(ordered).toEqual([]);
   });
 
   test('in homework, the clock counts down to the goal, and the student can end the game', async () => {
@@ -190,7 +200,7 @@ describe('the red table', () => {
       ]);
     await take(departed('L1', 'P1', 'A2'), diverted('L1', true), diverted('L1', false), gone('captured', 'L1'));
     await take(departed('L2', 'P1', 'A3'), gone('delivered', 'L2'), ...captures(19, 1000));
-    expect(screen.getByText('Messengers stopped: 20 of 20')).toBeTruthy();
+    expect(screen.getByText('Catches left: 0 of 20')).toBeTruthy();
     await take(...captures(1, 59_999), ...captures(1, 60_000));
     expect(screen.getByText('Over budget: 21 stopped, 20 allowed')).toBeTruthy();
   });
@@ -204,27 +214,27 @@ describe('the red table', () => {
   test('whoever is held can be let go', async () => {
     await take(departed('L1', 'P1', 'A2'), diverted('L1', true, 2000));
     open();
-    expect(screen.getByText('held for 3 s')).toBeTruthy();
-    expect(names()).not.toContain('Hold: officer 1 to general 2');
-    await press('Release: officer 1 to general 2');
+    await press(way);
+    expect(screen.getByText(/held for 3 s/)).toBeTruthy();
+    await press('Release');
     expect(ordered).toEqual([{ type: 'release', letter: 'L1', copy: 1 }]);
   });
 
   test('copies are told apart, by eye and by ear', async () => {
     await take(departed('L1', 'P1', 'A2'), departed('L1', 'P1', 'A2', 0, 2));
     open();
-    expect(names()).toContain('Capture: officer 1 to general 2, copy 2');
-    expect(screen.getByText('copy 2')).toBeTruthy();
+    expect(button(`${way}, copy 2`).textContent).toContain('×2');
+    await press(`${way}, copy 2`);
+    await press('Capture');
+    expect(ordered).toEqual([{ type: 'capture', letter: 'L1', copy: 2 }]);
   });
 
   test('what happens is said, and counted', async () => {
     open();
-    expect(screen.getByText('No messengers are on the way.')).toBeTruthy();
     const said = () => screen.getByRole('status').textContent;
-    expect(said()).toBe('');
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
-    expect(said()).toBe('Set out: general 3 to officer 1.');
-    expect(screen.getByRole('img', { name: /with 2 messengers on the way\./ })).toBeTruthy();
+    const announced = document.querySelector<HTMLElement>('[aria-live=polite]');
+    expect(within(announced).getAllByRole('button')).toEqual([button(way), button('general 3 to officer 1')]);
     await take(gone('captured', 'L1'));
     expect(said()).toBe('Captured: officer 1 to general 2.');
     await take(gone('delivered', 'L2'));
@@ -232,42 +242,67 @@ describe('the red table', () => {
     expect(screen.getByText('1 captured, 1 arrived')).toBeTruthy();
   });
 
-  test('the keyboard goes on with the next messenger when one is gone, and with the heading when it was the last', async () => {
+  test('the keyboard goes from a messenger to the stamps, on to the next messenger, and at last to the valley', async () => {
     open();
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
-    screen.getByRole('button', { name: 'Copy: officer 1 to general 2' }).focus();
-    await take(gone('delivered', 'L1'));
-    expect(document.activeElement?.getAttribute('aria-label')).toBe('Capture: general 3 to officer 1');
-    await take(gone('captured', 'L2'));
-    expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'In the valley' }));
+    await enter(way);
+    expect(document.activeElement).toBe(button('Capture'));
+    await take(gone('captured', 'L1'));
+    expect(document.activeElement).toBe(button('general 3 to officer 1'));
+    await take(gone('delivered', 'L2'));
+    expect(document.activeElement).toBe(screen.getByRole('region', { name: 'In the valley' }));
   });
 
-  test('whoever holds a messenger by keyboard stays on the button that lets it go', async () => {
+  test('whoever holds a messenger by keyboard stays on the stamp that lets it go', async () => {
     open();
-    await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
-    screen.getByRole('button', { name: 'Hold: general 3 to officer 1' }).focus();
-    await take(diverted('L2', true));
-    expect(document.activeElement?.getAttribute('aria-label')).toBe('Release: general 3 to officer 1');
-    await take(diverted('L2', false));
-    screen.getByRole('button', { name: 'Delay by 10 s: general 3 to officer 1' }).focus();
-    await take(diverted('L2', true));
-    expect(document.activeElement?.getAttribute('aria-label')).toBe('Capture: general 3 to officer 1');
+    await take(departed('L1', 'P1', 'A2'));
+    await enter(way);
+    button('Hold').focus();
+    await take(diverted('L1', true));
+    expect(document.activeElement).toBe(button('Release'));
   });
 
   test('who works elsewhere on the page is left there', async () => {
     open();
     await take(departed('L1', 'P1', 'A2'), departed('L2', 'A3', 'P1'));
-    const other = screen.getByRole('button', { name: 'Hold: general 3 to officer 1' });
-    other.focus();
+    await press(way);
+    button('Raid general 2').focus();
     await take(gone('delivered', 'L1'));
-    expect(document.activeElement).toBe(other);
+    expect(document.activeElement).toBe(button('Raid general 2'));
   });
 
   test('all of it is there in Chinese', async () => {
     language.choose('zh');
     await take(departed('L1', 'P1', 'A2'));
     open();
-    const region = screen.getByRole('region', { name: '山谷里' });
-    expect(within(region).getByRole('button', { name: /^俘虏：/ })).toBeTruthy();
+    const valley = within(screen.getByRole('region', { name: '山谷里' }));
+    await fireEvent.click(valley.getByRole('button', { name: /参谋1.*将军2/ }));
+    await press('俘虏');
+    expect(ordered).toEqual([{ type: 'capture', letter: 'L1', copy: 1 }]);
+  });
+});
+
+describe('the lanes', () => {
+  const size = { width: 64, height: 48 };
+  const flights = (count: number, progress: number) =>
+    Array.from({ length: count }, (_, i) => ({ key: `${i}`, from: 'P1', to: `A${1 + (i % 3)}`, progress }) as const);
+  const layout = { ...sidesOf({ armies: 3 }), width: 390, height: 300 };
+
+  test.each([1, 9, 36, 200])('%i messengers at one spot are all in the valley, and none overlaps another', (count) => {
+    const { scale, points } = placeInLanes(layout, size, flights(count, 0));
+    const all = [...points.values()];
+    const clear = (a: Point, b: Point) =>
+      a === b || Math.abs(a.x - b.x) >= size.width * scale || Math.abs(a.y - b.y) >= size.height * scale;
+    expect(new Set(all).size).toBe(count);
+    expect(all.every((a) => a.x < 390 && a.y < 300 && all.every((b) => clear(a, b)))).toBe(true);
+    expect(scale === 1).toBe(count <= 36);
+  });
+
+  test('a messenger walks under its addressee’s name, and a newcomer doesn’t push it aside', () => {
+    const before = placeInLanes(layout, size, flights(3, 0.6));
+    expect([...before.points.values()].map(({ x }) => Math.floor(x / 130))).toEqual([0, 1, 2]);
+    const newcomers = flights(3, 0.6).map((one) => ({ ...one, key: `new ${one.key}` }));
+    const { points } = placeInLanes(layout, size, [...newcomers, ...flights(3, 0.6)], before);
+    for (const [key, point] of before.points) expect(points.get(key)).toEqual(point);
   });
 });

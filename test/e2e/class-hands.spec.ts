@@ -134,7 +134,7 @@ test.describe('on a phone', () => {
     await instructor.button(/^Resume$/).tap();
     await first?.until(() => first.room?.game?.running === true, 'time to go on');
     await instructor.opener(1).tap();
-    await expect(page.getByRole('heading', { name: 'In the valley' })).toBeVisible();
+    await expect(page.getByRole('region', { name: 'In the valley' })).toBeVisible();
     await instructor.button('All rooms').tap();
     await instructor.button('End now').tap();
     // Tapped as fast as a program can it would be a double tap, which is one answer, not two.

@@ -61,8 +61,12 @@ test('an instructor and twelve students: seating, a drop-out, the red army, the 
     await instructor.opener(1).click();
     await send(student('Ann'), 'prepare', { n: 1, to: ['A2', 'A3'] });
     const messengers = page.getByRole('region', { name: 'In the valley' });
-    await messengers.getByRole('button', { name: 'Capture' }).first().click();
-    await expect(messengers.getByText(/captur/i).first()).toBeVisible();
+    await messengers
+      .getByRole('button', { name: /^prepare #1/ })
+      .first()
+      .click();
+    await messengers.getByRole('button', { name: 'Capture' }).click();
+    await expect(page.getByRole('region', { name: 'What happened' })).toContainText('is captured');
     await page.keyboard.press('Escape');
     await expect(instructor.opener(1)).toBeFocused();
   });

@@ -27,7 +27,7 @@ test('lessons look right', async ({ page }) => {
 
   await page.goto('/lessons/red-army');
   await page.getByRole('button', { name: /^(Start|开始)$/ }).click();
-  await expect(page.getByRole('heading', { name: /In the valley|山谷里/ })).toBeVisible();
+  await expect(page.getByRole('region', { name: /In the valley|山谷里/ })).toBeVisible();
   await lookAround(page, 'lesson-red');
   await page.goto('/lessons/none-such');
   await expect(page.getByRole('heading', { level: 1 })).toContainText(/Lesson not found|找不到这一课/);

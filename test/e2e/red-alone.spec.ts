@@ -14,7 +14,7 @@ test('a red army that captures only accept letters holds out within its budget, 
   await startLesson(page, 'red-army');
   await expect(page.getByText(/^Lesson \d+$/)).toBeVisible();
   await expect(page.getByText('Stop them agreeing for 60 s.')).toBeInViewport();
-  await expect(page.getByText(/^Messengers stopped: \d of 20$/)).toBeInViewport();
+  await expect(page.getByText(/^Catches left: \d+ of 20$/)).toBeInViewport();
   await expect(red.button('End now')).toBeInViewport();
   for (const left of [/0:3\d/, /0:0\d/]) await expect(page.getByRole('timer')).toContainText(left);
   await expect(page.getByRole('heading', { name: 'You held them off for 60 seconds' })).toBeVisible();
@@ -36,21 +36,24 @@ test('a red army that captures every messenger holds out, but misses its goal @l
 });
 
 /**
- * Runs in the page, and twice a second captures the messengers whose rows have this text. From outside, a busy machine
+ * Runs in the page, and twice a second captures the messengers whose letters have this text. From outside, a busy machine
  * would take longer than a messenger walks.
  */
 function capture(text: string): void {
-  const pressed = new WeakSet<Element>();
-  setInterval(() => {
-    for (const button of document.querySelectorAll('button')) {
-      if (button.textContent.trim() !== 'Capture' || pressed.has(button)) continue;
-      if (button.closest('li')?.textContent.includes(text) !== true) continue;
-      button.scrollIntoView({ block: 'center' });
-      const { x, y, width, height } = button.getBoundingClientRect();
-      // Only what a finger would hit.
-      if (!button.contains(document.elementFromPoint(x + width / 2, y + height / 2))) continue;
-      button.click();
-      pressed.add(button);
+  /** Presses only what a finger would hit. */
+  function tap(button: HTMLElement | null): boolean {
+    if (button === null) return false;
+    const { x, y, width, height } = button.getBoundingClientRect();
+    const isHit = button.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+    if (isHit) button.click();
+    return isHit;
+  }
+  async function captureAll(): Promise<void> {
+    for (const messenger of document.querySelectorAll<HTMLElement>('.messenger')) {
+      if (messenger.textContent.includes(text) && tap(messenger)) tap(document.querySelector('.stamp'));
+      await new Promise(requestAnimationFrame);
     }
-  }, 500);
+    setTimeout(captureAll, 500);
+  }
+  void captureAll();
 }

@@ -3,6 +3,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { attend, instructorAt, keepMessengersWalking } from './table/class.ts';
 
+const NAMES = ['Ann', 'Bo', 'Chen', 'Dina', 'Eli', 'Fay'];
 const NUMBER = 97;
 const VALUE = '04:37';
 /** As they stand on a page or on the wire. */
@@ -16,7 +17,7 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   const instructor = await instructorAt(page);
   await keepMessengersWalking(page);
   const players = await Promise.all(
-    ['Ann', 'Bo', 'Chen', 'Dina', 'Eli', 'Fay'].map(async (name) => {
+    NAMES.map(async (name) => {
       const player = new LiveStudent(baseURL ?? '', name);
       expect(await player.attend(instructor.code, name)).toMatchObject({ ok: true });
       return player;
@@ -46,29 +47,36 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   await instructor.tab('Rooms');
   await instructor.button(/^Start$/).click();
   await page.getByRole('group', { name: 'Speed' }).getByRole('button', { name: '½×' }).click();
-  await expect(red.page.getByRole('heading', { name: 'You command the red army' })).toBeVisible();
+  await expect(red.page.getByRole('heading', { name: 'You command the red army' })).toBeAttached();
   await instructor.opener(1).click();
   const valley = page.getByRole('region', { name: 'In the valley' });
 
+  const nameAt = (seat: string) => NAMES[players.findIndex(({ desk }) => desk.place?.seat === seat)];
+  const [second, third] = [`${nameAt('P1')} to ${nameAt('A2')}`, `${nameAt('P1')} to ${nameAt('A3')}`];
   const officer = players.find(({ desk }) => desk.place?.seat === 'P1');
   await officer?.do({ type: 'prepare', n: NUMBER, to: ['A2'] });
-  await red.button('Hold: officer 1 to general 2').click();
-  await expect(red.button('Release: officer 1 to general 2')).toBeVisible();
+  /** Taps a messenger, and then a stamp. */
+  const stamp = async (way: string, name: string | RegExp): Promise<void> => {
+    await red.button(way).click();
+    await red.button(name).click();
+  };
+  await stamp(second, 'Hold');
+  await valley.getByRole('button', { name: `prepare #${NUMBER}` }).click();
   await expect(valley.getByText('being held')).toBeVisible();
   await officer?.do({ type: 'accept', n: NUMBER, value: VALUE, to: ['A3'] });
-  await red.button('Delay by 10 s: officer 1 to general 3').click();
-  await expect(red.page.getByText('Delayed: officer 1 to general 3.')).toBeVisible();
-  await red.button('Copy: officer 1 to general 3').click();
-  await expect(valley.getByText('copy 2')).toBeVisible();
-  await red.button('Capture: officer 1 to general 3, copy 2').click();
+  await stamp(third, /^Delay/);
+  await expect(red.page.getByText(`Delayed: ${third}.`)).toBeAttached();
+  await red.button('Copy').click();
+  await expect(valley.getByText('×2')).toBeVisible();
+  await stamp(`${third}, copy 2`, 'Capture');
   await expect(
     page
       .getByRole('region', { name: 'What happened' })
       .getByText(`accept #${NUMBER}, ${VALUE} from officer 1 to general 3 is captured`),
   ).toBeVisible();
-  await red.button('Release: officer 1 to general 2').click();
+  await stamp(second, 'Release');
   await expect(red.page.getByText('1 captured, 1 arrived')).toBeVisible();
-  await red.button('Capture: officer 1 to general 3').click();
+  await stamp(third, 'Capture');
   await expect(red.page.getByText('2 captured, 1 arrived')).toBeVisible();
 
   const shown = await red.page.content();

@@ -69,9 +69,9 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await inspect(first, 'in-doubt');
 
   // A raid ends by itself after a while, unless the game is paused.
-  await host.button('Raid the officer').click();
+  await page.locator('[data-seat=P1]').getByRole('button', { name: /^Raid/ }).click();
   await host.button('Pause').click();
-  await expect(page.getByText(/^down for \d+ s more$/)).toBeVisible();
+  await expect(page.getByText(/^End raid · \d+ s$/)).toBeVisible();
   await expect(page.getByText('Outcome so far: Blocked')).toBeVisible();
   await expect(officer.page.getByRole('region', { name: 'Your notebook', exact: true })).toContainText('committed');
   await expect(heading(officer, 'Only your notebook survives')).toBeVisible();

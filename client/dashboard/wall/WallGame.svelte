@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Hill from '../../board/Hill.svelte';
+  import Board from '../../board/Board.svelte';
+  import { sidesOf } from '../../board/layout.ts';
   import { titleIn } from '../lessons/lesson-titles.ts';
   import type { RoomProgress } from '../rooms/mission-progress.ts';
   import { formatMinutes } from '../plan/step-times.ts';
@@ -21,25 +22,6 @@
 
   /** More rooms than this are listed in smaller type. */
   const MANY = 10;
-  /** The hills are in the corners, to leave room for the text. */
-  const HILLS = [
-    [
-      { x: -150, y: -150 },
-      { x: 330, y: -150 },
-      { x: 280, y: 60 },
-      { x: 170, y: 190 },
-      { x: 60, y: 330 },
-      { x: -150, y: 380 },
-    ],
-    [
-      { x: 1430, y: 300 },
-      { x: 1430, y: 880 },
-      { x: 860, y: 880 },
-      { x: 960, y: 650 },
-      { x: 1120, y: 560 },
-      { x: 1230, y: 420 },
-    ],
-  ] as const;
 
   const { armies, lesson } = $derived(view.settings.room);
   const part = $derived(classPart(view.settings.room, 'dashboard'));
@@ -47,10 +29,7 @@
   const tally = $derived(part?.rooms.tally);
 </script>
 
-<div class="night">
-  <svg class="map" viewBox="0 0 1280 720" preserveAspectRatio="none" aria-hidden="true">
-    {#each HILLS as corners, i (i)}<Hill seed={7 * i + 7} {corners} />{/each}
-  </svg>
+<Board {...sidesOf(view.settings.room)}>
   <div class="task">
     {#if lesson !== undefined}<p class="lesson">{titleIn(lesson)}</p>{/if}
     {#if left !== null && left > 0}<p class="clock" role="timer">{formatMinutes(left)}</p>{/if}
@@ -71,49 +50,36 @@
       </ul>
     {/if}
   </div>
-</div>
+</Board>
 
 <style>
-  .night {
-    position: relative;
-    display: grid;
-    min-height: 0;
-    overflow: hidden;
-    background: var(--valley);
-    color: var(--on-valley);
-  }
-  .night > :global(*) {
-    grid-area: 1 / 1;
-    min-height: 0;
-  }
-  .night > :global(.map) {
-    width: 100%;
-    height: 100%;
-    opacity: 0.5;
-  }
   .task {
-    position: relative;
     display: grid;
-    align-content: center;
     justify-items: center;
-    gap: 1.5vh;
-    padding: 3vh 12vw;
+    gap: 1vh;
+    max-width: 84vw;
+    margin-block: auto;
+    padding: 2vh 3vw;
+    border-radius: var(--r-sheet);
+    background: var(--valley);
+    box-shadow: 0 0 3vh 2vh var(--valley);
+    color: var(--on-valley);
     text-align: center;
   }
   .lesson {
-    font: var(--slanted) 400 5vh / 1.2 var(--font-display);
+    font: var(--slanted) 400 4vh / 1.2 var(--font-display);
   }
   .clock {
     color: var(--lantern);
-    font: 700 24vh / 1 var(--font-display);
+    font: 700 18vh / 1 var(--font-display);
     font-variant-numeric: tabular-nums lining-nums;
   }
   h1 {
-    font: 700 6vh / 1.2 var(--font-display);
+    font: 700 5vh / 1.2 var(--font-display);
   }
   h1 ~ p,
   .tally {
-    font-size: 4vh;
+    font-size: 3.4vh;
   }
   ul {
     display: flex;
@@ -122,7 +88,7 @@
     gap: 0.4em;
     margin-top: 1.5vh;
     padding: 0;
-    font-size: 3.4vh;
+    font-size: 2.8vh;
     list-style: none;
   }
   .many {
