@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Emblem from '../parts/Emblem.svelte';
+  import Badge from '../parts/Badge.svelte';
+  import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import { missionBriefing, missionTitle } from '../words/missions.ts';
   import type { Named } from '../../shared/protocols.ts';
@@ -22,11 +23,13 @@
     onclose: () => void;
   }
   let { of, seat, taken, mission, onclose }: Props = $props();
+
+  provideCast(() => of);
 </script>
 
 <div>
   <p class="line-2">
-    <Emblem army={castOf(of).army(seat)} />
+    <Badge {seat} />
     <b>{m.class_now_player({ who: castOf(of).label(seat) })}</b>
     <span>{classPart(of, 'classWords')?.job(seat)}</span>
     {#if mission !== undefined}<span>

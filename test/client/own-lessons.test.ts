@@ -293,19 +293,17 @@ describe('the editor', () => {
     expect(stored(own).scene).toEqual({ officers: ['P1'], steps: [prepare, { do: 'ask', topic: 'is-chosen', say }] });
   });
 
-  test('the prologue, the headline, the routine and the saboteur have fields', async () => {
+  test('the prologue, the headline and the saboteur have fields', async () => {
     const own = opened(SHORT);
     const headline = (value: string) =>
       fireEvent.input(screen.getByLabelText(/headline.*English/), { target: { value } });
     await press('Add to “Prologue”');
     await headline('Done');
-    await choose(select('Opening letters, claiming, announcing and ordering'), 'quick');
     await choose(select('Saboteur'), 'P1');
     await choose(select('Rule that the saboteur is told to break'), 'O4');
     expect(stored(own)).toMatchObject({
       scene: { prologue: [prepare] },
       headline: { en: 'Done' },
-      routine: 'quick',
       saboteur: { seat: 'P1', rule: 'O4' },
     });
     await headline('');

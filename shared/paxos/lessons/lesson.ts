@@ -15,11 +15,8 @@ export type Lesson = SceneLesson | ScriptLesson;
 export interface SceneLesson extends LessonBase {
   readonly format: typeof Common.LESSON_FORMAT;
   readonly scene: Scene;
-  /**
-   * Opening letters, and the closing claim, announcement and order. `by-hand`: the player does each until they have
-   * shown that they can. `quick`: letters open by themselves, and the closing moves take one press.
-   */
-  readonly routine: (typeof ROUTINES)[number];
+  /** Older lesson files have it. It has no effect, because every move is made by hand. */
+  readonly routine?: (typeof ROUTINES)[number];
   /** This officer is secretly told to propose its own time, whatever the promises report. */
   readonly saboteur?: { readonly seat: Proposer; readonly rule: (typeof SABOTAGE)[number] };
 }

@@ -29,7 +29,6 @@ const FRAME: Lesson = {
   pace: [600, 1200],
   dawn: 30_000,
   night: null,
-  routine: 'quick',
   scene: {
     officers: ['P1'],
     steps: [

@@ -140,7 +140,7 @@ const shown = {
   cards: listOf(v.strictObject({ cites: v.picklist([...RULE_IDS, ...DEFINITIONS]), text: paragraph }), 1, 4),
 } satisfies Record<Exclude<keyof LessonForPlayers, 'protocol' | 'routine' | 'questions'>, unknown>;
 
-const routine = v.picklist(ROUTINES);
+const routine = v.exactOptional(v.picklist(ROUTINES));
 const questions = listOf(v.strictObject({ at: moment, ask: v.picklist(ASKS) }), 0, MOST_QUESTIONS);
 
 /** A lesson as a room stores it. A built-in lesson has only its id. */

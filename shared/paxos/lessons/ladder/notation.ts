@@ -12,7 +12,6 @@ export const LESSON_DEFAULTS = {
   acceptRule: 'textbook',
   tent: 'separate',
   wishes: ['06:00', '07:00', '08:00'],
-  routine: 'quick',
 } as const satisfies Partial<SceneLesson>;
 
 const turn =

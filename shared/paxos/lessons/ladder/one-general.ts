@@ -32,7 +32,6 @@ export const oneGeneral: SceneLesson = {
     ),
   ],
   seats: ['A2'],
-  routine: 'by-hand',
   scene: {
     officers: ['P1', 'P2'],
     steps: [

@@ -32,7 +32,6 @@ export const oneOfficer: SceneLesson = {
   ],
   seats: ['P1', 'A2'],
   level: 'guided',
-  routine: 'by-hand',
   scene: {
     officers: ['P1'],
     steps: [

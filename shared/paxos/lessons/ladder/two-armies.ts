@@ -41,7 +41,6 @@ export const twoArmies: SceneLesson = {
   wishes: ['06:00', '07:00'],
   seats: ['P1', 'P2'],
   letters: 'announcements',
-  routine: 'by-hand',
   scene: {
     officers: ['P1', 'P2'],
     steps: [
