@@ -72,7 +72,7 @@
   }: Props = $props();
 
   /** The widths of a camp below which it loses the textbook's term, its name shrinks, and the name goes under the badge. */
-  const WIDE = 210;
+  const WIDE = 240;
   const NARROW = 170;
   const CROWDED = 110;
 
@@ -195,6 +195,11 @@
   }
   .name > span {
     min-width: 0;
+  }
+  /* A name with its term may run past the cards, which have room beside them. */
+  .wide .name {
+    margin-inline: -1.5rem;
+    white-space: nowrap;
   }
   .name :is(b, small) {
     display: block;

@@ -81,6 +81,9 @@
   :global(.crowded) .face {
     padding-inline: 0;
   }
+  :global(.crowded) small {
+    letter-spacing: -0.04em;
+  }
   :global(.crowded) b {
     font-size: var(--text-1);
   }

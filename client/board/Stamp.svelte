@@ -55,6 +55,7 @@
     font-size: var(--text-1);
     line-height: 1.15;
   }
+  button:disabled,
   [aria-disabled='true'] {
     border-color: var(--line);
     color: var(--ink-2);

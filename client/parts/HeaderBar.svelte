@@ -118,11 +118,6 @@
   .seated > :global(p + .button) {
     margin-left: 0;
   }
-  @media (min-width: 62rem) {
-    .seated > :global(p + .button) {
-      margin-left: auto;
-    }
-  }
   .menu {
     position: fixed;
     inset: 3.25rem var(--s-2) auto auto;

@@ -127,6 +127,7 @@
     {:else}
       <Stamp
         title={m.desk_resend()}
+        detail={ballotLabel(last.n)}
         label={m.desk_resend_label({ letter: letterLabel(last) })}
         hinted={isResent}
         onpress={() => resend(last)}
