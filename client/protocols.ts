@@ -14,7 +14,7 @@ import type { DeskProps } from './seat/desk-props.ts';
 import * as twoPhaseCommit from './two-phase-commit/parts.ts';
 import type { Cast, Words } from './words/protocol-words.ts';
 import type { PlayerFold } from './play/player-game.ts';
-import type { EndingProps, SettingsProps, SoloSettings, StateProps, VerdictProps } from './room/protocol-parts.ts';
+import type { EndingProps, SettingsProps, SoloSettings, StatePart, VerdictProps } from './room/protocol-parts.ts';
 
 /** What a protocol supplies to the page, with its types erased. */
 export interface Parts {
@@ -33,7 +33,7 @@ export interface Parts {
   readonly player: PlayerFold;
   readonly table: Component<DeskProps>;
   readonly words: Words;
-  readonly state: Component<StateProps>;
+  readonly state: StatePart;
   readonly verdict: Component<VerdictProps>;
   readonly ending: Component<EndingProps>;
   /** Enough of the rules for a first game. */

@@ -1,10 +1,9 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { keepAwake } from '../browser/wake-lock.ts';
-  import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { isAlone, lessonAt } from '../lessons/lesson-at.ts';
-  import { provideCast } from '../parts/cast.ts';
+  import { namesAt, provideCast } from '../parts/cast.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SpectatorPage from './SpectatorPage.svelte';
   import Part from '../parts/Part.svelte';
@@ -19,16 +18,9 @@
 
   /** A mission ends by itself. */
   const ends = $derived(isAlone(view) && view.you.role === 'player' && view.mission === null);
-  const names = $derived(
-    new Map(
-      view.seats.flatMap(({ seat, name, program }) =>
-        name === null ? [] : [[seat, program ? m.lobby_program() : name] as const],
-      ),
-    ),
-  );
   provideCast(
     () => view.game?.header ?? view,
-    () => names,
+    () => namesAt(view),
   );
 
   /** The longest wait for dawn after the player's last move, in milliseconds of game time. */

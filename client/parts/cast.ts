@@ -3,6 +3,7 @@ import { getContext, setContext } from 'svelte';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Named } from '../../shared/protocols.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
+import { m } from '../i18n/generated/messages.js';
 import { castOf } from '../protocols.ts';
 import type { Cast } from '../words/protocol-words.ts';
 import { capitalised } from '../words/text.ts';
@@ -21,7 +22,11 @@ export interface NamedCast extends Cast {
 }
 
 export function namesAt({ seats }: Pick<RoomView, 'seats'>): Names {
-  return new Map(seats.flatMap(({ seat, name }) => (name === null ? [] : [[seat, name] as const])));
+  return new Map(
+    seats.flatMap(({ seat, name, program }) =>
+      name === null ? [] : [[seat, program ? m.lobby_program() : name] as const],
+    ),
+  );
 }
 
 const CAST = Symbol('cast');

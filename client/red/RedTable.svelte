@@ -9,15 +9,11 @@
   import RedBar from './RedBar.svelte';
   import LiveBoard from './LiveBoard.svelte';
   import { wayWords } from '../words/letters.ts';
-  import { castHere, namesAt, provideCast } from '../parts/cast.ts';
+  import { castHere } from '../parts/cast.ts';
 
   /** The screen of a student who commands the red army. */
   let { model, view }: { model: Pick<RoomModel, 'red' | 'rule' | 'now' | 'ends'>; view: RoomView } = $props();
 
-  provideCast(
-    () => view,
-    () => namesAt(view),
-  );
   const cast = castHere();
 
   const clock = new Ticking(() => model.now());

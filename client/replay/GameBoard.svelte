@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Setting } from '../../shared/game/header.ts';
-  import { isAcceptor, isProposer, type Seat } from '../../shared/game/seats.ts';
-  import { outlineOf } from '../../shared/protocols.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import Board from '../board/Board.svelte';
+  import { sidesOf } from '../board/layout.ts';
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
@@ -10,6 +10,7 @@
   import Dawn from './Dawn.svelte';
   import type { RoadLetter } from './letters-on-roads.ts';
   import type { Battle, Standing } from './replay-part.ts';
+  import SeatStanding from './SeatStanding.svelte';
 
   /** The board without fog: every letter on its road, every notebook under its name, and at dawn the battle. */
   interface Props {
@@ -25,24 +26,13 @@
   const LETTER = { width: 84, height: 38 };
 
   const cast = castHere();
-  const seats = $derived(outlineOf(setting).seats(setting.armies));
-  const [far, near] = $derived([seats.filter(isAcceptor), seats.filter(isProposer)]);
   const words = $derived(pagePartOf(setting, 'diagram').words);
 </script>
 
 <div class={['game', battle !== null && (battle.won ? 'sunrise' : 'overcast')]}>
-  <Board {far} {near} {down} {letters} apart={LETTER} fallen={battle?.won === true}>
+  <Board {...sidesOf(setting)} {down} {letters} apart={LETTER} fallen={battle?.won === true}>
     {#snippet camp(seat)}
-      {@const { title, detail = '', look, note } = standing?.(seat) ?? {}}
-      {@const order = battle?.orders.find((one) => one.seat === seat)}
-      {#if title !== undefined}
-        <p class={['page', look]}>
-          <span>{title}</span>
-          {#if detail !== ''}<b>{detail}</b>{/if}
-          {#if look === 'chosen' || look === 'conflict'}<span class="hidden">{m.replay_chosen()}</span>{/if}
-        </p>
-      {/if}
-      <p class={['note', order === undefined ? note?.look : 'bold']}>{order?.words ?? note?.words}</p>
+      <SeatStanding standing={standing?.(seat)} order={battle?.orders.find((one) => one.seat === seat)?.words} />
     {/snippet}
     {#snippet letter({ letter: one, captured })}
       {@const { title, detail = '' } = words.face(one)}
@@ -68,52 +58,11 @@
   .game {
     height: 100%;
   }
-  p {
+  .slip {
+    display: grid;
     font-size: var(--text-1);
     line-height: 1.2;
     text-align: center;
-  }
-  .page {
-    display: grid;
-    place-content: center;
-    gap: 2px;
-    min-height: 2.5rem;
-    border: 1px solid var(--edge);
-    border-radius: var(--r-paper);
-    background: var(--notebook);
-  }
-  .page b {
-    justify-self: center;
-    padding: 0 2px;
-    border-radius: var(--r-paper);
-  }
-  .blank {
-    border-style: dashed;
-    background: none;
-    color: var(--ink-2);
-  }
-  .chosen b {
-    background: var(--chosen-soft);
-    box-shadow: 0 0 0 2px var(--chosen);
-  }
-  .conflict b {
-    background: var(--violation-soft);
-    outline: 2px dashed var(--violation);
-  }
-  /* The line is kept free, so that the valley doesn't change its height from step to step. */
-  .note {
-    min-height: 1.2em;
-  }
-  .known {
-    color: var(--known);
-    font-weight: 700;
-  }
-  .fault {
-    color: var(--violation);
-    font-weight: 700;
-  }
-  .slip {
-    display: grid;
     padding: 1px 3px;
     border-left: 4px solid;
   }

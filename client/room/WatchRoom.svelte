@@ -3,6 +3,8 @@
   import type { Seat } from '../../shared/game/seats.ts';
   import { stoppedBefore } from '../../shared/lessons/goals.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
+  import Board from '../board/Board.svelte';
+  import { sidesOf } from '../board/layout.ts';
   import { m } from '../i18n/generated/messages.js';
   import { lessonAt } from '../lessons/lesson-at.ts';
   import Dialog from '../parts/Dialog.svelte';
@@ -11,6 +13,7 @@
   import type { Walking } from '../red/Messengers.svelte';
   import { redGoalOf } from '../red/red-goal.ts';
   import RedBar from '../red/RedBar.svelte';
+  import SeatStanding from '../replay/SeatStanding.svelte';
   import Diagram from '../diagram/Diagram.svelte';
   import EventList from './EventList.svelte';
   import HostControls from './HostControls.svelte';
@@ -82,7 +85,7 @@
         {view}
         messengers={messengersIn(words)}
         {raided}
-        {pinned}
+        pinned={goal === null ? pinned : undefined}
         now={clock.now}
         empty={goal === null ? m.watch_valley_empty() : m.red_waiting()}
         goal={goal === null ? undefined : bar}
@@ -91,9 +94,12 @@
   </Part>
 {/snippet}
 {#snippet pinned(seat: Seat)}
+  <Part of={watch.header} name="state">
+    {#snippet children({ standing })}<SeatStanding standing={standing(watch.game.referee, seat)} />{/snippet}
+  </Part>
   {@const one = view.seats.find((place) => place.seat === seat)}
   {#if one !== undefined && one.member !== null && !over}
-    {#if one.program}<p class="presence small">{m.lobby_program()}</p>{/if}
+    {#if one.program}<p class="presence small" data-cuts>{one.name}</p>{/if}
     {#if one.bot || !one.here}<p class="presence small soft-away">
         {one.bot ? m.lobby_bot_keeps() : m.lobby_away()}
       </p>{/if}
@@ -115,7 +121,7 @@
   <div class="stack-4">
     {#if !over}<div class="card pad-4"><HostControls {model} {view} /></div>{/if}
     <Part of={watch.header} name="state">
-      {#snippet children(State)}<State referee={() => watch.game.referee} />{/snippet}
+      {#snippet children({ StatePanel })}<StatePanel referee={() => watch.game.referee} />{/snippet}
     </Part>
   </div>
 {/snippet}
@@ -141,6 +147,7 @@
   {@render board()}
   {#if isBehindScenes}
     <Dialog title={m.red_more()} close={m.lesson_close()} onclose={() => (isBehindScenes = false)}>
+      <div class="stack-1"><Board {...sidesOf(watch.header)} camp={pinned} /></div>
       {@render history()}{@render panels()}
     </Dialog>
   {/if}
@@ -157,6 +164,7 @@
     padding: var(--s-4) var(--s-5);
   }
   .presence {
+    overflow: hidden;
     text-align: center;
   }
   .diagram {

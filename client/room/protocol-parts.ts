@@ -1,5 +1,5 @@
 /** What a protocol supplies to a room's pages, besides its table. */
-import type { Snippet } from 'svelte';
+import type { Component, Snippet } from 'svelte';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Referee } from '../../shared/game/state.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
@@ -8,10 +8,17 @@ import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
 import type { ReplayedGame } from '../replay/game.svelte.ts';
 import type { FullSession } from '../replay/open-session.ts';
+import type { Standing } from '../replay/replay-part.ts';
 import type { Difficulty } from '../words/protocol-words.ts';
 import type { EditableSettings } from './settings-editor.svelte.ts';
 
-/** Everyone's notebooks, and what holds in the game. It shows global facts, so it is never on a player's screen. */
+/** What holds in a running game. These are global facts, so they are never on a player's screen. */
+export interface StatePart<R = Referee> {
+  readonly standing: (referee: R, seat: Seat) => Standing | null;
+  /** What the board doesn't show. */
+  readonly StatePanel: Component<StateProps<R>>;
+}
+
 export interface StateProps<R = Referee> {
   /** A referee changes in place, so the panel reads it through this function, which must be reactive. */
   referee: () => R;

@@ -1,6 +1,7 @@
 /** What the board shows under each name, after an event of a game of Paxos. */
 import { isAcceptor, quorumOf, type Acceptor, type Proposer, type Seat } from '../../../shared/game/seats.ts';
 import { samePair, type Pair } from '../../../shared/paxos/letters.ts';
+import type { Notebook } from '../../../shared/paxos/notebook.ts';
 import { BLANK_GENERAL, BLANK_MIND, BLANK_OFFICER } from '../../../shared/paxos/replay/seat-at.ts';
 import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
 import { valueAt, type ValueTimeline } from '../../../shared/replay/value-timeline.ts';
@@ -16,15 +17,24 @@ export function standingOf(index: SessionIndex, seat: Seat, seq: number): Standi
   const { known, told } = at(index.minds.get(seat), seq, BLANK_MIND);
   const own = isAcceptor(seat) ? generalAt(index, seat, seq) : officerAt(index, seat as Proposer, seq);
   if (own.note !== undefined) return own;
-  if (known.length > 0) {
-    return { ...own, note: { words: m.watch_knows({ value: known.join(m.list_comma()) }), look: 'known' } };
-  }
+  if (known.length > 0) return { ...own, note: knowsNote(known) };
   return told.length > 0 ? { ...own, note: { words: m.replay_told({ value: told.join(m.list_comma()) }) } } : own;
 }
 
+export const knowsNote = (known: readonly string[]): Standing['note'] =>
+  known.length === 0 ? undefined : { words: m.watch_knows({ value: known.join(m.list_comma()) }), look: 'known' };
+
 function generalAt(index: SessionIndex, seat: Acceptor, seq: number): Standing {
   const { notebook, owed } = at(index.generals.get(seat), seq, BLANK_GENERAL);
-  const { promised, accepted } = notebook;
+  return generalStanding(
+    notebook,
+    owed,
+    index.drawing.chosen.filter((one) => one.seq <= seq),
+  );
+}
+
+/** `owed`: what the general's letters bind the notebook to. `chosen`: every majority so far, in order. */
+export function generalStanding({ promised, accepted }: Notebook, owed: Notebook, chosen: readonly Pair[]): Standing {
   const duty = samePair(accepted, owed.accepted)
     ? promised !== owed.promised && ballotLabel(owed.promised)
     : owed.accepted === null
@@ -35,12 +45,11 @@ function generalAt(index: SessionIndex, seat: Acceptor, seq: number): Standing {
   const title = promised === 0 ? '' : m.face_promised({ n: promised });
   return accepted === null
     ? { title, note }
-    : { title, detail: pairSign(accepted), look: lookOf(index, accepted, seq), note };
+    : { title, detail: pairSign(accepted), look: lookOf(accepted, chosen), note };
 }
 
 /** Gold marks the latest majority for the time that was chosen first. A majority for another time is a conflict. */
-function lookOf({ drawing }: SessionIndex, pair: Pair, seq: number): Standing['look'] {
-  const chosen = drawing.chosen.filter((one) => one.seq <= seq);
+function lookOf(pair: Pair, chosen: readonly Pair[]): Standing['look'] {
   const latest = chosen.findLast(({ value }) => value === pair.value);
   if (latest?.n !== pair.n) return undefined;
   return pair.value === chosen[0]?.value ? 'chosen' : 'conflict';

@@ -6,15 +6,13 @@ import { indexRecord, type SessionIndex } from '../../../shared/replay/session-i
 import { countUpTo } from '../../../shared/replay/value-timeline.ts';
 import type { ProtocolEvent } from '../../../shared/two-phase-commit/events.ts';
 import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
-import { STATE_OF } from '../../../shared/two-phase-commit/letters.ts';
 import { notation } from '../../../shared/two-phase-commit/notation.ts';
 import { isProtocolEvent } from '../../../shared/two-phase-commit/record.ts';
 import { advance, newReferee, type Referee } from '../../../shared/two-phase-commit/referee.ts';
-import { isInDoubt } from '../../../shared/two-phase-commit/rules.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Battle, ReplayPart, Standing } from '../../replay/replay-part.ts';
 import { seatsIn } from '../verdict/story.ts';
-import { stateWords } from '../words.ts';
+import { standingOf } from './standing.ts';
 import { stops, takeaways } from './stops.ts';
 
 function standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null {
@@ -25,17 +23,7 @@ function standings(index: SessionIndex): (seat: Seat, seq: number) => Standing |
     step: advance,
     copy: (referee) => structuredClone(referee),
   });
-  return (seat, seq) => {
-    const own = fold.after(countUpTo(seqs, seq)).seats.get(seat);
-    if (own === undefined) return null;
-    const [{ state }, { duty }] = [own.notebook, own];
-    const owed = duty.decision === null ? (duty.promised ? 'prepared' : state) : STATE_OF[duty.decision];
-    const fault = { words: m.watch_owed({ duty: stateWords(owed) }), look: 'fault' } as const;
-    const note = owed !== state ? fault : isInDoubt(duty) ? { words: m.tpc_in_doubt() } : undefined;
-    return state === 'working'
-      ? { title: stateWords(state), look: 'blank', note }
-      : { title: '', detail: stateWords(state), note };
-  };
+  return (seat, seq) => standingOf(fold.after(countUpTo(seqs, seq)), seat);
 }
 
 /** The attack needs every army. */
