@@ -60,7 +60,7 @@ test('two-phase commit blocks, Paxos carries on without downloading it, and the 
     scripts.push((await context.request.get(address)).text());
   }
   await startLesson(page, 'same-raid');
-  await new RuleFollower(new Person(page, 'Player'), sameRaid, 'P2').play();
+  await new RuleFollower(new Person(page, 'Player'), sameRaid).play();
   await expect(verdictOn(page)).toBeVisible();
   await expect(page.getByRole('heading', { name: 'The majority carried on' })).toBeVisible();
   await expect(page.locator('.film svg').first()).toBeVisible();

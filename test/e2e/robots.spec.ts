@@ -36,7 +36,7 @@ for (const [index, lesson] of LESSONS.entries()) {
     test(`the rule follower reaches all goals: ${part}${tag}`, async ({ page }) => {
       await recordGame(page);
       await startLesson(page, lesson.id, role);
-      const player = new RuleFollower(new Person(page, 'Player'), lesson, role);
+      const player = new RuleFollower(new Person(page, 'Player'), lesson);
       await player.play();
       const routine = player.routine.join(' | ');
       test.info().annotations.push({ type: 'routine presses', description: routine });

@@ -56,7 +56,7 @@ test('what needs a server says so; after the first visit lessons need no network
       await person.atTable(seat);
       await tab.reload();
       await person.atTable(seat);
-      await new RuleFollower(person, lesson, seat).play();
+      await new RuleFollower(person, lesson).play();
       await expect(tab.getByRole('region', { name: 'All goals reached' })).toBeVisible();
       await tab.getByRole('heading', { name: 'Game record' }).click();
       const { text, page: verdict } = await judgedTwice(person);

@@ -1,4 +1,4 @@
-/** Somebody at a browser of their own, who does what people do: opens letters, writes fields, presses buttons. */
+/** Somebody at a browser of their own, who does what people do: with a mouse, a finger or the keyboard. */
 import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
 import { armyOf, isAcceptor, type Seat } from '../../../shared/game/seats.ts';
 import { expect } from '../fixtures.ts';
@@ -7,9 +7,14 @@ export function nameOf(seat: Seat): string {
   return `${isAcceptor(seat) ? 'general' : 'officer'} ${armyOf(seat)}`;
 }
 
+/** More than a seat's page has controls. */
+const MOST_TABS = 60;
+
 export class Person {
   readonly page: Page;
   readonly name: string;
+  /** How the person presses the controls of the board. */
+  hands: 'click' | 'tap' | 'keys' = 'click';
 
   constructor(page: Page, name: string) {
     this.page = page;
@@ -23,6 +28,57 @@ export class Person {
 
   button(name: string | RegExp): Locator {
     return this.page.getByRole('button', { name });
+  }
+
+  get desk(): Locator {
+    return this.page.locator('.seat .desk');
+  }
+
+  /** The desk's line about what to do next. */
+  get prompt(): Locator {
+    return this.desk.getByRole('heading');
+  }
+
+  /** Why the last tap sent nothing. */
+  get warning(): Locator {
+    return this.page.locator('.seat').getByRole('alert');
+  }
+
+  stamp(name: string | RegExp): Locator {
+    return this.desk.getByRole('button', { name, exact: true });
+  }
+
+  /** The pinned letters with these words that can be picked. */
+  cards(words: string | RegExp): Locator {
+    return this.page.locator('.seat .field').getByRole('button', { name: words });
+  }
+
+  async press(control: Locator): Promise<void> {
+    if (this.hands !== 'keys') return control[this.hands]();
+    await expect(control).toBeEnabled();
+    const isReached = () => control.evaluate((element) => element === document.activeElement);
+    for (let tabs = 0; tabs < MOST_TABS && !(await isReached()); tabs += 1) await this.page.keyboard.press('Tab');
+    await expect(control).toBeFocused();
+    await this.page.keyboard.press('Enter');
+  }
+
+  /** Presses the control that completes a move, and waits until the move is in the log. */
+  async move(control: Locator): Promise<void> {
+    await this.press(control);
+    await expect(this.page.locator('.desk [aria-busy=true]')).toHaveCount(0);
+    expect(await this.warning.allInnerTexts()).toEqual([]);
+  }
+
+  /** Opens a drawer below the desk. */
+  async drawer(name: string | RegExp): Promise<Locator> {
+    await this.press(this.page.getByRole('navigation', { name: /^(Panels|面板)$/ }).getByRole('button', { name }));
+    return this.page.getByRole('dialog', { name });
+  }
+
+  /** Gives the army its order from the drawer, which generals and officers have at any time. */
+  async order(time: string): Promise<void> {
+    const drawer = await this.drawer('Order');
+    await this.move(drawer.getByRole('button', { name: `Attack at ${time}` }));
   }
 
   /** Opens a room from the home page; returns its code. */

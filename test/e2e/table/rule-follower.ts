@@ -1,159 +1,160 @@
 /** A player who knows the rules of SPEC.md and the answers to the questions, and chooses every move from the page alone. */
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
+import { quorumOf } from '../../../shared/game/seats.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
-import { quorumOf, type Seat } from '../../../shared/game/seats.ts';
 import { expect } from '../fixtures.ts';
-import { writeAnswer } from './general.ts';
+import { accept, promise, refuse, type Pair } from './general.ts';
 import { optionsOn, pressAway, rightOption, verdictOn } from './lesson.ts';
+import { pick } from './officer.ts';
 import type { Person } from './person.ts';
 
 /** More than any lesson needs. */
 const MOST_MOVES = 60;
 
-type Pair = readonly [n: number, time: string];
-
 interface Reply {
   readonly kind: 'ok' | 'accepted';
+  readonly n: number;
   /** The acceptance that the reply reports or confirms. */
   readonly pair: Pair | null;
 }
 
 /** The page must have been opened after `recordGame`. */
 export class RuleFollower {
-  /** The presses so far that were neither a decision, an answer nor part of a protocol letter. The first was Start. */
+  /** The presses so far that were neither an answer nor a step of the protocol. The first was Start. */
   readonly routine = ['Start'];
   readonly #person: Person;
   readonly #page: Page;
-  readonly #lesson: Lesson;
-  readonly #seat: Seat;
+  readonly #quorum: number;
 
-  constructor(person: Person, lesson: Lesson, seat: Seat) {
+  constructor(person: Person, lesson: Lesson) {
     this.#person = person;
     this.#page = person.page;
-    this.#lesson = lesson;
-    this.#seat = seat;
+    this.#quorum = quorumOf(lesson.armies);
   }
 
   /** Plays until the verdict is shown. */
   async play(): Promise<void> {
     const page = this.#page;
-    const desk = page.locator('.desk');
-    const form = (name: string | RegExp): Locator => desk.getByRole('form', { name });
-    const button = (name: RegExp): Locator => desk.getByRole('button', { name, disabled: false });
-    const moves: readonly (readonly [cue: Locator, move: (cue: Locator) => Promise<void>])[] = [
-      [optionsOn(page), () => this.#answerQuestion()],
-      [button(/^(Open the letter|Continue$|(Claim|Announce|Attack at) \d)/), (cue) => this.#pressRoutine(cue)],
-      [button(/^Seal and reply$/), (cue) => this.#reply(cue)],
-      [form(/^(Announce a time|Your army’s order|Dawn is near)/), (cue) => this.#sendSuggestedTime(cue)],
-      [form('Write a letter'), (cue) => this.#write(cue)],
-      [desk.getByRole('group', { name: 'Letter type' }), (cue) => this.#chooseKind(cue)],
+    const moves: readonly (readonly [prompt: RegExp, move: () => Promise<void>])[] = [
+      [/asks for your promise$|proposes a time$/, () => this.#reply()],
+      [/^Order your army|Give your army its order|give your last order/, () => this.#order()],
+      [/^(Tell the other army|Send the time back)/, () => this.#tell()],
+      [/^(Ask the generals|Which number|No majority yet)/, () => this.#ask()],
+      [/^(Which time will you propose|Tap the promises)/, () => this.#propose()],
+      [/^(Which time do your letters prove|Tap the letters that prove)/, () => this.#prove()],
+      [/Announce it to everyone/, () => this.#person.move(this.#person.stamp(/^Announce/))],
+      [/^What will you do next/, () => this.#chooseStep()],
     ];
-    const anything = moves.reduce((all, [cue]) => all.or(cue), verdictOn(page));
+    const due = this.#person.prompt.filter({ hasText: new RegExp(moves.map(([{ source }]) => source).join('|')) });
     for (let made = 0; made < MOST_MOVES; made += 1) {
-      await anything.first().waitFor();
-      const shown = await Promise.all(moves.map(([cue]) => cue.first().isVisible()));
-      const [cue, move] = moves[shown.indexOf(true)] ?? [];
-      if (cue !== undefined) await move?.(cue.first());
-      else if (await verdictOn(page).isVisible()) return;
+      await due.or(optionsOn(page)).or(verdictOn(page)).first().waitFor();
+      if (await verdictOn(page).isVisible()) return;
+      const [prompt = ''] = await due.allTextContents();
+      if (await optionsOn(page).first().isVisible()) await this.#answerQuestion();
+      else await moves.find(([words]) => words.test(prompt))?.[1]();
     }
     await expect(verdictOn(page)).toBeVisible();
-  }
-
-  async #pressRoutine(button: Locator): Promise<void> {
-    this.routine.push((await button.innerText()).trim());
-    await pressAway(button);
   }
 
   async #answerQuestion(): Promise<void> {
     const dialog = this.#page.getByRole('dialog');
     await (await rightOption(this.#page)).click();
     await expect(dialog.getByText('Correct.', { exact: true })).toBeVisible();
-    await this.#pressRoutine(dialog.getByRole('button', { name: 'Continue' }));
-  }
-
-  /** An announcement or an order. In a game of announcements alone, these are the protocol. */
-  async #sendSuggestedTime(form: Locator): Promise<void> {
-    const time = form.getByRole('group', { name: 'Suggested times' }).getByRole('button').first();
-    const seal = form.getByRole('button', { name: /^(Seal and send|Give the order)$/ });
-    if (this.#lesson.letters !== 'announcements') this.routine.push(await time.innerText(), await seal.innerText());
-    await time.click();
-    await pressAway(seal);
+    this.routine.push('Continue');
+    await pressAway(dialog.getByRole('button', { name: 'Continue' }));
   }
 
   /** A general's reply to the open request. */
-  async #reply(seal: Locator): Promise<void> {
-    const words = await this.#page.getByRole('article').getByRole('heading').innerText();
-    const [, kind, given, time = ''] = /(prepare|accept) #(\d+)(?:, (\d\d:\d\d))?/.exec(words) ?? [];
-    const n = Number(given);
-    const promised = Number(/\d+/.exec(await this.#notebookEntry('Promised number'))?.[0] ?? 0);
-    const raised = n > promised ? { promised: n } : {};
-    if (n < promised) await writeAnswer(this.#person, {}, { rejected: promised });
-    else if (kind === 'accept') await writeAnswer(this.#person, { ...raised, accepted: [n, time] }, { accepted: true });
-    else
-      await writeAnswer(this.#person, raised, { ok: pairIn(await this.#notebookEntry('Accepted time')) ?? 'nothing' });
-    await pressAway(seal);
+  async #reply(): Promise<void> {
+    const { desk } = this.#person;
+    const letter = await desk.getByRole('article').innerText();
+    const [promisedLine = '', acceptedLine = ''] = await desk.locator('.entry').allInnerTexts();
+    const [n, promised, proposal] = [numberIn(letter), numberIn(promisedLine), pairIn(letter)];
+    if (n < promised) await refuse(this.#person);
+    else if (proposal === null) await promise(this.#person, n, pairIn(acceptedLine));
+    else await accept(this.#person, ...proposal, { raises: n > promised });
   }
 
-  /** Without the entries that are struck out. */
-  async #notebookEntry(name: string): Promise<string> {
-    const line = this.#page.getByRole('group', { name, exact: true });
-    return (await line.locator('.written > span').allInnerTexts()).join('');
+  /** The time that the desk names, or else the one that was announced or proven, or else the only one. */
+  async #order(): Promise<void> {
+    const prompt = await this.#person.prompt.innerText();
+    const time = timeIn(prompt) ?? (await this.#announced()) ?? this.#proven(await this.#replies())?.[1] ?? '';
+    const name = prompt.includes('to hold') ? 'Hold' : `Attack at ${time}`;
+    this.routine.push(name);
+    await this.#person.move(this.#person.desk.getByRole('button', { name }).first());
   }
 
-  async #chooseKind(kinds: Locator): Promise<void> {
+  /** In a game of announcements alone. */
+  async #tell(): Promise<void> {
+    const name = `we attack at ${(await this.#announced()) ?? ''}`;
+    await this.#person.move(this.#person.desk.getByRole('button', { name }).first());
+  }
+
+  async #chooseStep(): Promise<void> {
     const replies = await this.#replies();
-    const isPromised = replies.filter(({ kind }) => kind === 'ok').length >= quorumOf(this.#lesson.armies);
-    const kind = this.#proven(replies) !== null ? 'claim' : isPromised ? 'accept' : 'prepare';
-    await kinds.getByRole('radio', { name: new RegExp(`^${kind}`) }).click();
+    if (this.#proven(replies) !== null) await this.#prove();
+    else if (this.#promised(replies).length > 0) await this.#propose();
+    else await this.#ask();
   }
 
-  async #write(form: Locator): Promise<void> {
-    if (await form.getByRole('group', { name: 'Your numbers' }).isVisible()) await this.#chooseNumber(form);
-    else if (await form.getByRole('group', { name: 'Suggested times' }).isVisible()) await this.#chooseTime(form);
-    else await this.#attachProof(form);
-    const seal = form.getByRole('button', { name: /^(Seal and send|Submit claim)/ });
-    await pressAway(seal);
-  }
-
-  /** Keeps a number that the lesson has filled in. Of the choices, only the first can be too low. */
-  async #chooseNumber(form: Locator): Promise<void> {
-    if ((await form.getByLabel('Number', { exact: true }).inputValue()) !== '') return;
-    await form.getByRole('group', { name: 'Your numbers' }).getByRole('button').nth(1).click();
+  /** Of the numbers on the desk, only the first can be too low, and only once a letter has been sent. */
+  async #ask(): Promise<void> {
+    const hasAsked = await this.#person.stamp(/^Resend/).isVisible();
+    await this.#person.move(this.#person.stamp(/^Ask with/).nth(hasAsked ? 1 : 0));
   }
 
   /** The time that a secret order demands, or the highest-numbered report, or else its own wish. */
-  async #chooseTime(form: Locator): Promise<void> {
-    const secret = await this.#page.getByRole('note', { name: 'Your secret order' }).allInnerTexts();
-    const reports = (await this.#replies()).flatMap(({ pair }) => (pair === null ? [] : [pair]));
-    const time = /send (\d\d:\d\d)/.exec(secret.join())?.[1] ?? reports.sort(([a], [b]) => b - a)[0]?.[1] ?? '';
-    await form.getByRole('group', { name: 'Suggested times' }).getByRole('button', { name: time }).first().click();
+  async #propose(): Promise<void> {
+    const promises = this.#promised(await this.#replies());
+    const secret = await this.#page.getByText('For your eyes only').allInnerTexts();
+    const reports = promises.flatMap(({ pair }) => (pair === null ? [] : [pair]));
+    const time = timeIn(secret.join()) ?? reports.sort(([a], [b]) => b - a)[0]?.[1];
+    await pick(this.#person, `ok #${promises[0]?.n},`, promises.length);
+    const stamps = this.#person.stamp(/^Propose/);
+    await this.#person.move(stamps.filter({ hasText: time ?? 'your wish' }));
   }
 
-  async #attachProof(form: Locator): Promise<void> {
+  async #prove(): Promise<void> {
     const [n, time] = this.#proven(await this.#replies()) ?? [];
-    const letters = await form.getByRole('checkbox', { name: `#${n}, ${time}` }).all();
-    for (const letter of letters) await letter.check();
-    const isDecision = this.#lesson.decisions?.some(({ by, act }) => by === this.#seat && act === 'claim') === true;
-    if (!isDecision) this.routine.push(...letters.map(() => 'Attach'), 'Submit claim');
+    await pick(this.#person, `accepted #${n}, ${time}`, this.#quorum);
+    await this.#person.move(this.#person.stamp(/^Announce|is chosen$/));
+  }
+
+  /** The promises for the highest number that a majority has promised. */
+  #promised(replies: readonly Reply[]): readonly Reply[] {
+    const promisesFor = (n: number) => replies.filter((one) => one.kind === 'ok' && one.n === n);
+    const rounds = replies.map(({ n }) => n).sort((a, b) => b - a);
+    return rounds.map(promisesFor).find(({ length }) => length >= this.#quorum) ?? [];
   }
 
   /** The proposal that a majority has accepted, as far as these replies show. */
   #proven(replies: readonly Reply[]): Pair | null {
     const votesFor = (pair: Pair): number => replies.filter((one) => one.pair?.join() === pair.join()).length;
-    return replies.find(({ pair }) => pair !== null && votesFor(pair) >= quorumOf(this.#lesson.armies))?.pair ?? null;
+    return replies.find(({ pair }) => pair !== null && votesFor(pair) >= this.#quorum)?.pair ?? null;
   }
 
-  /** The promises and acceptances of the newest round. */
+  /** The pinned promises and acceptances, without copies. */
   async #replies(): Promise<readonly Reply[]> {
-    const list = this.#page.getByRole('list', { name: /^Replies to/ });
-    return (await list.getByRole('listitem').allInnerTexts()).flatMap((line): Reply[] => {
-      const kind = /: (ok|accepted) #/.exec(line)?.[1];
-      return kind === 'ok' || kind === 'accepted' ? [{ kind, pair: pairIn(line) }] : [];
-    });
+    const labels = await this.#person
+      .cards(/^(ok|accepted) #(?!.* again$)/)
+      .evaluateAll((cards) => cards.map((card) => card.ariaLabel ?? ''));
+    return labels.map((label) => ({
+      kind: label.startsWith('ok') ? 'ok' : 'accepted',
+      n: numberIn(label),
+      pair: pairIn(label),
+    }));
+  }
+
+  async #announced(): Promise<string | undefined> {
+    return timeIn((await this.#page.getByText(/^we attack at \S+, from/).allTextContents()).join());
   }
 }
 
+const numberIn = (text: string): number => Number(/#(\d+)/.exec(text)?.[1] ?? 0);
+
+const timeIn = (text: string): string | undefined => /\d\d:\d\d/.exec(text)?.[0];
+
 function pairIn(text: string): Pair | null {
-  const [, n, time] = /#(\d+), (\d\d:\d\d)/.exec(text) ?? [];
+  const [, n, time] = /#(\d+),?\s(\d\d:\d\d)/.exec(text) ?? [];
   return time === undefined ? null : [Number(n), time];
 }
