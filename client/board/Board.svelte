@@ -245,13 +245,13 @@
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     overflow: hidden;
-    /* The padding keeps the night from showing past the hills at a fractional height. */
-    padding-block: 1px;
-    background: radial-gradient(var(--valley) 35%, var(--valley-deep)) content-box;
+    /* Unlike `hidden`, this can't be scrolled by the focus. Safari has it from version 16. */
+    overflow: clip;
+    background: radial-gradient(var(--valley) 35%, var(--valley-deep));
     forced-color-adjust: none;
   }
   .fog .valley {
-    background: linear-gradient(rgb(185 196 218 / 0.24) 15%, transparent 70%) content-box var(--valley);
+    background: linear-gradient(rgb(185 196 218 / 0.24) 15%, transparent 70%) var(--valley);
   }
   .roads {
     color: var(--on-valley-2);

@@ -204,7 +204,6 @@
     position: relative;
     display: grid;
     width: 5.5em;
-    min-height: 3.5em;
     white-space: nowrap;
   }
   .ask {
@@ -304,7 +303,8 @@
     box-shadow: 0 0 0 6px var(--violation);
   }
   @media (forced-colors: active) {
-    .chosen {
+    .chosen,
+    :is(.envelope, .powers) :global(.hinted) {
       border: 4px double;
     }
   }

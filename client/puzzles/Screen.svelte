@@ -181,7 +181,7 @@
       min-height: 6.5rem;
     }
     .board {
-      min-height: clamp(28rem, 100dvh - 19.5rem, 36rem);
+      min-height: clamp(26rem, 100dvh - 19.5rem, 36rem);
       margin-inline: 0;
     }
   }

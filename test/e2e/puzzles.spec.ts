@@ -166,7 +166,7 @@ test('the most crowded board and the longest plan have room', async ({ page }) =
   await lookAround(page, 'sandbox-rules');
 });
 
-test('no move covers another or needs scrolling, on a phone held either way', async ({ page }) => {
+test('no move covers another or needs scrolling, on a phone held either way or on a laptop', async ({ page }) => {
   for (const query of [
     'off=senders.store&generals=5&moves=s10.d11.d12.d13.s20.d24.d21.s30',
     'off=store&moves=s10.d11.d12.s20.s30',
@@ -177,6 +177,7 @@ test('no move covers another or needs scrolling, on a phone held either way', as
       [390, 664],
       [360, 664],
       [844, 390],
+      [1280, 720],
     ] as const) {
       await page.setViewportSize({ width, height });
       await expect.poll(() => misplacedMoves(page), `${query} at ${width} px`).toEqual([]);
