@@ -82,7 +82,7 @@ async function open(): Promise<number> {
 
 /** Drags the slider's thumb over a third of the game, at constant speed. */
 async function drag(start: number): Promise<Dragging> {
-  const box = await page.locator('[role=slider]').boundingBox();
+  const box = await page.locator('.controls input').boundingBox();
   if (box === null) throw new Error('there is no slider');
   const y = box.y + box.height / 2;
   const at = (part: number): number => box.x + 1 + (start + part / 3) * (box.width - 2);

@@ -153,4 +153,12 @@
       border-top: 0;
     }
   }
+  @media print {
+    .player {
+      grid-template-rows: auto 24rem auto;
+    }
+    .helm {
+      position: static;
+    }
+  }
 </style>

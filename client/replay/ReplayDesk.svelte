@@ -6,6 +6,7 @@
   import { castHere, provideCast, type Names } from '../parts/cast.ts';
   import Later from '../parts/Later.svelte';
   import Soon from '../parts/Soon.svelte';
+  import DiagramPanel from './DiagramPanel.svelte';
   import type { ReplayedGame } from './game.svelte.ts';
   import KeyList from './KeyList.svelte';
   import { carryOut, orderOf } from './keys.ts';
@@ -50,7 +51,7 @@
   );
   const cast = castHere();
   /** The diagram has room beside the board. */
-  const wide = new MediaQuery('(min-width: 1000px) and (min-height: 501px)');
+  const wide = new MediaQuery('print, (min-width: 1000px) and (min-height: 501px)');
 
   const { log } = $derived(game.track(as));
   const whole = $derived(game.session.kind === 'record' && log === null ? game.session : null);
@@ -104,14 +105,7 @@
   {#if whole !== null && follows}
     <div class="moment"><MomentDiagram index={whole.index} seq={head.seq} moment={head.moment} /></div>
   {:else if whole !== null}
-    <Later part={() => import('./DiagramPanel.svelte')}>
-      {#snippet children(DiagramPanel)}<DiagramPanel
-          session={whole}
-          {head}
-          {name}
-          entire={entire && wide.current}
-        />{/snippet}
-    </Later>
+    <DiagramPanel session={whole} {head} {name} entire={entire && wide.current} />
   {/if}
 {/snippet}
 
@@ -204,6 +198,9 @@
     .stage {
       display: block;
       height: auto;
+    }
+    .side {
+      border: 0;
     }
   }
 </style>

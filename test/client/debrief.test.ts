@@ -197,7 +197,7 @@ describe('whoever is led', () => {
     expect(line.take('follow').request).toEqual({ stance: 'follows' });
     led.take({ room: null, cursor: at(20, { eyes: 'P1' }) });
     flushSync();
-    expect(screen.getByRole<HTMLInputElement>('radio', { name: /officer 1/ }).checked).toBe(true);
+    expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'View as' }).value).toBe('P1');
     led.take({ room: null, cursor: at(20) });
     flushSync();
     expect(stands()).toBe('Event 20 of 57');
@@ -209,19 +209,15 @@ describe('whoever is led', () => {
     flushSync();
     expect(stands()).toBe('Event 0 of 57');
     expect(screen.getByText('Everyone else is at event 30.')).toBeTruthy();
-    expect(document.querySelector('[role=slider] .presenter title')?.textContent).toBe(
-      'Everyone else is here, at event 30',
-    );
     press('b');
     expect(line.take('follow').request).toEqual({ stance: 'follows' });
     expect(stands()).toBe('Event 30 of 57');
-    expect(document.querySelector('[role=slider] .presenter')).toBeNull();
   });
 
   test('a screen reader hears the beginning, the breaking away, the coming back and the end, but no move', async () => {
     await opened();
     expect(statuses()).toContain('The debrief has started, and you’re following along.');
-    const event = () => document.querySelector('.event')?.getAttribute('aria-live');
+    const event = () => document.querySelector('.caption [aria-live]')?.getAttribute('aria-live');
     expect(event()).toBe('off');
     const before = statuses();
     led.take({ room: null, cursor: at(11) });

@@ -7,7 +7,8 @@ import Diagram from '../../client/diagram/Diagram.svelte';
 import DiagramFilter from '../../client/diagram/DiagramFilter.svelte';
 import ExportMenu from '../../client/diagram/ExportMenu.svelte';
 import { finenessOf } from '../../client/diagram/png.ts';
-import { pictureWords } from '../../client/diagram/picture-words.ts';
+import { mermaidWords, namedPart, pictureWords } from '../../client/diagram/picture-words.ts';
+import { mermaidText } from '../../shared/diagram/mermaid.ts';
 import { svgText } from '../../client/diagram/svg-text.ts';
 import { SYMBOLS } from '../../client/parts/symbols.ts';
 import { pictureOf } from '../../shared/diagram/picture.ts';
@@ -163,6 +164,23 @@ describe('a picture to keep', () => {
     expect(svg).not.toMatch(/var\(|svelte-|<!--|https?:\/\/(?!www\.w3\.org)/);
     for (const [, symbol = ''] of svg.matchAll(/href="#([\w-]+)"/g)) expect(svg).toContain(`id="${symbol}"`);
     expect(svg.match(/class="letter /g)).toHaveLength(27);
+  });
+
+  test('has a player’s name as text, and a Mermaid file can’t be steered by it', () => {
+    const name = '</title><script>;%%{init}%%';
+    const part = namedPart(
+      {},
+      new Map([
+        ['A2', name],
+        ['A3', '🙂'],
+      ]),
+    );
+    const parsed = new DOMParser().parseFromString(svgText(part, picture, caption), 'image/svg+xml');
+    expect(parsed.querySelector('script')).toBeNull();
+    expect(parsed.documentElement.textContent).toContain(name);
+    const mermaid = mermaidText(state, mermaidWords(part));
+    expect(mermaid).toContain('participant A3 as A3');
+    expect(mermaid).not.toMatch(/<|%/);
   });
 
   test('has the light theme’s colours', () => {

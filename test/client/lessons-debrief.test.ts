@@ -14,6 +14,7 @@ import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
 import { LESSONS } from '../support/built-in-lessons.ts';
+import { loadPageParts } from './support/page-parts.ts';
 import { exampleText } from '../support/example-text.ts';
 import { settled } from './support/fake-socket.ts';
 import { lessonRoom, lessonView } from './support/lessons.ts';
@@ -24,6 +25,8 @@ beforeEach(() => {
   language.choose('en');
 });
 afterEach(cleanup);
+
+await loadPageParts('replay', 'diagram');
 
 describe('the debrief', () => {
   const text = exampleText('story-sequential');
@@ -61,7 +64,7 @@ describe('the debrief', () => {
     if (rest.record !== false) {
       made.line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
       await made.line.flush();
-      await tick();
+      await screen.findByRole('slider');
     }
     return made;
   }
@@ -176,7 +179,7 @@ describe('the debrief', () => {
       lesson: { id: 'one-officer', own: null, played: 'one-officer', saboteurs: [{ seat: 'A3', rule: 'G4' }] },
     });
     const card = screen.getByRole('region', { name: 'All goals reached' });
-    expect(card.textContent).toContain('General 3');
+    expect(card.textContent).toMatch(/general 3\s+had a secret/);
     expect(card.textContent).toContain('had a secret order to break the rule “Report the time you’ve accepted”');
   });
 

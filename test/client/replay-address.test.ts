@@ -79,7 +79,7 @@ describe('the page of a session', () => {
     history.replaceState(null, '', '/replay/story-crossing?at=12&as=A2');
     window.dispatchEvent(new PopStateEvent('popstate'));
     flushSync();
-    expect(screen.getByRole('heading', { name: 'general 2' })).toBeTruthy();
+    expect(screen.getByRole<HTMLSelectElement>('combobox', { name: 'View as' }).value).toBe('A2');
     expect(where()).toMatch(/^Event \d+ of 57$/);
   });
 });

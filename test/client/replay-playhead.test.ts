@@ -48,8 +48,6 @@ describe('the playhead', () => {
     expect(stands(head)).toEqual({ seq: 3, moment: 2000, playing: false });
     head.seekBetween(1, 1500);
     expect(stands(head)).toEqual({ seq: 1, moment: 1500, playing: false });
-    head.seekTime(2000);
-    expect(head.seq).toBe(4);
   });
 
   test('a place beyond either end is the end', () => {
@@ -58,8 +56,6 @@ describe('the playhead', () => {
     expect(head.seq).toBe(5);
     head.seek(-3);
     expect(stands(head)).toEqual({ seq: 0, moment: 0, playing: false });
-    head.seekTime(1e9);
-    expect(stands(head)).toEqual({ seq: 5, moment: 60_000, playing: false });
   });
 
   test('steps over what is no step, and stays at the last one', () => {
@@ -73,9 +69,22 @@ describe('the playhead', () => {
     expect(head.seq).toBe(2);
   });
 
-  test('plays in game time, as fast as asked for', () => {
+  test('walks to each turning point, however far it is, and leaves time to read it', () => {
     const head = new Playhead(EVENTS);
-    head.play();
+    head.play([2]);
+    pass(1801);
+    expect(stands(head)).toEqual({ seq: 2, moment: 2000, playing: true });
+    pass(3000);
+    pass(300);
+    expect(head.seq).toBe(2);
+    pass(1801);
+    expect(stands(head)).toEqual({ seq: 5, moment: 60_000, playing: false });
+  });
+
+  test('event by event, plays in game time, as fast as asked for', () => {
+    const head = new Playhead(EVENTS);
+    head.finely = true;
+    head.play([]);
     pass(500);
     expect(stands(head)).toEqual({ seq: 0, moment: 500, playing: true });
     head.speed = 2;
@@ -86,7 +95,8 @@ describe('the playhead', () => {
   test('waits for nothing longer than a long walk, and stops at the end', () => {
     const head = new Playhead(EVENTS);
     head.seek(4);
-    head.play();
+    head.finely = true;
+    head.play([]);
     pass(16);
     expect(head.moment).toBe(52_000);
     pass(7000);
@@ -99,7 +109,8 @@ describe('the playhead', () => {
   test('played from the end, it begins anew; paused, it stays where it is', () => {
     const head = new Playhead(EVENTS);
     head.seek(5);
-    head.play();
+    head.finely = true;
+    head.play([]);
     expect(stands(head)).toEqual({ seq: 0, moment: 0, playing: true });
     pass(300);
     head.pause();
@@ -110,7 +121,8 @@ describe('the playhead', () => {
   test('with reduced motion it goes from event to event, in the same time, and nothing in between', () => {
     motion.isReduced = true;
     const head = new Playhead(EVENTS);
-    head.play();
+    head.finely = true;
+    head.play([]);
     pass(600);
     expect(stands(head)).toEqual({ seq: 0, moment: 0, playing: true });
     pass(600);

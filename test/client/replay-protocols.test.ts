@@ -5,15 +5,13 @@ import { library } from '../../client/library/library.ts';
 import { keptOwn, keptRecord } from '../../client/library/session-summary.ts';
 import SessionCard from '../../client/library/SessionCard.svelte';
 import { titleOf } from '../../client/library/words.ts';
-import { pagePartOf } from '../../client/protocols.ts';
-import { replayPerspective } from '../../client/replay/perspective.ts';
-import ReplayDesk from '../../client/replay/ReplayDesk.svelte';
+import { castOf, pagePartOf } from '../../client/protocols.ts';
 import SideBySide from '../../client/replay/SideBySide.svelte';
 import { seatsIn } from '../../client/replay/open-session.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import { perspectiveOf } from '../../shared/replay/perspective.ts';
 import { exampleText } from '../support/example-text.ts';
-import { exampleSession } from './support/replays.ts';
+import { exampleSession, gameOf, openDesk } from './support/replays.ts';
 import { fakeWays } from './support/stand-ins.ts';
 
 const BLOCKED = 'two-phase-commit/blocked-after-commit';
@@ -29,27 +27,27 @@ describe.each(['story-stubborn', 'vanished-officer', BLOCKED, SPLIT, 'two-phase-
 
   test('every event has words, from every seat', () => {
     for (const as of ['all', ...seatsIn(session)]) {
-      const { track } = replayPerspective(session)(as);
-      expect(track.seqs.map(track.words).filter((words) => /^$|undefined|Something happens/.test(words))).toEqual([]);
+      const track = gameOf(session).track(as);
+      const told = track.seqs.map((seq) => track.words(seq, castOf(session.record.header)));
+      expect(told.filter((words) => /^$|undefined|Something happens/.test(words))).toEqual([]);
     }
   });
 
   test('its tour runs forwards, and ends with three things to remember', () => {
     const part = pagePartOf(session.record.header, 'replay');
     const { verdict } = judged(session);
-    const seqs = part.tour(session.index, verdict).map(({ seq }) => seq);
+    const seqs = part.stops(session.index, verdict).map(({ seq }) => seq);
     expect(seqs.length).toBeGreaterThan(3);
     expect(seqs).toEqual(seqs.toSorted((a, b) => a - b));
-    expect(part.takeaways(session.index, verdict, true)).toHaveLength(3);
+    expect(part.takeaways(session.index, verdict)).toHaveLength(3);
   });
 
   test('the keyboard reaches its end and its start', async () => {
-    render(ReplayDesk, { session });
-    const slider = screen.getAllByRole('slider').at(-1);
+    const { head } = openDesk(session);
     await fireEvent.keyDown(window, { key: 'End' });
-    expect(slider.getAttribute('aria-valuenow')).toBe(String(session.index.seqs.at(-1)));
+    expect(head.seq).toBe(session.index.seqs.at(-1));
     await fireEvent.keyDown(window, { key: 'Home' });
-    expect(slider.getAttribute('aria-valuenow')).toBe('0');
+    expect(head.seq).toBe(0);
   });
 });
 
@@ -59,8 +57,8 @@ test.each([
   ['two-phase-commit/one-veto', /says no.*decides to abort.*go home together/],
 ])('the tour of %s tells its story', (name, story) => {
   const session = exampleSession(name);
-  const stops = pagePartOf(session.record.header, 'replay').tour(session.index, judged(session).verdict);
-  expect(stops.map(({ words }) => words()).join(' ')).toMatch(story);
+  const stops = pagePartOf(session.record.header, 'replay').stops(session.index, judged(session).verdict);
+  expect(stops.map(({ words }) => words(castOf(session.record.header))).join(' ')).toMatch(story);
 });
 
 describe('the library', () => {
@@ -97,9 +95,9 @@ test('two games side by side step independently, and each opens its full replay'
   expect(await left.findAllByText('decision: commit')).not.toEqual([]);
   expect(await right.findAllByText(/^chosen: /)).not.toEqual([]);
 
-  await fireEvent.click(left.getByRole('button', { name: /start|beginning/i }));
-  expect(left.getByRole('button', { name: /start|beginning/i }).disabled).toBe(true);
-  expect(right.getByRole('button', { name: /start|beginning/i }).disabled).toBe(false);
+  await fireEvent.click(left.getByRole('button', { name: 'Previous turning point' }));
+  const isAtEnd = (side) => side.getByRole('button', { name: 'Next turning point' }).getAttribute('aria-disabled');
+  expect([left, right].map(isAtEnd)).toEqual(['false', 'true']);
 
   await fireEvent.click(left.getByRole('button', { name: /Open the full replay/ }));
   await expect.poll(() => keep.mock.calls[0]?.[0].body.text).toBe(sides[0].text);

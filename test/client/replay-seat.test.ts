@@ -1,13 +1,12 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { cleanup, fireEvent, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { FormDrafts } from '../../client/letters/form-drafts.svelte.ts';
-import { Playhead } from '../../client/replay/playhead.svelte.ts';
-import ReplayDesk from '../../client/replay/ReplayDesk.svelte';
-import { stampsOf, type Session } from '../../client/replay/open-session.ts';
+import type { Session } from '../../client/replay/open-session.ts';
 import type { Viewpoint } from '../../client/replay/track.ts';
+import { castOf } from '../../client/protocols.ts';
 import { seatsOf } from '../../shared/game/seats.ts';
-import { exampleSession, ownSession } from './support/replays.ts';
+import { exampleSession, gameOf, openDesk, ownSession } from './support/replays.ts';
 import { isLong } from '../support/seeds.ts';
 
 const crossing = exampleSession('story-crossing');
@@ -15,14 +14,13 @@ const crossing = exampleSession('story-crossing');
 beforeEach(() => localStorage.clear());
 afterEach(cleanup);
 
-function open(session: Session, at: number, as: Viewpoint) {
-  const head = new Playhead(stampsOf(session));
-  head.seek(at);
-  render(ReplayDesk, { session, head, as });
-  return head;
-}
+const open = (session: Session, at: number, as: Viewpoint) => openDesk(session, { at, as }).head;
 
-const titles = () => [...document.querySelectorAll('[role="slider"] title')].map(({ textContent }) => textContent);
+/** A seat's turning points, other than its moves. */
+const marked = (session: Session, as: Viewpoint) =>
+  gameOf(session)
+    .stops(as)
+    .flatMap(({ icon, words }) => (icon === undefined ? [] : [words(castOf({}))]));
 
 describe('as one player saw it', () => {
   test.each(isLong ? seatsOf(3) : (['P1', 'A2'] as const))('%s: nothing that is global, at no event', (seat) => {
@@ -31,29 +29,23 @@ describe('as one player saw it', () => {
       head.seek(seq);
       flushSync();
       expect(screen.queryByRole('heading', { name: 'Space-time diagram' })).toBeNull();
-      for (const card of ['Times that can still be chosen', 'Notebooks', 'Officers', 'Who knows what']) {
-        expect(screen.queryByRole('region', { name: card })).toBeNull();
-      }
+      expect(screen.queryByRole('button', { name: 'Diagram' })).toBeNull();
+      expect(document.querySelector('.game, .slider .diamond')).toBeNull();
       expect(document.body.textContent).not.toMatch(/captured(?!\?)|can still be chosen|since event/i);
       expect(document.querySelector('use[href="#lozenge"]')).toBeNull();
     }
   });
 
-  test('the scrubber has this player’s own events, under the numbers that they have in the record', () => {
-    open(crossing, 57, 'P2');
-    expect(titles().filter((title) => title !== 'a move by officer 2')).toEqual(['officer 2 knows 07:00']);
+  test('the replay has this player’s own events, under the numbers that they have in the record', () => {
+    expect(marked(crossing, 'P2')).toEqual([expect.stringMatching(/^officer 2 now knows that 07:00/)]);
     open(crossing, 46, 'A2');
     expect(screen.getByText(/^Event 4\d of 57$/)).toBeTruthy();
   });
 
   test('its own mistakes are told, and nobody else’s', () => {
     const stubborn = exampleSession('story-stubborn');
-    open(stubborn, 0, 'P1');
-    expect(screen.getByRole('button', { name: 'My mistakes' })).toBeTruthy();
-    cleanup();
-    open(stubborn, 0, 'P2');
-    expect(screen.queryByRole('button', { name: 'My mistakes' })).toBeNull();
-    expect(titles().some((title) => title.includes('O4'))).toBe(false);
+    expect(marked(stubborn, 'P1').join()).toContain('officer 1 breaks a rule');
+    expect(marked(stubborn, 'P2').join()).not.toContain('breaks');
   });
 
   test('a general: its letters opened, its notebook with what it struck out, the letter of the moment', () => {
@@ -80,7 +72,7 @@ describe('as one player saw it', () => {
 
   test.each(['P1', 'A2'] as const)('%s: nothing can be written, sealed or sent', (seat) => {
     open(crossing, 30, seat);
-    expect(document.querySelector('form, textarea, input')).toBeNull();
+    expect(document.querySelector('.picture :is(form, textarea, input)')).toBeNull();
     expect(screen.queryByRole('button', { name: /^(Seal|Submit|Write|Edit|Give|Reply)/ })).toBeNull();
   });
 
@@ -103,7 +95,7 @@ describe('what a player kept of its own', () => {
   test('is replayed by the numbers of its own log, with its own eyes only', () => {
     const own = ownSession('story-crossing', 'A2');
     const head = open(own, 0, 'A2');
-    expect(screen.queryByRole('radio')).toBeNull();
+    expect(screen.queryByRole('combobox', { name: 'View as' })).toBeNull();
     head.seek(own.log.events.length);
     flushSync();
     expect(screen.getByText('Event 13 of 13')).toBeTruthy();
@@ -112,7 +104,7 @@ describe('what a player kept of its own', () => {
 
   test('shows at each place what the whole record shows with that player’s eyes', () => {
     const own = ownSession('story-crossing', 'A2');
-    const table = () => document.querySelector('.table')?.textContent.replaceAll(/\s+/g, ' ');
+    const table = () => document.querySelector('.picture')?.textContent.replaceAll(/\s+/g, ' ');
     open(own, 10, 'A2');
     const shown = table();
     cleanup();

@@ -2,11 +2,9 @@ import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
+import { castOf } from '../../client/protocols.ts';
 import { Playhead } from '../../client/replay/playhead.svelte.ts';
 import { readBody, type FullSession } from '../../client/replay/open-session.ts';
-import { TourState } from '../../client/replay/tour/tour-state.svelte.ts';
-import Tour from '../../client/replay/tour/Tour.svelte';
-import TourStop from '../../client/replay/tour/TourStop.svelte';
 import { stopReason, stopWords, takeawayWords } from '../../client/paxos/replay/stop-words.ts';
 import WhyPanel from '../../client/paxos/replay/why/WhyPanel.svelte';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
@@ -79,31 +77,7 @@ describe('verdict and why', () => {
   });
 });
 
-describe('the guided tour', () => {
-  test('goes from stop to stop, moves the replay along, and ends', () => {
-    const { session, verdict, head } = opened('story-crossing');
-    const guide = new TourState(head);
-    render(Tour, { index: session.index, verdict, guide });
-    press('Start tour');
-    expect([guide.at, head.seq]).toEqual([0, 0]);
-    render(TourStop, { guide });
-    expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Next stop' }));
-    expect(screen.getByText('Stop 1 of 14')).toBeTruthy();
-    for (let i = 0; i < 7; i += 1) press('Next stop');
-    expect(head.seq).toBe(32);
-    expect(
-      screen.getAllByText('07:00 is now chosen: a majority (general 2 and general 3) has accepted it under number 2.')
-        .length,
-    ).toBe(2);
-    press('Back');
-    expect(head.seq).toBe(26);
-    for (let i = 0; i < 7; i += 1) press('Next stop');
-    expect(screen.getByRole('button', { name: 'Next stop' }).getAttribute('aria-disabled')).toBe('true');
-    press('Exit tour');
-    expect(guide.at).toBeNull();
-    expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Start tour' }));
-  });
-
+describe('turning points', () => {
   test.each(['story-sequential', 'story-stubborn', 'two-to-blame', 'duel', 'battle-luck', 'value-unconventional'])(
     'every stop has its words in both languages: %s',
     (name) => {
@@ -111,7 +85,7 @@ describe('the guided tour', () => {
       const stops = tourOf(session.index, verdict);
       const told = (['en', 'zh'] as const).map((tag) => {
         language.choose(tag);
-        return stops.map((stop) => `${stopWords(stop)} ${stopReason(stop) ?? ''}`);
+        return stops.map((stop) => `${stopWords(stop, castOf({}))} ${stopReason(stop, castOf({})) ?? ''}`);
       });
       for (const words of told.flat()) expect(words).not.toMatch(/\{|undefined|^\s*$/);
       expect(told[0]).not.toEqual(told[1]);

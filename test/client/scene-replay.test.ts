@@ -1,25 +1,22 @@
 /** Replays and verdicts of scenes: rain and raids are shown as what they are, and are nobody's moves. */
 import { cleanup, render, screen } from '@testing-library/svelte';
-import { createRawSnippet } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import paxos from '../../client/paxos/diagram.ts';
 import { loadPageParts } from './support/page-parts.ts';
 import { markTitle } from '../../client/diagram/picture-words.ts';
-import Ending from '../../client/paxos/film/Ending.svelte';
 import { factsOf } from '../../client/paxos/class/game-facts.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
 import VerdictSheet from '../../client/paxos/judge/VerdictSheet.svelte';
-import ReplayDesk from '../../client/replay/ReplayDesk.svelte';
-import { stopWords } from '../../client/paxos/replay/stop-words.ts';
+import { namedCast } from '../../client/parts/cast.ts';
+import replay from '../../client/paxos/replay/replay.ts';
+import { stopWords as wordsFor } from '../../client/paxos/replay/stop-words.ts';
 import { trackOfAll, trackOfOne, type Track } from '../../client/replay/track.ts';
 import OwnVerdict from '../../client/room/OwnVerdict.svelte';
-import { insightWords, reasonWords } from '../../client/paxos/words/outcome.ts';
+import { endingFacts } from '../../client/paxos/words/outcome.ts';
 import type { RecordEvent } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import { filmOf } from '../../shared/paxos/replay/film.ts';
 import { beginningOf } from '../../shared/replay/fork.ts';
 import { perspectiveOf } from '../../shared/replay/perspective.ts';
-import { insightOf, reasonOf } from '../../shared/paxos/replay/reasons.ts';
 import { repairedGame } from '../../shared/paxos/replay/repaired-game.ts';
 import { mistakesIn } from '../../shared/paxos/replay/retry.ts';
 import { sessionIndexOf } from '../../shared/paxos/replay/session-index.ts';
@@ -29,6 +26,7 @@ import { tourOf } from '../../shared/paxos/replay/tour.ts';
 import { playableEvent } from '../../shared/paxos/room/forks.ts';
 import { playLesson } from '../support/lesson-play.ts';
 import { viewOf } from '../support/play.ts';
+import { openDesk } from './support/replays.ts';
 import { builtIn } from './support/lessons.ts';
 
 await loadPageParts('replay');
@@ -43,17 +41,16 @@ function played(id: string, person: Seat) {
   return { record, verdict, log, index: sessionIndexOf(record) };
 }
 
-const rowsOf = ({ seqs, words }: Track): readonly string[] => seqs.map(words);
+const cast = namedCast({});
+const stopWords = (stop) => wordsFor(stop, cast);
+const rowsOf = ({ seqs, words }: Track): readonly string[] => seqs.map((seq) => words(seq, cast));
+const factsFor = (verdict, index, seat) => endingFacts(verdict, index, { seat, cast, plain: false, intended: false });
 
 test('a scene that stops when a time is chosen ends on the choice, without a battle', () => {
   const { verdict, index } = played('red-army', 'A1');
   expect(tourOf(index, verdict).at(-1)?.type).toBe('chosen');
-  const film = filmOf(index);
-  expect(film.dawn).toBeNull();
-  expect(film.scenes.at(-1)?.chosen).toBe(true);
-  const lead = createRawSnippet(() => ({ render: () => '<p></p>' }));
-  const headline = { words: '', won: false };
-  const { textContent } = render(Ending, { headline, verdict, index, seat: null, plain: false, lead }).container;
+  expect(replay.battle(verdict, index)).toBeNull();
+  const textContent = factsFor(verdict, index, null).join();
   expect(textContent).toContain('was chosen under number');
   expect(textContent).not.toMatch(/dawn|attack/);
 });
@@ -78,14 +75,15 @@ test('a victory after an unsafe move isn’t called well-earned', () => {
 
 test('an officer who learns the time in a later round is told which round that was', () => {
   const { verdict, index } = played('crossing', 'P1');
-  const insight = insightOf(index, verdict, 'P1');
-  expect(insight && insightWords(insight)).toMatch(/^It was chosen again under number 3, and that’s when you knew/);
+  expect(factsFor(verdict, index, 'P1').at(-1)).toMatch(
+    /^It was chosen again under number 3, and that’s when you knew/,
+  );
 });
 
 test('a replay numbers a scene’s events as the verdict does, although it skips the prompts', () => {
   const { record, index } = played('overtaken', 'P2');
   expect(index.seqs.length).toBeLessThan(record.events.length);
-  render(ReplayDesk, { session: { kind: 'record', text: '', record, index } });
+  openDesk({ kind: 'record', text: '', record, index });
   expect(screen.getByText(`Event 0 of ${record.events.length}`)).toBeTruthy();
 });
 
@@ -120,7 +118,7 @@ describe('rain', () => {
     const stopped = render(OwnVerdict, { verdict, words: paxos.words, seat: 'A2', stopped: 2 }).container.textContent;
     expect(stopped).toContain('The referee stopped you twice.');
     expect(stopped).not.toContain('break any rules');
-    expect(reasonWords(reasonOf(index, verdict, 'A2'), 'A2').at(-1)).toMatch(/^It wasn’t your fault/);
+    expect(factsFor(verdict, index, 'A2').at(-1)).toMatch(/^It wasn’t your fault/);
     expect(factsOf(record, verdict).mistake).toBeNull();
   });
 

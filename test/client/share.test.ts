@@ -203,7 +203,7 @@ describe('the page that a link leads to', () => {
     answering({ '/shared': { status: 200, body: { ok: true, until, text: exampleText('story-crossing') } } });
     render(SharedPage);
     expect(screen.getByRole('status').textContent).toBe('Opening the game…');
-    await screen.findByRole('group', { name: 'View as' });
+    await screen.findByRole('combobox', { name: 'View as' });
     screen.getByRole('heading', { level: 1, name: 'Shared game: replay' });
     screen.getByText(/^Shared until May 5, 2030/);
     expect(fetched.mock.calls).toEqual([['/shared', expect.anything()]]);
@@ -217,7 +217,7 @@ describe('the page that a link leads to', () => {
     render(SharedPage);
     await screen.findByText(/^You’re seeing only what general 2 could see/);
     screen.getByRole('heading', { level: 1, name: 'Shared game, as seen by general 2: replay' });
-    expect(screen.queryByRole('group', { name: 'View as' })).toBeNull();
+    expect(screen.queryByRole('combobox', { name: 'View as' })).toBeNull();
     expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
     expect(screen.queryByText('The referee is reviewing the game…')).toBeNull();
     expect(screen.queryByRole('link', { name: /wrong moves?$/ })).toBeNull();

@@ -9,8 +9,11 @@ import { exampleText } from '../support/example-text.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { roomView } from './support/rooms.ts';
 import VerdictPage from '../../client/pages/VerdictPage.svelte';
-import { fakeWays } from './support/stand-ins.ts';
+import { loadPageParts } from './support/page-parts.ts';
+import { fakeMotion, fakeWays } from './support/stand-ins.ts';
 
+await loadPageParts('replay', 'diagram');
+const motion = fakeMotion();
 const { goToReplay, goToTour } = fakeWays();
 
 const text = exampleText('story-stubborn');
@@ -39,7 +42,7 @@ async function over(room: RoomView): Promise<FakeLine> {
 
 test('whoever may have the record is led from an event of the verdict to its place in the replay', async () => {
   const line = await over(roomView({ seat: null, role: 'instructor', phase: 'over', rest: { record: true } }));
-  // For the film.
+  // For the player.
   line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
   await line.flush();
   const [event] = screen.getAllByRole('button', { name: 'event 48' });
@@ -65,12 +68,29 @@ test('without the record the game ends as the verdict says, in sentences', async
   expect(screen.getByText('Officer 1 broke the rule “Use the reported time with the highest number”.')).toBeTruthy();
 });
 
-test('with the record there is a film of it', async () => {
+test('without the record the board shows the battle, and no notebook', async () => {
+  await over(roomView({ seat: 'P2', phase: 'over' }));
+  await waitFor(() => expect(document.querySelector('[data-seat=A1]')?.textContent).toContain('holds'));
+  expect(document.querySelector('.board')?.textContent).not.toMatch(/#\d/);
+});
+
+test.each([false, true])('with the record the game plays by itself, unless motion is reduced (%s)', async (reduced) => {
+  motion.isReduced = reduced;
   const line = await over(roomView({ seat: 'P1', phase: 'over', rest: { record: true } }));
   line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
   await line.flush();
-  expect(await screen.findByRole('button', { name: 'Pause animation' })).toBeTruthy();
-  expect(screen.getByText('Officer 1 asks, “Will you accept 06:00?”')).toBeTruthy();
+  await screen.findByRole('button', { name: reduced ? 'Play' : 'Pause' });
+  expect(screen.queryByText('Event 57 of 57') !== null).toBe(reduced);
+});
+
+test('the verdict names the players, and shows no rule id', async () => {
+  const room = roomView({ seat: 'P2', phase: 'over' });
+  const seats = room.seats.map((one) => (one.seat === 'P1' ? { ...one, member: 'm3', name: 'bo', bot: false } : one));
+  await over({ ...room, seats });
+  model.seated = seats;
+  expect(await screen.findByText(/^bo broke the rule/)).toBeTruthy();
+  expect(screen.getByRole('heading', { name: 'bo' })).toBeTruthy();
+  expect(document.body.innerHTML).not.toMatch(/\bO4\b|claim/);
 });
 
 test('the guided replay is one press away', async () => {

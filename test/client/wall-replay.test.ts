@@ -3,10 +3,9 @@ import { flushSync } from 'svelte';
 import { afterEach, expect, test } from 'vitest';
 import WallReplay from '../../client/dashboard/wall/WallReplay.svelte';
 import { DebriefFollow, startOf } from '../../client/net/debrief-follow.svelte.ts';
-import LeadReplay from '../../client/replay/debrief/LeadReplay.svelte';
 import type { DebriefPlace } from '../../shared/wire/debrief.ts';
 import { settled } from './support/fake-socket.ts';
-import { exampleSession } from './support/replays.ts';
+import { caption, exampleSession } from './support/replays.ts';
 import { fakeJudge } from './support/stand-ins.ts';
 import LeadDebrief from '../../client/pages/LeadDebrief.svelte';
 
@@ -25,34 +24,16 @@ test('the wall tells what a player did only when it has happened', async () => {
     flushSync();
     await settled();
     flushSync();
-    return screen.getByRole('heading', { level: 1 }).textContent;
+    return caption();
   };
   render(WallReplay, { line, session, name: 'Room 1' });
   const before = await stand(22);
-  expect(before).toContain('officer 2');
+  expect(before).toContain('Officer 2');
   expect(document.body.textContent).not.toMatch(/07:00|O3/);
-  expect(await stand(23)).toContain('officer 2 breaks a rule: “Use a reported time, not your own”.');
+  expect(await stand(23)).toContain('Officer 2 breaks a rule: “Use a reported time, not your own”.');
   expect(document.body.textContent).toContain('O3');
   // Seats have the names that players know.
   expect(document.body.textContent).not.toMatch(/\b[PA]\d\b/);
-});
-
-test('in the middle of a game the desk and the wall say so; whoever leads can show the beginning by one press', async () => {
-  const session = exampleSession('break-o3');
-  const line = new DebriefFollow(() => new Promise(() => undefined));
-  const at = session.record.events[21]?.at ?? 0;
-  line.take({ room: null, cursor: startOf(session.record.header.id, { seq: 22, at }) });
-  render(WallReplay, { line, session, name: 'Room 1' });
-  expect(screen.getByText(/^\d+:\d\d into the game$/)).toBeTruthy();
-  cleanup();
-  render(LeadReplay, { line, session, name: 'Room 1' });
-  await settled();
-  flushSync();
-  const said = () => screen.queryByText(/^The debrief starts at \d+:\d\d, just before a turning point/);
-  expect(said()).toBeTruthy();
-  await fireEvent.click(screen.getByRole('button', { name: 'Go to the beginning' }));
-  expect(screen.getByText(/^Event 0 of/)).toBeTruthy();
-  expect(said()).toBeNull();
 });
 
 test('a clicker goes through the debrief on the wall, and only then on in the plan', async () => {
@@ -72,17 +53,17 @@ test('a clicker goes through the debrief on the wall, and only then on in the pl
   expect(line.goesOn).toBe(false);
 });
 
-test('the desk goes along with the clicker, says where the game ends, and takes over by a press', async () => {
+test('the desk goes along with the clicker, and takes over by a press', async () => {
   const { record, text } = exampleSession('break-o3');
   const session = record.header.id;
   const line = new DebriefFollow(() => Promise.resolve({ ok: true, text, asks: [], follow: 0, wander: 0 } as never));
   line.entered(startOf(session));
   render(LeadDebrief, { line, session, name: 'Room 1', onleave: () => undefined });
-  await screen.findByText('Show what happens');
+  await screen.findByText(/^Turning point 1 of/);
   line.take({ room: null, cursor: startOf(session, record.events.at(-1)) });
-  await screen.findByText('End of the game');
+  await screen.findByText('Event 29 of 29');
   expect(line.leading).toBe(false);
-  await fireEvent.click(screen.getByText('Back'));
+  await fireEvent.click(screen.getByRole('button', { name: 'Previous turning point' }));
   expect(line.leading).toBe(true);
 });
 

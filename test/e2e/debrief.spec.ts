@@ -7,7 +7,8 @@ import { attend, instructorAt, type Instructor } from './table/class.ts';
 const PHONE = { viewport: { width: 360, height: 780 }, hasTouch: true } as const;
 
 const bar = (page: Page) => page.getByRole('region', { name: 'Debrief' });
-const stands = (page: Page, seq: number) => expect(page.getByText(`event ${seq} of `).first()).toBeVisible();
+const stands = (page: Page, seq: number) =>
+  expect(page.getByText(`event ${seq} of `).filter({ visible: true })).toBeVisible();
 
 async function moveTo(instructor: Instructor, key: string): Promise<number> {
   await instructor.page.keyboard.press(key);
@@ -48,12 +49,12 @@ test('an instructor leads three students; one wanders off and comes back, one re
       await expect(bar(theirs)).toContainText('You’re following along.');
       await stands(theirs, seq);
     }
-    await expect(cem.page.getByText(`事件 ${seq}，`).first()).toBeVisible();
+    await expect(cem.page.getByText(`事件 ${seq}，`).filter({ visible: true })).toBeVisible();
     await look(page, 'debrief-lead', 'laptop-light-en');
     await look(cem.page, 'debrief-follow', 'phone-dark-zh');
   });
 
-  await test.step('one looks elsewhere: the cursor of the others is a mark, until the student comes back', async () => {
+  await test.step('one looks elsewhere: the bar says where the others are, until the student comes back', async () => {
     await ann.page.keyboard.press('Home');
     await expect(bar(ann.page)).toContainText('You’re exploring on your own.');
     await expect(page.getByText('2 following, 1 exploring on their own')).toBeVisible();
@@ -66,7 +67,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
     await stands(ann.page, seq);
     await expect(page.getByText('3 following, 0 exploring on their own')).toBeVisible();
     // A thumb on the left end of the line.
-    await bo.page.getByRole('slider', { name: 'Position in the game' }).click({ position: { x: 12, y: 40 } });
+    await bo.page.getByRole('slider', { name: 'Position in the game' }).click({ position: { x: 12, y: 22 } });
     await expect(bar(bo.page)).toContainText('You’re exploring on your own.');
     await look(bo.page, 'debrief-wander', 'phone-light-en');
     await bo.button('Rejoin the group').click();
@@ -74,13 +75,14 @@ test('an instructor leads three students; one wanders off and comes back, one re
   });
 
   await test.step('with other eyes, they follow as well', async () => {
-    await page.getByRole('radio', { name: 'general 3' }).check({ force: true });
-    await expect(ann.page.getByRole('radio', { name: 'general 3' })).toBeChecked();
-    await page.getByRole('radio', { name: 'everyone' }).check({ force: true });
-    await expect(ann.page.getByRole('radio', { name: 'everyone' })).toBeChecked();
+    for (const as of ['A3', 'all']) {
+      await page.getByLabel('View as').selectOption(as);
+      await expect(ann.page.getByLabel('View as')).toHaveValue(as);
+    }
   });
 
-  await test.step('the takeaways are below the replay', async () => {
+  await test.step('at the end, the takeaways are below the replay', async () => {
+    await moveTo(instructor, 'End');
     await expect(ann.page.getByRole('heading', { name: 'Three things to remember' })).toBeVisible();
   });
 

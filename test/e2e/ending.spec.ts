@@ -1,4 +1,4 @@
-/** The page after a lesson: the player's result comes first, and the guided replay is one press away. */
+/** The page after a lesson: the player's result and the game come first, and the next steps follow. */
 import { expect, test } from './fixtures.ts';
 import { isWhollyInSight } from './table/in-sight.ts';
 import { endNow, startLesson } from './table/lesson.ts';
@@ -9,7 +9,7 @@ const PHONE = { width: 390, height: 844 };
 
 test.use({ locale: 'en-US', viewport: PHONE });
 
-test('an idle player reaches no goal, sees the result and the next steps, and the page is under three screens long', async ({
+test('an idle player reaches no goal, sees the result and the game, and the page is under four screens long', async ({
   page,
 }) => {
   await startLesson(page, 'crossing');
@@ -17,14 +17,13 @@ test('an idle player reaches no goal, sees the result and the next steps, and th
   await expect(page.getByRole('heading', { name: '0 of 4 goals reached' })).toBeVisible();
   const parts = [
     page.getByRole('heading', { name: /^(You didn’t make a move|你没有采取任何行动)$/ }),
-    page.getByRole('link', { name: /^(Next: |下一步：)/ }),
-    page.getByRole('button', { name: /^(Guided replay|回放讲解)$/ }),
+    page.locator('.player'),
   ];
   for (const locale of ['en-US', 'zh-CN'] as const) {
     await change(page, { ...NARROW, viewport: PHONE, locale });
     for (const part of parts) expect(await isWhollyInSight(part), `${String(part)}, ${locale}`).toBe(true);
     const height = await page.evaluate(() => document.documentElement.scrollHeight);
-    expect(height, locale).toBeLessThanOrEqual(3 * PHONE.height);
+    expect(height, locale).toBeLessThanOrEqual(4 * PHONE.height);
   }
 });
 
@@ -38,12 +37,9 @@ test('the ending leads to the tour, whose diagram fits a laptop, and back @long'
 
   await page.setViewportSize({ width: 1280, height: 800 });
   await player.button('Guided replay').click();
-  await expect(page.getByText(/^Stop 1 of/)).toBeInViewport();
+  await expect(page.getByText(/^Turning point 1 of/)).toBeInViewport();
   await expect(page).toHaveTitle(/Five armies/);
-  await expect(page.getByRole('heading', { name: 'Times that can still be chosen' })).toBeInViewport();
-  const bottomOf = (selector: string) => page.locator(selector).evaluate((node) => node.getBoundingClientRect().bottom);
-  const controls = await page.locator('.helm').boundingBox();
-  await expect.poll(() => bottomOf('#stage .sheet')).toBeLessThanOrEqual(controls?.y ?? 0);
+  await expect(page.locator('.side .sheet')).toBeInViewport({ ratio: 0.99 });
   await expect(page.getByRole('link', { name: 'Continue the course' })).toHaveAttribute('href', '/lessons/red-army');
   await look(page, 'ending', 'tour');
 

@@ -19,7 +19,7 @@ test('records of both protocols are judged together, and a blocked game is repla
   await blocked.getByRole('button', { name: /Replay/ }).click();
 
   await expect(page.getByRole('slider').last()).toBeVisible();
-  await page.getByRole('button', { name: 'Decision', exact: true }).click();
+  await page.getByRole('button', { name: 'Next turning point' }).click();
   await expect(page).toHaveURL(/at=\d+/);
   await page.keyboard.press('End');
   await expect(page.getByRole('group', { name: 'Space-time diagram' })).toHaveAccessibleDescription(
@@ -33,9 +33,9 @@ test('records of both protocols are judged together, and a blocked game is repla
   expect(readFileSync(await (await saved).path(), 'utf8')).toContain('decision: commit');
   await page.keyboard.press('Escape');
 
-  await page.getByRole('radio', { name: 'general 2' }).check({ force: true });
+  await page.getByLabel('View as').selectOption('A2');
   await expect(page.getByText('decision: commit')).toHaveCount(0);
-  await page.getByRole('radio').first().check({ force: true });
+  await page.getByLabel('View as').selectOption('all');
   await lookAround(page, 'replay-two-phase-commit');
 
   await page.goto('/replay');
@@ -60,8 +60,11 @@ test('a game in a room is debriefed, replayed from a seat and shared @long', asy
   await host.button('Yes, end it now').click();
 
   await page.getByRole('button', { name: /^Lead/ }).click();
-  await page.getByRole('button', { name: 'The officer asks the generals whether they are ready.' }).click();
-  await expect(general.page.locator('.talk')).toHaveText('The officer asks the generals whether they are ready.');
+  await expect(page.getByText(/^Turning point 1 of/)).toBeVisible();
+  await page.getByRole('button', { name: 'Next turning point' }).click();
+  await expect(general.page.locator('.caption .words:visible')).toHaveText(
+    'The officer asks the generals whether they are ready.',
+  );
 
   await general.page.goto('/replay');
   await general.page.getByRole('link', { name: /^Replay.*general 1/ }).click();

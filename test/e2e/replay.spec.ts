@@ -37,13 +37,13 @@ test('scrub by keyboard, the address holds the moment, and another pair of eyes 
   await expect(page).toHaveURL(/at=56/);
   await page.reload();
   await expect(page.getByText('Event 56 of 57')).toBeVisible();
-  await page.getByRole('radio', { name: 'general 3' }).check({ force: true });
+  await page.getByLabel('View as').selectOption('A3');
   await expect(page).toHaveURL(/as=A3/);
   await expect(page.getByText('Times that can still be chosen')).toHaveCount(0);
   await expect(page.getByText('How agreement was broken')).toHaveCount(0);
 });
 
-test('O4: the chain leads to the act, the mended game stands beside it, and the tour goes through @long', async ({
+test('O4: the chain leads to the act, the mended game stands beside it, and the player goes on @long', async ({
   page,
 }) => {
   await drop(page, 'story-stubborn');
@@ -51,9 +51,8 @@ test('O4: the chain leads to the act, the mended game stands beside it, and the 
   await expect(page.getByText('Event 48 of 57')).toBeVisible();
   await page.getByRole('button', { name: 'Show the corrected game' }).click();
   await expect(page.getByText('With this mistake corrected, only 07:00 is chosen.')).toBeVisible();
-  await page.getByRole('button', { name: 'Start tour' }).click();
-  await page.getByRole('button', { name: 'Next stop' }).click();
-  await expect(page.getByText('Stop 2 of 14')).toBeVisible();
+  await page.getByRole('button', { name: 'Next turning point' }).click();
+  await expect(page.getByText(/^Turning point \d+ of 13$/)).toBeInViewport();
 });
 
 test('the diagram is saved as a drawing, an image and a text', async ({ page }) => {

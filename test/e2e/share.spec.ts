@@ -62,11 +62,11 @@ test('a host shares everything and a player the own view: a stranger sees that, 
     await expect(page.getByText('Link copied. Send it to anyone you want to see the game.')).toBeVisible();
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(link);
     const { page: theirs, urls, answers } = await stranger(browser, link);
-    await expect(theirs.getByRole('group', { name: 'View as' })).toBeVisible();
+    await expect(theirs.getByRole('combobox', { name: 'View as' })).toBeVisible();
     await expect(theirs.getByText('Times that can still be chosen').first()).toBeVisible();
     await theirs.keyboard.press('End');
     await theirs.reload();
-    await expect(theirs.getByRole('group', { name: 'View as' })).toBeVisible();
+    await expect(theirs.getByRole('combobox', { name: 'View as' })).toBeVisible();
     const secret = new URL(link).hash.slice(1);
     expect(urls.length).toBeGreaterThan(3);
     for (const url of urls) expect(url).not.toContain(secret);
@@ -85,7 +85,7 @@ test('a host shares everything and a player the own view: a stranger sees that, 
     await own.keyboard.press('Escape');
     const { page: theirs, answers } = await stranger(browser, await linkFrom(own, 'What general 1 saw'));
     await expect(theirs.getByText(/^You’re seeing only what general 1 could see/)).toBeVisible();
-    await expect(theirs.getByRole('group', { name: 'View as' })).toHaveCount(0);
+    await expect(theirs.getByRole('combobox', { name: 'View as' })).toHaveCount(0);
     await expect(theirs.getByText('Times that can still be chosen')).toHaveCount(0);
     const told = JSON.parse(answers[0] ?? '{}') as { text?: string; log: { seat: string; events: { type: string }[] } };
     expect(told.text).toBeUndefined();

@@ -1,0 +1,58 @@
+/** On a phone, the player's board, caption and controls are in view together at every step. */
+import path from 'node:path';
+import type { Page } from '@playwright/test';
+import { expect, test } from './fixtures.ts';
+import { isWhollyInSight } from './table/in-sight.ts';
+import { endNow, startLesson } from './table/lesson.ts';
+
+test.use({ locale: 'en-US', viewport: { width: 390, height: 664 } });
+
+async function stepToTheEnd(page: Page, picture = '.board'): Promise<void> {
+  const next = page.getByRole('button', { name: 'Next turning point' });
+  let steps = 0;
+  for (let more = true; more; steps += 1) {
+    for (const part of [picture, '.caption', '.controls']) {
+      expect(await isWhollyInSight(page.locator(`.player ${part}`)), `${part}, step ${steps}`).toBe(true);
+    }
+    const hidden = await page.locator('.player .picture').evaluate((one) => one.scrollHeight - one.clientHeight);
+    expect([hidden, await page.evaluate(() => scrollY)], `step ${steps}`).toEqual([0, 0]);
+    more = await next.isEnabled();
+    if (more) await next.click();
+  }
+  expect(steps).toBeGreaterThan(1);
+}
+
+for (const name of ['story-stubborn', 'five-armies', 'two-phase-commit/break-t3']) {
+  test(`the replay of ${name} needs no scrolling, upright or sideways`, async ({ page }) => {
+    await page.goto('/replay');
+    await page.setInputFiles('input[type=file]', path.join(import.meta.dirname, `../../examples/${name}.jsonl`));
+    await page.getByRole('status').getByRole('link').first().click();
+    await expect(page.getByText(/^Turning point 1 of/)).toBeVisible();
+    await stepToTheEnd(page);
+
+    await page.keyboard.press('Home');
+    await page.getByRole('button', { name: 'Diagram', exact: true }).click();
+    await expect(page.locator('.sheet .cursor')).toBeAttached();
+    await stepToTheEnd(page, '.panel');
+    await expect.poll(() => page.locator('.sheet .cursor').evaluate(isInItsPanel)).toBe(true);
+    await page.getByRole('button', { name: 'Board', exact: true }).click();
+
+    await page.setViewportSize({ width: 844, height: 390 });
+    await page.keyboard.press('Home');
+    await stepToTheEnd(page);
+  });
+}
+
+function isInItsPanel(cursor: Element): boolean {
+  const [{ top }, panel] = [cursor.getBoundingClientRect(), cursor.closest('.panel')?.getBoundingClientRect()];
+  return panel !== undefined && top > panel.top && top < panel.bottom;
+}
+
+for (const lesson of ['crossing', 'one-raid']) {
+  test(`the end of the lesson ${lesson} shows the game without scrolling`, async ({ page }) => {
+    await startLesson(page, lesson);
+    await endNow(page);
+    await page.getByRole('slider', { name: 'Position in the game' }).fill('0');
+    await stepToTheEnd(page);
+  });
+}
