@@ -114,7 +114,7 @@
 {/snippet}
 
 <div
-  class={['board', { fog, compact, narrow: compact || room < NARROW, crowded: room < CROWDED }]}
+  class={['board', { fog, compact, wide: room >= WIDE, narrow: compact || room < NARROW, crowded: room < CROWDED }]}
   style:--camps={Math.max(far.length, near.length)}
   style:--ridge="{ridgeOf(layout)}px"
 >
