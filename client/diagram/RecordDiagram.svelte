@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { along } from '../../shared/diagram/geometry.ts';
   import { pictureOf, TURNED_BELOW, unitsFor } from '../../shared/diagram/picture.ts';
   import { timeOfSeq } from '../../shared/diagram/time-scale.ts';
@@ -20,14 +21,22 @@
   let { record, seq = null }: Props = $props();
 
   /** When time runs down: drawn milliseconds per unit, and the limits of the time axis in units. */
-  const [PER_UNIT, SHORTEST, LONGEST] = [55, 480, 900];
+  const [PER_UNIT, SHORTEST, LONGEST] = [38, 620, 1000];
   /** Drawn milliseconds after the last event, for its labels and for whatever is still going on. */
   const AFTER = 3000;
 
   const id = $props.id();
   let width = $state(0);
+  let line = $state<SVGPathElement>();
 
   const opened = $derived(open(record));
+
+  // A step brings the cursor into view, but opening the page doesn't.
+  let before = untrack(() => seq);
+  $effect(() => {
+    if (seq !== before) line?.scrollIntoView({ block: 'nearest' });
+    before = seq;
+  });
 
   async function open(shown: SessionRecord) {
     const [{ default: part }] = await Promise.all([pagePart(shown.header, 'diagram'), loadProtocol(shown.header)]);
@@ -59,6 +68,7 @@
       <PictureShapes {part} {picture} {cursor} />
       {#if cursor !== null}
         <path
+          bind:this={line}
           class="cursor"
           d={picture.turned ? `M0 ${cursor.place}H${picture.width}` : `M${cursor.place} 0V${picture.height}`}
         />
@@ -82,5 +92,7 @@
     fill: none;
     stroke: var(--ink);
     stroke-width: 1.6;
+    /* The player's caption and controls cover the bottom of the screen. */
+    scroll-margin: 6rem 0 15rem;
   }
 </style>

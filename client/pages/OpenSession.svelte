@@ -72,9 +72,9 @@
             <a class="button" href={addressOf(next)}><Icon name="forward" />{m.course_continue()}</a>
           {/if}
         {/if}
-        {#if puzzle === undefined}<TryAgain {session} {id} seq={head.seq} {as} />
-        {:else}
+        {#if puzzle !== undefined}
           <a class="button primary" href="/puzzles/{puzzle}"><Icon name="back" />{m.puzzle_back()}</a>
+        {:else if TryAgain}<TryAgain {session} {id} seq={head.seq} {as} />
         {/if}
         {@render beside?.()}
       {/snippet}

@@ -39,8 +39,9 @@
   /** The track's last event so far. A player doesn't know of the others. */
   const seq = $derived(track.seqs[countUpTo(track.seqs, head.seq) - 1] ?? 0);
   const last = $derived(track.seqs.at(-1) ?? 0);
-  /** While the game runs on to the next turning point, the caption stays on the one before. */
-  const told = $derived(head.playing && !head.finely ? (halts[countUpTo(halts, seq) - 1] ?? seq) : seq);
+  /** The caption stays on the last turning point while the game runs on to the next, and when the whole game is over. */
+  const lingers = $derived((head.playing && !head.finely) || (seq === last && track.log === null));
+  const told = $derived(lingers ? (halts[countUpTo(halts, seq) - 1] ?? seq) : seq);
   const here = $derived(stops.filter((stop) => stop.seq === told));
   const caption = $derived.by(() => {
     if (here.length > 0) return here.map((stop) => cast.sentence(stop.words(cast))).join(' ');

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
+  import { measureTop } from '../browser/page-top.ts';
   import MomentDiagram from '../diagram/MomentDiagram.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { castHere, provideCast, type Names } from '../parts/cast.ts';
@@ -59,14 +60,6 @@
 
   let diagramAsked = $state(false);
   let listing = $state(false);
-  /** The height of the bars above the desk. */
-  let top = $state(0);
-
-  function measure(node: Element): () => void {
-    const observer = new ResizeObserver(() => (top = node.getBoundingClientRect().top + scrollY));
-    observer.observe(document.body);
-    return () => observer.disconnect();
-  }
 
   function press(event: KeyboardEvent): void {
     const order = orderOf(event);
@@ -109,7 +102,7 @@
   {/if}
 {/snippet}
 
-<div class="stage" class:one={whole === null} style:--top="{top}px" {@attach measure}>
+<div class="stage" class:one={whole === null} {@attach measureTop}>
   <Player
     {game}
     {head}
@@ -147,7 +140,7 @@
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     /* Below this height, the board no longer fits and the page scrolls. */
-    height: clamp(17rem, 100svh - var(--top) - var(--foot, 0px), 60rem);
+    height: clamp(17rem, 100svh - var(--top, 0px) - var(--below, var(--foot, 0px)), 60rem);
     border-bottom: 1px solid var(--edge);
   }
   label {
@@ -174,18 +167,13 @@
   }
   @media (min-width: 1000px) and (min-height: 501px) {
     .stage {
+      /* The buttons below show, as a sign that the page goes on. */
+      --below: calc(4.5rem + var(--foot, 0px));
       grid-template-columns: clamp(28rem, 36%, 37rem) minmax(0, 1fr);
     }
     .stage.one {
       grid-template-columns: minmax(0, 70rem);
       justify-content: center;
-    }
-    /* The top of the buttons below shows, as a sign that the page goes on. */
-    .stage {
-      --foot: 4.5rem;
-    }
-    .stage > :global(*) {
-      --foot: 0px;
     }
   }
   /* A phone has no keyboard. */

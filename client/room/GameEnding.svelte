@@ -3,6 +3,7 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Verdict } from '../../shared/game/verdict.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
+  import { measureTop } from '../browser/page-top.ts';
   import { castHere } from '../parts/cast.ts';
   import { loadedPart } from '../protocols.ts';
   import type { ReplayedGame } from '../replay/game.svelte.ts';
@@ -46,7 +47,7 @@
   <ResultHeader {headline} />
   <!-- The countdown to the next mission must not be out of sight. -->
   {#if view.mission?.finished === true}{@render next()}{/if}
-  <div class="screen screen-only" class:short={game === null}>
+  <div class="screen screen-only" class:short={game === null} {@attach measureTop}>
     {#if game && head}<Player {game} {head} />
     {:else if game === null && view.game !== null}
       {@const battle = loadedPart(verdict, 'replay')?.battle(verdict, null)}
@@ -70,8 +71,7 @@
     align-items: start;
   }
   .screen {
-    /* It shares a phone's first screen with the page's bar and the headline. */
-    height: clamp(29rem, 100svh - 10.5rem, 36rem);
+    height: clamp(28rem, 100svh - var(--top, 0px), 36rem);
     border: 1px solid var(--edge);
   }
   .screen.short {

@@ -46,4 +46,13 @@
   .lost {
     border: 2px dashed var(--line);
   }
+  /* A phone's first screen is shared with the board. */
+  @media (max-width: 40rem) {
+    header {
+      padding: var(--s-1) var(--s-3);
+    }
+    h2 {
+      font-size: var(--text-4);
+    }
+  }
 </style>

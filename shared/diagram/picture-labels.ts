@@ -58,7 +58,7 @@ export function labelsIn(
   const bright = flights.filter(({ pale }) => !pale);
   const wishes = [
     ...newlyChosen(view, brightMarks).flatMap((each) => chosenWish(view, each, words)),
-    ...brightMarks.flatMap((each) => mishapWish(each, words)),
+    ...brightMarks.flatMap((each) => mishapWish(view, each, words)),
     ...(view.detail === 'least' ? [] : periods.flatMap((each) => doubtWish(view, each, words))),
     ...stepWishes(view, bright, brightMarks, steps),
     ...(view.detail === 'least' ? [] : bright.length === 0 ? [] : letterWishes(view, bright, words, steps)),
@@ -70,7 +70,7 @@ export function labelsIn(
     within: view.within,
     // At the least detail, labels have a halo and may cover the marks.
     lines: least ? [] : flights.map(({ line }) => line),
-    lanes: least ? [] : laneBoxes(view),
+    lanes: least ? [] : laneBoxes(view, marks),
     boxes: least ? [] : [...marks.map((each) => boxAround(view, each)), ...flights.flatMap(slipBox)],
   };
   return placeLabels(wishes, obstacles, view.afar ? AFAR_WORDS : 1).flatMap((label) => {
@@ -97,9 +97,15 @@ function chosenWish(view: View, { key, mark, point }: PlacedMark, words: Words):
 }
 
 /** The label clears the mark and a general's wide lane, and may cover letters. */
-function mishapWish({ key, mark, point: { x, y } }: PlacedMark, words: Words): readonly Wish[] {
+function mishapWish({ frame }: View, { key, mark, point: { x, y } }: PlacedMark, words: Words): readonly Wish[] {
   if (mark.shape !== 'badge') return [];
+  // If time runs down, a raid's bars lie below its mark.
+  const beside: readonly Place[] = [
+    { at: { x: x + 18, y: y + 5 }, anchor: 'start' },
+    { at: { x: x - 18, y: y + 5 }, anchor: 'end' },
+  ];
   const places = [
+    ...(frame.turned ? beside : []),
     ...[32, -22].map((dy): Place => ({ at: { x: x - 12, y: y + dy }, anchor: 'start' })),
     ...[32, -22].map((dy): Place => ({ at: { x: x + 12, y: y + dy }, anchor: 'end' })),
   ];
@@ -300,9 +306,12 @@ function rulePlaces({ frame, lanes, within }: View, { x, y }: Point): readonly P
   ];
 }
 
-/** Lanes are obstacles, because a lane would strike through a label. */
-function laneBoxes({ frame, lanes, within }: View): readonly Box[] {
-  if (frame.turned) return [];
+/** Lanes are obstacles, because a lane would strike through a label. If time runs down, a diamond's rule would. */
+function laneBoxes({ frame, lanes, within }: View, marks: readonly PlacedMark[]): readonly Box[] {
+  if (frame.turned) {
+    const rules = marks.filter(({ mark }) => mark.shape === 'diamond');
+    return rules.map(({ point }) => ({ x: within.x, y: point.y - 1, width: within.width, height: 2 }));
+  }
   return lanes.map(({ kind, at: y }) => {
     const half = kind === 'general' ? 17 : 1;
     return { x: within.x, y: y - half, width: within.width, height: 2 * half };

@@ -62,7 +62,7 @@ describe('the debrief', () => {
     await settled();
     await tick();
     if (rest.record !== false) {
-      made.line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
+      while (made.line.asked.includes('record')) made.line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
       await made.line.flush();
       await screen.findByRole('slider');
     }
