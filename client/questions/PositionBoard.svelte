@@ -97,7 +97,7 @@
   /* Five camps need the page's margins too. */
   @media (max-width: 26rem) {
     .position {
-      margin-inline: -0.625rem;
+      margin-inline: -0.5rem;
     }
   }
   .near {

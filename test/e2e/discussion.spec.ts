@@ -84,7 +84,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
 
   await wall.keyboard.press('PageDown');
   for (const page of [wall, phone]) {
-    const key = page.getByRole('listitem').filter({ hasText: 'right answer' });
+    const key = page.getByRole('listitem').filter({ has: page.getByRole('button', { name: 'right answer' }) });
     await expect(key).toContainText(/Only 06:00.*1st vote\s*0\s*2nd vote\s*1/s);
     await expect(page.getByText('Use a reported time, not your own')).toBeVisible();
     expect(await textOf(page)).not.toMatch(/Student [2-6]/);
