@@ -37,11 +37,37 @@ const IMPURE_PROPERTIES = [
   { property: 'toLocaleString', message: "Its text depends on the machine's language." },
 ];
 
-/** What older browsers lack. client/browser/older-browsers.ts has what they are given. */
+/**
+ * What the oldest supported browsers lack. The compiler keeps the language at ES2023, but its DOM types are the newest,
+ * so those APIs are listed here.
+ */
 const TOO_NEW = [
-  ...['toSpliced', 'withResolvers', 'groupBy', 'fromAsync', 'isWellFormed', 'toWellFormed', 'checkVisibility'],
-  ...['isSubsetOf', 'isSupersetOf', 'isDisjointFrom', 'symmetricDifference', 'showPopover', 'hidePopover', 'canParse'],
-].map((property) => ({ property, message: 'Older browsers lack it: see client/browser/older-browsers.ts.' }));
+  ...[
+    ...[
+      'showPopover',
+      'hidePopover',
+      'togglePopover',
+      'showPicker',
+      'requestSubmit',
+      'requestClose',
+      'checkVisibility',
+    ],
+    ...['startViewTransition', 'computedStyleMap', 'adoptedStyleSheets', 'moveBefore', 'setHTMLUnsafe', 'roundRect'],
+    ...['canParse', 'userActivation', 'requestIdleCallback', 'Segmenter', 'registerProperty'],
+  ].map((property) => ({ property })),
+  ...['URL.parse', 'AbortSignal.any', 'AbortSignal.timeout', 'Response.json'].map((name) => {
+    const [object, property] = name.split('.');
+    return { object, property };
+  }),
+].map((api) => ({ ...api, message: 'Older browsers lack it: see client/browser/older-browsers.ts.' }));
+
+const TOO_NEW_GLOBALS = [
+  'requestIdleCallback',
+  'scheduler',
+  'CompressionStream',
+  'DecompressionStream',
+  'CloseWatcher',
+].map((name) => ({ name, message: 'Older browsers lack it: see client/browser/older-browsers.ts.' }));
 
 const TESTS = { regex: '(^|/)test/', message: 'Nothing imports test/.' };
 const NODE = {
@@ -145,10 +171,16 @@ export const FENCES = [
     files: ['shared/**'],
     rules: {
       'no-restricted-globals': ['error', ...IMPURE],
-      'no-restricted-properties': ['error', ...IMPURE_PROPERTIES, ...TOO_NEW],
+      'no-restricted-properties': ['error', ...IMPURE_PROPERTIES],
     },
   },
-  { files: ['client/**'], rules: { 'no-restricted-properties': ['error', ...TOO_NEW] } },
+  {
+    files: ['client/**'],
+    rules: {
+      'no-restricted-properties': ['error', ...TOO_NEW],
+      'no-restricted-globals': ['error', ...TOO_NEW_GLOBALS],
+    },
+  },
   ...Object.entries(SHARED_LAYERS).map(([folder, below]) => ({
     files: [`shared/${folder}/**`],
     rules: fence(NODE, noProtocol(), never([...others(Object.keys(SHARED_LAYERS), folder, below), ...OUTSIDE])),

@@ -41,6 +41,9 @@ async function begin(): Promise<void> {
   document.getElementById('not-started')?.remove();
 }
 
-startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, fetchAhead);
-followTranslation(document);
-void begin();
+// Such a browser would fail later, in ways that look like a lost connection. index.html tells it why.
+if (!('tooOld' in document.documentElement.dataset)) {
+  startRouter(HAS_SERVER ? PAGES : PAGES_WITHOUT_SERVER, fetchAhead);
+  followTranslation(document);
+  void begin();
+}

@@ -1,6 +1,6 @@
 /**
- * Polyfills for older browsers, from Chrome 109, Firefox 115 and Safari 15.4 on. vite.config.ts has the same list.
- * Newer browsers keep their built-in versions. This module is imported before all others.
+ * Polyfills for the oldest supported browsers (docs/deployment.md). The compiler allows nothing newer than ES2023, and
+ * these are the parts of ES2023 that those browsers lack. The page and every worker import this module first.
  */
 import { keyOf } from './keyboard.ts';
 
@@ -10,6 +10,16 @@ const COPYING = {
   },
   toSorted(this: readonly unknown[], compare?: (a: unknown, b: unknown) => number): unknown[] {
     return [...this].sort(compare);
+  },
+  toSpliced(this: readonly unknown[], ...args: [start: number, count: number, ...items: unknown[]]): unknown[] {
+    const copy = [...this];
+    copy.splice(...args);
+    return copy;
+  },
+  with(this: readonly unknown[], index: number, value: unknown): unknown[] {
+    const at = index < 0 ? this.length + index : index;
+    if (at < 0 || at >= this.length) throw new RangeError(`Invalid index: ${index}`);
+    return Array.from(this, (item, i) => (i === at ? value : item));
   },
 };
 

@@ -41,7 +41,6 @@
 
 <style>
   section {
-    container-type: inline-size;
     gap: var(--s-4);
     min-width: 0;
     padding: var(--s-4);
@@ -55,6 +54,7 @@
     flex: none;
   }
   .words {
+    container-type: inline-size;
     justify-items: start;
     flex: 1 1 13rem;
   }
@@ -63,7 +63,9 @@
     color: var(--on-valley-2);
   }
   .code {
-    font: 700 min(3.75rem, 13cqi) / 1.1 var(--font-display);
+    font: 700 2rem / 1.1 var(--font-display);
+    /* However wide its letters are, a code stays on one line. */
+    font-size: min(3.75rem, 15cqi);
     font-variant-numeric: lining-nums;
     letter-spacing: 0.04em;
     color: var(--lantern);

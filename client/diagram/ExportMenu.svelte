@@ -90,17 +90,17 @@
 <style>
   .menu {
     position: fixed;
-    inset: 0;
-    width: min(22rem, calc(100vw - 1rem));
-    height: fit-content;
-    max-height: calc(100dvh - 1rem);
-    overflow: auto;
-    margin: auto;
-    padding: var(--s-4);
-  }
-  .menu:popover-open {
+    /* WebKit would stretch a grid that is pinned to both edges. */
+    inset: 50% auto auto 50%;
+    translate: -50% -50%;
     display: grid;
     gap: var(--s-2);
+    width: min(22rem, calc(100vw - 1rem));
+    height: auto;
+    max-height: calc(100dvh - 1rem);
+    overflow: auto;
+    margin: 0;
+    padding: var(--s-4);
   }
   legend {
     padding: 0;

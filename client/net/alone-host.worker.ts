@@ -1,4 +1,5 @@
 /** A worker that runs the server's host code in the browser, for solo games. No data leaves the browser. */
+import '../browser/older-browsers.ts';
 import { sha256 } from '../../shared/game/chance.ts';
 import { judge, readRecord } from '../../shared/judge/judge.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';

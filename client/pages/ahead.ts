@@ -22,7 +22,10 @@ async function fetchAll(): Promise<void> {
 /** Prefetches the course and game files that the home page lists. They download while the page renders, and do not run yet. */
 export function fetchFiles(): void {
   for (const { content } of document.querySelectorAll<HTMLMetaElement>('meta[name="soon"]')) {
-    document.head.append(Object.assign(document.createElement('link'), { rel: 'prefetch', href: content }));
+    // Not a prefetch link: Safari ignores those, and Firefox blocks them under our content security policy.
+    fetch(content, { priority: 'low' })
+      .then((response) => response.blob())
+      .catch(() => undefined);
   }
 }
 

@@ -126,8 +126,6 @@
     margin: 0;
     padding: var(--s-3) var(--s-4) var(--s-4);
     overflow: auto;
-  }
-  .menu:popover-open {
     display: flex;
     flex-wrap: wrap;
     align-items: center;

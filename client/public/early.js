@@ -10,6 +10,12 @@
     }
   };
 
+  // What no polyfill supplies: Safari 15.4's arrays and dialogs, and module workers, which Firefox got just before toSorted.
+  const isOldFirefox = CSS.supports('-moz-appearance', 'none') && !Array.prototype.toSorted;
+  if (isOldFirefox || !Array.prototype.findLast || !window.structuredClone || !window.HTMLDialogElement) {
+    page.dataset.tooOld = '';
+  }
+
   const theme = recall('theme');
   if (theme === 'light' || theme === 'dark') page.dataset.theme = theme;
 

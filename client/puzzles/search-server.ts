@@ -1,5 +1,4 @@
 /** Runs the puzzles' search in a worker, so that the page stays usable. */
-import '../browser/older-browsers.ts';
 import { createBirpc } from 'birpc';
 import { startIn, type Model, type Types } from '../../shared/puzzles/part.ts';
 import { analyse, type Analysis, type Progress } from '../../shared/puzzles/search.ts';

@@ -56,8 +56,9 @@
     color: var(--on-valley-2);
   }
   h1 {
+    font: 700 2.5rem / 1.1 var(--font-display);
     /* However wide its letters are, a code stays on one line. */
-    font: 700 min(4.5rem, 15cqi) / 1.1 var(--font-display);
+    font-size: min(4.5rem, 15cqi);
     font-variant-numeric: lining-nums;
     letter-spacing: 0.04em;
     color: var(--lantern);

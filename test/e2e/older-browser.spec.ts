@@ -5,6 +5,8 @@ import { measureSlowness } from '../support/slowness.ts';
 import { expect, test } from './fixtures.ts';
 import { Person } from './table/person.ts';
 
+const SCRIPTS = path.join(import.meta.dirname, '../../dist/client/assets');
+
 const LACKING: Readonly<Record<string, readonly string[]>> = {
   'Array.prototype': ['toSorted', 'toReversed', 'toSpliced', 'with'],
   'Set.prototype': ['union', 'intersection', 'difference', 'symmetricDifference', 'isSubsetOf', 'isSupersetOf'],
@@ -17,29 +19,48 @@ const LACKING: Readonly<Record<string, readonly string[]>> = {
   Promise: ['withResolvers', 'try'],
   URL: ['canParse', 'parse'],
   AbortSignal: ['any'],
-  document: ['startViewTransition'],
+  'Document.prototype': ['startViewTransition'],
 };
 
-test('whoever has an older browser plays', async ({ page }) => {
-  const lines = Object.entries(LACKING).flatMap(([owner, names]) =>
-    names.map((name) => `delete ${owner === 'document' ? 'Document.prototype' : owner}.${name};`),
-  );
-  await page.addInitScript(lines.join('\n'));
+/** A worker has no DOM, so each owner may be missing. */
+const AGE = Object.entries(LACKING)
+  .flatMap(([owner, names]) => names.map((name) => `delete globalThis.${owner.replace('.', '?.')}?.${name};`))
+  .join('');
+
+test('the oldest supported browser opens a lesson and the puzzles', async ({ page, context }) => {
+  await page.addInitScript(AGE);
+  let workers = 0;
+  await context.route('**/*.worker-*.js', async (route) => {
+    workers += 1;
+    const script = readFileSync(path.join(SCRIPTS, path.basename(route.request().url())), 'utf8');
+    await route.fulfill({ contentType: 'text/javascript', body: AGE + script });
+  });
   await page.goto('/');
   expect(await page.evaluate(() => document.documentElement.classList.contains('no-popovers'))).toBe(true);
   await page.getByRole('button', { name: 'As an officer' }).click();
   await new Person(page, 'Player').atTable('P1');
-  for (const address of ['/lessons', '/judge', '/replay']) {
+  expect(workers).toBeGreaterThan(0);
+  for (const address of ['/lessons', '/judge', '/replay', '/puzzles/majority-commit', '/puzzles/leave-after-yes']) {
     await page.goto(address);
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+    await expect(page.getByText('Loading…')).toHaveCount(0);
   }
 });
 
+test('a browser that is too old is told so at once, and nothing else', async ({ page }) => {
+  await page.addInitScript('delete Array.prototype.findLast;');
+  await page.goto('/lessons/one-general');
+  expect(await page.getByText('This browser is too old').isVisible()).toBe(true);
+  await expect(page.getByText('你的浏览器版本太旧')).toBeVisible();
+  await expect(page.getByText('The page hasn’t loaded yet.')).toBeHidden();
+  await page.waitForLoadState('networkidle');
+  await expect(page.locator('#app')).toBeEmpty();
+});
+
 test('no script holds an expression that Safari reads from 16.4 on only: the whole file would be lost', () => {
-  const scripts = path.join(import.meta.dirname, '../../dist/client/assets');
-  const names = readdirSync(scripts).filter((name) => name.endsWith('.js'));
+  const names = readdirSync(SCRIPTS).filter((name) => name.endsWith('.js'));
   expect(names.length).toBeGreaterThan(0);
-  const isLost = (name: string) => /\(\?<[=!]/.test(readFileSync(path.join(scripts, name), 'utf8'));
+  const isLost = (name: string) => /\(\?<[=!]/.test(readFileSync(path.join(SCRIPTS, name), 'utf8'));
   expect(names.filter(isLost)).toEqual([]);
 });
 

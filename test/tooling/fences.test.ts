@@ -79,7 +79,7 @@ describe('oxlint keeps the core pure', () => {
 describe('oxlint keeps older browsers in', () => {
   test.each([
     ['methods that they lack', 'client/too-new.ts', 'Older browsers lack it'],
-    ['in the core, too', 'shared/paxos/too-new.ts', 'Older browsers lack it'],
+    ['globals that they lack', 'client/too-new-global.ts', 'Older browsers lack it'],
   ])('%s', (_, file, complaint) => {
     expect(about(file)).toContain(complaint);
   });

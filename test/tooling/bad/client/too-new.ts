@@ -1,1 +1,1 @@
-export const less = [1, 2].toSpliced(0, 1);
+export const isAddress = URL.canParse('/');

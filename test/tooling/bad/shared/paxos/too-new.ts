@@ -1,1 +1,0 @@
-export const less = [1, 2].toSpliced(0, 1);
