@@ -1,7 +1,6 @@
 /** Finds the system's Chromium for the browser tests. If there is none, installs Debian's package where permitted. */
-import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import path from 'node:path';
+import { installWithApt, onPath } from './apt.ts';
 
 /** The headless shell comes first, because it does a third less work for the same page. */
 const NAMES = ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
@@ -14,18 +13,7 @@ const MAC = [
 export function chromiumPath(): string | null {
   const named = process.env['CHROMIUM_PATH'];
   if (named !== undefined && named !== '') return named;
-  const folders = (process.env['PATH'] ?? '').split(path.delimiter);
-  const places = [...NAMES.flatMap((name) => folders.map((folder) => path.join(folder, name))), ...MAC];
-  return places.find((place) => existsSync(place)) ?? null;
-}
-
-/** How to run apt-get as root, or null where it is absent or we may not. */
-function aptGet(): readonly string[] | null {
-  const works = (command: string, args: readonly string[]) =>
-    spawnSync(command, args, { stdio: 'ignore' }).status === 0;
-  if (!works('apt-get', ['--version'])) return null;
-  if (process.getuid?.() === 0) return ['apt-get'];
-  return works('sudo', ['-n', 'true']) ? ['sudo', '-n', 'apt-get'] : null;
+  return onPath(...NAMES) ?? MAC.find(existsSync) ?? null;
 }
 
 /** Installs a browser if needed. Returns null if one is available, or else instructions for the user. */
@@ -34,18 +22,7 @@ export function ensureChromium(): string | null {
   if (found !== null) {
     return existsSync(found) ? null : `CHROMIUM_PATH is ${found}, but there is no such file.`;
   }
-  const byHand =
-    'The browser tests need Chromium. Install it (on Debian: apt-get install chromium-headless-shell fonts-noto-cjk), or set CHROMIUM_PATH to its executable.';
-  const apt = aptGet();
-  if (apt === null) return byHand;
-  console.error('Installing Chromium and Chinese fonts (apt-get)…');
-  const [command = '', ...first] = apt;
-  const run = (...args: string[]) =>
-    spawnSync(command, [...first, ...args], {
-      stdio: ['ignore', 2, 2],
-      env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
-    }).status === 0;
-  const done =
-    run('update') && run('install', '-y', '--no-install-recommends', 'chromium-headless-shell', 'fonts-noto-cjk');
-  return done && chromiumPath() !== null ? null : `${byHand} (apt-get failed; see its error above.)`;
+  installWithApt(['chromium-headless-shell', 'fonts-noto-cjk']);
+  if (chromiumPath() !== null) return null;
+  return 'The browser tests need Chromium. Install it (on Debian: apt-get install chromium-headless-shell fonts-noto-cjk), or set CHROMIUM_PATH to its executable.';
 }

@@ -3,8 +3,12 @@
  * games use all their seeds (test/support/seeds.ts).
  */
 import { run } from './command.ts';
+import { ensureOtherBrowsers } from './other-browsers.ts';
 
-const env = process.argv.includes('--long') ? { SEEDS: 'all' } : {};
+const isLong = process.argv.includes('--long');
+if (isLong) ensureOtherBrowsers();
+
+const env = isLong ? { SEEDS: 'all' } : {};
 const failed: string[] = [];
 for (const script of ['lint', 'types', 'test']) {
   if ((await run(process.execPath, ['tools/run.mjs', `tools/${script}.ts`], env)) !== 0) failed.push(script);

@@ -8,7 +8,7 @@ import type { Page } from '@playwright/test';
 const CUTS = 'data-cuts';
 
 /** A line for each element whose words overflow. */
-export async function overflowing(page: Page): Promise<readonly string[]> {
+export async function overflowing(page: Pick<Page, 'evaluate'>): Promise<readonly string[]> {
   await page.evaluate(async () => {
     while (document.body.hasAttribute('data-unfinished')) await new Promise(requestAnimationFrame);
     // Another typeface is as wide as it is.
