@@ -44,10 +44,10 @@ test.describe('on a laptop', () => {
     await page.getByRole('status').getByRole('link').first().click();
     await page.getByRole('slider', { name: 'Position in the game' }).fill('32');
     await expect(page.getByText(/^07:00 is now chosen/)).toBeInViewport();
-    for (const part of ['.board', '.sheet']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+    for (const part of ['.board', '.side .sheet']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     await expect(
       page
-        .locator('.sheet')
+        .locator('.side')
         .getByText(/^chosen: 07:00/)
         .first(),
     ).toBeAttached();

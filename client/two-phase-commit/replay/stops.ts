@@ -19,9 +19,10 @@ export function stops(index: SessionIndex, verdict: AnyVerdict): readonly Stop[]
       if (!found.has(key)) found.set(key, { ...stop, seq: judged.event.seq });
     }
   }
-  // A game may stop being blocked, so a game that ends undecided says so even then.
-  const end = { seq: seqs.at(-1) ?? 0, words: m.tpc_tour_undecided };
-  return [...found.values(), ...(verdict.outcome === 'undecided' ? [end] : [])];
+  // The last stop tells the outcome, even if the game went on after it.
+  const { words } = found.get(verdict.outcome) ?? { words: m.tpc_tour_undecided };
+  const all = [...found.values()];
+  return all.at(-1)?.words === words ? all : [...all, { seq: seqs.at(-1) ?? 0, words }];
 }
 
 function stepsIn({ drawing }: SessionIndex, { event, move }: JudgedEvent): readonly Point[] {
