@@ -43,6 +43,7 @@
     data-move={move}
     aria-label={label}
     aria-pressed={picked}
+    aria-current={hinted ? 'step' : undefined}
     onclick={onpress}
   >
     {@render face()}{#if picked}<span class="tick"><Icon name="check" /></span>{/if}

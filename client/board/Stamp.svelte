@@ -23,6 +23,7 @@
   data-move={move}
   aria-label={label}
   aria-pressed={pressed}
+  aria-current={hinted ? 'step' : undefined}
   onclick={onpress}
 >
   {#if title !== ''}<b>{title}</b>{/if}

@@ -1,15 +1,17 @@
 <script lang="ts" generics="Kind extends string">
   import type { Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
+  import type { Submission } from './submission.svelte.ts';
 
   /** The frame of Write freely: a kind of move, its fields, and a button. The browser validates the fields. */
   interface Props {
     kinds: readonly (readonly [kind: Kind, name: string])[];
     kind: Kind;
+    submission: Pick<Submission, 'paused' | 'dismiss'>;
     onsubmit: () => void;
     children: Snippet;
   }
-  let { kinds, kind = $bindable(), onsubmit, children }: Props = $props();
+  let { kinds, kind = $bindable(), submission, onsubmit, children }: Props = $props();
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
@@ -17,7 +19,8 @@
   }
 </script>
 
-<form class="stack-2" aria-label={m.free_title()} onsubmit={submit}>
+<!-- An edit takes a warning away, so that “Do it anyway” never sends a move that the form no longer shows. -->
+<form class="stack-2" aria-label={m.free_title()} onsubmit={submit} oninput={() => submission.dismiss()}>
   <p class="muted">{m.free_words()}</p>
   <label>
     {m.free_kind()}
@@ -26,7 +29,7 @@
     </select>
   </label>
   {@render children()}
-  <button class="button primary" type="submit">{m.free_send()}</button>
+  <button class="button primary" type="submit" disabled={submission.paused}>{m.free_send()}</button>
 </form>
 
 <style>

@@ -176,7 +176,7 @@
       </h2>
       {#if isLive && inbox.waiting > 0}<span class="chip">{m.board_waiting({ count: inbox.waiting })}</span>{/if}
       {#if isLive && play.view.ends !== null}<Countdown ends={play.view.ends} now={desk.now} />{/if}
-      {#if isLive && help !== null && (hints < help.steps.length || help.show !== null)}
+      {#if isLive && !desk.paused && help !== null && (hints < help.steps.length || help.show !== null)}
         <button class="button plain" type="button" onclick={() => hint(help)}>
           {hints >= help.steps.length ? m.help_show() : hints === 0 ? m.help_button() : m.help_more()}
         </button>

@@ -1,7 +1,7 @@
 /** Decides which letter lies open on a desk. Letters that call for an answer come to it one at a time, oldest first. */
 import { SvelteSet } from 'svelte/reactivity';
 import type { Letter } from '../../shared/game/message-log.ts';
-import type { PlayerView } from '../../shared/game/view.ts';
+import type { PlayerView, Received } from '../../shared/game/view.ts';
 import type { Past } from '../play/player-game.ts';
 
 interface Source<L> {
@@ -9,25 +9,28 @@ interface Source<L> {
   readonly past: () => Past | null | undefined;
   /** Whether a letter calls for an answer. */
   readonly isDue: (letter: L) => boolean;
+  /** Something more urgent has the desk, so only a letter that the player picks is opened. */
+  readonly isTaken?: () => boolean;
 }
 
 export class Inbox<L extends Letter> {
   readonly #source: Source<L>;
-  readonly #aside = new SvelteSet<string>();
+  /** Not by id: a copy that arrives after a raid has burnt the original is a new letter to the player. */
+  readonly #aside = new SvelteSet<Received<L>>();
   #picked = $state<string | null>(null);
 
   readonly #queue = $derived.by(() => {
     const { view, isDue } = this.#source;
     return [...view().received.values()]
-      .filter(({ letter, answered }) => !answered && isDue(letter) && !this.#aside.has(letter.id))
+      .filter((one) => !one.answered && isDue(one.letter) && !this.#aside.has(one))
       .map(({ letter }) => letter);
   });
 
   readonly open = $derived.by((): L | null => {
-    const { view, past, isDue } = this.#source;
+    const { view, past, isDue, isTaken } = this.#source;
     const letter = view().received.get(this.#picked ?? past()?.letter ?? '')?.letter;
     if (letter !== undefined && isDue(letter)) return letter;
-    return view().ended ? null : (this.#queue[0] ?? null);
+    return view().ended || isTaken?.() === true ? null : (this.#queue[0] ?? null);
   });
 
   /** How many more letters are waiting. */
@@ -44,7 +47,8 @@ export class Inbox<L extends Letter> {
 
   /** The letter leaves the desk, and comes back only if the player picks it. */
   putAside(id: string): void {
-    this.#aside.add(id);
+    const received = this.#source.view().received.get(id);
+    if (received !== undefined) this.#aside.add(received);
     if (this.#picked === id) this.#picked = null;
   }
 }

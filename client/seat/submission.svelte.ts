@@ -48,10 +48,15 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     this.#desk = desk;
   }
 
+  /** No move can be made now. */
+  get paused(): boolean {
+    return this.#desk.props().paused;
+  }
+
   /** Checks the moves of one tap, and sends them in order unless the referee objects to one. */
   submit(...moves: readonly Command[]): void {
-    const { play, paused } = this.#desk.props();
-    if (this.pending || paused) return;
+    if (this.pending || this.paused) return;
+    const { play } = this.#desk.props();
     const { level } = play.header;
     for (const command of moves) {
       play.tried?.(command);
@@ -71,7 +76,7 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
   /** Sends the moves despite the warning, exactly as they were when checked. */
   insist(): void {
     const { obstacle } = this;
-    if (this.pending || this.#desk.props().paused || obstacle?.kind !== 'objection' || obstacle.blocks) return;
+    if (this.pending || this.paused || obstacle?.kind !== 'objection' || obstacle.blocks) return;
     void this.#send(obstacle.moves);
   }
 

@@ -54,7 +54,13 @@
 
   const here = room === null ? NO_LESSON : lessonIn(room);
   const practice = new Practice(play);
-  const inbox = new Inbox<Letter>({ view: () => play.view, past: () => desk.past, isDue: isRequest });
+  const inbox = new Inbox<Letter>({
+    view: () => play.view,
+    past: () => desk.past,
+    isDue: isRequest,
+    // The last order comes before any letter that is still waiting.
+    isTaken: () => play.view.ends !== null && play.view.order === undefined,
+  });
   const submission = new Submission({ props: () => desk, hintsOn, onobjected: practice.missed, onsent });
   const picks = new SvelteSet<string>();
   /** Only an officer who is being advised is told when it is time to retry. */
@@ -92,12 +98,6 @@
   );
   const shown = $derived(shownIn === situation ? step.move : null);
 
-  // The last orders come before any letter that is still waiting.
-  const isDawn = $derived(play.view.ends !== null);
-  $effect(() => {
-    if (isDawn && past === null) untrack(() => lettersOf(play.view).forEach(({ id }) => inbox.putAside(id)));
-  });
-
   function onsent(command: PlayerCommand): void {
     practice.done(command);
     const isPraised = header.level !== 'exam' && isChosenWell(here.decisions, header.id, play.view, command);
@@ -133,6 +133,7 @@
   }
 
   function pick(key: string): void {
+    if (submission.pending) return;
     submission.dismiss();
     if (!picks.delete(key)) picks.add(key);
   }
@@ -146,7 +147,6 @@
   });
 
   const draft = $derived.by((): PlayerCommand => {
-    if (here.bound && asked !== null) return asked;
     if (letter !== null) return { type: 'answer', re: letter.id, entry: {}, reply: null };
     if (!isPaxos) return { type: 'announce', to: far, value: header.wish ?? '' };
     return isGeneral
@@ -157,7 +157,7 @@
   const drawers = $derived<readonly Drawer[]>([
     { name: m.lesson_rules(), icon: 'rules', content: rules, news: newRules(play.view) },
     { name: m.desk_order(), icon: 'attack', content: orderDrawer },
-    { name: m.free_title(), icon: 'write', content: freely, news: step.isForged ? step.words : undefined },
+    { name: m.free_title(), icon: 'write', content: freely },
   ]);
 </script>
 
@@ -176,14 +176,25 @@
     {#each [...times, null] as value (value)}
       <Stamp
         title={value === null ? m.desk_hold() : m.desk_attack({ value })}
+        disabled={desk.paused}
         hinted={shown?.type === 'order' && shown.value === value}
         onpress={() => submission.submit({ type: 'order', value })}
       />
     {/each}
   </Row>
 {/snippet}
+{#snippet scripted()}
+  {#if step.scripted !== undefined}
+    {@const move = step.scripted}
+    <Row label={m.desk_scripted()} bare>
+      <Stamp title={m.desk_scripted()} hinted={shown !== null} onpress={() => submission.submit(move)} />
+    </Row>
+  {/if}
+{/snippet}
 {#snippet closing()}
-  {#if orders}
+  {#if step.scripted !== undefined}
+    {@render scripted()}
+  {:else if orders}
     {@render orderStamps()}
   {:else if desk.ondawn && header.officers === undefined && step.isFree}
     <Row label={m.lesson_dawn()} bare>
@@ -201,7 +212,7 @@
   {words}
   {far}
   pins={(from: Seat) => pinned.filter((pin) => pin.letter.from === from).map(pinOf)}
-  prompt={step.isForged ? `${step.words} ${m.free_needed()}` : step.words}
+  prompt={step.words}
   {situation}
   help={step.help && {
     steps: step.help,
@@ -231,6 +242,7 @@
     <GeneralDesk {play} {letter} {submission} {shown} onaside={(id: string) => inbox.putAside(id)} children={closing}>
       {#snippet instead()}<Knowledge {...knowledge} />{/snippet}
     </GeneralDesk>
+    {#if letter !== null}{@render scripted()}{/if}
   {:else if past !== null && past.retried !== true}
     <Knowledge {...knowledge} />
   {:else}

@@ -44,6 +44,7 @@
   }
 
   function change(changed: Partial<typeof sheet>): void {
+    if (submission.pending) return;
     submission.dismiss();
     sheet = { ...sheet, ...changed };
   }
@@ -55,6 +56,7 @@
   }
 
   function answer({ id }: Request, reply: ReplyDraft | null, entry = sheet.entry): void {
+    if (submission.pending) return;
     if (reply === null && Object.keys(entry).length === 0) onaside(id);
     else submission.submit({ type: 'answer', re: id, entry, reply });
   }
@@ -108,7 +110,12 @@
         words={letter.kind === 'prepare' ? m.letter_prepare_means() : m.letter_accept_means()}
       >
         <Row label={m.desk_write()} bare>
-          {@render token('promised', ballotLabel(letter.n), letter.n, due.promised !== notebook.promised)}
+          {@render token(
+            'promised',
+            ballotLabel(letter.n),
+            letter.n,
+            due.promised === letter.n && notebook.promised !== letter.n,
+          )}
           {#if letter.kind === 'accept'}
             {@const pair = { n: letter.n, value: letter.value }}
             {@render token('accepted', pairSign(pair), pair, !samePair(due.accepted, notebook.accepted))}

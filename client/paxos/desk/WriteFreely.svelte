@@ -115,7 +115,12 @@
   <label>{label}<input class="select" type="time" {required} bind:value={fields.value} /></label>
 {/snippet}
 
-<FreeForm kinds={kinds.map((type) => [type, NAMES[type]()] as const)} bind:kind={form.type} onsubmit={submit}>
+<FreeForm
+  kinds={kinds.map((type) => [type, NAMES[type]()] as const)}
+  bind:kind={form.type}
+  {submission}
+  onsubmit={submit}
+>
   {#if form.type === 'answer'}
     <label>
       {m.free_letter()}

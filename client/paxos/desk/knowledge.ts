@@ -10,7 +10,8 @@ import { lettersOf } from './pins.ts';
 
 export function knowledgeWords(view: PlayerView, { label }: Cast): { known: string; unknown: string } {
   const { seat, sent, notebook, knowledge } = view;
-  const proven = firstKnownAt(knowledge.known);
+  // Finding the proof is an officer's own step, so it isn't given away.
+  const proven = isAcceptor(seat) || view.claims.length > 0 ? firstKnownAt(knowledge.known) : null;
   const chosen = proven === null ? null : m.wait_chosen(proven);
   if (isAcceptor(seat)) {
     const promised = notebook.promised > 0 ? m.wait_promised({ n: notebook.promised }) : '';

@@ -30,8 +30,8 @@ export interface NextStep {
   readonly waits: boolean;
   /** No move is due, so a solo player may end the night. */
   readonly isFree: boolean;
-  /** A script asks for a move that no stamp makes. */
-  readonly isForged?: boolean;
+  /** A move that a script dictates, and that the usual stamps may not be able to make. It gets a stamp of its own. */
+  readonly scripted?: PlayerCommand;
 }
 
 /** `letter` is the request on a general's desk, and `now` is game time. */
@@ -46,13 +46,13 @@ export function nextStepFor(
   if (view.down) return waitFor(m.lesson_wait_letters());
   if (letter !== null) return answering(here, view, letter, cast);
   const asked = here.asked(view);
-  if (asked?.type === 'answer') return ask(m.desk_letter_aside());
   if (view.ends !== null && view.order === undefined) return ask(m.order_dawn());
+  if (asked?.type === 'answer') return ask(m.desk_letter_aside());
   if (here.isDirected(view)) return inScene(here, view, asked);
   const cue = here.part === null ? null : cueOf(here.part);
   if (cue !== null && asked !== null) {
-    const isForged = isAcceptor(view.seat) && asked.type !== 'order';
-    return { ...stepTo(here, view, asked, cueActionWords(cue.do)), isForged };
+    const step = stepTo(here, view, asked, cueActionWords(cue.do));
+    return isAcceptor(view.seat) && asked.type !== 'order' ? { ...step, scripted: asked } : step;
   }
   if (cue !== null)
     return waitFor(view.sent.length + view.received.size === 0 ? m.lesson_turn_later() : waitingWords(view));
@@ -77,7 +77,7 @@ function answering(here: LessonContext, view: PlayerView, letter: Request, cast:
   const move = asked?.type === 'answer' && asked.re === letter.id ? asked : dutifully(view, letter);
   const cue = here.part === null ? null : cueOf(here.part);
   if (cue !== null && move === asked && hintsOn(view, move).length > 0) {
-    return { ...ask(cueActionWords(cue.do), move), isForged: true };
+    return { ...ask(cueActionWords(cue.do), move), scripted: move };
   }
   const words = (letter.kind === 'prepare' ? m.desk_asks : m.desk_proposes)({ who: cast.label(letter.from) });
   return helped(view, ask(words, move), helpWords(`answer-${letter.kind}`));

@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { isAcceptor, type Seat } from '../../../shared/game/seats.ts';
   import type { PlayerCommand } from '../../../shared/two-phase-commit/events.ts';
-  import { adviceOn, hintsOn } from '../../../shared/two-phase-commit/help.ts';
+  import { adviceOn, hintsOn, unanswered } from '../../../shared/two-phase-commit/help.ts';
   import {
     REPLIES,
     type Letter,
@@ -78,7 +78,8 @@
   const prompt = $derived.by(() => {
     if (play.view.down) return m.tpc_waiting_raided();
     if (letter !== null) return answerPrompt(play.view, letter);
-    return task === null ? waitPrompt(play.view) : movePrompt(play.view, task);
+    if (task !== null) return movePrompt(play.view, task);
+    return directed && unanswered(play.view).length > 0 ? m.desk_letter_aside() : waitPrompt(play.view);
   });
 
   /** The correct move, if the game offers to show it. */
@@ -122,6 +123,7 @@
   }
 
   function write(state: NotebookState): void {
+    if (submission.pending) return;
     submission.dismiss();
     if (letter === null) submission.submit({ type: 'write', entry: { state } });
     else if (replies.length === 0) submission.submit({ type: 'answer', re: letter.id, entry: { state }, reply: null });
@@ -129,6 +131,7 @@
   }
 
   function answer({ id }: Letter, kind: ReplyKind | null): void {
+    if (submission.pending) return;
     if (kind === null && written === null) return inbox.putAside(id);
     submission.submit({
       type: 'answer',

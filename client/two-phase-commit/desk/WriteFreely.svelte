@@ -48,7 +48,7 @@
   }
 </script>
 
-<FreeForm {kinds} bind:kind={form.kind} onsubmit={submit}>
+<FreeForm {kinds} bind:kind={form.kind} {submission} onsubmit={submit}>
   {#if form.kind === 'answer'}
     <label>
       {m.free_letter()}
