@@ -58,8 +58,10 @@
     view: () => play.view,
     past: () => desk.past,
     isDue: isRequest,
-    // The last order comes before any letter that is still waiting.
-    isTaken: () => play.view.ends !== null && play.view.order === undefined,
+    // The last order, and a script's move, come before any letter that is still waiting.
+    isTaken: () =>
+      (play.view.ends !== null && play.view.order === undefined) ||
+      (here.bound && (here.asked(play.view)?.type ?? 'answer') !== 'answer'),
   });
   const submission = new Submission({ props: () => desk, hintsOn, onobjected: practice.missed, onsent });
   const picks = new SvelteSet<string>();
