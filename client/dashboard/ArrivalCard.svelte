@@ -65,7 +65,7 @@
   .code {
     font: 700 2rem / 1.1 var(--font-display);
     /* However wide its letters are, a code stays on one line. */
-    font-size: min(3.75rem, 15cqi);
+    font-size: min(3.75rem, 14cqi);
     font-variant-numeric: lining-nums;
     letter-spacing: 0.04em;
     color: var(--lantern);

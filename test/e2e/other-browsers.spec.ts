@@ -1,7 +1,7 @@
 /** A lesson, a room and the dashboard in WebKit, which every iPhone uses, and in Firefox. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test as base, type Page } from '@playwright/test';
+import { expect, test as base } from '@playwright/test';
 import { built } from '../../server/system/package-root.ts';
 import { loadAllProtocols } from '../../shared/protocols.ts';
 import { OTHER_BROWSERS, whySkipped } from '../../tools/other-browsers.ts';
@@ -55,7 +55,7 @@ const test = base.extend<{ origin: string }>({
 
 /** Checks what Chromium's tests can't see: errors, blocked requests, and this engine's own layout and controls. */
 async function check(browser: DrivenBrowser, state: string): Promise<void> {
-  expect.soft(await overflowing({ evaluate: browser.run } as Pick<Page, 'evaluate'>), state).toEqual([]);
+  expect.soft(await overflowing({ evaluate: browser.run }), state).toEqual([]);
   const found = await browser.run(() => ({
     trouble: sessionStorage.getItem('trouble'),
     // WebKit paints a native menu in its own colours, but keeps the page's text colour.

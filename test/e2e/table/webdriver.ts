@@ -114,8 +114,14 @@ export async function drive(name: keyof typeof ENGINES, executable: string, home
   // A process group of its own, so that closing also ends the browser's children and the X server.
   const child = spawn(command, args, { env, detached: true, stdio: 'ignore' });
   const exited = once(child, 'exit');
-  const close = async (): Promise<void> => {
+  const kill = (): void => {
     if (child.pid !== undefined && child.exitCode === null) process.kill(-child.pid);
+  };
+  // An interrupted test never gets to close it.
+  process.once('exit', kill);
+  const close = async (): Promise<void> => {
+    process.off('exit', kill);
+    kill();
     await exited;
   };
 
