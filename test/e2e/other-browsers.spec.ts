@@ -74,9 +74,12 @@ async function check(browser: DrivenBrowser, state: string): Promise<void> {
 
 /** Answers a general's first letter, a prepare, with a promise. */
 async function promise(browser: DrivenBrowser, state: string): Promise<void> {
-  if (state === 'lesson') await browser.click('button', /^Open the letter/);
-  await browser.click('button', /^Write #1/);
+  for (const stamp of [/^Write down #1 as promised$/, /^Enclose nothing$/]) {
+    await browser.click('button', stamp);
+    await browser.see('button[aria-pressed=true]', stamp);
+  }
   await check(browser, state);
+  await browser.click('.desk button', /^Promise$/);
 }
 
 async function endGame(browser: DrivenBrowser): Promise<void> {
@@ -91,6 +94,7 @@ async function lesson(browser: DrivenBrowser, origin: string): Promise<void> {
   await browser.open(`${origin}/lessons/one-general`);
   await browser.click('button', /^Start$/);
   await promise(browser, 'lesson');
+  await browser.see('button', /^Write down #2 as promised$/);
   await endGame(browser);
   await check(browser, 'lesson-ending');
 }
@@ -109,8 +113,10 @@ async function room(browser: DrivenBrowser, origin: string): Promise<void> {
   await host.enter(true);
   await host.do({ type: 'prepare', to: ['A1'], n: 1 });
   await promise(browser, 'room');
+  await host.letter('promise', 'A1', 1);
   await host.do({ type: 'end' });
   await browser.see('h1', /^Verdict$/);
+  await browser.see('main', /^(?!.*The referee is reviewing)/);
   await check(browser, 'verdict');
   host.close();
 }

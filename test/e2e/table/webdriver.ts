@@ -157,7 +157,6 @@ export async function drive(name: keyof typeof ENGINES, executable: string, home
     open: (url: string) => send('open', { url }),
     resize: (width: number, height: number) => send('resize', { width, height }),
     screenshot: async () => Buffer.from((await send('screenshot', { full: false })) as string, 'base64'),
-    has: async (selector: string, text?: RegExp) => (await idOf(selector, text)) !== undefined,
     see: (selector: string, text?: RegExp) => withElement(selector, text),
     click: (selector: string, text?: RegExp) => withElement(selector, text, (id) => send('click', { id })),
     type: (selector: string, text: string) => withElement(selector, undefined, (id) => send('type', { id, text })),
