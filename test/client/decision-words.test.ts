@@ -2,12 +2,11 @@ import { expect, test } from 'vitest';
 import { isChosenWell, noteChoice } from '../../client/lessons/choices.ts';
 import { rightWords } from '../../client/paxos/lessons/decision-words.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
-import { GeneralSeat } from './support/general-seat.ts';
-import { OfficerSeat } from './support/officer-seat.ts';
+import { paxos, prepare, proposedTo } from './support/seated-game.ts';
 
 test('an officer reads which number decided, or that none did', () => {
   const accept = (n: number): PlayerCommand => ({ type: 'accept', to: ['A1', 'A2'], n, value: '07:00' });
-  const seat = new OfficerSeat();
+  const seat = paxos('P1');
   seat.by('P1', { type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 });
   seat.answer('A1');
   seat.answer('A2');
@@ -20,30 +19,21 @@ test('an officer reads which number decided, or that none did', () => {
   expect(rightWords(accept(4), seat.play.view)).toBe('Correct: 07:00 was reported under the highest number, #1.');
 });
 
-test('a general reads why a letter was refused, or a number promised', async () => {
-  const seat = new GeneralSeat('coached');
-  const high = seat.prepare(2, 2);
-  const promise: PlayerCommand = {
-    type: 'answer',
-    re: high,
-    entry: { promised: 2 },
-    reply: { kind: 'promise', accepted: null },
-  };
-  expect(rightWords(promise, seat.play.view)).toBe('Correct: you haven’t promised a number higher than 2.');
-  await seat.act(promise);
-  const reject: PlayerCommand = {
-    type: 'answer',
-    re: seat.accept(1, '06:00'),
-    entry: {},
-    reply: { kind: 'reject', promised: 2 },
-  };
-  expect(rightWords(reject, seat.play.view)).toBe('Correct: you’ve promised 2, so 1 is too low.');
+test('a general reads why a letter was refused, or a number promised', () => {
+  const game = paxos('A2')
+    .by('P2', prepare(2, ['A2']))
+    .wait();
+  const { view } = game.play;
+  const answer = (reply) =>
+    rightWords({ type: 'answer', re: [...view.received.keys()].at(-1), entry: {}, reply }, view);
+  expect(answer({ kind: 'promise', accepted: null })).toBe('Correct: you haven’t promised a number higher than 2.');
+  proposedTo(game.answer('A2'));
+  expect(answer({ kind: 'reject', promised: 2 })).toBe('Correct: you’ve promised 2, so 1 is too low.');
 });
 
 test('only the first choice at a decision is praised', () => {
-  const { view } = new OfficerSeat().play;
+  const { view } = paxos('P1').play;
   const decisions = [{ by: 'P1', act: 'prepare', n: 2 }] as const;
-  const prepare = (n: number): PlayerCommand => ({ type: 'prepare', to: ['A1'], n });
   const well = (n: number): boolean => isChosenWell(decisions, 'g', view, prepare(n));
   expect([well(1), well(4)]).toEqual([false, false]);
   noteChoice(decisions, 'g', view, prepare(4));

@@ -1,19 +1,17 @@
-/** Every rule, at every level of help, in either language: what the referee says before an act is sealed. */
+/** Every rule, at every level of help, in either language: what the referee says before a move is sent. */
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import { hintWords } from '../../client/words/hints.ts';
-import { uncapitalised } from '../../client/words/text.ts';
 import { m } from '../../client/i18n/generated/messages.js';
 import { language } from '../../client/i18n/language.svelte.ts';
-import RefereeSays from '../../client/letters/RefereeSays.svelte';
-import { Submission } from '../../client/letters/submission.svelte.ts';
+import Obstacle from '../../client/seat/Obstacle.svelte';
+import { Submission } from '../../client/seat/submission.svelte.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { HelpLevel } from '../../shared/game/header.ts';
 import { hintsOn } from '../../shared/paxos/play/help.ts';
 import { SENTENCES, type Hint, type Sentence } from '../../shared/paxos/play/hint.ts';
 import type { PlayerView } from '../../shared/paxos/play/view.ts';
 import { RULES, type RuleId } from '../../shared/paxos/rules.ts';
-import { armyOf } from '../../shared/game/seats.ts';
 import { acts } from '../support/acts.ts';
 import { headerFor, newPlay, viewOf } from '../support/play.ts';
 import { randomGame } from '../support/random-game.ts';
@@ -24,27 +22,22 @@ const LEVELS: readonly HelpLevel[] = ['guided', 'coached', 'exam'];
 const LANGUAGES = ['en', 'zh'] as const;
 
 interface Tried {
-  /** What the page says before the act is sealed; null where it says nothing. */
+  /** What the page says before the move is sent; null where it says nothing. */
   readonly said: string | null;
   readonly sent: boolean;
   readonly mayGoOn: boolean;
 }
 
-async function tryAt(level: HelpLevel, view: PlayerView, command: PlayerCommand): Promise<Tried> {
+function tryAt(level: HelpLevel, view: PlayerView, command: PlayerCommand): Tried {
   const sent: PlayerCommand[] = [];
   const play = { header: { ...view.header, level }, seat: view.seat, view, notebooks: [] };
-  const submission = new Submission(
-    play,
-    (given) => {
-      sent.push(given);
-      return Promise.resolve(null);
-    },
-    hintsOn,
-  );
-  await submission.seal(command);
-  const nothing = () => undefined;
-  const army = armyOf(view.seat);
-  render(RefereeSays, { submission, army, connected: true, paused: false, onchange: nothing, onsent: nothing });
+  const act = (given: PlayerCommand) => {
+    sent.push(given);
+    return Promise.resolve(null);
+  };
+  const submission = new Submission({ props: () => ({ play, act, paused: false }), hintsOn, onsent: () => undefined });
+  submission.submit(command);
+  render(Obstacle, { submission });
   const said = screen.queryByRole('alert')?.textContent ?? null;
   const mayGoOn = screen.queryByRole('button', { name: m.letter_anyway() }) !== null;
   cleanup();
@@ -68,7 +61,7 @@ function* firsts(): Generator<{ readonly view: PlayerView; readonly command: Pla
   }
 }
 
-test('each rule has its sentence: guided stops what is certain and names what is right, coached warns, exam is silent', async () => {
+test('each rule has its sentence: guided stops what is certain, coached warns, exam is silent', () => {
   const walked = new Map<Sentence, RuleId>();
   for (const { view, command, remark } of firsts()) {
     const { rule, sentence, certain } = remark;
@@ -78,7 +71,7 @@ test('each rule has its sentence: guided stops what is certain and names what is
       language.choose(spoken);
       for (const level of LEVELS) {
         const where = `${sentence} ${level} ${spoken}`;
-        const { said, sent, mayGoOn } = await tryAt(level, view, command);
+        const { said, sent, mayGoOn } = tryAt(level, view, command);
         expect(sent, where).toBe(level === 'exam');
         if (level === 'exam') {
           expect(said, where).toBeNull();
@@ -89,8 +82,7 @@ test('each rule has its sentence: guided stops what is certain and names what is
         expect(said, where).toContain(hintWords(remark));
         const name = m[`rule_${rule}_name` as const]();
         expect(said, where).toContain(blocks ? m.letter_referee_blocks({ name }) : m.letter_referee_warns({ name }));
-        expect(said?.includes(uncapitalised(m[`rule_${rule}_right` as const]())), where).toBe(blocks);
-        expect(said, where).not.toMatch(/[{}]|undefined|null|NaN/);
+        expect(said, where).not.toMatch(/[{}]|undefined|null|NaN|\b[GOLXD]\d{1,2}\b|[Cc]laim/);
         sentences.add(hintWords(remark));
       }
     }

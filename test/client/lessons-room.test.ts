@@ -14,6 +14,7 @@ import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { PartView } from '../../shared/room/hosting.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import released from '../lessons/version-1/one-after-another.json' with { type: 'json' };
+import { canTap, prompt, tap } from './support/desk.ts';
 import { settled } from './support/fake-socket.ts';
 import { lessonRoom, lessonView } from './support/lessons.ts';
 
@@ -48,8 +49,6 @@ async function sit(room: RoomView, ...events: readonly PlayerEvent[]) {
   return made;
 }
 
-const voice = () => document.getElementById('table-voice')?.textContent;
-const compose = () => screen.getByRole('form', { name: 'Write a letter' });
 const prepared: PlayerEvent = {
   at: 1,
   type: 'sent',
@@ -57,13 +56,6 @@ const prepared: PlayerEvent = {
 };
 
 describe('the table of a lesson', () => {
-  test('one heading says what to do; a button writes it on the sheet', async () => {
-    await sit(lessonView(guided));
-    expect(voice()).toBe('Ask all the generals to promise number 1.');
-    await press('Write it for me');
-    expect(within(compose()).getByLabelText<HTMLInputElement>('Number').value).toBe('1');
-  });
-
   test('a part’s cue goes before everything else', async () => {
     const part: PartView = {
       cues: [{ when: null, do: { type: 'prepare', to: ['A2'], n: 5 } }],
@@ -73,30 +65,28 @@ describe('the table of a lesson', () => {
       breaks: null,
     };
     const room = lessonView(guided);
-    await sit({ ...room, you: { ...room.you, part } });
-    expect(voice()).toBe('Ask general 2 to promise number 5.');
-    await press('Write it for me');
-    expect(within(compose()).getByLabelText<HTMLInputElement>('Number').value).toBe('5');
-    const chosen = within(compose()).getAllByRole<HTMLInputElement>('checkbox', { checked: true });
-    expect(chosen.map((box) => box.getAttribute('aria-label'))).toEqual(['general 2']);
+    const { line } = await sit({ ...room, you: { ...room.you, part } });
+    expect(prompt()).toBe('Ask general 2 to promise number 5.');
+    await tap('Ask with #5');
+    expect(line.take('act').request.command).toEqual({ type: 'prepare', to: ['A2'], n: 5 });
   });
 
   test('O3: a secret order stands on its own seat’s table, with what Paxos makes of it', async () => {
     const part: PartView = { cues: [], done: 0, due: false, rests: false, breaks: 'O3' };
     const room = lessonView();
     await sit({ ...room, you: { ...room.you, part } });
-    const order = screen.getByRole('note', { name: 'Your secret order' });
+    const order = screen.getByLabelText('Your secret order');
     expect(order.textContent).toContain('send 06:00, no matter what the generals report');
     expect(order.textContent).toContain('breaks the rule “Use a reported time, not your own”');
     expect(order.textContent).toContain('The rules you’re playing by are called Paxos');
     cleanup();
     await sit(room);
-    expect(screen.queryByRole('note', { name: 'Your secret order' })).toBeNull();
+    expect(screen.queryByLabelText('Your secret order')).toBeNull();
   });
 
   test('before the first letter there is nothing to look up; then story and goal, and the rules', async () => {
     await sit(lessonView());
-    expect(screen.queryByRole('navigation', { name: 'Panels' })).toBeNull();
+    expect(screen.getByRole('navigation', { name: 'Panels' }).closest('.later')).not.toBeNull();
     cleanup();
     await sit(lessonView(), prepared);
     await press('Goal');
@@ -107,8 +97,9 @@ describe('the table of a lesson', () => {
 
   test('the rule card has what was needed so far; what is new is new once', async () => {
     await sit(lessonView(), prepared);
-    await press('Rules (2 new)');
-    const card = screen.getByRole('dialog', { name: 'Rules for officer 1' });
+    expect(screen.getByRole('button', { name: 'Rules' }).title).toContain('Never share a number');
+    await press('Rules');
+    const card = screen.getByRole('dialog', { name: 'Rules' });
     expect(card.textContent).toContain('Never share a number with another officer');
     expect(card.textContent).toContain('Your numbers are 1, 4, 7 and so on.');
     expect(card.textContent).toContain('once 2 of the 3 generals have promised');
@@ -116,19 +107,19 @@ describe('the table of a lesson', () => {
     expect(within(card).getAllByText('new')).toHaveLength(2);
     card.dispatchEvent(new Event('close'));
     await tick();
-    expect(screen.getByRole('button', { name: 'Rules' })).toBeTruthy();
+    expect(screen.getByRole('button', { name: 'Rules' }).title).toBe('');
   });
 
   test('without a lesson there is no goal to look up', async () => {
     await sit(lessonView({}, { lesson: null }), prepared);
-    expect(screen.getByRole('button', { name: 'Letters' })).toBeTruthy();
+    expect(screen.getByRole('button', { name: 'Rules' })).toBeTruthy();
     expect(screen.queryByRole('button', { name: 'Goal' })).toBeNull();
   });
 
   test('a lesson that this page does not know leaves the table as it is', async () => {
     await sit(lessonView({}, { lesson: { id: 'from-tomorrow', own: null, played: null, saboteurs: [] } }));
     expect(screen.queryByRole('button', { name: 'Goal' })).toBeNull();
-    expect(compose()).toBeTruthy();
+    expect(canTap('Ask with #1')).toBe(true);
   });
 
   test('one that the host has brought speaks for itself', async () => {
@@ -186,36 +177,8 @@ describe('a question of a version-1 lesson', () => {
     const { model } = await asked(asking(), first, second);
     await press('yes');
     const { textContent } = screen.getByRole('dialog');
-    expect(textContent).toContain('The right answer is “I can’t tell”.');
+    expect(textContent).toContain('Not quite. The right answer is ticked.');
     expect(textContent).toMatch(/general 2 accepted \(#?1, 06:00\)/);
-    model.close();
-  });
-
-  test('waits until no letter lies unopened', async () => {
-    const { line, model } = await asked(asking(), first);
-    const play = model.play;
-    if (play === null) throw new Error('no table');
-    play.unopened = 1;
-    line.send('log', { session: 'g1', from: 1, events: [second] });
-    await line.flush();
-    await tick();
-    expect(screen.queryByRole('dialog')).toBeNull();
-    play.unopened = 0;
-    await tick();
-    expect(screen.getByRole('group', { name: 'Has an attack time been chosen yet?' })).toBeTruthy();
-    model.close();
-  });
-
-  test('the letter that it came with is put aside by the same press', async () => {
-    const letter = { id: 'L3', from: 'P2', to: 'P1', kind: 'announce', value: '09:00' } as const;
-    const { model } = await sit(asking(), prepared, first, second, { at: 2, type: 'delivered', letter });
-    for (const from of ['general 1', 'general 2', 'officer 2'])
-      await fireEvent.click(screen.getAllByRole('button', { name: new RegExp(from) }).at(-1) ?? document.body);
-    await settled();
-    await press('no', screen.getByRole('dialog'));
-    await press('Continue', screen.getByRole('dialog'));
-    await settled();
-    expect(screen.queryByRole('button', { name: 'Continue' })).toBeNull();
     model.close();
   });
 

@@ -1,15 +1,13 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
-import { FormDrafts } from '../../client/letters/form-drafts.svelte.ts';
-import { isBlank, numberIn, timeIn } from '../../client/letters/field-text.ts';
+import { timeIn } from '../../client/paxos/words/typed-time.ts';
 import { letterLabel, letterWords } from '../../client/paxos/words/letters.ts';
 import type { Letter } from '../../shared/paxos/letters.ts';
-import { unopenedWords, wayWords } from '../../client/words/letters.ts';
+import { wayWords } from '../../client/words/letters.ts';
 import { cast } from '../../client/paxos/parts.ts';
 
 afterEach(() => {
   language.choose('en');
-  localStorage.clear();
 });
 
 const up = { id: 'a', from: 'P1', to: 'A2' } as const;
@@ -68,32 +66,9 @@ describe('a letter in words', () => {
     expect(wayWords(prepare, cast)).toBe('officer 1 to general 2');
     expect(wayWords(promise, cast)).toBe('general 2 to officer 1');
   });
-
-  test('one letter is not "1 letters"', () => {
-    expect([0, 1, 2].map(unopenedWords)).toEqual(['no unopened letters', '1 unopened letter', '2 unopened letters']);
-  });
 });
 
-describe('what is written in a field', () => {
-  test.each([
-    ['7', 7],
-    [' 42 ', 42],
-    ['007', 7],
-    ['#7', 7],
-    ['３', 3],
-    ['9007199254740991', Number.MAX_SAFE_INTEGER],
-  ])('%j is the number %d', (text, n) => {
-    expect(numberIn(text)).toBe(n);
-  });
-
-  test.each(['', '0', '-1', '1.5', '1e3', 'three', '二', '9007199254740992', '1 2'])('%j is no number', (text) => {
-    expect(numberIn(text)).toBeNull();
-  });
-
-  test('where a number may also be none, 0 is one', () => {
-    expect([numberIn('0', 0), numberIn('-1', 0)]).toEqual([0, null]);
-  });
-
+describe('a typed time', () => {
   test.each([
     ['6', '06:00'],
     ['6:00', '06:00'],
@@ -111,42 +86,4 @@ describe('what is written in a field', () => {
   test.each(['', '24', '24:00', '06:60', '6:0', 'six', '06:00 pm', '12345'])('%j is no time', (text) => {
     expect(timeIn(text)).toBeNull();
   });
-
-  test('blank is what has no characters to see', () => {
-    expect(['', '  ', '\u3000', '0'].map(isBlank)).toEqual([true, true, true, false]);
-  });
-});
-
-describe('drafts', () => {
-  const BLANK = { time: '', to: '' };
-
-  test('what was typed is there for whoever comes back to the same game and seat, and nobody else', () => {
-    new FormDrafts('game', 'A2').write('order', { time: '06:00' });
-    expect(new FormDrafts('game', 'A2').read('order', BLANK)).toEqual({ time: '06:00', to: '' });
-    expect(new FormDrafts('game', 'A1').read('order', BLANK)).toEqual(BLANK);
-    expect(new FormDrafts('other', 'A2').read('order', BLANK)).toEqual(BLANK);
-  });
-
-  test('what is dropped leaves nothing behind', () => {
-    const drafts = new FormDrafts('game', 'A2');
-    drafts.write('order', { time: '06:00' });
-    drafts.drop('order');
-    expect(drafts.has('order')).toBe(false);
-    expect(new FormDrafts('game', 'A2').has('order')).toBe(false);
-    expect(localStorage.getItem('drafts/game/A2')).toBeNull();
-  });
-
-  test('of games that never ended here, only the last dozen stay', () => {
-    for (let i = 1; i <= 14; i += 1) new FormDrafts(`game${i}`, 'A2').write('order', { time: '06:00' });
-    const kept = Array.from({ length: 14 }, (_, i) => new FormDrafts(`game${i + 1}`, 'A2').has('order'));
-    expect(kept).toEqual([false, false, ...Array.from({ length: 12 }, () => true)]);
-  });
-
-  test.each(['no json', '3', 'null', '{"order":7}', '{"order":{"time":7}}'])(
-    '%s in the storage is no draft',
-    (text) => {
-      localStorage.setItem('drafts/game/A2', text);
-      expect(new FormDrafts('game', 'A2').read('order', BLANK)).toEqual(BLANK);
-    },
-  );
 });

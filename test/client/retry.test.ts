@@ -3,7 +3,8 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import { tasksOf } from '../../client/paxos/replay/retry/tasks.ts';
 import { RetrySession } from '../../client/paxos/replay/retry/retry-session.svelte.ts';
-import { button, press, radio, seal, type } from './support/player-table.ts';
+import { m } from '../../client/i18n/generated/messages.js';
+import { canTap, tap } from './support/desk.ts';
 import RetryDesk from '../../client/paxos/replay/retry/RetryDesk.svelte';
 import { gameView } from './support/rooms.ts';
 
@@ -40,7 +41,6 @@ afterEach(() => {
   localStorage.clear();
 });
 
-const NAMED = 'Number you have promised';
 const REFUSAL = { type: 'answer', re: 'b', entry: {}, reply: { kind: 'reject', promised: 5 } } as const;
 
 describe('a rehearsal', () => {
@@ -73,11 +73,11 @@ describe('a rehearsal', () => {
 });
 
 describe('the desk', () => {
-  test('the table stands as it did before the mistake, with the letter open; nothing of it is kept', () => {
+  test('it stands as it did before the mistake, with the letter open; nothing of it is kept', () => {
     render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
     expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('Mistake 1 of 2 (0 solved)');
     expect(screen.getByText(/You’re general 1/).textContent).toContain('0:03 into the game');
-    expect(screen.getAllByRole('radio', { name: /reject/i }).length).toBeGreaterThan(0);
+    expect(canTap('Write down #2 as promised')).toBe(true);
     expect(localStorage.length).toBe(0);
   });
 
@@ -88,11 +88,10 @@ describe('the desk', () => {
     expect(screen.getByText(/still needs a reply/)).toBeTruthy();
     expect(screen.queryByRole('note')).toBeNull();
     await fireEvent.click(screen.getByRole('button', { name: 'What went wrong?' }));
-    expect(screen.getByRole('note', { name: 'What went wrong?' }).textContent).toContain('G1');
+    expect(screen.getByRole('note', { name: 'What went wrong?' }).textContent).toContain(m.rule_G1_name());
     await fireEvent.click(screen.getByRole('button', { name: /^Show a correct move/ }));
     expect(screen.getByRole('note', { name: /^Show a correct move/ }).textContent).toMatch(/5/);
-    await press(radio(/^rejected/));
-    await seal();
+    await tap('Refuse');
     await waitFor(() => screen.getByText(/^Correct, but you saw the answer/));
     expect(screen.getByRole('heading', { name: /of 2/ }).textContent).toContain('0 solved');
   });
@@ -102,18 +101,13 @@ describe('the desk', () => {
     for (const name of ['Back', 'Skip']) expect(screen.queryByRole('button', { name })).toBeNull();
   });
 
-  test('what is sealed at the table is judged here: a wrong number is told, the right one solves it', async () => {
+  test('a stamped move is judged here: a wrong one is explained, and the right one solves it', async () => {
     render(RetryDesk, { tasks: tasksOf('g1.A1', GENERAL) });
-    await press(radio(/^rejected/));
-    await press(button('Edit your reply'));
-    await type(NAMED, '3');
-    await seal();
+    await tap('Write down #2 as promised', 'Enclose nothing', 'Promise');
     await waitFor(() => screen.getByText('Not quite.'));
-    expect(document.activeElement?.textContent).toContain('L2');
-    // The table stands as it did before: nothing is chosen.
-    expect(radio(/^rejected/).checked).toBe(false);
-    await press(radio(/^rejected/));
-    await seal();
+    expect(document.activeElement?.textContent).toContain(m.rule_G1_name());
+    expect(screen.queryAllByRole('button', { pressed: true })).toEqual([]);
+    await tap('Refuse');
     await waitFor(() => screen.getByText('Correct.'));
     expect(localStorage.getItem('retry/g1.A1')).toBe('[3]');
   });

@@ -13,7 +13,7 @@ import { localized } from '../../client/words/lesson-texts.ts';
 import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
 import { linesAt } from '../../client/paxos/words/plan-steps.ts';
 import { builtIn } from './support/lessons.ts';
-import { button, openAll, press } from './support/player-table.ts';
+import { page, tap } from './support/desk.ts';
 import { exampleSession } from './support/replays.ts';
 import { quiet, soloLesson } from './support/solo-lesson.ts';
 
@@ -25,13 +25,12 @@ afterEach(() => {
   pseudocode.shown = false;
 });
 
-const page = () => document.body.textContent;
 const toggle = () => screen.getByRole('button', { name: 'Textbook terms' });
 
 describe('the switch', () => {
   test('rewrites messages and built-in lessons in both languages, and is remembered', async () => {
     render(HeaderBar);
-    await press(toggle());
+    await tap(toggle());
     expect([toggle().getAttribute('aria-pressed'), localStorage.getItem('terms')]).toEqual(['true', 'textbook']);
     expect([m.seat_general({ army: 2 }), localized(builtIn('one-officer').title)]).toEqual([
       'acceptor 2',
@@ -43,7 +42,7 @@ describe('the switch', () => {
 
   test('leaves alone what people typed, and the glossary', () => {
     terms.choose(true);
-    expect(m.general_open({ who: 'General Lee' })).toBe('Open the message from General Lee');
+    expect(m.letter_arrived({ who: 'General Lee', letter: 'ok' })).toBe('Message from General Lee: ok.');
     expect(['Officers', 'constructor'].map((en) => localized({ en }))).toEqual(['Officers', 'constructor']);
     expect(m.term_general()).toBe('general');
   });
@@ -52,7 +51,7 @@ describe('the switch', () => {
     render(HeaderBar);
     const release = terms.force();
     await tick();
-    await press(toggle());
+    await tap(toggle());
     expect(m.lobby_officer()).toBe('proposer');
     release();
     expect(m.lobby_officer()).toBe('officer');
@@ -63,25 +62,21 @@ describe('the switch', () => {
     delete textbook.en;
     const fetched = vi.spyOn(globalThis, 'fetch').mockRejectedValue(new Error('offline'));
     render(HeaderBar);
-    await press(toggle());
+    await tap(toggle());
     expect((await screen.findByRole('alert')).textContent).toContain('couldn’t be loaded');
     expect(m.lobby_officer()).toBe('officer');
 
     fetched.mockResolvedValue(Response.json(saved));
-    await press(toggle());
+    await tap(toggle());
     await expect.poll(() => m.lobby_officer()).toBe('proposer');
     expect(screen.queryByRole('alert')).toBeNull();
   });
 
-  test('removes the terms beside the labels of a table, but not the phases', async () => {
+  test('leaves none of the story’s words on a desk', async () => {
     await soloLesson('one-general', 'A2');
-    await openAll();
-    const beside = () =>
-      [...document.querySelectorAll('.term')].map((term) => term.textContent.replace('·', '').trim());
-    expect(beside()).toEqual(['phase 1a', 'stable storage', 'ballot', 'value', 'phase 1b']);
+    expect(page()).toMatch(/notebook/i);
     terms.choose(true);
     await tick();
-    expect(beside()).toEqual(['phase 1a', 'phase 1b']);
     expect(page()).not.toMatch(/general|officer|letter|notebook/i);
   });
 });
@@ -92,9 +87,9 @@ describe('pseudocode at the table', () => {
   test('appears on request, and follows the open letter', async () => {
     await soloLesson('one-general', 'A2');
     expect(lines()).toBeNull();
-    await press(button(/^Rules/));
-    await press(screen.getByRole('checkbox', { name: /pseudocode/ }));
-    await press(button('Close'));
+    await tap(/^Rules/);
+    await tap(screen.getByRole('checkbox', { name: /pseudocode/ }));
+    await tap('Close');
     await expect.poll(lines).toContain(m.pseudocode_promise());
   });
 
@@ -110,7 +105,6 @@ describe('pseudocode at the table', () => {
     await send();
     expect(lines()).toContain(m.pseudocode_wait_majority());
     await game.wait();
-    await openAll();
     expect([lines(), page()]).toEqual([null, expect.stringContaining(m.line_withheld())]);
     await send();
     expect(lines()).toContain(m.pseudocode_pick_highest());

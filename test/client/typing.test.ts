@@ -8,9 +8,7 @@ import RecoverForm from '../../client/dashboard/RecoverForm.svelte';
 import JoinForm from '../../client/home/JoinForm.svelte';
 import { EditedLesson } from '../../client/paxos/lessons/edit/edited-lesson.svelte.ts';
 import PlainField from '../../client/paxos/lessons/edit/PlainField.svelte';
-import { numberIn, timeIn } from '../../client/letters/field-text.ts';
-import NumberField from '../../client/paxos/table/NumberField.svelte';
-import TimeField from '../../client/paxos/table/TimeField.svelte';
+import { timeIn } from '../../client/paxos/words/typed-time.ts';
 import { codeFrom } from '../../client/net/credentials.ts';
 import { tokenIn } from '../../client/net/instructor-credentials.ts';
 import { orderOf } from '../../client/replay/keys.ts';
@@ -29,33 +27,6 @@ const field = () => screen.getByRole<HTMLInputElement>('textbox');
 const type = (input: HTMLElement, value: string) => fireEvent.input(input, { target: { value } });
 
 describe('an input method', () => {
-  describe.each([
-    ['number', NumberField, '１２', '12'],
-    ['time', TimeField, '６００', '06:00'],
-  ])('in a %s field', (_, Field, typed, finished) => {
-    test.each([
-      ['during the composition', { isComposing: true }],
-      ['just after it, as in Safari', { keyCode: 229 }],
-    ])('keeps the Enter that arrives %s', async (_when, press) => {
-      render(Field, { value: '', label: 'Field' });
-      await type(field(), typed);
-      await fireEvent.keyDown(field(), { key: 'Enter', ...press });
-      expect(field().value).toBe(typed);
-      await fireEvent.keyDown(field(), { key: 'Enter' });
-      expect(field().value).toBe(finished);
-    });
-
-    test('finishes its composition before a field that lost the focus is reformatted', async () => {
-      render(Field, { value: '', label: 'Field' });
-      await fireEvent.compositionStart(field());
-      await type(field(), typed);
-      await fireEvent.blur(field());
-      expect(field().value).toBe(typed);
-      await fireEvent.compositionEnd(field());
-      expect(field().value).toBe(finished);
-    });
-  });
-
   test('the lesson editor stores a number at once, and leaves its text alone', async () => {
     let text = JSON.stringify(oneOfficer);
     const editing = new EditedLesson(
@@ -77,10 +48,6 @@ describe('an input method', () => {
 });
 
 describe('full-width characters and the digits of other scripts', () => {
-  test.each(['１２', '＃１２', '١٢', '۱۲', '१२', '\u200E12\u3000'])('%j is the number 12', (typed) => {
-    expect(numberIn(typed)).toBe(12);
-  });
-
   test.each(['０６：３０', '６。３０', '٠٦:٣٠'])('%j is 06:30, also as a preferred time', async (typed) => {
     const change = vi.fn();
     render(WishFields, { draft: { settings: ROOM_DEFAULTS, change, changeValley: vi.fn() } });

@@ -103,8 +103,8 @@ describe('oxlint keeps the direction of imports', () => {
     ['host must not see server', 'shared/host/base/sees-server.ts', 'Against the direction'],
     ['server must not see client', 'server/sees-client.ts', 'Against the direction'],
     ['client must not see server', 'client/sees-server.ts', 'Against the direction'],
-    ['nothing composes pages', 'client/table/sees-page.ts', 'Pages compose'],
-    ['parts must not see table', 'client/parts/sees-table.ts', 'in the client: ARCHITECTURE.md'],
+    ['nothing composes pages', 'client/seat/sees-page.ts', 'Pages compose'],
+    ['parts must not see seat', 'client/parts/sees-seat.ts', 'in the client: ARCHITECTURE.md'],
     ['nothing imports test/', 'server/sees-test.ts', 'Nothing imports test/'],
   ])('%s', (_, file, complaint) => {
     expect(about(file)).toContain(complaint);
@@ -112,7 +112,7 @@ describe('oxlint keeps the direction of imports', () => {
 });
 
 test.runIf(isLong)('eslint keeps the direction of imports in components', () => {
-  expect(output('eslint/bin/eslint.js', 'client/table/SeesPage.svelte').text).toContain('Pages compose');
+  expect(output('eslint/bin/eslint.js', 'client/seat/SeesPage.svelte').text).toContain('Pages compose');
 });
 
 describe('oxlint knows the types', () => {

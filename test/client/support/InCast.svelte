@@ -2,10 +2,10 @@
   import { provideCast } from '../../../client/parts/cast.ts';
 
   /** Shows a component in a game whose players have these names. */
-  let { names, Component, props } = $props();
+  let { named = {}, names, Component, props } = $props();
 
   provideCast(
-    () => ({}),
+    () => named,
     () => names,
   );
 </script>

@@ -1,4 +1,4 @@
-/** A built-in lesson played alone: the real pages, connected to the real host, which runs on a fake clock. */
+/** A lesson played alone: the real pages, connected to the real host, which runs on a fake clock. */
 import { cleanup, render } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { onTestFinished, vi } from 'vitest';
@@ -13,6 +13,7 @@ import type { PlayerView } from '../../../shared/paxos/play/view.ts';
 import { judgeGame } from '../../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { createHost } from '../../../shared/host/host.ts';
+import type { Lesson } from '../../../shared/lessons/lesson.ts';
 import { settingsOf } from '../../../shared/lessons/settings-of.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { RoomSettings } from '../../../shared/room/settings.ts';
@@ -32,11 +33,18 @@ export interface SoloLesson {
 /** More journeys than bots make in a row in any lesson. */
 const WALKS = 40;
 
-export async function soloLesson(id: string, seat: Seat, further: Partial<RoomSettings> = {}): Promise<SoloLesson> {
+/** `lesson`: a built-in lesson's id, or an instructor's own lesson. */
+export async function soloLesson(
+  lesson: string | Lesson,
+  seat: Seat,
+  further: Partial<RoomSettings> = {},
+): Promise<SoloLesson> {
+  const isOwn = typeof lesson !== 'string';
+  const played = isOwn ? lesson : builtIn(lesson);
   const clock = fakeClock();
-  const host = testHost({ createHost, memoryStore, judgeGame, sha256 }, clock, `seed of ${id}`);
+  const host = testHost({ createHost, memoryStore, judgeGame, sha256 }, clock, `seed of ${played.id}`);
   const deps: AloneDeps = { host, tokenHash: (token) => `hash of ${token}`, keepName: () => Promise.resolve() };
-  const settings = { ...settingsOf(builtIn(id), false), ...further };
+  const settings = { ...settingsOf(played, isOwn), ...further };
   const opened = await new Connection(socketTo(deps)).request('open', { name: 'Ann', settings });
   if (!opened.ok) throw new Error(opened.code);
   const enter = async (): Promise<RoomModel> => {

@@ -1,3 +1,3 @@
 import { page } from '../pages/page.ts';
 
-export const table = page;
+export const seat = page;

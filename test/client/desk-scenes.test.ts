@@ -1,0 +1,180 @@
+/** A player's desk while a scene runs. The real host plays the bots and gives the cues. */
+import { cleanup, screen, within } from '@testing-library/svelte';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { m } from '../../client/i18n/generated/messages.js';
+import { language } from '../../client/i18n/language.svelte.ts';
+import { slipsIn } from '../../client/lessons/choices.ts';
+import { progress } from '../../client/lessons/progress.svelte.ts';
+import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
+import { questionAt } from '../../shared/lessons/scene-questions.ts';
+import { canTap, fill, notebook, page, prompt, showMe, shown, stamps, tap, warning } from './support/desk.ts';
+import { builtIn } from './support/lessons.ts';
+import { quiet, soloLesson, type SoloLesson } from './support/solo-lesson.ts';
+
+beforeEach(() => {
+  localStorage.clear();
+  progress.clear();
+  language.choose('en');
+});
+afterEach(cleanup);
+
+const options = () => [...document.querySelectorAll<HTMLElement>('[data-option]')];
+const from = (letter: string, ...generals: readonly number[]) =>
+  generals.map((general) => new RegExp(`^${letter}.* from general ${general}$`));
+
+async function send(game: SoloLesson, ...taps: Parameters<typeof tap>): Promise<void> {
+  await tap(...taps);
+  await game.wait();
+}
+
+/** Makes the right moves and gives the right answers, without the page, until the scene cues this task. */
+async function skipTo(game: SoloLesson, task: string): Promise<void> {
+  for (let view = game.view(); view.cue?.task !== task; view = game.view()) {
+    const option = questionAt(view)?.key;
+    const command =
+      option === undefined ? moveAsked(view) : ({ type: 'choose', step: view.cue?.step ?? 0, option } as const);
+    if (command === null) throw new Error(`the scene never asked for ${task}`);
+    expect(await game.model().act(command)).toBeNull();
+    await game.wait();
+  }
+}
+
+describe('prompts', () => {
+  test('follow the cue, which also picks the recipients, and number 3 is officer 1’s own in a scene of two', async () => {
+    const game = await soloLesson('crossing', 'P1');
+    expect(prompt()).toBe(m.officer_advice_prepare({ n: 1 }));
+    await send(game, 'Ask with #1');
+    expect(prompt()).toBe(m.officer_advice_accept({ n: 1, time: '06:00' }));
+    await send(game, ...from('ok #1', 1, 2), 'Propose 06:00');
+    expect(game.view().sent.map(({ to }) => to)).toEqual(['A1', 'A2', 'A3', 'A1', 'A2']);
+    expect(prompt()).toBe(m.officer_advice_again({ n: 3 }));
+    await send(game, 'Ask with #3');
+    expect(game.view().proposer.highest).toBe(3);
+  });
+
+  test('move on when officer 2 proposes the reported time again and proves it under number 2', async () => {
+    const game = await soloLesson('one-after-another', 'P2');
+    await send(game, 'Ask with #2');
+    expect(prompt()).toBe(m.table_what_now());
+    await send(game, ...from('ok #2', 2, 3), 'Propose 06:00');
+    await send(game, ...from('accepted #2', 2, 3), '06:00 is chosen');
+    expect(game.view().claims).toEqual([{ n: 2, value: '06:00' }]);
+    expect(prompt()).toBe(m.officer_advice_announce({ time: '06:00' }));
+  });
+
+  test('warn before another officer’s number goes out', async () => {
+    const game = await soloLesson('overtaken', 'P2');
+    await tap('Write freely');
+    await fill({ Number: '3' });
+    await tap(m.free_send());
+    expect([warning(), game.view().sent]).toEqual([expect.stringContaining('Number 3 is another officer’s.'), []]);
+  });
+
+  test('say why they ask again after a correct move that wasn’t enough', async () => {
+    const game = await soloLesson('retry', 'P1');
+    await send(game, 'Ask with #1');
+    expect(page()).toContain(m.lesson_again_used({ n: 1 }));
+    expect(page()).not.toContain('Correct:');
+  });
+
+  test('ask a general to take up a letter that was put aside', async () => {
+    await soloLesson('one-general', 'A2');
+    await tap('No reply');
+    expect(prompt()).toBe(m.desk_letter_aside());
+    await tap(/^prepare #1, from/);
+    expect(canTap('Promise')).toBe(true);
+  });
+
+  test('at the exam level name no number or time to send, and offer no help', async () => {
+    const game = await soloLesson('vanished', 'P2', { level: 'exam' });
+    expect([prompt(), canTap(m.help_button())]).toEqual([m.table_first_letter(), false]);
+    await skipTo(game, 'accept');
+    expect([prompt(), canTap(m.help_button())]).toEqual([m.decide_accept({ n: 2 }), false]);
+  });
+});
+
+describe('a lesson’s decision', () => {
+  const PROMISES = from('ok #3', 1, 2);
+
+  async function atDecision() {
+    const game = await soloLesson('crossing', 'P1');
+    while (game.view().proposer.highest < 3) {
+      await game.model().act(moveAsked(game.view()));
+      await game.wait();
+    }
+    const { header } = game.view();
+    return { game, slips: () => slipsIn(header, builtIn('crossing').decisions, header.id).length };
+  }
+
+  test('is asked without its answer, and praised if it is right at the first try', async () => {
+    const { slips } = await atDecision();
+    expect(prompt()).toBe(m.decide_accept({ n: 3 }));
+    await tap(...PROMISES, 'Propose 07:00');
+    await quiet();
+    expect([slips(), page()]).toEqual([0, expect.stringContaining(m.right_accept({ n: 2, value: '07:00' }))]);
+  });
+
+  test('counts as wrong after a blocked try', async () => {
+    const { game, slips } = await atDecision();
+    await send(game, ...PROMISES, 'Propose 06:00', 'Propose 07:00');
+    expect([slips(), game.view().proposer.accepts.has(3)]).toEqual([1, true]);
+    expect(page()).not.toContain('Correct:');
+  });
+
+  test('counts as wrong once it has been shown', async () => {
+    const { game, slips } = await atDecision();
+    await showMe();
+    await send(game, ...shown());
+    expect([slips(), game.view().proposer.accepts.has(3)]).toEqual([1, true]);
+  });
+});
+
+describe('a question', () => {
+  test('survives a reload, and isn’t asked again once it is answered', async () => {
+    const game = await soloLesson('retry', 'P1');
+    await skipTo(game, 'ask');
+    const asked = screen.getByRole('dialog').textContent;
+    await game.reload();
+    expect(screen.getByRole('dialog').textContent).toBe(asked);
+    await tap(options()[0] as HTMLElement);
+    await quiet();
+    await game.reload();
+    expect([options(), game.view().cue?.task]).toEqual([[], 'accept']);
+  });
+
+  test('keeps its explanation up while the game ends behind it', async () => {
+    const game = await soloLesson('vanished', 'P1');
+    const key = questionAt(game.view())?.key;
+    await tap(options().find(({ dataset }) => dataset['option'] === key) as HTMLElement);
+    await game.wait();
+    expect(game.model().view?.phase).toBe('over');
+    expect(within(screen.getByRole('dialog')).getByRole('status').textContent).toMatch(/^Correct/);
+    expect(screen.queryByRole('button', { name: 'Play again' })).toBeNull();
+    await tap('Continue');
+    expect(await screen.findByRole('button', { name: 'Play again' })).toBeTruthy();
+  });
+});
+
+describe('the board shows', () => {
+  test('rain, until the general’s next move', async () => {
+    const game = await soloLesson('lost-notebook', 'A2');
+    const RAIN = 'Rain has soaked your notebook.';
+    const answer = async (): Promise<void> => {
+      expect(await game.model().act(moveAsked(game.view()) ?? { type: 'order', value: null })).toBeNull();
+      await game.wait();
+    };
+    expect(page()).not.toContain(RAIN);
+    await answer();
+    expect(page()).toContain(RAIN);
+    expect(notebook()).not.toContain('#1');
+    expect(page()).toContain('Answer from what’s in the notebook now.');
+    await answer();
+    expect(page()).not.toContain(RAIN);
+  });
+
+  test('a raid, and offers the raided officer nothing to write', async () => {
+    await soloLesson('vanished', 'P1');
+    expect(page()).toContain('The red army has raided your camp');
+    expect(stamps()).toEqual([]);
+  });
+});

@@ -1,0 +1,88 @@
+/** Taps and reads a desk as a player does: by the names of its controls. */
+import { fireEvent, screen } from '@testing-library/svelte';
+import { tick } from 'svelte';
+import { m } from '../../../client/i18n/generated/messages.js';
+
+type Name = string | RegExp;
+
+const plain = (text?: string | null): string => (text ?? '').replaceAll(/\s+/g, ' ').trim();
+const nameOf = (control: Element): string => plain(control.getAttribute('aria-label') ?? control.textContent);
+const isNamed = (control: Element, name: Name): boolean =>
+  typeof name === 'string' ? nameOf(control) === name : name.test(nameOf(control));
+
+/** An open drawer or question covers the board. */
+const front = (): ParentNode => document.querySelector('dialog[open]') ?? document;
+const buttons = (within = front()): readonly HTMLElement[] =>
+  [...within.querySelectorAll('button')].filter((one) => !one.disabled && one.closest('fieldset[disabled]') === null);
+
+/** Lets a move reach the log, and the page follow. */
+export async function settled(): Promise<void> {
+  for (let i = 0; i < 8; i += 1) await tick();
+}
+
+export const control = (name: Name): HTMLElement | undefined => buttons().find((one) => isNamed(one, name));
+export const canTap = (name: Name): boolean => control(name) !== undefined;
+
+export async function tap(...targets: readonly (Name | HTMLElement)[]): Promise<void> {
+  for (const target of targets) {
+    await settled();
+    const button = target instanceof HTMLElement ? target : control(target);
+    if (button === undefined) throw new Error(`no ${String(target)} among ${buttons().map(nameOf).join(' | ')}`);
+    await fireEvent.click(button);
+  }
+  await settled();
+}
+
+/** The names of the stamps that can be pressed. */
+export const stamps = (): readonly string[] =>
+  buttons(document.querySelector('.desk fieldset') ?? document).map(nameOf);
+/** The names of the letters that can be tapped on the board. */
+export const letters = (): readonly string[] =>
+  buttons()
+    .map(nameOf)
+    .filter((name) => /, from /.test(name));
+/** The controls that “Show me” points at, in the order of the page. */
+export const shown = (): readonly HTMLElement[] => buttons().filter((one) => one.matches('[aria-current="step"]'));
+
+export const prompt = (): string => plain(document.querySelector('.desk h2')?.textContent);
+export const warning = (): string => plain(front().querySelector('[role="alert"]')?.textContent);
+export const page = (): string => plain(document.body.textContent);
+export const notebook = (): string => plain(screen.getByRole('region', { name: m.general_notebook() }).textContent);
+/** What a screen reader has been told of arriving letters. */
+export const heard = (): readonly string[] =>
+  [...screen.getByRole('log', { name: m.letter_arrivals() }).children].map((line) => plain(line.textContent));
+
+/** Asks for hints until the desk points at the move. */
+export async function showMe(): Promise<void> {
+  await settled();
+  for (const hint of [m.help_button(), m.help_more()]) if (canTap(hint)) await tap(hint);
+  await tap(m.help_show());
+}
+
+/** Fills in fields of Write freely by their labels. A list names the boxes to leave ticked. */
+export async function fill(fields: Readonly<Record<string, string | readonly Name[]>>): Promise<void> {
+  for (const [label, value] of Object.entries(fields)) {
+    await settled();
+    if (typeof value !== 'string') {
+      for (const box of screen.getByRole('group', { name: label }).querySelectorAll('input')) {
+        if (box.checked !== value.some((name) => isNamed(box.parentElement, name))) await fireEvent.click(box);
+      }
+      continue;
+    }
+    const field = [...front().querySelectorAll('label')].find(
+      (one) => plain(one.firstChild.textContent) === label,
+    ).lastElementChild;
+    if (field instanceof HTMLSelectElement) choose(field, value);
+    else field.value = value;
+    await fireEvent.input(field);
+    await fireEvent.change(field);
+  }
+}
+
+function choose(select: HTMLSelectElement, name: string): void {
+  const option = [...select.options].find((one) => isNamed(one, name));
+  if (option === undefined) throw new Error(`no option ${name} among ${select.textContent}`);
+  option.selected = true;
+  // Svelte asks for `:checked`, which happy-dom doesn't match on an option.
+  select.querySelector = () => option;
+}

@@ -1,0 +1,3 @@
+import { seat } from '../seat/sees-page.ts';
+
+export const part = seat;

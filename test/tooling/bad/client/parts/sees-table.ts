@@ -1,3 +1,0 @@
-import { table } from '../table/sees-page.ts';
-
-export const part = table;
