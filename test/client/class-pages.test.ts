@@ -9,6 +9,7 @@ import { refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { StudentView } from '../../shared/wire/class-view.ts';
 import { seatedView, studentDiscussion, studentView } from './support/classes.ts';
+import { canTap, stamps, tap } from './support/desk.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { gameView, roomView } from './support/rooms.ts';
 import InClass from '../../client/pages/InClass.svelte';
@@ -75,14 +76,16 @@ test('a prediction waits for a pause, sends only the first answer, and gives way
   const { concept, prompt, position, options } = generateQuestion('progress', 'a seed');
   const current = { id: 'prediction-1-s1-1', question: { concept, prompt, position, options }, answer: null };
   const quiz = { purpose: 'prediction', size: 120, answered: 0, right: 0, current } as const;
-  const prediction = () => screen.queryByRole('region', { name: 'While you wait' });
+  const prediction = () => screen.queryByRole('dialog', { name: 'While you wait' });
   await come(seatedView(ROOM, { step: 'missions', quiz, place: { room: ROOM, seat: 'A1', role: 'player' } }));
   await sit(inRoom({ seat: 'A1' }));
   await vi.dynamicImportSettled();
   await flush();
-  expect(prediction()).toBeNull();
+  expect(canTap('While you wait')).toBe(false);
   await vi.advanceTimersByTimeAsync(3000);
-  for (const option of within(prediction() ?? expect.fail('no prediction')).getAllByRole('button')) await press(option);
+  await tap('While you wait');
+  for (const option of (prediction() ?? expect.fail('no prediction')).querySelectorAll('[data-option]'))
+    await press(option);
   await flush();
   const sent = line().take('study');
   expect(sent.request.command).toEqual({ type: 'pick', question: current.id, option: options[0]?.id });
@@ -105,7 +108,7 @@ test('no prediction is offered during a lesson', async () => {
   await vi.dynamicImportSettled();
   await flush();
   await vi.advanceTimersByTimeAsync(3000);
-  expect(screen.queryByRole('region', { name: 'While you wait' })).toBeNull();
+  expect(canTap('While you wait')).toBe(false);
 });
 
 describe('waiting and being seated', () => {
@@ -173,10 +176,7 @@ describe('waiting and being seated', () => {
     await sit(inRoom({ seat: 'P1' }), { seq: 1, at: 0, type: 'sent', letter } as unknown as PlayerEvent);
     expect(screen.getByText('You’re now officer 1.')).toBeTruthy();
     expect(screen.getByText(/^You’re taking over this seat/)).toBeTruthy();
-    await press(button('Write another letter'));
-    await press(screen.getByRole('radio', { name: /^prepare/ }));
-    await fireEvent.input(screen.getByLabelText('Number'), { target: { value: '4' } });
-    await press(button('Seal and send 3 letters'));
+    await tap('Ask with #4');
     line()
       .take('act')
       .answer({ ok: true, log: { session: 'g1', from: 1, events: [] } });
@@ -210,10 +210,7 @@ describe('waiting and being seated', () => {
     await sit(inRoom({ seat: 'A1', game: { header: { ...header, level: 'guided' } } }), {
       ...{ seq: 1, at: 0, type: 'delivered', letter, copy: 1 },
     } as unknown as PlayerEvent);
-    await press(screen.getAllByRole('button', { name: /^Open/ })[0] ?? document.body);
-    await flush();
-    expect(screen.queryByRole('button', { name: /for me/ })).toBeNull();
-    expect(screen.getByRole('button', { name: 'Hint' })).toBeTruthy();
+    expect(['Promise', 'Hint', 'Show me'].map(canTap)).toEqual([true, true, false]);
   });
 
   test('in the first game nobody has another seat than before', async () => {
@@ -265,25 +262,23 @@ describe('while a game is on', () => {
     await sit(inRoom({ seat: 'A1' }));
     line().send('nudged');
     await flush();
-    await press(button('Attack'));
+    await tap('Order');
     expect(screen.getByText(/A reminder from your instructor/)).toBeTruthy();
-    await press(screen.getByRole('radio', { name: /^hold/ }));
-    await press(button('Give the order'));
+    await tap('Hold');
     await flush();
     expect(screen.queryByText(/A reminder from your instructor/)).toBeNull();
   });
 
-  test('a partner reads the table, is told who writes, and can seal nothing', async () => {
+  test('a partner reads the desk, is told who plays, and can make no move', async () => {
     await come(seatedView(ROOM, { place: { room: ROOM, seat: 'A1', role: 'partner' } }));
     const room = inRoom({ seat: 'A1', role: 'partner' });
     const seats = room.seats.map((one) => (one.seat === 'A1' ? { ...one, name: 'Bea', member: 'm7' } : one));
-    await sit({ ...room, seats });
-    expect(screen.getByText(/You’re helping Bea, who does the writing/)).toBeTruthy();
-    await press(button('Attack'));
-    const seals = screen.getAllByRole('button', { name: /Seal|Give the order|Write it down|Announce/i });
-    expect(seals.length).toBeGreaterThan(0);
-    expect(seals.filter((one) => one.getAttribute('aria-disabled') !== 'true')).toEqual([]);
-    for (const one of seals) await press(one);
+    const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
+    await sit({ ...room, seats }, { at: 0, type: 'delivered', letter });
+    expect(screen.getByText(/You’re helping Bea/)).toBeTruthy();
+    expect([button('Refuse').textContent.trim(), stamps()]).toEqual(['Refuse', []]);
+    await tap('Order');
+    await press(button('Hold'));
     expect(line().asked).toEqual([]);
   });
 

@@ -71,6 +71,19 @@ describe('the table of a lesson', () => {
     expect(line.take('act').request.command).toEqual({ type: 'prepare', to: ['A2'], n: 5 });
   });
 
+  test('a cue that makes a general forge a report gets a stamp of its own', async () => {
+    const answer = { entry: { promised: 1 }, reply: { kind: 'promise', accepted: { n: 9, value: '09:00' } } } as const;
+    const cue = { when: null, do: { type: 'answer', letter: { kind: 'prepare' }, ...answer } } as const;
+    const part: PartView = { cues: [cue], done: 0, due: true, rests: false, breaks: null };
+    const room = lessonView({
+      seat: 'A1',
+      game: { header: { ...headerOf(lessonView({ seat: 'A1' })), level: 'exam' } },
+    });
+    const { line } = await sit({ ...room, you: { ...room.you, part } }, { ...prepared, type: 'delivered' });
+    await tap('Do as the story says');
+    expect(line.take('act').request.command).toEqual({ type: 'answer', re: 'p', ...answer });
+  });
+
   test('O3: a secret order stands on its own seat’s table, with what Paxos makes of it', async () => {
     const part: PartView = { cues: [], done: 0, due: false, rests: false, breaks: 'O3' };
     const room = lessonView();

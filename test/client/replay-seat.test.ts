@@ -1,11 +1,11 @@
-import { cleanup, fireEvent, screen, within } from '@testing-library/svelte';
+import { cleanup, screen } from '@testing-library/svelte';
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { FormDrafts } from '../../client/letters/form-drafts.svelte.ts';
 import type { Session } from '../../client/replay/open-session.ts';
 import type { Viewpoint } from '../../client/replay/track.ts';
 import { castOf } from '../../client/protocols.ts';
 import { seatsOf } from '../../shared/game/seats.ts';
+import { notebook, page, stamps } from './support/desk.ts';
 import { exampleSession, gameOf, openDesk, ownSession } from './support/replays.ts';
 import { isLong } from '../support/seeds.ts';
 
@@ -48,38 +48,32 @@ describe('as one player saw it', () => {
     expect(marked(stubborn, 'P2').join()).not.toContain('breaks');
   });
 
-  test('a general: its letters opened, its notebook with what it struck out, the letter of the moment', () => {
+  test('a general: its notebook with what it struck out, and the letter of the moment', () => {
     const head = open(crossing, 31, 'A2');
-    expect(screen.queryByRole('button', { name: /^Open the letter/ })).toBeNull();
-    const notebook = () => within(screen.getByRole('region', { name: 'Your notebook' }));
-    expect(notebook().getByText('#2, 07:00')).toBeTruthy();
-    expect(notebook().getByText('struck out: #1')).toBeTruthy();
-    expect(screen.getByRole('heading', { name: 'accept #2, 07:00' })).toBeTruthy();
+    expect(notebook()).toMatch(/struck out: #1.*#2 07:00/);
+    expect(screen.getByRole('article', { name: 'accept, from officer 2' }).textContent).toContain('07:00');
     head.seek(12);
     flushSync();
-    expect(notebook().queryByText('#2, 07:00')).toBeNull();
+    expect(notebook()).not.toContain('07:00');
   });
 
-  test('an officer: what it wrote, and what came in answer', async () => {
-    open(crossing, 57, 'P1');
-    expect(screen.getByRole('list', { name: 'Replies to accept #3, 07:00' })).toBeTruthy();
-    await fireEvent.click(screen.getByRole('button', { name: 'Letters' }));
-    const letters = within(screen.getByRole('dialog', { name: 'Letters' }));
-    expect(letters.getByRole('rowheader', { name: /^prepare #1/ })).toBeTruthy();
-    expect(letters.getByRole('rowheader', { name: /^accept #3, 07:00/ })).toBeTruthy();
-    expect(letters.getByText('#2, 07:00')).toBeTruthy();
+  test('an officer: the replies that had come by then', () => {
+    const head = open(crossing, 57, 'P1');
+    expect(page()).toContain('accepted #3, 07:00, from general 1');
+    head.seek(12);
+    flushSync();
+    expect(page()).not.toContain('07:00, from');
   });
 
-  test.each(['P1', 'A2'] as const)('%s: nothing can be written, sealed or sent', (seat) => {
+  test.each(['P1', 'A2'] as const)('%s: no move can be made', (seat) => {
     open(crossing, 30, seat);
     expect(document.querySelector('.picture :is(form, textarea, input)')).toBeNull();
-    expect(screen.queryByRole('button', { name: /^(Seal|Submit|Write|Edit|Give|Reply)/ })).toBeNull();
+    expect(stamps()).toEqual([]);
+    expect(screen.queryByRole('button', { name: /^(Write freely|Order|Hint)$|, from / })).toBeNull();
   });
 
-  test.each(['P1', 'A2'] as const)('%s: drafts of the game that is on are neither read nor touched', (seat) => {
-    const drafts = new FormDrafts(crossing.record.header.id, seat);
-    drafts.write('notes', { text: 'a secret plan' });
-    drafts.write('compose', { n: '3' });
+  test.each(['P1', 'A2'] as const)('%s: the notes of the game that is on are neither read nor touched', (seat) => {
+    localStorage.setItem(`drafts/${crossing.record.header.id}/${seat}`, '{"notes":{"text":"a secret plan"}}');
     const before = { ...localStorage };
     const head = open(crossing, 30, seat);
     head.seek(57);
@@ -99,7 +93,7 @@ describe('what a player kept of its own', () => {
     head.seek(own.log.events.length);
     flushSync();
     expect(screen.getByText('Event 13 of 13')).toBeTruthy();
-    expect(screen.getAllByText('The game is over').length).toBeGreaterThan(0);
+    expect(screen.getAllByText(/The game is over/).length).toBeGreaterThan(0);
   });
 
   test('shows at each place what the whole record shows with that player’s eyes', () => {
@@ -117,7 +111,7 @@ test.each(['P1', 'P3', 'A3'] as const)('a finished game tells %s nothing to do',
   for (const at of [0, 9, 40]) {
     open(crossing, at, seat);
     expect(document.body.textContent).not.toMatch(
-      /Ask the generals for a promise|Open (the|your new) letter|your army will hold/,
+      /Ask the generals for a promise|asks for your promise|your army will hold/,
     );
     cleanup();
   }

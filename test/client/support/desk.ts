@@ -23,12 +23,16 @@ export async function settled(): Promise<void> {
 export const control = (name: Name): HTMLElement | undefined => buttons().find((one) => isNamed(one, name));
 export const canTap = (name: Name): boolean => control(name) !== undefined;
 
+function required(name: Name): HTMLElement {
+  const button = control(name);
+  if (button === undefined) throw new Error(`no ${String(name)} among ${buttons().map(nameOf).join(' | ')}`);
+  return button;
+}
+
 export async function tap(...targets: readonly (Name | HTMLElement)[]): Promise<void> {
   for (const target of targets) {
     await settled();
-    const button = target instanceof HTMLElement ? target : control(target);
-    if (button === undefined) throw new Error(`no ${String(target)} among ${buttons().map(nameOf).join(' | ')}`);
-    await fireEvent.click(button);
+    await fireEvent.click(target instanceof HTMLElement ? target : required(target));
   }
   await settled();
 }
