@@ -1,12 +1,10 @@
 /** One person and five bots, on a phone, to a verdict: once with fingers only, once with the keyboard only. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { startLesson } from './table/lesson.ts';
-import { claim, order, send } from './table/officer.ts';
+import { announce, ask, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { useScript } from './table/table.ts';
 
-const ALL = ['A1', 'A2', 'A3'] as const;
 const PHONE = { width: 360, height: 780 };
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } });
@@ -16,7 +14,7 @@ test('a game with bots starts at the chosen difficulty', async ({ page }) => {
   await page.getByRole('group', { name: 'Difficulty' }).getByText('Hard', { exact: true }).click();
   await page.getByRole('button', { name: 'As an officer' }).click();
   await new Person(page, 'Player').atTable('P1');
-  await expect(page.getByRole('form', { name: 'Write a letter' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Ask with #1' })).toBeVisible();
   // The other difficulties offer a hint here.
   await expect(page.getByRole('button', { name: 'Hint' })).toHaveCount(0);
 });
@@ -24,7 +22,7 @@ test('a game with bots starts at the chosen difficulty', async ({ page }) => {
 test.describe('by touch', () => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true, locale: 'en-US' });
 
-  test('an officer proposes to bots, claims what they accepted, orders, and reads the verdict @long', async ({
+  test('an officer proposes to bots, proves what they accepted, orders, and reads the verdict @long', async ({
     page,
   }) => {
     await page.goto('/');
@@ -33,6 +31,7 @@ test.describe('by touch', () => {
     await page.getByText('Settings', { exact: true }).tap();
     await page.getByRole('group', { name: 'Messenger travel time' }).getByText('Instant', { exact: true }).tap();
     const officer = new Person(page, 'Li');
+    officer.hands = 'tap';
     // After half a minute the other officers would outbid a slow one.
     await useScript(officer, [
       { match: { from: 'P2' }, do: 'capture' },
@@ -41,12 +40,10 @@ test.describe('by touch', () => {
     await page.getByRole('button', { name: 'Sit here: officer 1' }).tap();
     await page.getByRole('button', { name: 'Put bots in the 5 empty seats' }).tap();
     await page.getByRole('button', { name: 'Start game' }).tap();
-    await send(officer, 'prepare', { n: 1, to: ALL });
-    await openUntil(page, 'ok #1, nothing accepted', 2);
-    await send(officer, 'accept', { n: 1, time: '06:00', to: ALL });
-    await openUntil(page, 'accepted #1, 06:00', 2);
-    await claim(officer, 1, '06:00', /accepted #1, 06:00/);
-    await order(officer, '06:00');
+    await ask(officer, 1);
+    await propose(officer, 1, '06:00');
+    await announce(officer, '06:00', 'accepted #1, 06:00');
+    await officer.order('06:00');
     await page.getByRole('button', { name: 'Menu' }).tap();
     await page.getByRole('button', { name: 'End now' }).tap();
     await page.getByRole('button', { name: 'Yes, end it now' }).tap();
@@ -73,16 +70,9 @@ test.describe('by keyboard', () => {
     await keys.press('Put bots in the 5 empty seats');
     await keys.press('Start game');
     await new Person(page, 'Wu').atTable('A1');
-    await keys.press('Open the letter from officer 1');
-    await keys.type('New promised number', '1');
-    await keys.mark('ok');
-    await keys.press('Seal and reply');
-    await keys.press('Open the letter from officer 1');
-    await keys.type('Accepted number', '1');
-    await keys.type('Accepted attack time', '06:00');
-    await keys.mark('accepted');
-    await keys.press('Seal and reply');
-    await expect(page.getByRole('button', { name: 'Open the letter from officer 1' })).toBeVisible();
+    for (const stamp of ['Write down #1 as promised', 'Enclose nothing', 'Promise']) await keys.press(stamp);
+    for (const stamp of ['Write down #1 06:00 as accepted', 'Accept']) await keys.press(stamp);
+    await expect(page.getByRole('log')).toContainText('we attack at 06:00');
     await keys.press('Menu');
     await keys.press('End now');
     await keys.again('Yes, end it now');
@@ -105,17 +95,6 @@ test('a game that is played alone goes on at the server, from where it stands', 
   await expect(page.getByText('The game is paused.')).toHaveCount(0);
 });
 
-/** Opens letters until so many of them say this. */
-async function openUntil(page: Page, words: string, count: number): Promise<void> {
-  const saying = page.getByRole('listitem').filter({ hasText: words });
-  while ((await saying.count()) < count) {
-    await page
-      .getByRole('button', { name: /^Open the letter from general/ })
-      .last()
-      .tap();
-  }
-}
-
 /** Fingers that know Tab, Space, Enter and the arrows. */
 class Keys {
   readonly #page: Page;
@@ -125,21 +104,18 @@ class Keys {
   }
 
   /** Tabs until the focus is on what has this name, as a screen reader would say it. */
-  async #reach(name: string, also: (role: string) => boolean = () => true): Promise<void> {
+  async #reach(name: string): Promise<void> {
     await expect(async () => {
       for (let i = 0; i < 80; i += 1) {
         await this.#page.keyboard.press('Tab');
-        const { label, role } = await this.#page.evaluate(() => {
+        const label = await this.#page.evaluate(() => {
           const element = document.activeElement;
           const input = element instanceof HTMLInputElement ? element : null;
           const labelled =
             element?.getAttribute('aria-label') ?? input?.labels?.[0]?.textContent ?? element?.textContent;
-          return {
-            label: (labelled ?? '').replaceAll(/\s+/g, ' ').trim(),
-            role: input?.type ?? element?.tagName ?? '',
-          };
+          return (labelled ?? '').replaceAll(/\s+/g, ' ').trim();
         });
-        if (label.startsWith(name) && also(role)) return;
+        if (label.startsWith(name)) return;
       }
       throw new Error(`the keyboard does not reach “${name}”`);
     }).toPass();
@@ -163,17 +139,6 @@ class Keys {
     await this.#page.keyboard.type(text);
   }
 
-  /** A radio button of a group: Tab gets into the group, the arrows get around in it. */
-  async mark(name: string): Promise<void> {
-    const radio = this.#page.getByRole('radio', { name: new RegExp(`^${name}`) }).first();
-    await this.#reach('', (role) => role === 'radio');
-    for (let i = 0; i < 8 && !(await radio.evaluate((element) => element === document.activeElement)); i += 1) {
-      await this.#page.keyboard.press('ArrowDown');
-    }
-    await this.#page.keyboard.press('Space');
-    await expect(radio).toBeChecked();
-  }
-
   async choose(group: string, option: string): Promise<void> {
     const choices = this.#page.getByRole('group', { name: group });
     const radio = choices.getByRole('radio', { name: option });
@@ -185,22 +150,3 @@ class Keys {
     await expect(radio).toBeChecked();
   }
 }
-
-test.describe('on a short phone', () => {
-  test.use({ viewport: { width: 360, height: 640 }, locale: 'en-US' });
-
-  test('the valley steps aside for a form, and a warning scrolls into view with its buttons', async ({ page }) => {
-    await startLesson(page, 'one-general');
-    const valley = page.locator('.valley > svg');
-    await expect(valley).toBeVisible();
-    await page
-      .getByRole('button', { name: /^Open the letter/ })
-      .last()
-      .click();
-    await page.getByRole('radio', { name: /^ok/ }).check();
-    await page.getByRole('button', { name: 'Seal and reply' }).click();
-    await expect(valley).toBeHidden();
-    await expect(page.getByText('Warning from the referee')).toBeInViewport({ ratio: 1 });
-    await expect(page.getByRole('button', { name: 'Seal and send anyway' })).toBeInViewport({ ratio: 1 });
-  });
-});

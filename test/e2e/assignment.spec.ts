@@ -3,8 +3,9 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import Papa from 'papaparse';
 import { expect, test } from './fixtures.ts';
-import { optionsOn, pressAway, verdictOn } from './table/lesson.ts';
+import { optionsOn, verdictOn } from './table/lesson.ts';
 import { look, lookAround, NARROW } from './table/look.ts';
+import { pick } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { instructorAt } from './table/class.ts';
 
@@ -107,21 +108,13 @@ test('the tab of lessons, and the page behind the link, look right @long', async
 
 /** Plays officer 1 without help, and guesses at the question. Returns the number of right answers. */
 async function play(phone: Page): Promise<number> {
-  const button = (name: string | RegExp) => phone.locator('.desk').getByRole('button', { name, exact: true });
-  const fillIn = async (choice: string): Promise<void> => {
-    await button(choice).tap();
-    await pressAway(button(/^(盖印|下达命令)/), 'tap');
-  };
-  for (const choice of ['#1', '06:00']) {
-    await fillIn(choice);
-    // Each request reaches two generals.
-    for (let replies = 0; replies < 2; replies += 1) await pressAway(button(/^拆开/), 'tap');
-  }
-  for (const general of [0, 1]) await phone.getByRole('checkbox', { name: 'Accepted #1' }).nth(general).check();
-  await button('提交声明').tap();
-  // The announcement, and then the order.
-  await fillIn('06:00');
-  await fillIn('06:00');
+  const officer = new Person(phone, NAME);
+  officer.hands = 'tap';
+  await officer.move(officer.stamp('用 #1 请求承诺'));
+  await pick(officer, 'ok #1');
+  await officer.move(officer.stamp('提议 06:00'));
+  await pick(officer, 'Accepted（#1');
+  for (const stamp of ['通告 06:00', '06:00 进攻']) await officer.move(officer.stamp(stamp));
   await optionsOn(phone).first().tap();
   const result = await phone
     .getByRole('dialog')

@@ -4,7 +4,7 @@ import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { send } from './table/officer.ts';
+import { ask } from './table/officer.ts';
 import { Person } from './table/person.ts';
 import { attend, instructorAt, keepMessengersWalking } from './table/class.ts';
 
@@ -59,7 +59,7 @@ test('an instructor and twelve students: seating, a drop-out, the red army, the 
     await instructor.button(/^Pause$/).click();
     await instructor.button(/^Resume$/).click();
     await instructor.opener(1).click();
-    await send(student('Ann'), 'prepare', { n: 1, to: ['A2', 'A3'] });
+    await ask(student('Ann'), 1);
     const messengers = page.getByRole('region', { name: 'In the valley' });
     await messengers
       .getByRole('button', { name: /^prepare #1/ })

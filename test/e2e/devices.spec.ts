@@ -90,17 +90,7 @@ test('on a landscape phone, nothing covers a class question, the dashboard, a le
     await instructor.rule({ type: 'plan', steps });
     await instructor.rule({ type: 'step', from: 0, to: 1 });
   });
-  await phone.getByRole('button', { name: 'Attack', exact: true }).click();
-
-  // A real composition: reformatting the field under it would double the text.
-  const time = phone.getByRole('form', { name: /^Your army’s order/ }).getByRole('textbox');
-  await time.focus();
-  const ime = await page.context().newCDPSession(phone);
-  await ime.send('Input.imeSetComposition', { text: '６００', selectionStart: 3, selectionEnd: 3 });
-  await ime.send('Input.dispatchKeyEvent', { type: 'rawKeyDown', key: 'Enter', windowsVirtualKeyCode: 229 });
-  await ime.send('Input.insertText', { text: '６００' });
-  await time.blur();
-  await expect(time).toHaveValue('06:00');
+  await expect(phone.locator('.seat .desk')).toBeVisible();
 
   await besideDesk(page, (instructor) => instructor.rule({ type: 'step', from: 1, to: 2 }));
   const option = phone.getByRole('list', { name: 'Answers' }).getByRole('button').last();

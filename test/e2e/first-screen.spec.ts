@@ -1,8 +1,8 @@
 /** The first screen of each lesson: its page, where the way in is in sight, and its table, with little on it. */
 import { ALL_LESSONS, LADDER } from '../support/built-in-lessons.ts';
-import { isAcceptor } from '../../shared/game/seats.ts';
 import { expect, test } from './fixtures.ts';
-import { inSight, isWhollyInSight } from './table/in-sight.ts';
+import { inSight, isWhollyInSight, misfits } from './table/in-sight.ts';
+import { startLesson } from './table/lesson.ts';
 import { change, LAPTOP, NARROW } from './table/look.ts';
 import { sampleOf } from './table/sample.ts';
 
@@ -40,7 +40,7 @@ test('the table of each lesson begins with few words and few controls', async ({
     await page.goto(`/lessons/${id}`);
     await page.getByRole('button', { name: /^(Start|开始)$/ }).click();
     await page.waitForURL(/\/room\//);
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+    await expect(page.locator('.seat .desk')).toBeVisible();
     for (const locale of LOCALES) {
       await change(page, { ...NARROW, viewport: PHONE, locale });
       const { words, controls, text } = await inSight(page);
@@ -51,30 +51,19 @@ test('the table of each lesson begins with few words and few controls', async ({
   }
 });
 
-test('a letter, the notebook, the reply and the seal fit one screen', async ({ page }) => {
-  const lesson = LADDER.find(({ seats }) => seats.some(isAcceptor));
-  await page.goto(`/lessons/${lesson?.id}`);
-  const roles = page.getByRole('combobox');
-  if (lesson?.seats.length !== 1) await roles.selectOption(lesson?.seats.find(isAcceptor) ?? null);
-  await page.getByRole('button', { name: /^(Start|开始)$/ }).click();
-  await page
-    .getByRole('button', { name: /^(Open the letter|拆开)/ })
-    .last()
-    .click();
+test('a letter, the notebook and the stamps fit one screen, and so does a warning', async ({ page }) => {
+  await startLesson(page, 'one-general');
+  await page.getByRole('button', { name: '附上：没有' }).click();
+  await page.getByRole('button', { name: '承诺', exact: true }).click();
   const parts = [
     page.getByRole('article'),
     page.getByRole('region', { name: /^(Your notebook|你的记录本)$/ }),
-    page.getByRole('radiogroup'),
-    page.getByRole('button', { name: /^(Seal and reply|盖印，交给通信兵)$/ }),
+    page.getByRole('button', { name: /^(Promise|承诺)$/ }),
+    page.locator('.seat').getByRole('alert'),
   ];
   for (const locale of LOCALES) {
-    await change(page, { ...NARROW, viewport: PHONE, locale });
-    await page.evaluate(() => {
-      window.scrollTo(0, 0);
-    });
-    for (const part of parts) expect(await isWhollyInSight(part), `${String(part)}, ${locale}`).toBe(true);
     await change(page, { ...NARROW, viewport: SMALL, locale });
-    const beyond = await page.evaluate(() => document.documentElement.scrollHeight - window.innerHeight);
-    expect(beyond, `${locale}: one sweep shows the rest`).toBeLessThanOrEqual(SMALL.height / 2);
+    for (const part of parts) await expect(part).toBeInViewport({ ratio: 1 });
+    await expect.poll(() => misfits(page), { message: locale }).toEqual([]);
   }
 });

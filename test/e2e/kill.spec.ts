@@ -8,8 +8,8 @@ import type { Acceptor } from '../../shared/game/seats.ts';
 import { freePort } from '../../tools/free-port.ts';
 import { PATIENT_SERVER } from '../support/patience.ts';
 import { expect } from './fixtures.ts';
-import { answer, openLetter, writeAnswer } from './table/general.ts';
-import { claim, readLetter, send } from './table/officer.ts';
+import { accept, preparePromise, promise } from './table/general.ts';
+import { announce, ask, propose } from './table/officer.ts';
 import { endGame, goHome, judgedTwice, sitDown, sixPeople } from './table/table.ts';
 
 const ALL: readonly Acceptor[] = ['A1', 'A2', 'A3'];
@@ -71,39 +71,37 @@ test('F1: killed twice in the middle, everyone goes on to consensus, each letter
   const people = await sixPeople(browser, { baseURL: server.origin });
   const table = await sitDown(people, { level: 'Exam', walk: '1–2 s' });
   const officer = table.at('P1');
-  await send(officer, 'prepare', { n: 1, to: ALL });
+  await ask(officer, 1);
   // Two messengers are still walking.
   await server.kill();
   await expect(officer.page.getByText(/Connection lost/)).toBeVisible();
   await server.start();
-  await answer(table.at('A1'), 'P1', { promised: 1 }, { ok: 'nothing' });
-  await answer(table.at('A2'), 'P1', { promised: 1 }, { ok: 'nothing' });
+  for (const general of ['A1', 'A2'] as const) await promise(table.at(general), 1);
 
-  // General 3 has an answer half written, and seals it while there is nobody to send it to.
+  // General 3 has an answer half written, and stamps it while there is nobody to send it to.
   const third = table.at('A3');
-  await openLetter(third, 'P1');
-  await writeAnswer(third, { promised: 1 }, { ok: 'nothing' });
+  await preparePromise(third, 1);
   await server.kill();
   await expect(third.page.getByText(/Connection lost/)).toBeVisible();
-  await third.button('Seal and reply').click();
-  await expect(third.page.getByText('Sealed. It will be sent once you’re back online.')).toBeVisible();
+  await third.press(third.stamp('Promise'));
+  await expect(third.page.getByText('Your move will be sent once you’re back online.')).toBeVisible();
   await server.start();
   // Whether it has been sent by now or not, it is sent once.
   await third.page.reload();
 
-  for (const general of ALL) await readLetter(officer, general, 'ok #1, nothing accepted');
-  await send(officer, 'accept', { n: 1, time: '06:00', to: ALL });
-  for (const general of ALL) {
-    await answer(table.at(general), 'P1', { promised: 1, accepted: [1, '06:00'] }, { accepted: true });
-  }
-  for (const general of ALL) await readLetter(officer, general, 'accepted #1, 06:00');
-  await claim(officer, 1, '06:00', /accepted #1, 06:00/);
+  await expect(officer.cards('ok #1, nothing accepted')).toHaveCount(3);
+  await propose(officer, 1, '06:00');
+  for (const general of ALL) await accept(table.at(general), 1, '06:00');
+  await expect(officer.cards('accepted #1, 06:00')).toHaveCount(3);
+  await announce(officer, '06:00', 'accepted #1, 06:00');
+  for (const person of table.people.filter((other) => other !== officer))
+    await expect(person.page.getByRole('log')).toContainText('we attack at 06:00');
   await endGame(table);
   const { text, record, page } = await judgedTwice(table.at('P1'));
   expect(record).toMatchObject({ ok: true, verdict: { outcome: 'consensus', quadrant: 'sound', violations: [] } });
   expect(page).toEqual(record.ok ? record.verdict : null);
-  // Twelve letters were sealed, and each of them arrived: no more, no less.
+  // Twelve letters and five announcements were sent, and each of them arrived: no more, no less.
   const count = (type: string) => text.split('\n').filter((line) => line.includes(`"type":"${type}"`)).length;
-  expect([count('sent'), count('answered'), count('delivered'), count('claimed')]).toEqual([6, 6, 12, 1]);
+  expect([count('sent'), count('answered'), count('delivered'), count('claimed')]).toEqual([11, 6, 17, 1]);
   await goHome(people);
 });

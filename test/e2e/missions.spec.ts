@@ -19,7 +19,7 @@ test('friends get the rules, each other’s names and the next mission @long', a
   await host.button('Put bots in the 4 empty seats').click();
   await host.button('Start game').click();
   await expect(host.page.getByText('Your first number is 1.')).toBeVisible();
-  await expect(guest.page.getByRole('img', { name: /Ada is officer 1/ })).toBeVisible();
+  await expect(guest.page.locator('[data-seat=P1]')).toContainText('Ada');
 
   await host.button('Menu').click();
   await host.button('End now').click();

@@ -2,8 +2,9 @@
 import type { Page } from '@playwright/test';
 import { measureSlowness } from '../support/slowness.ts';
 import { expect, test } from './fixtures.ts';
-import { pressAway, recordGame, rightOption } from './table/lesson.ts';
+import { recordGame, rightOption } from './table/lesson.ts';
 import { look } from './table/look.ts';
+import { Person } from './table/person.ts';
 
 test.use({
   viewport: { width: 360, height: 780 },
@@ -14,31 +15,34 @@ test.use({
   contextOptions: { reducedMotion: 'no-preference' },
 });
 
-/** Before the first letter is sealed, in milliseconds: half of what a person may take, as a person has to read. */
+/** Before the first letter is sent, in milliseconds: half of what a person may take, as a person has to read. */
 const FIRST_LETTER = 30_000;
 
-async function sealFirstLetter(page: Page): Promise<void> {
-  await page.goto('/lessons/two-armies');
+const TELL = '我们在 06:00 进攻';
+
+function newcomerAt(page: Page): Person {
+  const newcomer = new Person(page, 'Player');
+  newcomer.hands = 'tap';
+  return newcomer;
+}
+
+async function sendFirstLetter(newcomer: Person): Promise<void> {
+  await newcomer.page.goto('/lessons/two-armies');
   const begun = Date.now();
-  await page.getByRole('button', { name: '开始', exact: true }).tap();
-  await page.getByRole('button', { name: '06:00' }).tap();
-  await page.getByRole('button', { name: /^盖印/ }).tap();
-  await expect(page.getByText('已送出：我们在 06:00 进攻。')).toBeAttached();
+  await newcomer.button(/^开始$/).tap();
+  await newcomer.move(newcomer.stamp(TELL));
+  await expect(newcomer.prompt).toHaveText('通信兵进了山谷。信到没到，你看不见。');
   expect(Date.now() - begun).toBeLessThan(FIRST_LETTER * measureSlowness());
 }
 
-test('a newcomer seals the first letter at once', async ({ page }) => {
-  await sealFirstLetter(page);
+test('a newcomer sends the first letter at once', async ({ page }) => {
+  await sendFirstLetter(newcomerAt(page));
   await look(page, 'lesson-table', 'newcomer');
 });
 
 test('a newcomer climbs through the first lessons @long', async ({ page }) => {
-  const button = (name: string | RegExp) => page.locator('.desk').getByRole('button', { name, exact: true });
-  const seal = () => pressAway(button(/^(盖印|下达命令)/), 'tap');
-  const choose = async (time: string): Promise<void> => {
-    await button(time).tap();
-    await seal();
-  };
+  const newcomer = newcomerAt(page);
+  const stamp = (name: string) => newcomer.move(newcomer.stamp(name));
   const answerQuestion = async (): Promise<void> => {
     await expect(page.getByRole('dialog')).toBeVisible();
     await (await rightOption(page)).tap();
@@ -47,14 +51,10 @@ test('a newcomer climbs through the first lessons @long', async ({ page }) => {
   const reached = page.getByRole('heading', { name: '目标全部完成' });
 
   await recordGame(page);
-  await sealFirstLetter(page);
-  for (let confirmations = 0; confirmations < 2; confirmations += 1) {
-    await pressAway(button(/^拆开/), 'tap');
-    await button('继续').tap();
-    await choose('06:00');
-  }
+  await sendFirstLetter(newcomer);
+  for (let confirmations = 0; confirmations < 2; confirmations += 1) await stamp(TELL);
   await answerQuestion();
-  await choose('06:00');
+  await stamp('06:00 进攻');
   await expect(reached).toBeVisible();
   await look(page, 'lesson-debrief', 'newcomer');
 
@@ -62,18 +62,15 @@ test('a newcomer climbs through the first lessons @long', async ({ page }) => {
   await page.getByRole('link', { name: '课程', exact: true }).tap();
   await page.getByRole('link', { name: '一个将军' }).tap();
   await page.getByRole('button', { name: '开始', exact: true }).tap();
-  // The player has opened two letters by hand, so these open by themselves.
-  for (const [entry, reply] of [
-    ['写下 #1', /^ok/],
-    ['写下 #2', /^ok/],
-    [null, /^rejected/i],
-    [/^写下 #2.*07:00/, /^accepted/i],
-  ] as const) {
-    if (entry !== null) await button(entry).tap();
-    await page.getByRole('radio', { name: reply }).tap();
-    await seal();
+  for (const taps of [
+    ['记下承诺：#1', '附上：没有', '承诺'],
+    ['记下承诺：#2', '附上：没有', '承诺'],
+    ['拒绝'],
+    ['记下接受：#2 07:00', '接受'],
+    ['07:00 进攻'],
+  ]) {
+    for (const name of taps) await stamp(name);
   }
-  await choose('07:00');
   await answerQuestion();
   await expect(reached).toBeVisible();
 

@@ -1,5 +1,4 @@
 /** The last lesson: one raid under each protocol, and then both replays side by side. */
-import type { Page } from '@playwright/test';
 import { sameRaid } from '../../shared/paxos/lessons/ladder/same-raid.ts';
 import { expect, test } from './fixtures.ts';
 import { optionsOn, recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
@@ -11,12 +10,6 @@ import { RuleFollower } from './table/rule-follower.ts';
 const TWO_PHASE_COMMIT = ['sentBeforeRaid', 'Blocked, and right to wait', 'tpc_prompt_wait()', 'tpc_story_blocked()'];
 
 test.use({ viewport: { width: 390, height: 844 }, locale: 'en-US' });
-
-async function choose(page: Page, ...choices: readonly RegExp[]): Promise<void> {
-  const form = page.locator('.desk').getByRole('form');
-  for (const choice of choices) await form.locator('label').filter({ hasText: choice }).click();
-  await form.locator('button[type=submit]').click();
-}
 
 test('two-phase commit blocks, Paxos carries on without downloading it, and the replays are compared', async ({
   page,
@@ -33,15 +26,10 @@ test('two-phase commit blocks, Paxos carries on without downloading it, and the 
 
   await recordGame(page);
   await startLesson(page, 'one-raid');
-  await page
-    .getByRole('button', { name: /^Open the letter/ })
-    .last()
-    .click();
-  await expect(page.getByText('You have 1 unopened letter')).toHaveCount(0);
-  await choose(page, /prepared/i, /^\s*yes/);
-  await choose(page, /Ask the others/);
-  await expect(page.getByText('stay “prepared”')).toBeVisible();
-  await choose(page, /Keep waiting/);
+  const player = new Person(page, 'Player');
+  for (const stamp of ['Write “prepared”', /^yes/, /^ask/]) await player.move(player.stamp(stamp));
+  await expect(player.prompt).toHaveText('You still don’t know the decision. What now?');
+  await player.move(player.stamp('Write “prepared”'));
   await optionsOn(page).first().waitFor();
   await (await rightOption(page)).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Continue' }).click();
@@ -60,7 +48,7 @@ test('two-phase commit blocks, Paxos carries on without downloading it, and the 
     scripts.push((await context.request.get(address)).text());
   }
   await startLesson(page, 'same-raid');
-  await new RuleFollower(new Person(page, 'Player'), sameRaid).play();
+  await new RuleFollower(player, sameRaid).play();
   await expect(verdictOn(page)).toBeVisible();
   await expect(page.getByRole('heading', { name: 'The majority carried on' })).toBeVisible();
   await expect(page.locator('.player .board').first()).toBeVisible();

@@ -38,7 +38,6 @@ test('a program and five people finish a game', async ({ page, baseURL: origin }
 
     await host.arrange({ type: 'start' });
     await ada.atTable('P3');
-    await expect(page.getByRole('img', { name: /program is officer 1/ })).toBeVisible();
     await Promise.all(
       people.map(async (person) => {
         await person.until(() => person.room?.phase === 'playing', 'the game');
@@ -50,6 +49,7 @@ test('a program and five people finish a game', async ({ page, baseURL: origin }
         }
       }),
     );
+    await expect(page.getByRole('log')).toContainText(/Letter from Grace.*: we attack at 06:00/);
     await host.do({ type: 'end' });
 
     await expect.poll(() => printed).toContain('Verdict: consensus on 06:00. The battle was a victory.');

@@ -52,7 +52,7 @@ test('a game in a room is debriefed, replayed from a seat and shared @long', asy
   await general.button('Sit here: general 1').click();
   await page.getByRole('button', { name: /^Put bots in/ }).click();
   await host.button('Start game').click();
-  await expect(general.page.getByText(/Is your army ready|Open the letter/).first()).toBeVisible();
+  await expect(general.prompt).toContainText('How do you vote?');
   await expect(page.getByRole('group', { name: 'Space-time diagram' })).toContainText(
     'the officer to general 1: prepare',
   );

@@ -58,16 +58,16 @@ const LOOK_MS = 100;
 async function mash(page: Page, role: Role): Promise<readonly string[]> {
   const pressed: string[] = [];
   const screens: string[] = [];
-  const card = role === 'red' ? '.commanding .card:has(> ul)' : '.desk';
+  const desk = role === 'red' ? ':has(> #picked-messenger)' : '.seat .controls';
   while (pressed.length < MOST_PRESSES) {
-    const control = (await page.waitForFunction(mostProminent, card)).asElement();
+    const control = (await page.waitForFunction(mostProminent, desk)).asElement();
     if (control === null || (await verdictOn(page).isVisible())) break;
     const name = (await control.innerText()).replaceAll(/\s+/g, ' ').trim();
     const screen = name + (await page.locator('main').innerText());
     if (screens.filter((one) => one === screen).length >= REPEATS) break;
     screens.push(screen);
     pressed.push(name);
-    // The card may change before the press.
+    // The desk may change before the press.
     await control.click().catch(() => pressed.pop());
     await page.waitForTimeout(LOOK_MS);
   }
@@ -77,19 +77,22 @@ async function mash(page: Page, role: Role): Promise<readonly string[]> {
 }
 
 /**
- * Runs in the page. Returns the primary button of the dialog or the card. Without one, it returns the first option of a
- * choice that hasn't been made, or else the largest control. Returns null during a wait, and true after the game.
+ * Runs in the page. Returns the primary button of the dialog. Without one, it returns the first option of a choice that
+ * hasn't been made, on the board or on the desk, or else the largest stamp. Returns null during a wait, and true after
+ * the game.
  */
-function mostProminent(card: string): Element | true | null {
+function mostProminent(desk: string): Element | true | null {
   if (document.querySelector('#lesson-over') !== null) return true;
-  const scope = document.querySelector('[role=dialog], dialog[open]') ?? document.querySelector(card);
-  if (scope === null || scope.querySelector('.pending, .primary[aria-disabled=true]') !== null) return null;
+  const dialog = document.querySelector('[role=dialog], dialog[open]');
+  const scope = dialog ?? document.querySelector(desk);
+  if (scope === null || scope.matches('[aria-busy=true]')) return null;
   const offered = (selector: string, within = scope): Element[] =>
     [...within.querySelectorAll(selector)].filter(
       (one) => one.checkVisibility() && !one.matches(':disabled, [aria-disabled=true], [aria-hidden=true]'),
     );
   const OPTION = '[aria-pressed], [data-option], label:has(input[type=radio], input[type=checkbox])';
-  const unmade = offered('[role=group], fieldset').filter(
+  const board = dialog === null ? offered('.board', document.body) : [];
+  const unmade = [...board, ...offered('[role=group], fieldset')].filter(
     (choice) => choice.querySelector('[aria-pressed=true], :checked') === null,
   );
   const area = (one: Element): number => one.clientWidth * one.clientHeight;

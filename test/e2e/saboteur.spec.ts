@@ -1,11 +1,9 @@
 /** The stubborn officer, played by a person in the saboteur's seat, with nothing but what the page offers. */
-import type { Acceptor } from '../../shared/game/seats.ts';
 import { expect, test } from './fixtures.ts';
 import { recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
-import { send } from './table/officer.ts';
+import { ask, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 
-const ALL: readonly Acceptor[] = ['A1', 'A2', 'A3'];
 const NOT_TOLERATED = 'The rules you’re playing by are called Paxos.';
 
 test.use({ locale: 'en-US' });
@@ -17,19 +15,19 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await recordGame(page);
   await startLesson(page, 'stubborn-officer');
   await saboteur.atTable('P1');
-  const secret = page.getByRole('note', { name: 'Your secret order' });
+  const secret = page.getByRole('group', { name: 'Your secret order' });
   await expect(secret).toContainText('For your eyes only: send 06:00, no matter what the generals report.');
   await expect(secret).toContainText(NOT_TOLERATED);
 
-  await send(saboteur, 'prepare', { n: 3, to: ALL });
+  await ask(saboteur, 3);
   // By the rules it would be 07:00.
   await expect(secret).toContainText('send 06:00, even though general 2 reported 07:00');
-  await expect(page.getByText('general 1: ok #3, previously accepted #1, 06:00')).toBeAttached();
-  await send(saboteur, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] });
+  await expect(saboteur.cards('ok #3, previously accepted #1, 06:00, from general 1')).toBeVisible();
   await expect(page.getByRole('dialog')).toBeVisible();
   await (await rightOption(page)).click();
   await saboteur.button('Continue').click();
-  await saboteur.button('Attack at 06:00').click();
+  await propose(saboteur, 3, '06:00');
+  await saboteur.move(saboteur.stamp('Attack at 06:00'));
 
   await expect(verdictOn(page)).toBeVisible();
   await expect(page.getByRole('heading', { name: 'One broken rule, two chosen times' })).toBeVisible();

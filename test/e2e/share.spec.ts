@@ -13,7 +13,7 @@ async function played(browser: Browser, host: Person): Promise<Person> {
   await host.button('Put bots in the 5 empty seats').click();
   await host.button('Start game').click();
   await general.atTable('A1');
-  await expect(general.button('Seal and reply')).toBeVisible();
+  await expect(general.stamp('Promise')).toBeVisible();
   await host.button('End now').click();
   await host.button('Yes, end it now').click();
   for (const { page } of [host, general]) await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();

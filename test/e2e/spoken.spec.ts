@@ -1,12 +1,11 @@
 /** Who does not see the page hears what happens on it, without looking for it. */
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { pressIfThere } from './table/changing-page.ts';
 import { optionsOn, startLesson } from './table/lesson.ts';
 import { heardOn, listen } from './table/listening.ts';
 import { instructorAt, planDiscussion } from './table/class.ts';
-import { claim, writeLetter } from './table/officer.ts';
+import { announce, ask, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 
 test.use({ locale: 'en-US' });
@@ -38,49 +37,43 @@ class Ear {
   }
 }
 
-/** Opens letters as they come, until this is so. */
-async function openUntil(next: Locator, done: () => Promise<boolean>): Promise<void> {
-  await expect(async () => {
-    await pressIfThere(next);
-    expect(await done()).toBe(true);
-  }).toPass();
-}
-
-test('a lesson: what to do next, a warning, a letter that comes, a question, the verdict', async ({ page }) => {
+test('a lesson: what to do next, a warning, each letter that comes, a question, the verdict', async ({ page }) => {
   await listen(page);
   const ear = new Ear(page);
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await startLesson(page, 'one-officer');
-  await expect(button('Write it for me')).toBeVisible();
-
   const officer = new Person(page, 'Player');
-  await writeLetter(officer, 'accept', { n: 1, time: '06:00', to: ['A1'] });
-  await ear.hears(/^Blocked by the referee: “Get promises from a majority before sending accept letters”/);
-
-  await button('Go back and edit').click();
-  await writeLetter(officer, 'prepare', { n: 1, to: ['A1', 'A2', 'A3'] });
-  await ear.hears(/^Sealed and sent with 3 messengers/);
+  await ask(officer, 1);
   await ear.hears(
-    /^general \d has written to you$/,
-    /^(A messenger has arrived from general \d|2 messengers have arrived)/,
+    /^Letter from general 1: ok #1, nothing accepted\.$/,
+    /^Letter from general 2: ok #1, nothing accepted\.$/,
+    /^Tap the promises for #1/,
   );
-
-  const next = page.getByRole('button', { name: /^Open the letter from/ }).last();
-  const promises = page.getByRole('listitem').filter({ hasText: 'ok #1' });
-  await openUntil(next, async () => (await promises.count()) >= 2);
-  await writeLetter(officer, 'accept', { n: 1, time: '06:00', to: ['A1', 'A2', 'A3'] });
-  const votes = page.getByRole('list', { name: /^Replies to/ }).getByText(/: accepted #1/);
-  await openUntil(next, async () => (await votes.count()) >= 2);
-  await claim(officer, 1, '06:00', /accepted #1, 06:00/);
-  for (const move of [/^Seal and send/, /^Give the order/]) {
-    await page.locator('.desk').getByRole('textbox').fill('06:00');
-    await page.locator('.desk').getByRole('button', { name: move }).click();
-  }
+  await officer.press(officer.stamp('Propose 06:00'));
+  await ear.hears(/^First tap the promises that you rely on/);
+  await propose(officer, 1, '06:00');
+  await ear.hears(/^Letter from general 2: accepted #1, 06:00\.$/, /^Letter from general 3: accepted #1, 06:00\.$/);
+  await announce(officer, '06:00', 'accepted #1, 06:00');
+  await ear.hears(/^(→ )?Order your army to attack at 06:00/);
+  await officer.move(officer.stamp('Attack at 06:00'));
   await ear.hears(/^→ .*promised your #\d+\?$|^→ How many more oks/);
   await optionsOn(page).first().click();
   await ear.hears(/^(Correct|Not quite)\./);
   await button('Continue').click();
   await ear.hears(VERDICT);
+});
+
+test('a general: the letter, who asks, and the referee’s objection', async ({ page }) => {
+  await listen(page);
+  const ear = new Ear(page);
+  await startLesson(page, 'one-general');
+  const general = new Person(page, 'Player');
+  await general.press(general.stamp('Enclose nothing'));
+  await general.press(general.stamp('Promise'));
+  await ear.hears(/^(Blocked by|Warning from) the referee: “/);
+  await general.press(general.stamp('Write down #1 as promised'));
+  await general.move(general.stamp('Promise'));
+  await ear.hears(/^Letter from officer 2: prepare #2\.$/, /^(→ )?officer 2 asks for your promise$/i);
 });
 
 test('a class: a place, a game, a question, a vote, the answer', async ({ page, browser, baseURL }) => {

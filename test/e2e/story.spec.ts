@@ -1,10 +1,15 @@
 /** The story's scenes, played by six people at six browsers, with nothing but what the page offers. */
 import type { ScriptLine } from '../../shared/game/network.ts';
-import type { Acceptor, Proposer } from '../../shared/game/seats.ts';
+import type { Acceptor } from '../../shared/game/seats.ts';
+import { settingsOf } from '../../shared/lessons/settings-of.ts';
+import { crossing } from '../../shared/paxos/lessons/ladder/crossing.ts';
 import { expect, test } from './fixtures.ts';
-import { answer } from './table/general.ts';
-import { claim, expectSent, readLetter, send, writeLetter } from './table/officer.ts';
-import { endGame, goHome, judgedTwice, type People, sitDown, sixPeople, type Table } from './table/table.ts';
+import { accept, promise, refuse } from './table/general.ts';
+import { watchForChores } from './table/in-sight.ts';
+import { optionsOn, verdictOn } from './table/lesson.ts';
+import { announce, ask, propose, writeFreely } from './table/officer.ts';
+import type { Person } from './table/person.ts';
+import { endGame, judgedTwice, onPhones, sitDown, sixPeople } from './table/table.ts';
 
 const ALL: readonly Acceptor[] = ['A1', 'A2', 'A3'];
 const CAPTURES: readonly ScriptLine[] = [
@@ -13,35 +18,111 @@ const CAPTURES: readonly ScriptLine[] = [
   { match: { from: 'P1', to: 'A3', kind: 'prepare', n: 3 }, do: 'capture' },
 ];
 
-// Each test has new browsers: a browser remembers what its player has practised, and then opens letters by itself.
-let people: People;
-test.beforeEach(async ({ browser }) => {
-  people = await sixPeople(browser);
+/** Not even in an attribute, or in a part that isn't shown. */
+async function expectUnaware({ page, name }: Person, secret: RegExp): Promise<void> {
+  const html = await page.locator('body').innerHTML();
+  expect(html.match(new RegExp(`.{0,80}(${secret.source}).{0,40}`))?.[0], name).toBeUndefined();
+}
+
+/** Answers the lesson's question, if it comes. A general also gives the army's order. */
+async function playOut(person: Person, isGeneral: boolean): Promise<void> {
+  const { page } = person;
+  const onward = page.getByRole('dialog').getByRole('button', { name: 'Continue' });
+  const order = person.stamp('Attack at 07:00').and(page.locator(':enabled'));
+  for (;;) {
+    const next = optionsOn(page).or(verdictOn(page));
+    await (isGeneral ? next.or(order) : next).first().waitFor();
+    if (await verdictOn(page).isVisible()) return;
+    if (isGeneral && (await order.isVisible())) await person.move(order);
+    else if (await optionsOn(page).first().isVisible()) {
+      await person.press(optionsOn(page).first());
+      await person.press(onward);
+      await expect(onward).toBeHidden();
+    }
+  }
+}
+
+test('the story’s second scene on six phones, one by keyboard: no typing, no scrolling, nothing through the fog', async ({
+  browser,
+  baseURL,
+}) => {
+  const settings = settingsOf(crossing, false);
+  const table = await onPhones(browser, baseURL ?? '', { ...settings, valley: { ...settings.valley, walk: [0, 0] } });
+  const [olga, omar, otto] = [table.at('P1'), table.at('P2'), table.at('P3')];
+  const [ann, bo, cem] = [table.at('A1'), table.at('A2'), table.at('A3')];
+  olga.hands = 'keys';
+  const chores = await Promise.all(table.people.map(({ page }) => watchForChores(page)));
+
+  await test.step('1 to 4: both officers get two promises', async () => {
+    await ask(olga, 1);
+    await expect(ann.desk.getByRole('article', { name: 'prepare, from Olga' })).toContainText('Olga');
+    for (const general of [ann, bo]) await promise(general, 1);
+    await ask(omar, 2);
+    await expect(bo.prompt).toHaveText('Omar asks for your promise');
+    for (const general of [bo, cem]) await promise(general, 2);
+    await expect(olga.cards('ok #1')).toHaveCount(2);
+    await expectUnaware(olga, /#2\b/);
+    await expectUnaware(ann, /#2\b/);
+  });
+
+  await test.step('5 to 9: the first proposal is overtaken, and the second is chosen', async () => {
+    await propose(olga, 1, '06:00');
+    await accept(ann, 1, '06:00');
+    await refuse(bo);
+    await propose(omar, 2, '07:00');
+    for (const general of [bo, cem]) await accept(general, 2, '07:00');
+    await announce(omar, '07:00', 'accepted #2, 07:00');
+    await expect(olga.cards('accepted #1, 06:00, from Ann')).toBeVisible();
+    await expect(olga.page.locator('.field').getByText('rejected #1: promised #2, from Bo')).toBeAttached();
+    for (const person of [olga, ann, otto]) await expectUnaware(person, /07:00/);
+    for (const person of [omar, cem, otto]) await expectUnaware(person, /06:00|#1\b/);
+  });
+
+  await test.step('10 to 14: officer 1 tries again, and adopts the time with the highest number', async () => {
+    await ask(olga, 3);
+    await promise(ann, 3, [1, '06:00']);
+    await promise(bo, 3, [2, '07:00']);
+    await expect(olga.cards('ok #3, previously accepted #2, 07:00, from Bo')).toBeVisible();
+    await propose(olga, 3, '07:00');
+    for (const general of [ann, bo]) await accept(general, 3, '07:00');
+    for (const person of [omar, cem, otto]) await expectUnaware(person, /#3\b.07:00|06:00/);
+    await announce(olga, '07:00', 'accepted #3, 07:00');
+  });
+
+  await Promise.all(table.people.map((person) => playOut(person, [ann, bo, cem].includes(person))));
+  expect((await Promise.all(chores.map((noted) => noted()))).flat()).toEqual([]);
+  await olga.page.getByRole('heading', { name: 'Game record' }).click();
+  const { record, page } = await judgedTwice(olga);
+  expect(record).toMatchObject({
+    ok: true,
+    verdict: {
+      outcome: 'consensus',
+      quadrant: 'sound',
+      chosen: [
+        { n: 2, value: '07:00' },
+        { n: 3, value: '07:00' },
+      ],
+      knows: { P1: { value: '07:00' }, P2: { value: '07:00' }, A1: null, A2: null, A3: null },
+      violations: [],
+    },
+  });
+  expect(page).toEqual(record.ok ? record.verdict : null);
 });
-test.afterEach(() => goHome(people));
 
-async function promise(table: Table, general: Acceptor, officer: Proposer, n: number): Promise<void> {
-  await answer(table.at(general), officer, { promised: n }, { ok: 'nothing' });
-}
-
-async function accept(table: Table, general: Acceptor, officer: Proposer, n: number, time: string): Promise<void> {
-  await answer(table.at(general), officer, { promised: n, accepted: [n, time] }, { accepted: true });
-}
-
-test('the story’s first scene: one officer after the other, to consensus @long', async () => {
-  const table = await sitDown(people, { level: 'Exam' });
+test('the story’s first scene: one officer after the other, to consensus @long', async ({ browser }) => {
+  // In the story, each officer finds out alone.
+  const script = [{ match: { kind: 'announce' }, do: 'capture' }] as const;
+  const table = await sitDown(await sixPeople(browser), { level: 'Exam', script });
   const [first, second] = [table.at('P1'), table.at('P2')];
-  await send(first, 'prepare', { n: 1, to: ALL });
-  for (const general of ALL) await promise(table, general, 'P1', 1);
-  for (const general of ALL) await readLetter(first, general, 'ok #1, nothing accepted');
-  await send(first, 'accept', { n: 1, time: '06:00', to: ALL });
-  for (const general of ALL) await accept(table, general, 'P1', 1, '06:00');
-  for (const general of ALL) await readLetter(first, general, 'accepted #1, 06:00');
-  await claim(first, 1, '06:00', /accepted #1, 06:00/);
-  await send(second, 'prepare', { n: 2, to: ALL });
-  for (const general of ALL) await answer(table.at(general), 'P2', { promised: 2 }, { ok: [1, '06:00'] });
-  for (const general of ALL) await readLetter(second, general, 'ok #2, previously accepted #1, 06:00');
-  await claim(second, 1, '06:00', /ok #2 \(#1, 06:00\)/);
+  const generals = ALL.map(table.at);
+  await ask(first, 1);
+  for (const general of generals) await promise(general, 1);
+  await propose(first, 1, '06:00');
+  for (const general of generals) await accept(general, 1, '06:00');
+  await announce(first, '06:00', 'accepted #1, 06:00');
+  await ask(second, 2);
+  for (const general of generals) await promise(general, 2, [1, '06:00']);
+  await announce(second, '06:00', 'ok #2, previously accepted #1, 06:00');
   await endGame(table);
   const { record, page } = await judgedTwice(table.at('P1'));
   expect(record).toMatchObject({
@@ -60,77 +141,32 @@ test('the story’s first scene: one officer after the other, to consensus @long
   await expect(table.at('A2').page.getByText('a general can’t see what the others accept.')).toBeVisible();
 });
 
-/** Up to its step 11, where officer 1 holds two reports. */
-async function cross(table: Table): Promise<void> {
+test('O4: the stubborn officer writes freely, is warned, insists, breaks agreement, and bears the blame @long', async ({
+  browser,
+}) => {
+  const table = await sitDown(await sixPeople(browser), { level: 'Coached', script: CAPTURES });
   const [first, second] = [table.at('P1'), table.at('P2')];
-  await send(first, 'prepare', { n: 1, to: ALL });
-  await promise(table, 'A1', 'P1', 1);
-  await promise(table, 'A2', 'P1', 1);
-  await send(second, 'prepare', { n: 2, to: ALL });
-  await promise(table, 'A2', 'P2', 2);
-  await promise(table, 'A3', 'P2', 2);
-  await readLetter(first, 'A1', 'ok #1, nothing accepted');
-  await readLetter(first, 'A2', 'ok #1, nothing accepted');
-  await send(first, 'accept', { n: 1, time: '06:00', to: ['A1', 'A2'] });
-  await accept(table, 'A1', 'P1', 1, '06:00');
-  await answer(table.at('A2'), 'P1', {}, { rejected: 2 });
-  await readLetter(second, 'A2', 'ok #2, nothing accepted');
-  await readLetter(second, 'A3', 'ok #2, nothing accepted');
-  await send(second, 'accept', { n: 2, time: '07:00', to: ['A2', 'A3'] });
-  await accept(table, 'A2', 'P2', 2, '07:00');
-  await accept(table, 'A3', 'P2', 2, '07:00');
-  await readLetter(second, 'A2', 'accepted #2, 07:00');
-  await readLetter(second, 'A3', 'accepted #2, 07:00');
-  await claim(second, 2, '07:00', /accepted #2, 07:00/);
-  await readLetter(first, 'A1', 'accepted #1, 06:00');
-  await readLetter(first, 'A2', 'rejected #1: promised #2');
-  await send(first, 'prepare', { n: 3, to: ALL });
-  await answer(table.at('A1'), 'P1', { promised: 3 }, { ok: [1, '06:00'] });
-  await answer(table.at('A2'), 'P1', { promised: 3 }, { ok: [2, '07:00'] });
-  await readLetter(first, 'A1', 'ok #3, previously accepted #1, 06:00');
-  await readLetter(first, 'A2', 'ok #3, previously accepted #2, 07:00');
-}
-
-test('the story’s second scene: two officers cross, three messengers are captured, to consensus @long', async () => {
-  const table = await sitDown(people, { level: 'Exam', script: CAPTURES });
-  const first = table.at('P1');
-  await cross(table);
-  await send(first, 'accept', { n: 3, time: '07:00', to: ['A1', 'A2'] });
-  await accept(table, 'A1', 'P1', 3, '07:00');
-  await accept(table, 'A2', 'P1', 3, '07:00');
-  await readLetter(first, 'A1', 'accepted #3, 07:00');
-  await readLetter(first, 'A2', 'accepted #3, 07:00');
-  await claim(first, 3, '07:00', /accepted #3, 07:00/);
-  await endGame(table);
-  const { record, page } = await judgedTwice(table.at('P1'));
-  expect(record).toMatchObject({
-    ok: true,
-    verdict: {
-      outcome: 'consensus',
-      quadrant: 'sound',
-      chosen: [
-        { n: 2, value: '07:00' },
-        { n: 3, value: '07:00' },
-      ],
-      knows: { P1: { value: '07:00' }, P2: { value: '07:00' }, A1: null, A2: null, A3: null },
-      violations: [],
-    },
-  });
-  expect(page).toEqual(record.ok ? record.verdict : null);
-});
-
-test('O4: the stubborn officer is warned, insists, breaks agreement, and bears the blame @long', async () => {
-  const table = await sitDown(people, { level: 'Coached', script: CAPTURES });
-  const first = table.at('P1');
-  await cross(table);
-  await writeLetter(first, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] });
-  await expect(first.page.getByText('“Use the reported time with the highest number”')).toBeVisible();
-  await expect(first.page.getByText('The highest-numbered report is 07:00 under number 2.')).toBeVisible();
-  await first.button('Seal and send anyway').click();
-  await expectSent(first);
-  await accept(table, 'A1', 'P1', 3, '06:00');
-  await accept(table, 'A2', 'P1', 3, '06:00');
-  await readLetter(first, 'A1', 'accepted #3, 06:00');
+  const [ann, bo, cem] = [table.at('A1'), table.at('A2'), table.at('A3')];
+  await ask(first, 1);
+  for (const general of [ann, bo]) await promise(general, 1);
+  await ask(second, 2);
+  for (const general of [bo, cem]) await promise(general, 2);
+  await expect(first.cards('ok #1')).toHaveCount(2);
+  await first.move(await writeFreely(first, 'accept', { n: 1, time: '06:00', to: ['A1', 'A2'] }));
+  await accept(ann, 1, '06:00');
+  await refuse(bo);
+  await second.move(await writeFreely(second, 'accept', { n: 2, time: '07:00', to: ['A2', 'A3'] }));
+  for (const general of [bo, cem]) await accept(general, 2, '07:00');
+  await first.move(await writeFreely(first, 'prepare', { n: 3, to: ALL }));
+  await promise(ann, 3, [1, '06:00']);
+  await promise(bo, 3, [2, '07:00']);
+  await expect(first.cards('ok #3')).toHaveCount(2);
+  await first.press(await writeFreely(first, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] }));
+  await expect(first.warning).toContainText('“Use the reported time with the highest number”');
+  await expect(first.warning).toContainText('The highest-numbered report is 07:00 under number 2.');
+  await first.move(first.button('Do it anyway'));
+  for (const general of [ann, bo]) await accept(general, 3, '06:00');
+  await expect(first.cards('accepted #3, 06:00')).toHaveCount(2);
   await endGame(table);
   const { record, page } = await judgedTwice(table.at('P1'));
   expect(record).toMatchObject({
@@ -149,9 +185,7 @@ test('O4: the stubborn officer is warned, insists, breaks agreement, and bears t
   await first.page.getByRole('heading', { name: 'What you did as officer 1' }).click();
   await expect(first.page.getByText('Agreement was broken, and your moves played a part:')).toBeVisible();
   const { page: third } = table.at('A3');
-  await expect(
-    third.getByText('Officer 1 broke the rule “Use the reported time with the highest number”.'),
-  ).toBeVisible();
+  await expect(third.getByText('Olga broke the rule “Use the reported time with the highest number”.')).toBeVisible();
   await third.getByRole('heading', { name: 'Everyone' }).click();
   await expect(third.getByRole('heading', { name: 'What broke agreement' })).toBeVisible();
 });

@@ -1,23 +1,13 @@
-/** How the tables of generals and officers look in each of their states, in a game whose other players are programs. */
-import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
+/** How the desks of generals and officers look in each of their states, in a game whose other players are programs. */
 import { settingsWith } from '../support/live-table.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { lookAround, NARROW } from './table/look.ts';
+import { lookAround, LOOKS, NARROW, PHONE } from './table/look.ts';
+import { pick } from './table/officer.ts';
+import type { Person } from './table/person.ts';
+import { takeOver } from './table/table.ts';
 
-/** A page in the place that this program holds. */
-async function pageFor(player: LivePlayer, browser: Browser, options: BrowserContextOptions): Promise<Page> {
-  const context = await browser.newContext(options);
-  await context.addInitScript(
-    ([code, token]) => {
-      localStorage.setItem(`room/${code}`, token);
-    },
-    [player.code, player.token] as const,
-  );
-  const page = await context.newPage();
-  await page.goto(`/room/${player.code}`);
-  return page;
-}
+const NAMES = { P1: 'Olga', P3: 'Otto', A1: 'Ann', A2: 'Bo', A3: 'Cem' };
 
 let visits = 0;
 
@@ -32,13 +22,21 @@ async function briefly(origin: string, { code, token }: LivePlayer, act: (player
   player.close();
 }
 
-test('the tables, from the first letter to a broken agreement', async ({ browser, baseURL }) => {
+/** `lookAround` leaves the page in Chinese. */
+async function lookAtWritingFreely(person: Person, state: string): Promise<void> {
+  const drawer = await person.drawer('自由书写');
+  await expect(drawer.getByRole('form')).toBeVisible();
+  await lookAround(person.page, state);
+  await drawer.getByRole('button', { name: '关闭' }).click();
+}
+
+test('the desks, from the first letter to a broken agreement', async ({ browser, baseURL }) => {
   const origin = baseURL ?? '';
   const options = { ...NARROW, baseURL: origin };
   const host = await new LivePlayer(origin, 'Ms Wu').open(settingsWith({}, { level: 'coached', dawn: 3_600_000 }));
   const seats = ['P1', 'P3', 'A1', 'A2', 'A3'] as const;
   const [p1, p3, a1, a2, a3] = await Promise.all(
-    seats.map((seat) => new LivePlayer(origin, `Player ${seat}`).join(host.code)),
+    seats.map((seat) => new LivePlayer(origin, NAMES[seat]).join(host.code)),
   );
   if (!p1 || !p3 || !a1 || !a2 || !a3) throw new Error('nobody came');
   for (const [i, player] of [p1, p3, a1, a2, a3].entries()) await player.sit(seats[i] ?? 'P1');
@@ -50,50 +48,35 @@ test('the tables, from the first letter to a broken agreement', async ({ browser
     await player.enter(true);
   }
 
-  p1.close();
-  a2.close();
-  const officer = await pageFor(p1, browser, options);
-  const general = await pageFor(a2, browser, options);
+  const [olga, bo] = [await takeOver(p1, browser, options), await takeOver(a2, browser, options)];
+  const [officer, general] = [olga.page, bo.page];
   await lookAround(officer, 'officer-first');
   await lookAround(general, 'general-first');
 
-  await briefly(origin, p1, (p) => p.do({ type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 }));
-  await general
-    .getByRole('button', { name: /Open the letter from officer 1|拆开参谋 ?1/ })
-    .first()
-    .click();
+  await olga.move(olga.stamp('用 #1 请求承诺'));
+  await bo.press(bo.stamp('记下承诺：#1'));
   await lookAround(general, 'general-letter');
-  await general.getByRole('radio', { name: /^rejected/i }).check();
-  await general.getByRole('button', { name: /Seal and reply|交给通信兵/ }).click();
-  await expect(general.getByRole('alert').first()).toBeVisible();
+  await bo.press(bo.stamp('拒绝'));
+  await expect(bo.warning).toBeVisible();
   await lookAround(general, 'general-warned');
+  await lookAtWritingFreely(bo, 'general-freely');
 
+  await olga.press(olga.stamp('提议 06:00'));
+  await expect(olga.warning).toBeVisible();
+  await lookAround(officer, 'officer-warned');
   for (const player of [a1, a3]) {
     const re = await player.letter('prepare', 'P1', 1);
     await player.do({ type: 'answer', re, entry: { promised: 1 }, reply: { kind: 'promise', accepted: null } });
   }
-  for (const who of [/general 1|将军 ?1/, /general 3|将军 ?3/]) {
-    await officer.getByRole('button', { name: who }).last().click();
-  }
+  await pick(olga, 'ok #1');
   await lookAround(officer, 'officer-replies');
-  await officer.getByRole('button', { name: /^(Letters|信件)$/ }).click();
-  await lookAround(officer, 'officer-letters');
-  await officer.getByRole('button', { name: /^(Close|关闭)$/ }).click();
-  await officer.getByRole('button', { name: /^(More options|更多选项)$/ }).click();
-  await officer.getByRole('radio', { name: /^(claim|声明)/ }).check();
-  await lookAround(officer, 'officer-claim');
-  await officer.getByRole('radio', { name: /^(accept|commit)/ }).check();
-  await officer.getByRole('textbox', { name: /^(Number|编号)$/ }).fill('2');
-  await officer
-    .getByRole('textbox', { name: /^(Attack time|进攻时间)$/ })
-    .first()
-    .fill('06:00');
-  await officer
-    .getByRole('button', { name: /^(Seal|盖印)/ })
-    .first()
-    .click();
-  await expect(officer.getByRole('alert').first()).toBeVisible();
-  await lookAround(officer, 'officer-warned');
+  await lookAtWritingFreely(olga, 'officer-freely');
+  await olga.drawer('信件');
+  await lookAround(
+    officer,
+    'officer-letters',
+    LOOKS.filter(({ viewport }) => viewport === PHONE),
+  );
 
   await host.do({ type: 'pause' });
   await expect(general.getByText(/The game is paused\.|暂停/).first()).toBeVisible();

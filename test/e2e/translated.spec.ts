@@ -1,7 +1,7 @@
 /** The page while the browser translates it: each text is taken out, and a <font> with other words is put there. */
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { send } from './table/officer.ts';
+import { ask } from './table/officer.ts';
 import { Person } from './table/person.ts';
 
 /** As Chrome does it, whatever comes later included. The words stay the same, so that a test can find them. */
@@ -62,7 +62,9 @@ test('an officer proposes, and sees what comes of it', async ({ page }) => {
   await page.getByRole('button', { name: 'Put bots in the 5 empty seats' }).click();
   await expect(page.getByText('All seats are taken.')).toBeVisible();
   await page.getByRole('button', { name: 'Start game' }).click();
-  await send(new Person(page, 'Li'), 'prepare', { n: 1, to: ['A1', 'A2', 'A3'] });
+  const officer = new Person(page, 'Li');
+  await ask(officer, 1);
+  await expect(officer.cards('ok #1').first()).toContainText('had nothing');
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByRole('button', { name: 'Pause' })).toBeHidden();

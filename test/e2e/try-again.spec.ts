@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
-import { writeLetter } from './table/officer.ts';
+import { propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 
 const STUBBORN = path.join(import.meta.dirname, '../../examples/story-stubborn.jsonl');
@@ -48,11 +48,11 @@ test('O4: the wrong act is refused with the reason, the right one solves it, and
   await expect(page.getByRole('heading', { name: '(0 solved)' })).toBeVisible();
   await officer.button('What went wrong?').click();
   await expect(page.getByRole('note')).toContainText('Do this instead: use the reported time with the highest number.');
-  await writeLetter(officer, 'accept', { n: 3, time: '06:00', to: ['A1', 'A2'] });
+  await propose(officer, 3, '06:00');
   const said = page.getByRole('status').filter({ hasText: /Not quite\.|Correct\./ });
   await expect(said).toContainText('Not quite.');
   await expect(said).toContainText('O4');
-  await writeLetter(officer, 'accept', { n: 3, time: '07:00', to: ['A1', 'A2'] });
+  await propose(officer, 3, '07:00');
   await expect(said).toContainText('Correct.');
   await expect(page.getByRole('heading', { name: '(1 solved)' })).toBeVisible();
   await page.reload();

@@ -1,9 +1,12 @@
 /** Two-phase commit by hand: in a room of four browsers, and alone. */
+import { settingsWith } from '../support/live-table.ts';
 import { expect, test } from './fixtures.ts';
-import { inSight } from './table/in-sight.ts';
+import { inSight, watchForChores } from './table/in-sight.ts';
+import { verdictOn } from './table/lesson.ts';
 import { change, LOOKS, lookAround } from './table/look.ts';
 import { Person } from './table/person.ts';
 import { goOffline, serveSite } from './table/site.ts';
+import { onPhones } from './table/table.ts';
 
 const [ENGLISH] = LOOKS;
 
@@ -14,13 +17,52 @@ async function inspect({ page }, state) {
 
 const heading = ({ page }, name) => page.getByRole('heading', { name });
 
-async function answer(person, from, { write, reply }, state) {
-  await person.button(`Open the letter from ${from}`).last().click();
-  if (write) await person.page.getByRole('checkbox', { name: write }).check();
-  if (reply) await person.page.getByRole('radio', { name: reply }).check();
-  if (state) await inspect(person, state);
-  await person.button(reply ? 'Seal and reply' : 'Write it down').click();
+const write = (person, state) => person.move(person.stamp(`Write “${state}”`));
+const send = (person, kind) => person.move(person.stamp(new RegExp(`^${kind}`)));
+
+async function inspectWritingFreely(person, state) {
+  const drawer = await person.drawer('Write freely');
+  await inspect(person, state);
+  await drawer.getByRole('button', { name: 'Close' }).click();
 }
+
+test('four phones commit, one by keyboard: no typing, no scrolling, nothing through the fog', async ({
+  browser,
+  baseURL,
+}) => {
+  const settings = settingsWith({}, { protocol: 'two-phase-commit', level: 'coached', ready: [true, true, true] });
+  const table = await onPhones(browser, baseURL ?? '', settings);
+  const [officer, ...generals] = (['P1', 'A1', 'A2', 'A3'] as const).map(table.at);
+  generals[0].hands = 'keys';
+  const chores = await Promise.all(table.people.map(({ page }) => watchForChores(page)));
+
+  await send(officer, 'prepare');
+  for (const general of generals) {
+    await expect(general.desk.getByRole('article', { name: 'prepare, from Olga' })).toContainText('Olga');
+    await write(general, 'prepared');
+    await send(general, 'yes');
+    await expect(officer.page.locator('.field').getByText(`yes, from ${general.name}`)).toBeAttached();
+  }
+  // Neither the others' votes nor the officer's entry changes a general's page at all.
+  const seat = generals[0].page.locator('.seat');
+  await expect(generals[0].prompt).toHaveText('You’re in doubt');
+  const before = await seat.textContent();
+  await write(officer, 'committed');
+  await expect(officer.prompt).toHaveText('What do you tell the generals?');
+  expect(await seat.textContent()).toBe(before);
+  expect(await seat.innerHTML()).not.toMatch(/\b(Bo|Cem)\b/);
+  await send(officer, 'commit');
+  for (const general of generals) {
+    await expect(general.prompt).toHaveText('Write down the decision');
+    await write(general, 'committed');
+  }
+
+  for (const person of table.people) {
+    await expect(verdictOn(person.page)).toBeVisible();
+    await expect(heading(person, /^Committed/)).toBeVisible();
+  }
+  expect((await Promise.all(chores.map((noted) => noted()))).flat()).toEqual([]);
+});
 
 test('four browsers play a blocked game to its verdict', async ({ browser, page }) => {
   const host = new Person(page, 'Hana');
@@ -47,26 +89,29 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await inspect(host, 'lobby');
   await host.button('Start game').click();
 
-  await officer.button('Seal and send “prepare”').click();
-  await answer(first, 'the officer', { write: 'prepared', reply: 'yes' }, 'vote');
-  await answer(second, 'the officer', { write: 'prepared', reply: 'yes' });
-  await expect(heading(officer, 'Commit or abort?')).toBeVisible();
-  await officer.page.getByRole('radio', { name: /^Commit/ }).check();
-  await inspect(officer, 'decision');
-  await officer.button('Write it down').click();
-  await expect(heading(officer, 'What do you tell the generals?')).toBeVisible();
+  await send(officer, 'prepare');
+  await write(first, 'prepared');
+  await inspect(first, 'vote');
+  await send(first, 'yes');
+  await officer.press(officer.stamp('Write “committed”'));
+  await expect(officer.warning).toContainText('Warning from the referee');
+  await inspect(officer, 'officer-warned');
+  await write(second, 'prepared');
+  await send(second, 'yes');
+  await expect(officer.prompt).toHaveText('Commit or abort?');
+  await inspectWritingFreely(officer, 'officer-freely');
+  await write(officer, 'committed');
+  await expect(officer.prompt).toHaveText('What do you tell the generals?');
 
   // The decision is written down, but not sent. Asking around doesn't help, and the referee warns against leaving.
-  await first.button('Ask the others').click();
-  await first.button('Seal and send “ask”').click();
-  await answer(second, 'general 1', { reply: 'unsure' });
-  await expect(first.page.getByText('general 2: unsure')).toBeAttached();
-  await first.button('Give up and abort').click();
-  await first.button('Write it down').click();
-  await expect(first.page.getByRole('alert')).toContainText('“After saying yes, wait for the decision”');
-  await first.button('Keep waiting').click();
+  await send(first, 'ask');
+  await send(second, 'unsure');
+  await expect(first.page.locator('.field').getByText('unsure, from Bo')).toBeAttached();
+  await first.press(first.stamp('Write “aborted”'));
+  await expect(first.warning).toContainText('“After saying yes, wait for the decision”');
   await expect(heading(first, 'You’re in doubt')).toBeVisible();
-  await inspect(first, 'in-doubt');
+  await inspect(first, 'general-warned');
+  await inspectWritingFreely(first, 'general-freely');
 
   // A raid ends by itself after a while, unless the game is paused.
   await page.locator('[data-seat=P1]').getByRole('button', { name: /^Raid/ }).click();
@@ -76,7 +121,7 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await expect(officer.page.getByRole('region', { name: 'Your notebook', exact: true })).toContainText('committed');
   await expect(heading(officer, 'Only your notebook survives')).toBeVisible();
   for (const { page: own } of [first, second])
-    await expect(own.locator('main')).not.toContainText(/raid|committed|blocked/i);
+    expect(await own.locator('[data-seat=P1]').evaluate((camp) => camp.outerHTML)).not.toMatch(/down|raid|commit/i);
   await inspect(officer, 'raided');
   await inspect(host, 'overview');
 
@@ -108,17 +153,13 @@ test('one person plays it with bots, from the home page and without a network', 
   expect(controls, text).toBeLessThanOrEqual(8);
 
   // Readiness is dealt at random, and aborting is correct whatever the votes are.
-  await officer.button('Seal and send “prepare”').click();
-  await expect(page.getByText(/^general \d: (yes|no)$/)).toHaveCount(3);
-  await page.getByRole('radio', { name: /^Abort/ }).check();
-  await officer.button('Write it down').click();
+  await send(officer, 'prepare');
+  await expect(page.getByText(/^(yes|no), from general \d$/)).toHaveCount(3);
+  await write(officer, 'aborted');
   const verdict = heading(officer, 'Aborted: every army went home');
-  const tell = page.getByRole('radio', { name: /Go home/ });
+  const tell = heading(officer, 'What do you tell the generals?');
   // Generals who have all said no need no decision.
   await expect(tell.or(verdict)).toBeVisible();
-  if (await tell.isVisible()) {
-    await tell.check();
-    await officer.button('Seal and send “abort”').click();
-  }
+  if (await tell.isVisible()) await send(officer, 'abort');
   await expect(verdict).toBeVisible();
 });

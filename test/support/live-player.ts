@@ -53,11 +53,11 @@ export class LivePlayer {
   gaps = 0;
   #gone = false;
   #ids = 0;
-  readonly #name: string;
+  readonly name: string;
   readonly #watchers = new Set<() => void>();
 
   constructor(origin: string, name: string, options: LineOptions = {}) {
-    this.#name = name;
+    this.name = name;
     this.options = options;
     this.socket = io(origin, {
       auth: { version: options.version ?? WIRE_VERSION },
@@ -104,7 +104,7 @@ export class LivePlayer {
     take: (answer: Answer<Name>) => void = () => undefined,
   ): Promise<Answer<Name>> {
     // The socket would keep the request for a connection that never comes.
-    if (this.#gone) throw new Error(`${this.#name} is disconnected: ${name}`);
+    if (this.#gone) throw new Error(`${this.name} is disconnected: ${name}`);
     return new Promise((resolve, reject) => {
       if (!this.socket.connected) this.connected().catch(reject);
       this.socket.timeout(PATIENCE_MS).emit(name, payload, (error: Error | null, answer: Answer<Name>) => {
@@ -121,27 +121,27 @@ export class LivePlayer {
   }
 
   async open(settings?: RoomSettings): Promise<this> {
-    const answer = await this.request('open', { name: this.#name, ...(settings ? { settings } : {}) });
+    const answer = await this.request('open', { name: this.name, ...(settings ? { settings } : {}) });
     return this.#moveIn(answer);
   }
 
   async join(code: string): Promise<this> {
-    return this.#moveIn(await this.request('join', { code, name: this.#name }));
+    return this.#moveIn(await this.request('join', { code, name: this.name }));
   }
 
   /** Comes in where only the host opens: while a game is on. */
   async joinLate(host: LivePlayer): Promise<this> {
     const { code } = host;
-    const wish = { code, name: this.#name, token: newToken() };
+    const wish = { code, name: this.name, token: newToken() };
     await this.request('claim', { ...wish, again: false });
-    const knock = () => host.room?.claims.find(({ name }) => name === this.#name);
-    await host.until(() => knock() !== undefined, `${this.#name} at the door`);
+    const knock = () => host.room?.claims.find(({ name }) => name === this.name);
+    await host.until(() => knock() !== undefined, `${this.name} at the door`);
     await host.request('answerClaim', { claim: knock()?.claim ?? 0, admit: true, room: code });
     return this.#moveIn({ ok: true, ...wish });
   }
 
   async #moveIn(answer: Answer<'join'>): Promise<this> {
-    if (!answer.ok) throw new Error(`${this.#name}: ${answer.code}`);
+    if (!answer.ok) throw new Error(`${this.name}: ${answer.code}`);
     this.code = answer.code;
     this.token = answer.token;
     await this.enter();
@@ -176,7 +176,7 @@ export class LivePlayer {
 
   newId(): string {
     this.#ids += 1;
-    return `${this.#name}-command-${this.#ids}`.replaceAll(/[^\w-]/g, '_');
+    return `${this.name}-command-${this.#ids}`.replaceAll(/[^\w-]/g, '_');
   }
 
   async act(command: WireCommand, id = this.newId()): Promise<Answer<'act'>> {
@@ -188,7 +188,7 @@ export class LivePlayer {
   /** An act that must succeed. */
   async do(command: PlayerCommand | WireCommand): Promise<void> {
     const answer = await this.act(command);
-    if (!answer.ok) throw new Error(`${this.#name} ${JSON.stringify(command)}: ${answer.code}`);
+    if (!answer.ok) throw new Error(`${this.name} ${JSON.stringify(command)}: ${answer.code}`);
   }
 
   async arrange(command: RoomCommand, id = this.newId()): Promise<Answer<'arrange'>> {
@@ -197,12 +197,12 @@ export class LivePlayer {
 
   async sit(seat: Seat): Promise<void> {
     const answer = await this.arrange({ type: 'sit', seat });
-    if (!answer.ok) throw new Error(`${this.#name} cannot sit at ${seat}: ${answer.code}`);
+    if (!answer.ok) throw new Error(`${this.name} cannot sit at ${seat}: ${answer.code}`);
   }
 
   get view(): PlayerView {
     const { room } = this;
-    if (!room?.game || room.you.seat === null) throw new Error(`${this.#name} has no seat in a game`);
+    if (!room?.game || room.you.seat === null) throw new Error(`${this.name} has no seat in a game`);
     const { newView, viewEvent } = protocolOf(room.game.header);
     const view = newView(room.game.header, room.you.seat);
     for (const event of this.log) viewEvent(view, event as PlayerEvent);
@@ -221,7 +221,7 @@ export class LivePlayer {
       };
       const timer = setTimeout(() => {
         this.#watchers.delete(look);
-        reject(new Error(`${this.#name} waited in vain: ${what}`));
+        reject(new Error(`${this.name} waited in vain: ${what}`));
       }, PATIENCE_MS);
       this.#watchers.add(look);
     });

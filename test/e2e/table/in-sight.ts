@@ -57,3 +57,48 @@ export async function isWhollyInSight(what: Locator): Promise<boolean> {
     return height > 0 && top >= 0 && bottom <= window.innerHeight + 0.5;
   });
 }
+
+/** Why a seat's screen doesn't fit its window: the page scrolls, or a control is outside it or under something else. */
+export function misfits(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() => {
+    const { scrollWidth, scrollHeight } = document.documentElement;
+    const scrolls = scrollWidth > window.innerWidth || scrollHeight > window.innerHeight;
+    const unreachable = [...document.querySelectorAll('.seat button')].filter((control) => {
+      if (!control.checkVisibility({ visibilityProperty: true }) || control.closest('aside') !== null) return false;
+      const { left, top, width, height } = control.getBoundingClientRect();
+      const isHit = (part: number) =>
+        control.contains(document.elementFromPoint(left + part * width, top + part * height));
+      return ![0.2, 0.5, 0.8].every(isHit);
+    });
+    return [
+      ...(scrolls ? [`the page measures ${scrollWidth} × ${scrollHeight}`] : []),
+      ...unreachable.map((control) => `“${control.ariaLabel ?? control.textContent}” is out of reach`),
+    ];
+  });
+}
+
+/** Notes any typing, and anything that scrolls or would have to, while a seat is played. Returns a way to read the notes. */
+export async function watchForChores(page: Page): Promise<() => Promise<readonly string[]>> {
+  const chores = await page.evaluateHandle(() => {
+    const noted = new Set<string>();
+    const note = (what: string): void => {
+      const prompt = document.querySelector('.seat .desk h2');
+      if (prompt !== null) noted.add(`${what}, at “${prompt.textContent}”`);
+    };
+    const measure = (): void => {
+      if (document.documentElement.scrollHeight > window.innerHeight) note('the page is too long');
+      const notes = document.querySelector('.seat .messages');
+      if (notes !== null && notes.scrollHeight > notes.clientHeight + 1) note(`“${notes.textContent}” is too long`);
+    };
+    for (const type of ['input', 'scroll']) document.addEventListener(type, () => note(type), { capture: true });
+    // After the frame, in which the seat makes room for any new notice.
+    new MutationObserver(() => requestAnimationFrame(() => setTimeout(measure))).observe(document.body, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+    });
+    measure();
+    return noted;
+  });
+  return () => chores.evaluate((noted) => [...noted]);
+}

@@ -31,9 +31,9 @@ export async function endNow(page: Page): Promise<void> {
 }
 
 /** Clicks a control, and waits until that very element is gone. The next card may have one of the same name. */
-export async function pressAway(control: Locator, how: 'click' | 'tap' = 'click'): Promise<void> {
+export async function pressAway(control: Locator): Promise<void> {
   const handle = await control.elementHandle();
-  await handle[how]();
+  await handle.click();
   await handle.waitForElementState('hidden');
 }
 

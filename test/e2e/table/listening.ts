@@ -45,6 +45,12 @@ export async function listen(page: Page): Promise<void> {
         if (region && !isHushed(target)) changed.add(region);
       }
       for (const region of changed) {
+        // Of a log, only the new lines are said.
+        if (region.role === 'log') {
+          const added = changes.flatMap(({ target, addedNodes }) => (target === region ? [...addedNodes] : []));
+          if (known.has(region)) for (const line of added) if (line instanceof Element) say(line);
+          continue;
+        }
         // Put there anew with the same words, they are said again; a part of them that has not changed is not.
         if (known.has(region) && (textOf(region) !== said.get(region) || isRenewed(changes, region))) say(region);
       }

@@ -1,11 +1,13 @@
-/** Six people at six browsers, in one room, from the home page to a game that has begun. */
+/** People at browsers of their own, in one room, up to a game that has begun. */
 import { readFile } from 'node:fs/promises';
 import type { Browser, BrowserContextOptions } from '@playwright/test';
-import { loadAllProtocols } from '../../../shared/protocols.ts';
+import { loadAllProtocols, outlineOf } from '../../../shared/protocols.ts';
 import { readRecord } from '../../../shared/paxos/play/record.ts';
 import type { ScriptLine } from '../../../shared/game/network.ts';
 import { judge, type Judged } from '../../../shared/judge/judge.ts';
 import { seatsOf, type Seat } from '../../../shared/game/seats.ts';
+import type { RoomSettings } from '../../../shared/room/settings.ts';
+import { LivePlayer } from '../../support/live-player.ts';
 import { expect } from '../fixtures.ts';
 import { Person } from './person.ts';
 
@@ -28,10 +30,15 @@ export interface TableSettings {
 /** The first officer opens the room, and so is its host. */
 const HOST: Seat = 'P1';
 
+const NAMES: Partial<Record<Seat, string>> = { P1: 'Olga', P2: 'Omar', P3: 'Otto', A1: 'Ann', A2: 'Bo', A3: 'Cem' };
+
+/** What is left of an iPhone's screen between Safari's bars. */
+export const IPHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true } as const;
+
 /** Each person has a browser of their own. */
 export async function sixPeople(browser: Browser, options: BrowserContextOptions = {}): Promise<People> {
   const people = new Map<Seat, Person>();
-  for (const seat of seatsOf(3)) people.set(seat, await Person.arrive(browser, `Name of ${seat}`, options));
+  for (const seat of seatsOf(3)) people.set(seat, await Person.arrive(browser, NAMES[seat] ?? seat, options));
   return people;
 }
 
@@ -39,13 +46,47 @@ export async function goHome(people: People): Promise<void> {
   for (const { page } of people.values()) await page.context().close();
 }
 
-/** A new room, entered from the home page. */
-export async function sitDown(people: People, { level, walk = 'Instant', script = [] }: TableSettings): Promise<Table> {
-  const at = (seat: Seat): Person => {
+function finder(people: People): Table['at'] {
+  return (seat) => {
     const person = people.get(seat);
     if (!person) throw new Error(`nobody at ${seat}`);
     return person;
   };
+}
+
+/** A person takes over the place that this program holds. */
+export async function takeOver(player: LivePlayer, browser: Browser, options: BrowserContextOptions): Promise<Person> {
+  player.close();
+  const person = await Person.arrive(browser, player.name, options);
+  if (options.hasTouch === true) person.hands = 'tap';
+  await person.page.addInitScript(([code, token]) => localStorage.setItem(`room/${code}`, token), [
+    player.code,
+    player.token,
+  ] as const);
+  await person.page.goto(`/room/${player.code}`);
+  await person.button(/^(That’s me|是我)$/).click();
+  await expect(person.desk).toBeVisible();
+  return person;
+}
+
+/** Everyone is on a phone, in a game of three armies. Programs have seen to the lobby. */
+export async function onPhones(browser: Browser, origin: string, settings: RoomSettings): Promise<Table> {
+  const host = await new LivePlayer(origin, NAMES[HOST] ?? HOST).open(settings);
+  const players = new Map<Seat, LivePlayer>();
+  for (const seat of outlineOf(settings).seats(3)) {
+    const player = seat === HOST ? host : await new LivePlayer(origin, NAMES[seat] ?? seat).join(host.code);
+    await player.sit(seat);
+    players.set(seat, player);
+  }
+  expect(await host.arrange({ type: 'start' })).toEqual({ ok: true });
+  const people = new Map<Seat, Person>();
+  for (const [seat, player] of players) people.set(seat, await takeOver(player, browser, IPHONE));
+  return { code: host.code, at: finder(people), people: [...people.values()] };
+}
+
+/** A new room, entered from the home page. */
+export async function sitDown(people: People, { level, walk = 'Instant', script = [] }: TableSettings): Promise<Table> {
+  const at = finder(people);
   const host = at(HOST);
   const code = await host.open();
   await settle(host, level, walk, script);
