@@ -1,9 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { Seat } from '../../../shared/game/seats.ts';
   import {
     kindsSentBy,
     REPLIES,
     statesOf,
+    type NotebookState,
     type ReplyKind,
     type SentKind,
   } from '../../../shared/two-phase-commit/letters.ts';
@@ -27,13 +29,20 @@
     ...(letters.length > 0 ? [['answer', m.free_answer()] as const] : []),
   ]);
 
+  interface Form {
+    kind: SentKind | 'write' | 'answer';
+    state: NotebookState;
+    to: Seat[];
+    re: string;
+    reply: ReplyKind | null;
+  }
   const form = $state(
-    untrack(() => ({
-      kind: 'write' as SentKind | 'write' | 'answer',
+    untrack((): Form => ({
+      kind: 'write',
       state: play.view.notebook.state,
       to: [...addressable(play.view)],
       re: letters.at(-1)?.id ?? '',
-      reply: null as ReplyKind | null,
+      reply: null,
     })),
   );
   const replies = $derived(REPLIES[play.view.received.get(form.re)?.letter.kind ?? 'yes']);

@@ -1,8 +1,15 @@
 <script lang="ts">
-  import { provideCast } from '../../../client/parts/cast.ts';
+  import type { Component as AnyComponent } from 'svelte';
+  import { provideCast, type Names } from '../../../client/parts/cast.ts';
+  import type { Named } from '../../../shared/protocols.ts';
 
   /** Shows a component in a game whose players have these names. */
-  let { named = {}, names, Component, props } = $props();
+  let {
+    named = {},
+    names,
+    Component,
+    props,
+  }: { named?: Named; names: Names; Component: AnyComponent; props: object } = $props();
 
   provideCast(
     () => named,
