@@ -54,7 +54,7 @@ test('a warm-up, a prediction, an exit ticket and homework @long', async ({ page
   await goTo('missions');
   await expect(phone.getByRole('button', { name: 'Menu' })).toBeVisible();
   await besideDesk(page, (live) => live.rule({ type: 'move', student: 's1', place: null }));
-  await expect(phone.getByRole('region', { name: 'While you wait' })).toBeVisible();
+  await phone.getByRole('button', { name: 'While you wait' }).click();
   await answer(phone);
   await look(phone, 'prediction', 'phone');
 

@@ -6,13 +6,34 @@ import { Person } from './table/person.ts';
 
 test.use({ locale: 'en-US' });
 
+test('the red army’s board fits a phone either way up, and a messenger is captured by keyboard', async ({ page }) => {
+  await startLesson(page, 'red-army');
+  const messenger = page.locator('.messenger').first();
+  await messenger.waitFor();
+  await page.getByRole('button', { name: 'Pause' }).click();
+  for (const viewport of [
+    { width: 390, height: 664 },
+    { width: 844, height: 390 },
+  ]) {
+    await page.setViewportSize(viewport);
+    await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBe(viewport.height);
+    await expect(messenger).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: 'Copy' })).toBeInViewport({ ratio: 1 });
+    await look(page, 'red-board', `${viewport.width}`);
+  }
+  await messenger.press('Enter');
+  await expect(page.getByRole('button', { name: 'Capture' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('Catches left: 19 of 20')).toBeVisible();
+});
+
 test('a red army that captures only accept letters holds out within its budget, and reads why it worked @long', async ({
   page,
 }) => {
   const red = new Person(page, 'Player');
   await page.addInitScript(capture, 'accept #');
   await startLesson(page, 'red-army');
-  await expect(page.getByText(/^Lesson \d+$/)).toBeVisible();
+  await expect(page.getByText('When things go wrong')).toBeVisible();
   await expect(page.getByText('Stop them agreeing for 60 s.')).toBeInViewport();
   await expect(page.getByText(/^Catches left: \d+ of 20$/)).toBeInViewport();
   await expect(red.button('End now')).toBeInViewport();
