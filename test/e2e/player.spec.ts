@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { isWhollyInSight } from './table/in-sight.ts';
 import { endNow, startLesson } from './table/lesson.ts';
+import { Person } from './table/person.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 664 } });
 
@@ -56,3 +57,23 @@ for (const lesson of ['crossing', 'one-raid']) {
     await stepToTheEnd(page);
   });
 }
+
+test('the ending and its replay name the players, and a shared link doesn’t', async ({ browser, page }) => {
+  const host = new Person(page, 'ms wu');
+  await host.open();
+  await host.sit('A1');
+  await host.button('Put bots in the 5 empty seats').click();
+  await host.button('Start game').click();
+  await endNow(page);
+  const camp = (on: Page) => on.locator('.player [data-seat=A1] .name b');
+  await expect(camp(page)).toHaveText('ms wu', { useInnerText: true });
+
+  await host.button('Guided replay').click();
+  await expect(page.getByLabel('View as')).toContainText('ms wu');
+  await host.button('Share').click();
+  await host.button('Create link').click();
+  const { page: theirs } = await Person.arrive(browser, 'Sam', {});
+  await theirs.goto(await page.getByRole('textbox', { name: 'Link' }).inputValue());
+  await expect(camp(theirs)).toHaveText('general 1');
+  expect(await theirs.content()).not.toContain('ms wu');
+});
