@@ -293,7 +293,7 @@
   }
   @media (max-height: 500px) and (min-width: 36rem) {
     .seat {
-      grid-template: 'field desk' 1fr 'bar desk' auto / minmax(0, 1fr) minmax(21.5rem, 44%);
+      grid-template: 'field desk' 1fr 'bar desk' auto / minmax(0, 1fr) minmax(20.375rem, 44%);
     }
   }
 </style>
