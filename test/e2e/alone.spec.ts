@@ -72,7 +72,8 @@ test.describe('by keyboard', () => {
     await new Person(page, 'Wu').atTable('A1');
     for (const stamp of ['Write down #1 as promised', 'Enclose nothing', 'Promise']) await keys.press(stamp);
     for (const stamp of ['Write down #1 06:00 as accepted', 'Accept']) await keys.press(stamp);
-    await expect(page.getByRole('log')).toContainText('we attack at 06:00');
+    await expect(page.getByRole('article')).toBeHidden();
+    await expect(page.getByRole('region', { name: 'Your notebook' })).toContainText('#1 06:00');
     await keys.press('Menu');
     await keys.press('End now');
     await keys.again('Yes, end it now');

@@ -95,7 +95,7 @@ test('F1: killed twice in the middle, everyone goes on to consensus, each letter
   await expect(officer.cards('accepted #1, 06:00')).toHaveCount(3);
   await announce(officer, '06:00', 'accepted #1, 06:00');
   for (const person of table.people.filter((other) => other !== officer))
-    await expect(person.page.getByRole('log')).toContainText('we attack at 06:00');
+    await expect(person.page.getByRole('log')).toContainText('Letter from Olga: attack at 06:00.');
   await endGame(table);
   const { text, record, page } = await judgedTwice(table.at('P1'));
   expect(record).toMatchObject({ ok: true, verdict: { outcome: 'consensus', quadrant: 'sound', violations: [] } });

@@ -45,8 +45,8 @@ test('a lesson: what to do next, a warning, each letter that comes, a question, 
   const officer = new Person(page, 'Player');
   await ask(officer, 1);
   await ear.hears(
-    /^Letter from general 1: ok #1, nothing accepted\.$/,
-    /^Letter from general 2: ok #1, nothing accepted\.$/,
+    /^Letter from general 1: ok #1\.$/,
+    /^Letter from general 2: ok #1\.$/,
     /^Tap the promises for #1/,
   );
   await officer.press(officer.stamp('Propose 06:00'));
