@@ -1,24 +1,12 @@
-<script lang="ts" module>
-  import type { Seat } from '../../shared/game/seats.ts';
-
-  /** A letter in the valley. */
-  export interface Flight {
-    readonly key: string;
-    readonly from: Seat;
-    readonly to: Seat;
-    /** From 0 to 1. */
-    readonly progress: number;
-  }
-</script>
-
 <script lang="ts" generics="F extends Flight">
   import type { Snippet } from 'svelte';
+  import type { Seat } from '../../shared/game/seats.ts';
   import { m } from '../i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
   import Term from '../parts/Term.svelte';
   import Landscape from './Landscape.svelte';
-  import { keepApart, pointOn, ridgeOf, roadOf, type Layout } from './layout.ts';
+  import { keepApart, pointOn, ridgeOf, roadOf, type Flight, type Layout } from './layout.ts';
 
   /**
    * The board: one row of camps along each edge, and the valley between them. It knows no protocol, and shows only what

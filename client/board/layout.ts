@@ -3,6 +3,15 @@ import { isAcceptor, isProposer, type Seat } from '../../shared/game/seats.ts';
 import { outlineOf, type Named } from '../../shared/protocols.ts';
 import type { Point } from './hill.ts';
 
+/** A letter in the valley. */
+export interface Flight {
+  readonly key: string;
+  readonly from: Seat;
+  readonly to: Seat;
+  /** From 0 to 1. */
+  readonly progress: number;
+}
+
 export interface Layout {
   readonly far: readonly Seat[];
   readonly near: readonly Seat[];

@@ -64,11 +64,11 @@
   $effect.pre(() => {
     void messengers;
     const focused = document.activeElement;
-    if (!section?.contains(focused)) return;
+    if (focused === null || !section?.contains(focused)) return;
     const wasPicked = key !== undefined && picked === undefined;
     void tick().then(() => {
       if (wasPicked) key = undefined;
-      if (focused?.isConnected === true && !(wasPicked && focused.matches('.stamp'))) return;
+      if (focused.isConnected && !(wasPicked && focused.matches('.stamp'))) return;
       (section?.querySelector<HTMLElement>('.messenger') ?? section)?.focus({ preventScroll: true });
     });
   });

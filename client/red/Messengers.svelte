@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { Flight } from '../board/Board.svelte';
+  import type { Flight } from '../board/layout.ts';
   import type { Face } from '../words/protocol-words.ts';
 
   export interface Walking extends Flight {

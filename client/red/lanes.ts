@@ -1,7 +1,6 @@
 /** Keeps messengers apart, so that each can be tapped. The valley is cut into cells, and a cell holds one messenger. */
-import type { Flight } from '../board/Board.svelte';
 import type { Point } from '../board/hill.ts';
-import { pointOn, type Layout } from '../board/layout.ts';
+import { pointOn, type Flight, type Layout } from '../board/layout.ts';
 
 /** The room that a messenger needs, in pixels. */
 interface Size {

@@ -5,7 +5,7 @@ import type { Letter } from '../../shared/game/message-log.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import { isSameAct } from '../../shared/replay/steps.ts';
 import { countUpTo, valueAt } from '../../shared/replay/value-timeline.ts';
-import type { Flight } from '../board/Board.svelte';
+import type { Flight } from '../board/layout.ts';
 
 export interface RoadLetter extends Flight {
   readonly letter: Letter;

@@ -15,6 +15,7 @@
   import RedBar from '../red/RedBar.svelte';
   import SeatStanding from '../replay/SeatStanding.svelte';
   import Diagram from '../diagram/Diagram.svelte';
+  import type { StatePart } from './protocol-parts.ts';
   import EventList from './EventList.svelte';
   import HostControls from './HostControls.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
@@ -95,7 +96,7 @@
 {/snippet}
 {#snippet pinned(seat: Seat)}
   <Part of={watch.header} name="state">
-    {#snippet children({ standing })}<SeatStanding standing={standing(watch.game.referee, seat)} />{/snippet}
+    {#snippet children({ standing }: StatePart)}<SeatStanding standing={standing(watch.game.referee, seat)} />{/snippet}
   </Part>
   {@const one = view.seats.find((place) => place.seat === seat)}
   {#if one !== undefined && one.member !== null && !over}

@@ -74,7 +74,7 @@ function capture(text: string): void {
       if (messenger.textContent.includes(text) && tap(messenger)) tap(document.querySelector('.stamp'));
       await new Promise(requestAnimationFrame);
     }
-    setTimeout(captureAll, 500);
+    setTimeout(() => void captureAll(), 500);
   }
   void captureAll();
 }
