@@ -63,13 +63,13 @@
   // When the messenger that the keyboard is at has gone, the focus moves to the first one that is left.
   $effect.pre(() => {
     void messengers;
-    const focused = document.activeElement;
-    if (focused === null || !section?.contains(focused)) return;
+    const [root, focused] = [section, document.activeElement];
+    if (focused === null || !root?.contains(focused)) return;
     const wasPicked = key !== undefined && picked === undefined;
     void tick().then(() => {
       if (wasPicked) key = undefined;
       if (focused.isConnected && !(wasPicked && focused.matches('.stamp'))) return;
-      (section?.querySelector<HTMLElement>('.messenger') ?? section)?.focus({ preventScroll: true });
+      (root.querySelector<HTMLElement>('.messenger') ?? root).focus({ preventScroll: true });
     });
   });
 
