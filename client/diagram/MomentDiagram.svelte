@@ -22,6 +22,8 @@
 
   /** The aspect ratio that is used until the container is measured. */
   const USUAL = 2.5;
+  /** In a narrower picture, the lanes' names would leave little room for the letters. */
+  const NARROWEST = 1.9;
 
   const id = $props.id();
   const here = castHere();
@@ -35,9 +37,10 @@
     const state = drawing.upTo(header.id, header, seen.slice(0, countUpTo(seqs, seq)));
     const turned = width > 0 && width < TURNED_BELOW;
     const units = unitsIn(height);
+    const aspect = height > 0 ? width / height : USUAL;
     const look = turned
       ? { turned, viewport: viewportBefore(state, moment, units), units, breadth: width }
-      : { turned, viewport: viewportBefore(state, moment), afar: height > 0 ? width / height : USUAL };
+      : { turned, viewport: viewportBefore(state, moment), afar: Math.max(NARROWEST, aspect) };
     const picture = pictureOf(state, { ...look, moment }, pictureWords(part));
     const place = along(picture.frame, timeOf(state, moment));
     const now = turned ? `M0 ${place}H${picture.width}` : `M${place} 0V${picture.height}`;

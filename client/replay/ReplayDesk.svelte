@@ -140,7 +140,7 @@
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     /* Below this height, the board no longer fits and the page scrolls. */
-    height: clamp(17rem, 100svh - var(--top, 0px) - var(--below, var(--foot, 0px)), 60rem);
+    height: clamp(var(--least, 32rem), 100svh - var(--top, 0px) - var(--below, var(--foot, 0px)), 60rem);
     border-bottom: 1px solid var(--edge);
   }
   label {
@@ -174,6 +174,11 @@
     .stage.one {
       grid-template-columns: minmax(0, 70rem);
       justify-content: center;
+    }
+  }
+  @media (max-height: 500px) and (min-width: 38rem) {
+    .stage {
+      --least: 18rem;
     }
   }
   /* A phone has no keyboard. */
