@@ -34,7 +34,7 @@
     {#snippet camp(seat)}
       <SeatStanding standing={standing?.(seat)} order={battle?.orders.find((one) => one.seat === seat)?.words} />
     {/snippet}
-    {#snippet letter({ letter: one, captured })}
+    {#snippet letter({ letter: one, captured }: RoadLetter)}
       {@const { title, detail = '' } = words.face(one)}
       <p class={['slip', `a${cast.army(one.from)}`, { captured }]}>
         <span class="hidden">

@@ -15,7 +15,7 @@ const at = <T>(timeline: ValueTimeline<T> | undefined, seq: number, blank: T): T
 export function standingOf(index: SessionIndex, seat: Seat, seq: number): Standing | null {
   if (index.header.letters === 'announcements') return null;
   const { known, told } = at(index.minds.get(seat), seq, BLANK_MIND);
-  const own = isAcceptor(seat) ? generalAt(index, seat, seq) : officerAt(index, seat as Proposer, seq);
+  const own = isAcceptor(seat) ? generalAt(index, seat, seq) : officerAt(index, seat, seq);
   if (own.note !== undefined) return own;
   if (known.length > 0) return { ...own, note: knowsNote(known) };
   return told.length > 0 ? { ...own, note: { words: m.replay_told({ value: told.join(m.list_comma()) }) } } : own;
