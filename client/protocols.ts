@@ -31,7 +31,7 @@ export interface Parts {
   readonly lessonSheet?: Component<{ lesson: Lesson }>;
   readonly puzzles: Kit;
   readonly player: PlayerFold;
-  readonly table: Component<DeskProps>;
+  readonly desk: Component<DeskProps>;
   readonly words: Words;
   readonly state: StatePart;
   readonly verdict: Component<VerdictProps>;

@@ -11,13 +11,14 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
+  import Term from '../parts/Term.svelte';
 
   /** A notebook on a desk. A changed entry is struck out, never removed. */
   let { lines, children }: { lines: readonly Line[]; children?: Snippet } = $props();
 </script>
 
 <section aria-label={m.general_notebook()}>
-  <p class="eyebrow" aria-hidden="true">{m.general_notebook()}</p>
+  <p class="eyebrow" aria-hidden="true">{m.general_notebook()}<Term of="storage" /></p>
   <dl>
     {#each lines as { label, entry, struck = '' } (label)}
       <div>
@@ -53,6 +54,12 @@
     border-radius: var(--r-paper);
     background: var(--notebook);
     box-shadow: var(--lift-1);
+  }
+  /* Beside a letter on a phone, the title has no room for the textbook's term. */
+  @media (max-width: 36rem), (max-height: 500px) {
+    .eyebrow > :global(.term) {
+      display: none;
+    }
   }
   dl {
     flex: 1;

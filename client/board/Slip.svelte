@@ -4,16 +4,27 @@
   import { m } from '../i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
+  import Term from '../parts/Term.svelte';
+  import type { TermId } from '../words/terms.ts';
 
   /** The letter that lies open on a desk. `kind` names it as the protocol does, and `words` say what it asks. */
-  let { from, kind, words, children }: { from: Seat; kind: string; words: string; children?: Snippet } = $props();
+  interface Props {
+    from: Seat;
+    kind: string;
+    words: string;
+    /** The textbook's name for the letter. */
+    term?: TermId;
+    children?: Snippet;
+  }
+  let { from, kind, words, term, children }: Props = $props();
 
   const cast = castHere();
 </script>
 
 <article class="slip a{cast.army(from)}" aria-label={m.board_letter_from({ who: cast.label(from), letter: kind })}>
-  <p class="row-2" data-cuts>
+  <p class="sender" data-cuts>
     <Badge seat={from} /><b class:capital={cast.player(from) === null}>{cast.label(from)}</b>
+    {#if term !== undefined}<span class="phase"><Term of={term} below /></span>{/if}
   </p>
   <p class="words"><b>{kind}:</b> {words}</p>
   {@render children?.()}
@@ -32,7 +43,21 @@
   article > :global(*) {
     color: var(--ink);
   }
-  .row-2 b {
+  .sender {
+    display: flex;
+    align-items: center;
+    gap: var(--s-1);
+    font-size: var(--text-1);
+  }
+  .sender > :global(.badge) {
+    width: 1.5rem;
+    height: 1.5rem;
+  }
+  .phase {
+    flex: none;
+    margin-left: auto;
+  }
+  .sender b {
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;

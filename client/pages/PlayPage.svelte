@@ -40,7 +40,7 @@
 {#if model.play !== null}
   {@const { play } = model}
   {#key play}
-    <Part of={play.header} name="table">
+    <Part of={play.header} name="desk">
       {#snippet children(Desk)}
         <Desk
           {play}

@@ -64,7 +64,7 @@
       void import('./VerdictPage.svelte').catch(() => undefined);
       prefetchParts(named, 'ending', 'words', 'verdict', 'replay', 'diagram');
     };
-    if (current === 'lobby') prefetchParts(named, 'rules', 'player', 'table');
+    if (current === 'lobby') prefetchParts(named, 'rules', 'player', 'desk');
     if (current === 'over') verdict();
     if (current !== 'playing') return undefined;
     if (watches) prefetchParts(named, 'words', 'state', 'diagram');

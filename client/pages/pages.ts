@@ -7,7 +7,7 @@ import { prefetchParts, pagePart } from '../protocols.ts';
 /** On its way while a room is asked, or a class waits. Where it is shown, the page says what has not come. */
 function table(): void {
   void Promise.allSettled([import('./RoomPages.svelte')]);
-  prefetchParts({}, 'player', 'table');
+  prefetchParts({}, 'player', 'desk');
 }
 
 /** Loads a page and, at the same time, the data that it can't be shown without. */

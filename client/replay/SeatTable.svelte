@@ -24,8 +24,8 @@
   const past = $derived({ letter });
 </script>
 
-<Part of={log.header} name="table">
-  {#snippet children(PlayerTable)}
-    <PlayerTable {play} act={() => Promise.resolve(null)} now={() => play.view.at} connected paused {past} />
+<Part of={log.header} name="desk">
+  {#snippet children(Desk)}
+    <Desk {play} act={() => Promise.resolve(null)} now={() => play.view.at} connected paused {past} />
   {/snippet}
 </Part>
