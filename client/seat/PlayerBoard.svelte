@@ -295,5 +295,11 @@
     .seat {
       grid-template: 'field desk' 1fr 'bar desk' auto / minmax(0, 1fr) minmax(20.375rem, 44%);
     }
+    .desk {
+      padding: 0 var(--s-1) var(--s-1);
+    }
+    h2.capital {
+      font-size: var(--text-2);
+    }
   }
 </style>
