@@ -114,7 +114,7 @@ async function play(phone: Page): Promise<number> {
   await pick(officer, 'ok #1');
   await officer.move(officer.stamp('提议 06:00'));
   await pick(officer, 'Accepted（#1');
-  for (const stamp of ['通告 06:00', '06:00 进攻']) await officer.move(officer.stamp(stamp));
+  for (const stamp of ['06:00 已选定', '通告 06:00', '06:00 进攻']) await officer.move(officer.stamp(stamp));
   await optionsOn(phone).first().tap();
   const result = await phone
     .getByRole('dialog')

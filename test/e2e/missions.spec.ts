@@ -63,7 +63,10 @@ test('a class sees each room’s mission, and a latecomer joins people @long', a
   await expect(page.getByText('Mission 1 · 0 finished')).toHaveCount(2);
   await look(page, 'mission', 'dashboard');
   await page.goto(`/desk/${code}/wall`);
-  await expect(page.getByRole('listitem')).toHaveText(['Room 1 mission 1', 'Room 2 mission 1']);
+  await expect(page.getByRole('listitem').filter({ hasText: /^Room/ })).toHaveText([
+    'Room 1 mission 1',
+    'Room 2 mission 1',
+  ]);
   await look(page, 'mission', 'projector');
   for (const one of [student, late]) await one.page.context().close();
 });

@@ -1,7 +1,7 @@
 /** The stubborn officer, played by a person in the saboteur's seat, with nothing but what the page offers. */
 import { expect, test } from './fixtures.ts';
 import { recordGame, rightOption, startLesson, verdictOn } from './table/lesson.ts';
-import { ask, propose } from './table/officer.ts';
+import { announce, ask, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 
 const NOT_TOLERATED = 'The rules you’re playing by are called Paxos.';
@@ -27,6 +27,7 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   await (await rightOption(page)).click();
   await saboteur.button('Continue').click();
   await propose(saboteur, 3, '06:00');
+  await announce(saboteur, '06:00', 'accepted #3, 06:00');
   await saboteur.move(saboteur.stamp('Attack at 06:00'));
 
   await expect(verdictOn(page)).toBeVisible();

@@ -44,16 +44,14 @@ test('a lesson: what to do next, a warning, each letter that comes, a question, 
   await startLesson(page, 'one-officer');
   const officer = new Person(page, 'Player');
   await ask(officer, 1);
-  await ear.hears(
-    /^Letter from general 1: ok #1\.$/,
-    /^Letter from general 2: ok #1\.$/,
-    /^Tap the promises for #1/,
-  );
+  await ear.hears(/^Letter from general 1: ok #1\.$/, /^Letter from general 2: ok #1\.$/, /^Tap the promises for #1/);
   await officer.press(officer.stamp('Propose 06:00'));
   await ear.hears(/^First tap the promises that you rely on/);
   await propose(officer, 1, '06:00');
   await ear.hears(/^Letter from general 2: accepted #1, 06:00\.$/, /^Letter from general 3: accepted #1, 06:00\.$/);
   await announce(officer, '06:00', 'accepted #1, 06:00');
+  await ear.hears(/Announce it to everyone/);
+  await officer.move(officer.stamp('Announce 06:00'));
   await ear.hears(/^(→ )?Order your army to attack at 06:00/);
   await officer.move(officer.stamp('Attack at 06:00'));
   await ear.hears(/^→ .*promised your #\d+\?$|^→ How many more oks/);

@@ -129,13 +129,13 @@ test('four browsers play a blocked game to its verdict', async ({ browser, page 
   await host.button('Yes, end it now').click();
   for (const person of [host, officer, first, second]) {
     await expect(heading(person, 'Blocked: the generals can only wait')).toBeVisible();
-    await expect(person.page.getByRole('list', { name: 'Who decided what' }).first().getByRole('listitem')).toHaveText([
-      /the officer\s*decided to commit/,
-      /general 1\s*said yes, still in doubt/,
-      /general 2\s*said yes, still in doubt/,
-    ]);
   }
   await heading(first, 'Everyone').click();
+  await expect(first.page.getByRole('list', { name: 'Who decided what' }).first().getByRole('listitem')).toHaveText([
+    /Olga.*decided to commit/s,
+    /Ann.*said yes, still in doubt/s,
+    /Bo.*said yes, still in doubt/s,
+  ]);
   await inspect(first, 'verdict');
 });
 

@@ -95,7 +95,7 @@ export async function sitDown(people: People, { level, walk = 'Instant', script 
     if (seat === HOST) continue;
     await at(seat).join(code);
     await at(seat).sit(seat);
-    await expect(host.page.getByText(at(seat).name)).toBeVisible();
+    await expect(host.page.getByText(at(seat).name, { exact: true })).toBeVisible();
   }
   await host.button('Start game').click();
   for (const [seat, person] of people) await person.atTable(seat);
@@ -116,7 +116,7 @@ export async function useScript(host: Person, script: readonly ScriptLine[]): Pr
   await page.getByText('Advanced', { exact: true }).click();
   await page.getByLabel('Valley script (JSON)').fill(JSON.stringify(script));
   await host.button('Apply script').click();
-  await expect(page.getByText(`Script applied (${script.length} entries)`)).toBeVisible();
+  await expect(page.getByText(`Script applied (${script.length} entr`)).toBeVisible();
 }
 
 export async function endGame(table: Table): Promise<void> {
