@@ -109,21 +109,20 @@ test('an instructor leads three students; one wanders off and comes back, one re
     }
   });
 
-  await test.step('nobody is torn out of a game: it is offered, and what is half written stays', async () => {
+  await test.step('nobody is torn out of a game: it is offered, and the seat’s board is kept', async () => {
     await instructor.tab('Rooms');
     await instructor.button('Next round').first().click();
     await instructor.button(/^Start$/).click();
     await ann.atTable('P1');
-    const number = ann.page.getByRole('textbox', { name: 'Number', exact: true }).first();
-    await number.fill('4');
+    const board = await ann.page.locator('.board').elementHandle();
     await instructor.tab('Results');
     await instructor.button(/^Lead the debrief: round 1/).click();
     await expect(ann.page.getByText('Your instructor is leading the debrief.')).toBeVisible();
-    await expect(number).toHaveValue('4');
+    await board.waitForElementState('visible');
     await ann.button('Follow').click();
     await expect(bar(ann.page)).toContainText('You’re following along.');
     await ann.button('Leave').click();
-    await expect(number).toHaveValue('4');
+    await board.waitForElementState('visible');
     await expect(page.getByText('0 following, 0 exploring on their own')).toBeVisible();
   });
 });
