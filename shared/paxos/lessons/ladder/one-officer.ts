@@ -54,8 +54,8 @@ export const oneOfficer: SceneLesson = {
         ...claim('P1'),
         say: {
           P1: text(
-            'A time is chosen once a majority accept it under one number. Tap the acceptances that prove it, then Announce.',
-            '多数将军在同一个编号下接受了某个时间，它就选定了。点选能作证的回信，再点“通告”。',
+            'A time is chosen once a majority accept it under one number. Tap the acceptances that prove it, then “is chosen”.',
+            '多数将军在同一个编号下接受了某个时间，它就选定了。点选能作证的回信，再点“已选定”。',
           ),
         },
       },
