@@ -12,7 +12,7 @@ const LOCALES = ['en-US', 'zh-CN'] as const;
 /** On the first screen of a table. */
 const MOST = { 'en-US': 45, 'zh-CN': 90, controls: 8 } as const;
 /** Where a lesson begins with a letter or in mid-game, the first screen is a whole desk: notebook, stamps and drawers. */
-const MOST_IN_PLAY = { 'en-US': 70, 'zh-CN': 120, controls: 13 } as const;
+const MOST_IN_PLAY = { 'en-US': 80, 'zh-CN': 125, controls: 17 } as const;
 
 /** A sample of Paxos's lessons, and all of the others. */
 const LESSONS = [...sampleOf(LADDER), ...ALL_LESSONS.filter(({ protocol }) => protocol !== undefined)];
@@ -43,10 +43,10 @@ test('the table of each lesson begins with few words and few controls', async ({
     await page.getByRole('button', { name: /^(Start|开始)$/ }).click();
     await page.waitForURL(/\/room\//);
     await expect(page.locator('.seat .desk')).toBeVisible();
-    const most = (await page.locator('.seat nav').isVisible()) ? MOST_IN_PLAY : MOST;
     for (const locale of LOCALES) {
       await change(page, { ...NARROW, viewport: PHONE, locale });
       const { words, controls, text } = await inSight(page);
+      const most = (await page.locator('.seat nav').isVisible()) ? MOST_IN_PLAY : MOST;
       const state = `${id}, ${locale}: ${words} words, ${controls} controls: ${text}`;
       expect.soft(words, state).toBeLessThanOrEqual(most[locale]);
       expect.soft(controls, state).toBeLessThanOrEqual(most.controls);

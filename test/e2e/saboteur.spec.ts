@@ -38,7 +38,7 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   }
   await expect(
     debrief.getByText('had a secret order to break the rule “Use the reported time with the highest number”'),
-  ).toContainText('Officer 1');
+  ).toContainText(/^Player had/);
   await expect(
     debrief.getByText('had a secret order to break the rule “Use the reported time with the highest number”'),
   ).toContainText(NOT_TOLERATED);

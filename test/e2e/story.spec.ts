@@ -138,7 +138,7 @@ test('the story’s first scene: one officer after the other, to consensus @long
   expect(page).toEqual(record.ok ? record.verdict : null);
   for (const person of table.people)
     await expect(person.page.getByText('Consensus reached', { exact: true }).first()).toBeVisible();
-  await expect(table.at('A2').page.getByText('a general can’t see what the others accept.')).toBeVisible();
+  await expect(table.at('A3').page.getByText('a general can’t see what the others accept.')).toBeVisible();
 });
 
 test('O4: the stubborn officer writes freely, is warned, insists, breaks agreement, and bears the blame @long', async ({
