@@ -110,7 +110,8 @@ test('an officer’s stamps keep their places through a round', async ({ browser
 
 test('five armies fit a small phone, and a phone on its side', async ({ browser, baseURL }) => {
   const wishes = ['06:00', '07:00', '08:00', '09:00', '10:00'];
-  const table = await seatTable({ origin: baseURL ?? '' }, settingsWith({}, { armies: 5, level: 'coached', wishes }));
+  const settings = { ...settingsWith({}, { armies: 5, level: 'coached' }), wishes };
+  const table = await seatTable({ origin: baseURL ?? '' }, settings);
   const officer = await takeOver(table.at('P1'), browser, IPHONE);
   await ask(officer, 1);
   await grant(table, 5, 'prepare');
