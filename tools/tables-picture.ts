@@ -1,4 +1,4 @@
-/** Writes docs/screens/tables.jpg from test screenshots: a general's table on a laptop and an officer's on a phone. */
+/** Writes docs/screens/tables.jpg from test screenshots: a general's board on a laptop and an officer's on a phone. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { chromium } from '@playwright/test';

@@ -53,9 +53,7 @@ test('a game in a room is debriefed, replayed from a seat and shared @long', asy
   await page.getByRole('button', { name: /^Put bots in/ }).click();
   await host.button('Start game').click();
   await expect(general.prompt).toContainText('How do you vote?');
-  await expect(page.getByRole('group', { name: 'Space-time diagram' })).toContainText(
-    'the officer to general 1: prepare',
-  );
+  await expect(page.getByRole('group', { name: 'Space-time diagram' })).toContainText('the officer to Ann: prepare');
   await host.button('End now').click();
   await host.button('Yes, end it now').click();
 
