@@ -2,6 +2,8 @@
 import { personSeated } from '../../shared/game/events.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
+import { m } from '../i18n/generated/messages.js';
+import { isAlone } from '../net/alone-room-code.ts';
 import type { Names } from '../parts/cast.ts';
 
 /** The record says who sat where. Without it, `seated` does. */
@@ -12,7 +14,8 @@ export function playersOf(view: RoomView, seated: RoomView['seats'], index: Sess
   return new Map(
     [...members].flatMap(([seat, member]) => {
       const name = people.find((one) => member !== null && one?.member === member)?.name ?? null;
-      return name === null ? [] : [[seat, name] as const];
+      // A solo player who gave no name is better known by their seat.
+      return name === null || (isAlone(view.code) && name === m.home_player()) ? [] : [[seat, name] as const];
     }),
   );
 }

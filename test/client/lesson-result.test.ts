@@ -2,7 +2,8 @@
 import { beforeEach, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { lessonHeadline, type Played } from '../../client/paxos/lessons/headline.ts';
-import { attackWords, redHeadline, unconfirmedWords } from '../../client/paxos/words/outcome.ts';
+import { namedCast } from '../../client/parts/cast.ts';
+import { endingFacts, redHeadline } from '../../client/paxos/words/outcome.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
 import type { Battle, Verdict } from '../../shared/paxos/judge/verdict.ts';
@@ -75,14 +76,17 @@ test('outside a lesson, the red army wins if its camp holds', () => {
   expect(redHeadline(UNDECIDED, null)).toEqual({ words: 'You kept them from agreeing', won: true });
 });
 
+const factsOf = (verdict: Verdict, plain: boolean) =>
+  endingFacts(verdict, null, { seat: null, cast: namedCast({}), plain, intended: true }).map(namedCast({}).sentence);
+
 test('an agreement without a victory is explained', () => {
-  expect(attackWords(UNTOLD)).toEqual(['Too few armies heard the time before dawn.']);
+  expect(factsOf(UNTOLD, false)).toEqual(['Too few armies heard the time before dawn.']);
 });
 
 test('a game of announcements is told without Paxos terms', () => {
   const armies = [1, 2].map((army) => ({ army, value: '06:00', justified: true }));
   const battle: Battle = { outcome: 'victory', value: '06:00', earned: false, armies };
-  expect(unconfirmedWords(battle, { type: 'undecided' }, 'P1')).toEqual([
+  expect(factsOf({ ...UNDECIDED, battle }, true)).toEqual([
     'Armies 1 and 2 attacked together at 06:00.',
     'It worked, but they couldn’t both be sure that it would.',
   ]);

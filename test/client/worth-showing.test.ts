@@ -9,8 +9,9 @@ import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
 import { exampleText } from '../support/example-text.ts';
+import { cast } from '../../client/paxos/parts.ts';
 import { stopWords } from '../../client/paxos/replay/stop-words.ts';
-import { stopsOf } from '../../shared/paxos/replay/tour.ts';
+import { tourOf } from '../../shared/paxos/replay/tour.ts';
 import { exampleSession } from './support/replays.ts';
 
 const worthShowing = (games) => games.map((game) => ({ game, ...worthOf(game) })).toSorted((a, b) => a.rank - b.rank);
@@ -159,7 +160,7 @@ describe('O6: two officers use one number', () => {
 
   test('both are named, and whose number it is', () => {
     const { index, record } = exampleSession('number-reused');
-    expect(stopsOf(index, judgeRecord(record)).map(stopWords)).toContain(
+    expect(tourOf(index, judgeRecord(record)).map((stop) => stopWords(stop, cast))).toContain(
       'Two officers have used number 1: first officer 1, and now officer 2. Only officer 1 is supposed to use it.',
     );
   });
