@@ -51,6 +51,6 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
     .filter({ has: page.getByRole('heading', { name: 'What broke agreement' }) });
   await expect(blame.getByRole('listitem')).toHaveCount(1);
   await expect(blame.getByRole('listitem')).toContainText('Player');
-  await expect(blame.getByRole('img', { name: 'Rule O4' })).toBeVisible();
+  await expect(blame).toContainText('Rule broken: Use the reported time with the highest number');
   await expect(blame).toContainText('It only took one move');
 });
