@@ -76,7 +76,7 @@
 
 {#snippet camps(seats: readonly Seat[])}
   {@const many = layout.width / seats.length < CROWDED}
-  <ul class="row camps" class:many>
+  <ul class="row camps" class:many class:named={seats.some((seat) => cast.player(seat) !== null)}>
     {#each seats as seat (seat)}
       {@const name = cast.player(seat)}
       <li class:down={down.includes(seat)} data-seat={seat}>
@@ -180,6 +180,10 @@
     justify-content: center;
     gap: var(--s-1);
     line-height: 1.15;
+  }
+  /* A player's name takes two lines, and a bot's beside it lines up with it. */
+  .named .name {
+    min-height: 2.5em;
   }
   .name > span {
     min-width: 0;

@@ -46,7 +46,7 @@
     aria-current={hinted ? 'step' : undefined}
     onclick={onpress}
   >
-    {@render face()}{#if picked}<span class="tick"><Icon name="check" /></span>{/if}
+    {@render face()}{#if picked !== undefined}<span class="tick"><Icon name="check" /></span>{/if}
   </button>
 {:else}
   <p class={['face', look, { hinted }]}>
@@ -128,6 +128,14 @@
     border-radius: 50%;
     background: var(--action);
     color: var(--on-action);
+  }
+  /* An empty ring invites the tap. */
+  [aria-pressed='false'] .tick {
+    background: var(--raised);
+    box-shadow: inset 0 0 0 1.5px var(--action);
+  }
+  [aria-pressed='false'] .tick > :global(.icon) {
+    visibility: hidden;
   }
   .tick > :global(.icon) {
     width: 1rem;

@@ -20,7 +20,7 @@
     far: readonly Seat[];
     /** A seat's letters, newest first. The newest is under the name, and the others hang in the fog below it. */
     pins: (from: Seat) => readonly Pin[];
-    /** Letters that have just been sent. Their messengers walk into the fog, where their fate can't be seen. */
+    /** Letters that have been sent and not answered. Their messengers walk into the fog, where their fate can't be seen. */
     leaving?: readonly Letter[];
     /** Seats that the viewer is told have fallen. */
     down?: readonly Seat[];
@@ -32,9 +32,7 @@
 
   const cast = castHere();
 
-  const letters = $derived(
-    leaving.filter(({ to }) => far.includes(to)).map(({ id, to }) => ({ key: id, from: seat, to, progress: 0.7 })),
-  );
+  const letters = $derived(leaving.map(({ id, to }) => ({ key: id, from: seat, to, progress: 0.6 })));
 </script>
 
 {#snippet cards(some: readonly Pin[])}
@@ -57,7 +55,7 @@
   svg {
     display: block;
     width: 3rem;
-    opacity: 0;
+    opacity: 0.35;
   }
   @media (prefers-reduced-motion: no-preference) {
     svg {

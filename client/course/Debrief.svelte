@@ -9,7 +9,7 @@
   import type { Clock } from '../../shared/lessons/part.ts';
   import { partOf } from '../../shared/protocols.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
-  import NextInCourse from './NextInCourse.svelte';
+  import NextInCourse from '../lessons/NextInCourse.svelte';
   import { isHalfOfRaid, keepRaid } from './one-raid.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';

@@ -10,7 +10,7 @@
   import Later from '../parts/Later.svelte';
   import { castOf } from '../protocols.ts';
   import SideBySide from '../replay/SideBySide.svelte';
-  import NextInCourse from './NextInCourse.svelte';
+  import NextInCourse from '../lessons/NextInCourse.svelte';
   import { keptRaid } from './one-raid.ts';
 
   /** Ends the lesson "One raid, two protocols" with what makes the difference, and both replays. */

@@ -6,7 +6,7 @@
   import Icon from '../parts/Icon.svelte';
   import PuzzleBoard from '../puzzles/PuzzleBoard.svelte';
   import NetworkPicture from './NetworkPicture.svelte';
-  import NextInCourse from './NextInCourse.svelte';
+  import NextInCourse from '../lessons/NextInCourse.svelte';
   import { broadcast, inValley, REPLICAS, type Fate } from './opening-messages.ts';
 
   /**

@@ -73,6 +73,9 @@
     answer = option;
   }
 
+  /** A built-in lesson asks about another game only after the last move, and before it shows how this one ended. */
+  const otherGame = (): string => (model.view?.lesson?.own ? m.question_other_game() : m.question_before_result());
+
   function goOn(): void {
     asked = null;
     answer = null;
@@ -82,7 +85,7 @@
 {#if asked !== null}
   {@const { step, question, own } = asked}
   {#key step}
-    <AskSheet heading={questionWords(question)} eyebrow={own ? m.question_own_game() : m.question_other_game()}>
+    <AskSheet heading={questionWords(question)} eyebrow={own ? m.question_own_game() : otherGame()}>
       <QuestionCard {question} {answer} {own} onanswer={(option: string) => void choose(option)} />
       {#if refused !== null}<p class="fault-text" role="alert">{refusalWords(refused)}</p>{/if}
       {#if answer !== null}<button class="button primary" onclick={goOn}>{m.lesson_ask_go_on()}</button>{/if}

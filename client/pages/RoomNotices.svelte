@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import NewSeat from '../class/NewSeat.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import ForkNotice from '../replay/ForkNotice.svelte';
+  import ForkNotice from '../room/ForkNotice.svelte';
   import BesideNotice from '../room/BesideNotice.svelte';
   import KnockNotice from '../room/KnockNotice.svelte';
   import LineNotice from '../room/LineNotice.svelte';

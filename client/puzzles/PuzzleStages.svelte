@@ -1,5 +1,5 @@
 <script lang="ts">
-  import NextInCourse from '../course/NextInCourse.svelte';
+  import NextInCourse from '../lessons/NextInCourse.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from '../lessons/progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';

@@ -70,8 +70,9 @@
     gap: var(--s-3) var(--s-6);
     align-items: start;
   }
+  /* It stops short of the screen's edge, so that what follows can be seen. */
   .screen {
-    height: clamp(28rem, 100svh - var(--top, 0px), 36rem);
+    height: clamp(28rem, 100svh - var(--top, 0px) - 3.75rem, 36rem);
     border: 1px solid var(--edge);
   }
   .screen.short {

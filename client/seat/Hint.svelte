@@ -12,13 +12,13 @@
   let explains = $state(false);
 </script>
 
-<Note tone="warning">
+<Note tone={hint.severity === 'odd' ? 'plain' : 'warning'}>
   <p class="small bold">
     {(blocks ? m.letter_referee_blocks : m.letter_referee_warns)({ name: m[`rule_${rule}_name` as const]() })}
   </p>
-  <div class="spread">
-    <p>{explains ? `${m[`rule_${rule}_right` as const]()} ${m[`rule_${rule}_why` as const]()}` : hintWords(hint)}</p>
-    <button class="button plain" type="button" aria-expanded={explains} onclick={() => (explains = !explains)}>
+  <p>{explains ? `${m[`rule_${rule}_right` as const]()} ${m[`rule_${rule}_why` as const]()}` : hintWords(hint)}</p>
+  <div class="row-2">
+    <button class="button" type="button" aria-expanded={explains} onclick={() => (explains = !explains)}>
       {m.letter_why()}
     </button>
     {@render children?.()}
@@ -26,11 +26,11 @@
 </Note>
 
 <style>
-  .spread > p {
-    flex: 1 1 14rem;
-  }
-  .plain {
-    padding: 0 var(--s-2);
-    text-decoration: underline;
+  /* The buttons stay in reach under a long explanation. */
+  div {
+    position: sticky;
+    bottom: 0;
+    justify-content: end;
+    padding-top: 2px;
   }
 </style>

@@ -87,9 +87,16 @@
     return play.view.down ? m.table_raided() : m.table_recovered();
   });
 
-  /** Letters that were sent before the page opened don't walk again. */
+  /** The last letter to each seat, until that seat has written again. Those sent before the page opened aren't shown. */
   const sentBefore = untrack(() => play.view.sent.length);
-  const leaving = $derived(past === null ? play.view.sent.slice(sentBefore).slice(-far.length) : []);
+  const leaving = $derived.by(() => {
+    const { sent, received } = play.view;
+    return far.flatMap((seat) => {
+      const at = sent.findLastIndex(({ to }) => to === seat);
+      const hasWritten = [...received.values()].some(({ letter, after }) => letter.from === seat && after > at);
+      return past !== null || at < sentBefore || hasWritten ? [] : sent.slice(at, at + 1);
+    });
+  });
 
   let heading = $state<HTMLElement>();
   let open = $state<string | null>(null);

@@ -38,7 +38,7 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
   }
   await expect(
     debrief.getByText('had a secret order to break the rule “Use the reported time with the highest number”'),
-  ).toContainText(/^Player had/);
+  ).toContainText(/^officer \d had/i);
   await expect(
     debrief.getByText('had a secret order to break the rule “Use the reported time with the highest number”'),
   ).toContainText(NOT_TOLERATED);
@@ -50,7 +50,7 @@ test('O4: a saboteur is told in secret, breaks agreement by hand, and is named w
     .locator('section')
     .filter({ has: page.getByRole('heading', { name: 'What broke agreement' }) });
   await expect(blame.getByRole('listitem')).toHaveCount(1);
-  await expect(blame.getByRole('listitem')).toContainText('Player');
+  await expect(blame.getByRole('listitem')).toContainText(/officer \d/i);
   await expect(blame).toContainText('Rule broken: Use the reported time with the highest number');
   await expect(blame).toContainText('It only took one move');
 });

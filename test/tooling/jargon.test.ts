@@ -21,7 +21,7 @@ const ELSEWHERE = {
     ...['people_broken', 'people_stuck_claim', 'people_stuck_errs', 'people_short_claim'],
   ],
   editor: ['lesson_fault_goal_needs_saboteur', 'lesson_cites', 'own_step_claim'],
-  replay: ['rule_label', 'diagram_mark_violation', 'replay_mark_violation'],
+  replay: ['rule_label', 'diagram_mark_violation'],
   pastGames: ['library_search_hint', 'library_rules', 'library_rules_own'],
 };
 

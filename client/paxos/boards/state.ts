@@ -3,7 +3,7 @@ import { isAcceptor, type Seat } from '../../../shared/game/seats.ts';
 import { generalIn, knowledgeOf, type Referee } from '../../../shared/paxos/referee.ts';
 import type { Standing } from '../../replay/replay-part.ts';
 import type { StatePart } from '../../room/protocol-parts.ts';
-import { generalStanding, knowsNote } from '../replay/standing.ts';
+import { generalStanding, knowsNote } from './standing.ts';
 import StatePanel from './StatePanel.svelte';
 
 function standing(referee: Referee, seat: Seat): Standing {

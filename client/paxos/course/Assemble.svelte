@@ -5,7 +5,7 @@
   import { progress } from '../../lessons/progress.svelte.ts';
   import Pseudocode from '../Pseudocode.svelte';
   import { puzzleTitle } from '../../words/puzzles.ts';
-  import NextInCourse from '../../course/NextInCourse.svelte';
+  import NextInCourse from '../../lessons/NextInCourse.svelte';
   import { fits, PARTS, tilesOf, wordsOf, type Part, type Tile } from './assembly.ts';
   import Outcome from './Outcome.svelte';
   import Step from './Step.svelte';

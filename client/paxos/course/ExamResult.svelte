@@ -7,7 +7,7 @@
   import QuestionCard from '../../questions/QuestionCard.svelte';
   import { itemTitle } from '../../words/course.ts';
   import { conceptWords, misconceptionWords, questionWords } from '../../questions/words.ts';
-  import NextInCourse from '../../course/NextInCourse.svelte';
+  import NextInCourse from '../../lessons/NextInCourse.svelte';
   import { revisitFor } from './exam.ts';
 
   interface Props {

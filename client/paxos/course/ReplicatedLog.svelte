@@ -4,7 +4,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { terms } from '../../i18n/terms.svelte.ts';
   import { progress } from '../../lessons/progress.svelte.ts';
-  import NextInCourse from '../../course/NextInCourse.svelte';
+  import NextInCourse from '../../lessons/NextInCourse.svelte';
   import {
     accept,
     fareAfter,

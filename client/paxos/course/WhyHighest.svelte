@@ -5,7 +5,7 @@
   import { seatLabel } from '../../words/judge.ts';
   import { pairLabel } from '../words/letters.ts';
   import { capitalised, listed } from '../../words/text.ts';
-  import NextInCourse from '../../course/NextInCourse.svelte';
+  import NextInCourse from '../../lessons/NextInCourse.svelte';
   import BallotGrid from './BallotGrid.svelte';
   import { CHOSEN, highestNumber, OPENING, overlapOf, QUORUM, reportsOf, withBallot } from './induction.ts';
   import Outcome from './Outcome.svelte';

@@ -111,12 +111,11 @@
         words={letter.kind === 'prepare' ? m.letter_prepare_means() : m.letter_accept_means()}
       >
         <Row label={m.desk_write()} bare>
-          {@render token(
-            'promised',
-            ballotLabel(letter.n),
-            letter.n,
-            due.promised === letter.n && notebook.promised !== letter.n,
-          )}
+          <!-- An accept's number needs writing by itself only if it raises the promise. -->
+          {#if letter.kind === 'prepare' || letter.n > notebook.promised}
+            {@const isDue = due.promised === letter.n && notebook.promised !== letter.n}
+            {@render token('promised', ballotLabel(letter.n), letter.n, isDue)}
+          {/if}
           {#if letter.kind === 'accept'}
             {@const pair = { n: letter.n, value: letter.value }}
             {@render token('accepted', pairSign(pair), pair, !samePair(due.accepted, notebook.accepted))}

@@ -117,6 +117,7 @@
     {#each numbers as n (n)}
       <Stamp
         title={ballotLabel(n)}
+        detail={play.view.proposer.prepared.has(n) ? m.desk_used() : ''}
         label={m.desk_ask_label({ n })}
         hinted={shown?.type === 'prepare' && shown.n === n}
         onpress={() => submission.submit({ type: 'prepare', to: generalsFor('prepare'), n })}

@@ -16,7 +16,7 @@ export function knowledgeWords(view: PlayerView, { label }: Cast): { known: stri
   if (isAcceptor(seat)) {
     const promised = notebook.promised > 0 ? m.wait_promised({ n: notebook.promised }) : '';
     const known = chosen ?? (notebook.accepted === null ? promised : m.wait_accepted(notebook.accepted));
-    return { known, unknown: sent.length === 0 ? '' : m.wait_general() };
+    return { known, unknown: sent.length === 0 || knowledge.told.size > 0 ? '' : m.wait_general() };
   }
   const last = sent.findLast(isRequest);
   if (last === undefined) return { known: chosen ?? '', unknown: '' };

@@ -6,7 +6,7 @@
   import { BASE } from '../../browser/base.ts';
   import { Copying } from '../../browser/clipboard.svelte.ts';
   import { searchOf, showInSandbox } from '../../browser/navigation.ts';
-  import NextInCourse from '../../course/NextInCourse.svelte';
+  import NextInCourse from '../../lessons/NextInCourse.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import { progress } from '../../lessons/progress.svelte.ts';
   import Dialog from '../../parts/Dialog.svelte';

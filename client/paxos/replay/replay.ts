@@ -13,7 +13,7 @@ import type * as Replay from '../../replay/replay-part.ts';
 import Facts from './Facts.svelte';
 import GaugeBars from './GaugeBars.svelte';
 import TryAgain from './retry/TryAgain.svelte';
-import { standingOf } from './standing.ts';
+import { standingOf } from '../boards/standing.ts';
 import { stopReason, stopWords, takeawayWords } from './stop-words.ts';
 
 const ICONS: Readonly<Partial<Record<Stop['type'], Replay.Stop['icon']>>> = {

@@ -12,7 +12,7 @@ import { advance, newReferee, type Referee } from '../../../shared/two-phase-com
 import { m } from '../../i18n/generated/messages.js';
 import type { Battle, ReplayPart, Standing } from '../../replay/replay-part.ts';
 import { seatsIn } from '../verdict/story.ts';
-import { standingOf } from './standing.ts';
+import { standingOf } from '../standing.ts';
 import { stops, takeaways } from './stops.ts';
 
 function standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null {

@@ -40,7 +40,7 @@ export class RuleFollower {
       [/^Order your army|Give your army its order|give your last order/, () => this.#order()],
       [/^(Tell the other army|Send the time back)/, () => this.#tell()],
       [/^(Ask the generals|Which number|No majority yet)/, () => this.#ask()],
-      [/^(Which time will you propose|Tap the promises)/, () => this.#propose()],
+      [/^(Which time will you propose|Tap the “ok)/, () => this.#propose()],
       [/^(Which time do your letters prove|Tap the letters that prove)/, () => this.#prove()],
       [/Announce it to everyone/, () => this.#person.move(this.#person.stamp(/^Announce/))],
       [/^What will you do next/, () => this.#chooseStep()],

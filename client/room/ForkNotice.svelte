@@ -3,7 +3,7 @@
   import { m } from '../i18n/generated/messages.js';
   import { nameFor } from '../library/session-summary.ts';
   import { library } from '../library/library.ts';
-  import Notice from '../room/Notice.svelte';
+  import Notice from './Notice.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
 
   /** Says which game this room's game was forked from. The host gets a button to resume time. */

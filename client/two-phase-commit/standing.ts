@@ -1,11 +1,11 @@
 /** What the board shows under each name in two-phase commit. */
-import type { Seat } from '../../../shared/game/seats.ts';
-import { STATE_OF } from '../../../shared/two-phase-commit/letters.ts';
-import type { Referee } from '../../../shared/two-phase-commit/referee.ts';
-import { isInDoubt } from '../../../shared/two-phase-commit/rules.ts';
-import { m } from '../../i18n/generated/messages.js';
-import type { Standing } from '../../replay/replay-part.ts';
-import { stateWords } from '../words.ts';
+import type { Seat } from '../../shared/game/seats.ts';
+import { STATE_OF } from '../../shared/two-phase-commit/letters.ts';
+import type { Referee } from '../../shared/two-phase-commit/referee.ts';
+import { isInDoubt } from '../../shared/two-phase-commit/rules.ts';
+import { m } from '../i18n/generated/messages.js';
+import type { Standing } from '../replay/replay-part.ts';
+import { stateWords } from './words.ts';
 
 export function standingOf({ seats }: Referee, seat: Seat): Standing | null {
   const own = seats.get(seat);

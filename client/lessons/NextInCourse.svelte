@@ -1,7 +1,7 @@
 <script lang="ts">
   import { addressOf, after } from '../../shared/course/course.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { progress } from '../lessons/progress.svelte.ts';
+  import { progress } from './progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';
   import { itemTitle } from '../words/course.ts';
 
