@@ -93,7 +93,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
 
   await expect(next).toContainText('Show the replay');
   await next.click();
-  await expect(wall.getByText(/into the game/)).toBeVisible();
+  await expect(wall.getByText(/^Event \d+ of \d+$/)).toBeVisible();
   await expect(phone.getByText('You’re following along.').first()).toBeVisible();
   await desk.getByRole('button', { name: 'End debrief' }).click();
   await desk.getByRole('button', { name: 'Another moment' }).click();

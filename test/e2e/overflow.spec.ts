@@ -115,7 +115,7 @@ for (const locale of variantsFor('too long', LOCALES)) {
     await page.goto('/lessons/one-officer');
     await change(page, { ...NARROW, locale });
     expect(await overflowing(page)).toEqual([]);
-    for (const place of ['.chip', '.button', 'h1', '.story p']) {
+    for (const place of ['.chip', '.button', 'h1', '.story p:not(.board *)']) {
       const spot = page.locator(place).first();
       const before = await spot.innerHTML();
       await spot.evaluate((element) => {

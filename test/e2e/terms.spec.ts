@@ -21,10 +21,6 @@ test('the switch works during a game, and outlasts a reload', async ({ page }) =
   await check(page, 'the menu, in the textbook’s terms');
   await page.reload();
   await expect(seat).toHaveText('acceptor 2');
-  await page
-    .getByRole('button', { name: /^Open the message/ })
-    .last()
-    .click();
   await expect(page.getByRole('region', { name: 'Your stable storage' })).toBeVisible();
-  await check(page, 'a table in the textbook’s terms');
+  await check(page, 'a desk in the textbook’s terms');
 });
