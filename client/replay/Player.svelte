@@ -128,7 +128,8 @@
   }
   .where {
     display: flex;
-    gap: 0.8em;
+    flex-wrap: wrap;
+    gap: 0 0.8em;
     color: var(--ink-2);
     white-space: nowrap;
   }
