@@ -1,6 +1,6 @@
 /** What each file of tests finds: patience, and the page of a newcomer. Files of a worker share that page. */
 import { configure } from '@testing-library/svelte';
-import { afterEach, beforeAll, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, vi } from 'vitest';
 import { language } from '../../../client/i18n/language.svelte.ts';
 import '../../../client/i18n/preloaded.ts';
 import { terms } from '../../../client/i18n/terms.svelte.ts';
@@ -33,3 +33,6 @@ beforeAll(() => {
 afterEach(() => {
   vi.restoreAllMocks();
 });
+
+// A part that is still loading when its file ends would fail the next files that import it.
+afterAll(() => vi.dynamicImportSettled());
