@@ -7,7 +7,7 @@
   import { questionWords } from '../questions/words.ts';
   import { refusalWords } from '../words/refusals.ts';
 
-  /** Questions that the server poses and marks one at a time: an exit ticket, predictions or homework. */
+  /** Questions that the server poses and marks one at a time: an exit ticket or homework. */
   interface Props {
     quiz: QuizView;
     send: (command: QuizCommand) => Promise<Refusal | null>;
@@ -21,12 +21,9 @@
   /** The option that is on its way to the server, so that a second tap can't send another. */
   let picked = $state.raw<{ readonly question: string; readonly option: string } | null>(null);
   let heading = $state<HTMLElement>();
-  /** A prediction appears unasked, so it takes the focus only after the student has pressed for it. */
-  let leads = untrack(() => quiz.purpose !== 'prediction');
 
   const { current, size, answered, right } = $derived(quiz);
   const id = $derived(current?.id);
-  const isPrediction = $derived(quiz.purpose === 'prediction');
   const number = $derived(current?.answer === null ? answered + 1 : answered);
 
   async function run(command: QuizCommand): Promise<void> {
@@ -43,7 +40,6 @@
   }
 
   function next(): void {
-    leads = true;
     if (!busy) void run({ type: 'pose' });
   }
 
@@ -54,22 +50,17 @@
   const asked = $derived(current === null ? '' : questionWords(current.question));
 
   $effect(() => {
-    if (!heading || !leads || asked === '') return;
+    if (!heading || asked === '') return;
     heading.focus({ preventScroll: true });
-    if (isPrediction) heading.scrollIntoView({ block: 'nearest' });
-    else scrollTo(0, 0);
+    scrollTo(0, 0);
   });
 </script>
 
 <div class="quiz stack-3">
   {#if current !== null}
     {#key id}
-      {#if !isPrediction}
-        <p class="muted small">{m.practice_position({ number, count: size })} · {m.quiz_first_counts()}</p>
-      {/if}
-      <svelte:element this={isPrediction ? 'h3' : 'h2'} class="heading-4 no-outline" tabindex="-1" bind:this={heading}>
-        {asked}
-      </svelte:element>
+      <p class="muted small">{m.practice_position({ number, count: size })} · {m.quiz_first_counts()}</p>
+      <h2 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{asked}</h2>
       <QuestionCard
         question={current.question}
         answer={current.answer ?? (picked?.question === current.id ? picked.option : null)}
@@ -84,7 +75,7 @@
       {@render children?.()}
     </div>
   {:else if current === null ? refusal !== null : current.answer !== null}
-    <button class="next button" class:primary={!isPrediction} aria-disabled={busy} onclick={next}>
+    <button class="next button primary" aria-disabled={busy} onclick={next}>
       {m.practice_next()}
     </button>
   {/if}
@@ -95,7 +86,7 @@
     grid-template-columns: minmax(0, 1fr);
   }
   /* The explanation can be taller than a phone's screen. */
-  .next.primary {
+  .next {
     position: sticky;
     bottom: var(--s-2);
   }

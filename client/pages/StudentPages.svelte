@@ -16,7 +16,6 @@
   import RoomPages from './RoomPages.svelte';
   import type { ClassModel } from '../class/class-model.svelte.ts';
   import HomeworkList from '../class/HomeworkList.svelte';
-  import { offerWhileWaiting } from '../seat/while-waiting.ts';
   import NewSeat from '../class/NewSeat.svelte';
   import NudgeNotice from '../class/NudgeNotice.svelte';
   import { stumbles } from '../class/stumbles.ts';
@@ -27,12 +26,10 @@
 
   const room = $derived(view.place === null ? undefined : model.rooms.get(view.place.room));
   const acts = $derived(room?.pending.some(({ kind }) => kind === 'act') === true);
-  /** A question or a puzzle shows by itself why an answer was refused. */
-  const refusal = $derived(view.quiz !== null || view.warmUp !== null ? null : model.refusal);
   const ticket = $derived(view.quiz?.purpose === 'ticket' ? view.quiz : null);
   const puzzle = $derived(view.warmUp?.puzzle ?? null);
-
-  offerWhileWaiting(prediction);
+  /** A question or a puzzle shows by itself why an answer was refused. */
+  const refusal = $derived(ticket !== null || puzzle !== null ? null : model.refusal);
 
   $effect(() => {
     const play = room?.play ?? null;
@@ -104,16 +101,6 @@
   });
 </script>
 
-{#snippet prediction()}
-  <!-- A lesson is one game at a time, even if the class starts it during the missions. -->
-  {#if view.quiz?.purpose === 'prediction' && !room?.view?.lesson}
-    {@const { quiz } = view}
-    <Later part={() => import('../class/Prediction.svelte')}>
-      {#snippet children(Prediction)}<Prediction {quiz} send={model.study} />{/snippet}
-    </Later>
-  {/if}
-{/snippet}
-
 {#snippet said(offer: Snippet)}
   <ResumedNotice credentials={classCredentials} code={view.code} name={view.name} {onswitch} />
   {#if newSeat !== null}<NewSeat of={view} {...newSeat} onclose={() => tell('known')} />{/if}
@@ -167,7 +154,7 @@
           {/snippet}
         </Later>
       {:else if room === undefined}
-        <WaitingRoom {view}>{@render prediction()}<HomeworkList {view} /></WaitingRoom>
+        <WaitingRoom {view}><HomeworkList {view} /></WaitingRoom>
       {:else}
         <div class="wait stack-4 muted" role="status">
           <p>{m.class_reseating()}</p>
@@ -183,7 +170,6 @@
           <RoomPages model={room} {notices} number={view.roomNumber} more={view.more} />
         {/key}
       {/if}
-      {#if view.place?.role === 'watcher'}{@render prediction()}{/if}
     {/if}
   {/snippet}
 </DebriefPages>

@@ -72,43 +72,19 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('a prediction waits for a pause, sends only the first answer, and gives way to a letter', async () => {
+test('an exit ticket sends only the first answer', async () => {
   const { concept, prompt, position, options } = generateQuestion('progress', 'a seed');
-  const current = { id: 'prediction-1-s1-1', question: { concept, prompt, position, options }, answer: null };
-  const quiz = { purpose: 'prediction', size: 120, answered: 0, right: 0, current } as const;
-  const prediction = () => screen.queryByRole('dialog', { name: 'While you wait' });
-  await come(seatedView(ROOM, { step: 'missions', quiz, place: { room: ROOM, seat: 'A1', role: 'player' } }));
-  await sit(inRoom({ seat: 'A1' }));
+  const current = { id: 'ticket-1-s1-1', question: { concept, prompt, position, options }, answer: null };
+  await come(studentView({ step: 'ticket', quiz: { purpose: 'ticket', size: 5, answered: 0, right: 0, current } }));
   await vi.dynamicImportSettled();
   await flush();
-  expect(canTap('While you wait')).toBe(false);
-  await vi.advanceTimersByTimeAsync(3000);
-  await tap('While you wait');
-  for (const option of (prediction() ?? expect.fail('no prediction')).querySelectorAll('[data-option]'))
-    await press(option);
+  for (const option of document.querySelectorAll('[data-option]')) await press(option);
   await flush();
   const sent = line().take('study');
   expect(sent.request.command).toEqual({ type: 'pick', question: current.id, option: options[0]?.id });
   sent.answer({ ok: true });
   await flush();
   expect(() => line().take('study')).toThrow('study');
-
-  const letter = { id: 'l1', kind: 'prepare', from: 'P1', to: 'A1', n: 1 } as const;
-  line().send('log', { session: 'g1', from: 0, events: [{ at: 0, type: 'delivered', letter }] });
-  await flush();
-  expect(prediction()).toBeNull();
-});
-
-test('no prediction is offered during a lesson', async () => {
-  const { concept, prompt, position, options } = generateQuestion('progress', 'a seed');
-  const current = { id: 'prediction-1-s1-1', question: { concept, prompt, position, options }, answer: null };
-  const quiz = { purpose: 'prediction', size: 120, answered: 0, right: 0, current } as const;
-  await come(seatedView(ROOM, { step: 'missions', quiz, place: { room: ROOM, seat: 'A1', role: 'player' } }));
-  await sit({ ...inRoom({ seat: 'A1' }), lesson: { id: 'crossing', own: null, played: 'crossing', saboteurs: [] } });
-  await vi.dynamicImportSettled();
-  await flush();
-  await vi.advanceTimersByTimeAsync(3000);
-  expect(canTap('While you wait')).toBe(false);
 });
 
 describe('waiting and being seated', () => {

@@ -1,4 +1,4 @@
-/** A student's own work on a phone: the warm-up, a prediction, the exit ticket and generated homework. */
+/** A student's own work on a phone: the warm-up, the exit ticket and generated homework. */
 import type { Page } from '@playwright/test';
 import { questionSet } from '../../shared/class/assignments.ts';
 import type { StepKind } from '../../shared/class/plan.ts';
@@ -10,7 +10,7 @@ import { attend, besideDesk, instructorAt } from './table/class.ts';
 import { LAPTOP, look } from './table/look.ts';
 
 const PHONE = { viewport: { width: 390, height: 844 } };
-const KINDS = ['arrive', 'warm-up', 'missions', 'ticket', 'end'] as const;
+const KINDS = ['arrive', 'warm-up', 'ticket', 'end'] as const;
 
 async function answer(phone: Page): Promise<void> {
   await phone.locator('[data-option][aria-disabled="false"]').first().click();
@@ -25,7 +25,7 @@ async function solve(phone: Page): Promise<void> {
   await expect(phone.getByText('Your instructor has your solution.')).toBeVisible();
 }
 
-test('a warm-up, a prediction, an exit ticket and homework @long', async ({ page, browser }) => {
+test('a warm-up, an exit ticket and homework @long', async ({ page, browser }) => {
   await page.setViewportSize(LAPTOP);
   const instructor = await instructorAt(page);
   const { code } = instructor;
@@ -50,13 +50,6 @@ test('a warm-up, a prediction, an exit ticket and homework @long', async ({ page
   await instructor.button('Show a student’s solution').click();
   await expect(wall.getByText('Solved by Ada')).toBeVisible();
   await look(wall, 'warm-up-solution', 'projector');
-
-  await goTo('missions');
-  await expect(phone.getByRole('button', { name: 'Menu' })).toBeVisible();
-  await besideDesk(page, (live) => live.rule({ type: 'move', student: 's1', place: null }));
-  await phone.getByRole('button', { name: 'While you wait' }).click();
-  await answer(phone);
-  await look(phone, 'prediction', 'phone');
 
   await goTo('ticket');
   await expect(phone.getByText('Question 1 of 5')).toBeVisible();
