@@ -28,7 +28,7 @@ const HANDLERS: {
   ...ROOM,
   open: (session, payload) => session.open(payload),
   fork: (session, fork) => session.fork(fork),
-  record: (session) => session.record(),
+  record: (session, { session: id }) => (id === undefined ? session.record() : session.recordOf(id)),
   recordOf: (session, id) => session.recordOf(id),
 };
 

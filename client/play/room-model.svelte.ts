@@ -155,8 +155,9 @@ export class RoomModel {
     return this.#connection.request('attemptEvidence', { code, token: this.#place.token });
   }
 
-  record(): Promise<Reply<'record'>> {
-    return this.#connection.request('record', this.#named);
+  /** The record of the last game, or of an earlier night. */
+  record(session?: string): Promise<Reply<'record'>> {
+    return this.#connection.request('record', { ...this.#named, ...(session !== undefined && { session }) });
   }
 
   /** Game time, which goes on while the game runs. */

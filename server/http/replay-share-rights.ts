@@ -14,7 +14,8 @@ export function mayShare({ tokenHash, host }: Asker, room: RoomState, seats: rea
   const sight = room.held.get(tokenHash) ?? null;
   // A player still belongs to the room after moving on to the next room.
   const belongs = sight !== null || memberWith(room, tokenHash) !== null;
-  if (room.phase === 'over' && (host || (room.released && belongs))) return { everything: true, seats };
+  const wasNight = sight !== null && !room.withheld && room.nights.at(-1)?.session === room.session;
+  if (room.phase === 'over' && (host || wasNight || (room.released && belongs))) return { everything: true, seats };
   const own: readonly Seat[] = sight === null || sight === 'red' ? [] : [sight];
   return { everything: false, seats: own };
 }

@@ -16,7 +16,7 @@ import { headChecksum, isSound, nameChecksum, rowChecksum } from './row-checksum
  * The schema version, which is stored in the file. When you change the tables, raise it and add a migration. Also raise
  * it with LOG_VERSION, so that an older server refuses the file.
  */
-export const VERSION = 6;
+export const VERSION = 7;
 
 /** `commands` are joined by spaces, `lines` by line breaks. `sum` is the row's checksum (`row-checksum.ts`). */
 const TABLES = `
@@ -72,6 +72,8 @@ const STEPS: Readonly<Record<number, string>> = {
     UPDATE heads SET sum = head_checksum(stream, length, last, at) WHERE sum IS NULL;
     UPDATE names SET sum = name_checksum(stream, member, name) WHERE sum IS NULL;
   `,
+  // Version 6 has the same tables, and logs of version 2.
+  6: '',
 };
 
 function migrate(db: Database.Database, version: number): void {

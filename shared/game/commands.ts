@@ -26,6 +26,8 @@ export type RedCommand =
 
 /** A raid by the red army or the host lasts this long at most, in milliseconds of game time. */
 export const RAID_MS = 30_000;
+/** A campaign's raids are shorter, because its nights have a clock. */
+export const NIGHT_RAID_MS = 15_000;
 
 /** Takes a seat down for a while, or brings it back early. */
 export interface RaidCommand {

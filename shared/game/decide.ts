@@ -9,6 +9,7 @@ import {
   type ChooseCommand,
   type Command,
   type EngineCommand,
+  NIGHT_RAID_MS,
   RAID_MS,
   type HostCommand,
   type Move,
@@ -47,7 +48,7 @@ type Outcome = readonly UnstampedEvent[] | Refusal;
 
 function move(protocol: Protocol, state: GameState, command: Move, actor: Actor, at: number): Outcome {
   if (actor.role !== 'player') return refuse('not-your-act', { act: command.type });
-  const acts = protocol.decide(state, command, actor.seat);
+  const acts = protocol.decide(state, command, actor.seat, at);
   if ('code' in acts) return acts;
   if (protocol.endsWith?.(state, acts) === true) return [...acts, { type: 'ended' }];
   const events = [...acts, ...departures(protocol, state, acts, at)];
@@ -56,6 +57,7 @@ function move(protocol: Protocol, state: GameState, command: Move, actor: Actor,
 }
 
 function eventsFor(protocol: Protocol, state: GameState, command: EngineCommand, actor: Actor, at: number): Outcome {
+  if (actor.role === 'red' && state.header.campaign !== undefined) return catchMessenger(state, command, at);
   switch (command.type) {
     case 'arrive': {
       const arrived = arrivals(state, at);
@@ -86,14 +88,23 @@ function eventsFor(protocol: Protocol, state: GameState, command: EngineCommand,
   }
 }
 
+/** In a campaign, the red army can only capture, and only a few times. */
+function catchMessenger(state: GameState, command: EngineCommand, at: number): Outcome {
+  if (command.type !== 'capture') return refuse('not-your-act', { act: command.type });
+  if (state.catches >= (state.header.campaign?.catches ?? 0)) return refuse('no-catches', {});
+  const caught = divert(state, command, at);
+  return 'code' in caught ? caught : [{ type: 'captured', letter: command.letter, copy: command.copy, byRed: true }];
+}
+
 /** In a lesson, only the scene raids, because its plot depends on who is down. */
 function raid({ outline }: Protocol, { header, referee }: GameState, { type, seat }: RaidCommand, at: number): Outcome {
-  const { armies, lesson, scene } = header;
+  const { armies, lesson, scene, campaign } = header;
   if (lesson !== undefined || scene !== undefined) return refuse('not-your-act', { act: type });
   if (!outline.seats(armies).includes(seat)) return refuse('unknown-seat', { seat, armies });
   const isDown = referee.messages.down.has(seat);
   if (type === 'recover') return isDown ? [{ type: 'recovered', seat }] : refuse('seat-up', { seat });
-  return isDown ? refuse('seat-down', { seat }) : [{ type: 'crashed', seat, due: at + RAID_MS }];
+  const due = at + (campaign === undefined ? RAID_MS : NIGHT_RAID_MS);
+  return isDown ? refuse('seat-down', { seat }) : [{ type: 'crashed', seat, due }];
 }
 
 function recoveries(state: GameState, at: number): readonly UnstampedEvent[] {
@@ -186,8 +197,11 @@ export function stamp(event: UnstampedEvent, seq: number, at: number): GameEvent
     case 'sent':
       return { seq, at, type: 'sent', letter: event.letter };
     case 'delivered':
-    case 'captured':
-      return { seq, at, type: event.type, letter: event.letter, copy: event.copy };
+      return { seq, at, type: 'delivered', letter: event.letter, copy: event.copy };
+    case 'captured': {
+      const { letter, copy, byRed } = event;
+      return { seq, at, type: 'captured', letter, copy, ...(byRed && { byRed }) };
+    }
     case 'departed':
     case 'diverted': {
       const { type, letter, copy, due, fate, until } = event;

@@ -144,7 +144,8 @@ interface ByMessenger {
 /** Every event that is not a player's move in the protocol. */
 export type WorldEvent<C = Cue> =
   | (Delivered & ByMessenger)
-  | (Captured & ByMessenger)
+  /** `byRed`: it was one of the red army's limited catches in a campaign. */
+  | (Captured & ByMessenger & { readonly byRed?: true })
   | Departed
   | Diverted
   | Paused

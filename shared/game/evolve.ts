@@ -32,6 +32,7 @@ export function newGame(protocol: Protocol, header: GameHeader, digest: Sha256 =
     written: new Map(),
     script: header.valley.script.map(() => ({ met: 0, over: false })),
     recoveries: new Map(),
+    catches: 0,
     scene: header.scene === undefined ? null : newSceneState(protocol, header, header.scene),
   };
   return protocol.extendState?.(state) ?? state;
@@ -93,6 +94,7 @@ export function evolve(protocol: Protocol, state: GameState, event: GameEvent): 
     case 'delivered':
     case 'captured':
       removeMessenger(state, messengerKey(event));
+      if ('byRed' in event) state.catches += 1;
       break;
     default:
   }

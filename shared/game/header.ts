@@ -42,11 +42,32 @@ export interface Parent {
   readonly seq: number;
 }
 
+/** What everyone may know about a night of a campaign. All times are milliseconds of game time. */
+export interface NightRules {
+  /** When last orders are called. */
+  readonly ends: number;
+  /** How many messengers the red army may catch. Set only if a person commands it. */
+  readonly catches?: number;
+  readonly backOff?: BackOff;
+}
+
+/** How long officers must wait, so that they don't drown the generals in letters. */
+export interface BackOff {
+  /** Between one officer's first ballot and the next officer's. */
+  readonly stagger: number;
+  /** The time that each officer gets for a later ballot before the next one may outbid it. */
+  readonly turn: number;
+  /** Before the same letter may be sent again. */
+  readonly resend: number;
+}
+
 /** The header of a game that is played here, and not only judged. */
 export interface GameHeader extends Header {
   /** At least 128 random bits as text; the fates of all messengers follow from it. No player ever sees it. */
   readonly seed: string;
   readonly valley: NetworkSettings;
+  /** How long a bot thinks before each act, shortest and longest, in milliseconds of game time. */
+  readonly pace: readonly [number, number];
   readonly level: HelpLevel;
   /** The lesson that this game belongs to. */
   readonly lesson?: string;
@@ -55,6 +76,7 @@ export interface GameHeader extends Header {
   readonly night?: { readonly at: number; readonly within: number };
   /** The number of the room's mission, from 1. Such a game ends by itself. */
   readonly mission?: number;
+  readonly campaign?: NightRules;
   /** Set if this game was forked from another one. */
   readonly parent?: Parent;
 }
@@ -66,4 +88,6 @@ export interface PlayerHeader extends Setting {
   readonly level: HelpLevel;
   /** The number of the room's mission, if this game is one. */
   readonly mission?: number;
+  /** Set if the mission is a night of a campaign. */
+  readonly campaign?: NightRules;
 }

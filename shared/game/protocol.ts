@@ -12,7 +12,7 @@ import type { Refusal } from './refusal.ts';
 import type { LetterRule, Step, Turn } from './scene/scene.ts';
 import type { Seat } from './seats.ts';
 import type { GameState, Referee, SceneState } from './state.ts';
-import type { JudgedEvent, Severity, Verdict } from './verdict.ts';
+import type { JudgedEvent, Severity, Stars, Verdict } from './verdict.ts';
 import type { PlayerView } from './view.ts';
 
 /** The little that rooms, classes and lists need to know of a protocol. It is always loaded, so keep it to data. */
@@ -29,6 +29,8 @@ export interface Outline {
   readonly deal?: (settings: never) => object;
   /** For a protocol whose free games grow with the company and rotate their seats: how this many people play. */
   readonly seating?: (people: number) => { readonly armies: number; readonly red: boolean };
+  /** The nights of its campaign, in order. */
+  readonly nights: readonly string[];
   /** No two protocols share a rule's id. */
   readonly rules: readonly { readonly id: string; readonly name: string; readonly severity: Severity }[];
 }
@@ -45,6 +47,7 @@ export interface ErasedTypes {
   readonly seen: PlayerEvent;
   readonly view: PlayerView;
   readonly judged: JudgedEvent;
+  readonly verdict: Verdict;
   readonly referee: Referee;
   readonly state: GameState;
   readonly scene: SceneState;
@@ -59,6 +62,7 @@ export interface Protocol<T extends Types = ErasedTypes> {
 
   readonly record: RecordFormat;
   readonly judge: (record: SessionRecord<T['recordHeader']>) => Verdict;
+  readonly stars: (verdict: T['verdict']) => Stars;
   /** What held after each event, for `judge --timeline`. */
   readonly timeline: (record: SessionRecord<T['recordHeader']>) => Iterable<object>;
 
@@ -74,7 +78,7 @@ export interface Protocol<T extends Types = ErasedTypes> {
   /** Whether this type of move belongs to this seat. False for a type that the protocol doesn't have. */
   readonly mayMove: (header: T['header'], seat: Seat, type: string) => boolean;
   /** Turns a move into events, or refuses it as impossible or, at the guided level, as wrong. */
-  readonly decide: (state: T['state'], move: T['move'], seat: Seat) => readonly T['act'][] | Refusal;
+  readonly decide: (state: T['state'], move: T['move'], seat: Seat, at: number) => readonly T['act'][] | Refusal;
   /** Whether the game ends with this move. */
   readonly endsWith?: (state: T['state'], acts: readonly T['act'][]) => boolean;
   /** If this move calls dawn: the milliseconds from now until the game ends. */

@@ -50,7 +50,7 @@ interface Walker {
 export type RedEvent =
   | PublicEvent
   | (At & Walker & { readonly type: 'departed'; readonly from: Seat; readonly to: Seat })
-  | (At & Walker & { readonly type: 'delivered' | 'captured' })
+  | (At & Walker & { readonly type: 'delivered' | 'captured'; readonly byRed?: true })
   /** The messenger stops or goes on. Its fate and how long it waits stay hidden. */
   | (At & Walker & { readonly type: 'diverted'; readonly held: boolean })
   | (At & { readonly type: 'crashed' | 'recovered'; readonly seat: Seat });
@@ -129,5 +129,5 @@ function redPart(event: GameEvent, find: Find): RedEvent | null {
   if (letter === null || copy === 0) return null;
   if (event.type === 'departed') return { at, type: 'departed', letter: id, copy, from: letter.from, to: letter.to };
   if (event.type === 'diverted') return { at, type: 'diverted', letter: id, copy, held: event.due === null };
-  return { at, type: event.type, letter: id, copy };
+  return { at, type: event.type, letter: id, copy, ...('byRed' in event && { byRed: true }) };
 }

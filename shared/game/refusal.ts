@@ -27,5 +27,9 @@ export type RefusalCode =
   | 'evidence-not-held'
   /** No such messenger is under way. */
   | 'no-messenger'
+  /** In a campaign, the red army has used all its catches. */
+  | 'no-catches'
+  /** In a campaign, an officer has to wait `seconds` before sending this. */
+  | 'too-soon'
   /** Acts that SPEC.md calls impossible, and fields of the wrong shape. */
   | RecordErrorCode;

@@ -39,6 +39,8 @@ export interface GameState {
   readonly script: readonly ScriptProgress[];
   /** The game time at which each raided seat recovers by itself. */
   readonly recoveries: Map<Seat, number>;
+  /** How many of its catches the red army has used in a campaign. */
+  catches: number;
   /** Null in a game without a scene. */
   readonly scene: SceneState | null;
 }

@@ -50,3 +50,21 @@ export interface Verdict<Rule extends string = string> {
   readonly quadrant: Quadrant;
   readonly violations: readonly Violation<Rule>[];
 }
+
+/** What a team earns in one game. The red army wins unless the team has `agreed`. */
+export interface Stars {
+  /** The armies won, and agreement held. */
+  readonly agreed: boolean;
+  /** Every army took part, and knew what it was doing. */
+  readonly together: boolean;
+  /** No player made an unsafe move or acted without proof. */
+  readonly clean: boolean;
+}
+
+export function countStars({ agreed, together, clean }: Stars): number {
+  return Number(agreed) + Number(together) + Number(clean);
+}
+
+export function isClean(violations: readonly Violation[]): boolean {
+  return violations.every(({ severity, world }) => world === true || severity === 'slow' || severity === 'odd');
+}

@@ -18,6 +18,7 @@ export const outline = {
   deal: ({ armies, wishes }: { readonly armies: number; readonly wishes: readonly string[] }) => ({
     wishes: Object.fromEntries(proposersOf(armies).map((officer, i) => [officer, wishes[i] ?? '06:00'])),
   }),
+  nights: ['rivals', 'lost-proposal', 'stragglers', 'raid', 'red-army'],
   rules: RULES,
   classLengths: [20, 50, 90],
   concepts: CONCEPTS,

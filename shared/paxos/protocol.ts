@@ -1,8 +1,9 @@
 /** Basic Paxos, as the engine takes it. */
 import { addToLog } from '../game/message-log.ts';
 import type { Protocol } from '../game/protocol.ts';
-import { judgeRecord } from './judge/judge.ts';
+import { judgeRecord, starsOf } from './judge/judge.ts';
 import { timeline } from './judge/timeline.ts';
+import type { Verdict } from './judge/verdict.ts';
 import { watcher, type JudgedEvent } from './judged-event.ts';
 import type { Letter } from './letters.ts';
 import { EMPTY_NOTEBOOK } from './notebook.ts';
@@ -12,7 +13,7 @@ import type { PlayerCommand } from './play/commands.ts';
 import type { Act, GameEvent } from './play/events.ts';
 import { playerHeader, type GameHeader, type Header, type PlayerHeader } from './play/header.ts';
 import { noteNumbers } from './play/known-numbers.ts';
-import { completesAnnouncement, completesOrders } from './play/mission.ts';
+import { completesAnnouncement, completesOrders, followMission } from './play/mission.ts';
 import { isProtocolEvent, RECORD } from './play/record.ts';
 import { redactionContext, reveal, type PlayerEvent } from './play/redact.ts';
 import { progress } from './play/scene/conditions.ts';
@@ -33,6 +34,7 @@ interface Types {
   readonly seen: PlayerEvent;
   readonly view: PlayerView;
   readonly judged: JudgedEvent;
+  readonly verdict: Verdict;
   readonly referee: Referee;
   readonly state: GameState;
   readonly scene: SceneState;
@@ -44,14 +46,21 @@ export const protocol: Protocol<Types> = {
   outline,
   record: RECORD,
   judge: judgeRecord,
+  stars: starsOf,
   timeline,
   blankNotebook: EMPTY_NOTEBOOK,
   newReferee,
   watcher,
-  extendState: (state) => Object.assign(state, { known: new Map(), answered: new Set() }) as GameState,
+  extendState: (state) =>
+    Object.assign(state, {
+      known: new Map(),
+      answered: new Set(),
+      sendings: new Map(),
+      programs: new Set(),
+    }) as GameState,
   evolve(state, event) {
     noteNumbers(state, event);
-    if (event.type === 'answered' && state.header.mission !== undefined) state.answered.add(event.re);
+    if (state.header.mission !== undefined) followMission(state, event);
     if (isProtocolEvent(event)) advance(state.referee, event);
     else addToLog(state.referee.messages, event);
   },

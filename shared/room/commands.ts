@@ -1,11 +1,13 @@
 /** The commands of a room. The sender is a separate argument, never part of the command. */
 import type { Seat } from '../game/seats.ts';
+import type { Stars } from '../game/verdict.ts';
+import type { Reaction } from './campaign.ts';
 import type { Aid, Member, Reply } from './events.ts';
 import type { RoomSettings } from './settings.ts';
 
 export type RoomCommand =
-  /** `program`: the member's moves in this seat come from a program. */
-  | { readonly type: 'sit'; readonly seat: Seat | 'any'; readonly program?: true }
+  /** `needed`: a seat of the role that has fewer people. `program`: the member's moves come from a program. */
+  | { readonly type: 'sit'; readonly seat: Seat | 'any' | 'needed'; readonly program?: true }
   /** Takes command of the red army. It sees all messengers, but not the content of their letters. */
   | { readonly type: 'command' }
   | { readonly type: 'stand' }
@@ -24,6 +26,12 @@ export type RoomCommand =
   | { readonly type: 'linger' }
   /** Opens the record of the last game to everyone in the room. */
   | { readonly type: 'release' }
+  /** After a night of a campaign: the member is ready for the next one. */
+  | { readonly type: 'ready'; readonly on: boolean }
+  /** Only after dawn, because during a night it would be a side channel. */
+  | { readonly type: 'react'; readonly with: Reaction }
+  /** During a night: a guess about the game, which is scored at dawn. */
+  | { readonly type: 'hunch'; readonly yes: boolean }
   | Aid
   /** In an attempt: an answer to a question of the lesson. */
   | ({ readonly type: 'reply' } & Omit<Reply, 'seq'>);
@@ -44,6 +52,9 @@ export type InternalRoomCommand =
   | { readonly type: 'freeze'; readonly still: boolean }
   | { readonly type: 'thaw' }
   | { readonly type: 'close' }
+  | { readonly type: 'score'; readonly session: string; readonly stars: Stars }
+  /** Closes the records of the nights to all but the host, or opens them again. */
+  | { readonly type: 'withhold'; readonly on: boolean }
   /** Forgets the last game, which is over. */
   | { readonly type: 'clear' };
 

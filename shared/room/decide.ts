@@ -1,5 +1,7 @@
 /** decideRoom: a command becomes events of the room's log, or a refusal code. Pure. */
 import type { Seat } from '../game/seats.ts';
+import { growCampaign, neededSeat, seatForNight } from './campaign-seating.ts';
+import { MOST_HUNCHES } from './campaign.ts';
 import type { RoomCommand, InternalRoomCommand, RoomRefusal } from './commands.ts';
 import type { Aid, Member, RoomEvent } from './events.ts';
 import { nextMission } from './missions.ts';
@@ -13,8 +15,18 @@ export type RoomDecision =
 const done = (...events: RoomEvent[]): RoomDecision => ({ ok: true, events });
 const refuse = (code: RoomRefusal): RoomDecision => ({ ok: false, code });
 
-/** `session` is the id of a game that begins. `seq` is the last event of the game that is on. */
-export function decideRoom(room: RoomState, command: RoomCommand, by: Member, session: string, seq = 0): RoomDecision {
+/**
+ * `session` is the id of a game that begins. `seq` is the last event of the game that is on, and `fact` is the true
+ * answer to the sender's hunch at that moment.
+ */
+export function decideRoom(
+  room: RoomState,
+  command: RoomCommand,
+  by: Member,
+  session: string,
+  seq = 0,
+  fact = false,
+): RoomDecision {
   if (!room.members.has(by)) return refuse('unknown-member');
   if (room.class !== null && isSeating(room, command)) return refuse('class-seats');
   switch (command.type) {
@@ -33,6 +45,11 @@ export function decideRoom(room: RoomState, command: RoomCommand, by: Member, se
       return noteAid(room, command, by, seq);
     case 'reply':
       return reply(room, command, by, seq);
+    case 'hunch':
+      return guess(room, { type: 'guessed', member: by, yes: command.yes, right: command.yes === fact, seq });
+    case 'ready':
+    case 'react':
+      return afterDawn(room, command, by);
     case 'fill':
     case 'remove':
     case 'settle':
@@ -78,10 +95,13 @@ function rule(room: RoomState, command: HostsCommand, session: string): RoomDeci
       if (room.phase !== 'over') return refuse('no-record');
       return done(...(room.released ? [] : [{ type: 'released' } as const]));
     case 'linger':
-      return done(...(room.intermission === 'counting' ? [{ type: 'lingered' } as const] : []));
+      return done(
+        ...(room.intermission === 'counting' && !room.settings.campaign ? [{ type: 'lingered' } as const] : []),
+      );
     case 'start': {
       if (room.phase === 'playing') return refuse('game-on');
       if (room.frozen !== null) return refuse('frozen');
+      if (room.settings.campaign && room.class === null) return done(...seatForNight(room), { type: 'begun', session });
       if (room.intermission !== null && room.class === null)
         return done(...nextMission(room), { type: 'begun', session });
       const empty = [...room.chairs.values()].some(({ member, bot }) => member === null && !bot);
@@ -101,6 +121,27 @@ function noteAid(room: RoomState, aid: Aid, member: Member, seq: number): RoomDe
   return plays && !isFull ? done({ type: 'aided', member, aid, seq }) : done();
 }
 
+/** Like an aid, a hunch that comes too late is dropped. */
+function guess(room: RoomState, event: Extract<RoomEvent, { type: 'guessed' }>): RoomDecision {
+  const sight = sightOf(room, event.member);
+  if (!room.settings.campaign || sight === null || sight === 'red') return refuse('no-question');
+  if (room.hunches.filter(({ member }) => member === event.member).length >= MOST_HUNCHES) return refuse('no-question');
+  return room.phase === 'playing' ? done(event) : done();
+}
+
+function afterDawn(
+  room: RoomState,
+  command: Extract<RoomCommand, { type: 'ready' | 'react' }>,
+  member: Member,
+): RoomDecision {
+  if (room.phase === 'playing') return refuse('game-on');
+  if (!room.settings.campaign || room.intermission === null) return refuse('no-record');
+  if (command.type === 'react') {
+    return room.reactions.get(member) === command.with ? done() : done({ type: 'reacted', member, with: command.with });
+  }
+  return room.ready.includes(member) === command.on ? done() : done({ type: 'readied', member, on: command.on });
+}
+
 /** Only the first answer counts, because the player may have learned more since then. */
 function reply(
   room: RoomState,
@@ -118,9 +159,9 @@ function sit(
   by: Member,
   { seat: wanted, program }: Extract<RoomCommand, { type: 'sit' }>,
 ): RoomDecision {
-  const seat = wanted === 'any' ? freeSeat(room, by) : wanted;
+  const seat = wanted === 'any' || wanted === 'needed' ? freeSeat(room, by, wanted) : wanted;
   if (seat === null) {
-    const grown = program ? null : grow(room, by);
+    const grown = program ? null : (room.settings.campaign ? growCampaign : grow)(room, by);
     return grown === null ? refuse('no-free-seat') : done(...grown);
   }
   const chair = room.chairs.get(seat);
@@ -147,13 +188,16 @@ export function mayTake(room: RoomState, by: Member, sight: Sight): boolean {
   return before === null ? by !== room.host : before === sight;
 }
 
-function freeSeat(room: RoomState, by: Member): Seat | null {
+function freeSeat(room: RoomState, by: Member, wanted: 'any' | 'needed'): Seat | null {
   const kept = room.phase === 'playing' ? heldBy(room, by) : null;
   if (kept !== null && kept !== 'red') return kept;
   const current = seatOf(room, by);
   if (current !== null) return current;
   const open = [...room.chairs.keys()].filter((seat) => room.chairs.get(seat)?.member === null);
-  return open.find((seat) => room.chairs.get(seat)?.bot === false) ?? open[0] ?? null;
+  const empty = open.filter((seat) => room.chairs.get(seat)?.bot === false);
+  const free = empty.length > 0 ? empty : open;
+  const taken = [...room.chairs.keys()].filter((seat) => !open.includes(seat));
+  return (wanted === 'needed' || room.settings.campaign ? neededSeat(free, taken) : free[0]) ?? null;
 }
 
 function man(room: RoomState, by: Member, seat: Seat, bot: boolean): RoomDecision {
@@ -191,6 +235,14 @@ export function decideRoomInternal(room: RoomState, command: InternalRoomCommand
       return done({ type: 'frozen', still: command.still });
     case 'thaw':
       return done(...(room.frozen === null ? [] : [{ type: 'thawed' } as const]));
+    case 'score': {
+      const isDue = room.nights.some(({ session, stars }) => session === command.session && stars === null);
+      return isDue ? done({ type: 'scored', session: command.session, stars: command.stars }) : done();
+    }
+    case 'withhold':
+      return room.nights.length === 0 || room.withheld === command.on
+        ? done()
+        : done({ type: 'withheld', on: command.on });
     case 'close':
       return done(...(room.phase === 'playing' ? [{ type: 'over' } as const] : []));
   }

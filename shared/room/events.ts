@@ -1,6 +1,8 @@
 /** The log of a room: who is in it and who sits where, from its opening on. Its games have logs of their own. */
 import type { Move } from '../game/commands.ts';
 import type { Seat } from '../game/seats.ts';
+import type { Stars } from '../game/verdict.ts';
+import type { Hunch, Reaction } from './campaign.ts';
 import type { RoomSettings } from './settings.ts';
 
 /** A pseudonym, `m1`, `m2` … Names are stored separately, so they can be deleted without changing any log. */
@@ -54,6 +56,8 @@ export type RoomEvent =
   /** A bot starts or stops acting for a seat. The seat's player keeps the seat. */
   | { readonly type: 'manned'; readonly seat: Seat; readonly bot: boolean }
   | { readonly type: 'settled'; readonly settings: RoomSettings }
+  /** A campaign makes room for more people. */
+  | { readonly type: 'resized'; readonly armies: number }
   /** The game is paused for a question of the class until `thawed`. `still`: it was already paused. */
   | { readonly type: 'frozen'; readonly still: boolean }
   | { readonly type: 'thawed' }
@@ -62,7 +66,15 @@ export type RoomEvent =
   | { readonly type: 'begun'; readonly session: string }
   | (Aided & { readonly type: 'aided' })
   | (Reply & { readonly type: 'replied' })
+  /** `seq` is the game's last event at that time. */
+  | (Hunch & { readonly type: 'guessed'; readonly seq: number })
   | { readonly type: 'over' }
+  /** A night of a campaign has been judged. */
+  | { readonly type: 'scored'; readonly session: string; readonly stars: Stars }
+  | { readonly type: 'readied'; readonly member: Member; readonly on: boolean }
+  | { readonly type: 'reacted'; readonly member: Member; readonly with: Reaction }
+  /** The room's class closes the records of the nights while a question is open, and then opens them again. */
+  | { readonly type: 'withheld'; readonly on: boolean }
   /** The next mission waits for the host. */
   | { readonly type: 'lingered' }
   /** The record of the last game is deleted. The room returns to the lobby. */

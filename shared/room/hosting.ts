@@ -1,8 +1,9 @@
 /** What a room needs from a protocol, besides what the engine does. */
 import type { GenericSchema } from 'valibot';
 import type { Move } from '../game/commands.ts';
+import type { Dice } from '../game/dice.ts';
 import type { GameEvent } from '../game/events.ts';
-import type { Header } from '../game/header.ts';
+import type { Header, NightRules } from '../game/header.ts';
 import type { ErasedTypes } from '../game/protocol.ts';
 import type { Seat } from '../game/seats.ts';
 import type { RuleId } from '../protocols.ts';
@@ -13,15 +14,35 @@ type Types = Readonly<Record<'move' | 'event' | 'view' | 'state', unknown>>;
 export interface Hosting<T extends Types = ErasedTypes> {
   /** Validates a move that a client sends. */
   readonly move: GenericSchema<unknown, T['move']>;
+  /** Deals a night of a campaign. */
+  readonly dealNight: (table: NightTable, dice: Dice) => DealtNight;
   /** Gets the new state of a game, which the engine then updates in place. */
   readonly forGame: (state: T['state']) => HostedGame<T>;
+}
+
+/** Who is about to play which night. */
+export interface NightTable {
+  readonly id: string;
+  readonly armies: number;
+  /** The seats in which people play. */
+  readonly people: readonly Seat[];
+  /** A person commands the red army. */
+  readonly red: boolean;
+}
+
+/** It replaces the room's settings in the game's header. A protocol may add its own secrets. */
+export interface DealtNight extends Pick<RoomSettings, 'valley' | 'pace'>, Omit<NightRules, 'ends'> {
+  /** The game time at which last orders are called. */
+  readonly night: number;
 }
 
 export interface HostedGame<T extends Types = ErasedTypes> {
   /** `view` is the bot's own, and is kept up to date for it. */
   readonly newBot: (view: T['view'], table: BotTable<T['view']>) => BotPolicy<T['move']>;
-  /** Whether this seat is holding up a mission. */
-  readonly isMoveDue?: (seat: Seat) => boolean;
+  /** Whether this seat is holding up a mission at this game time. */
+  readonly isMoveDue?: (seat: Seat, now: number) => boolean;
+  /** The true answer, at this moment, to the question that this seat's hunches are about. */
+  readonly factFor: (seat: Seat) => boolean;
   /** The seat that the mission raids at this moment, if any. It names each raid only once. */
   readonly takeRaid?: () => Seat | null;
   /** Only the game of a version-1 lesson has one. */
@@ -31,8 +52,8 @@ export interface HostedGame<T extends Types = ErasedTypes> {
 /** What a bot knows besides its view. It affects only the bot's timing. */
 export interface BotTable<View> {
   readonly settings: Pick<RoomSettings, 'valley' | 'pace'>;
-  /** Whether several people play in this game. */
-  readonly company: () => boolean;
+  /** The seats in which people play at the moment. */
+  readonly people: () => readonly Seat[];
   /** The view of a general who plays alone, if the bots wait for that person's answers. */
   readonly soloView: () => View | null;
 }

@@ -1,4 +1,4 @@
-/** Missions: a ladder of games in which all officers propose at once, and the change of seats between them. */
+/** The ladder of missions that rooms play if their settings have a `mission` but no `campaign`, as older clients' do. */
 import type { HelpLevel } from '../game/header.ts';
 import { CALM_VALLEY, type NetworkSettings, type ScriptAction, type ScriptLine } from '../game/network.ts';
 import { acceptorOf, acceptorsOf, armyOf, isProposer, proposerOf, quorumOf, type Seat } from '../game/seats.ts';

@@ -28,6 +28,8 @@ export interface RoomSettings extends Setting {
   readonly night?: number;
   /** The number of the mission, from 1. The room then goes on to the next one by itself. */
   readonly mission?: number;
+  /** The missions are the nights of a campaign. Each night then deals its own level, valley, pace and clock. */
+  readonly campaign?: true;
   readonly lesson?: LessonNote;
   /** The plot of a lesson. */
   readonly scene?: Scene;
@@ -53,7 +55,7 @@ export const ROOM_DEFAULTS = defaultSettings({});
 
 /** The record keeps every setting, so a game that is forked from it has the same ones. */
 export function gameHeader(settings: RoomSettings, id: string, seed: string): GameHeader {
-  const { protocol, dawn, night, lesson, ...others } = settings;
+  const { protocol, dawn, night, lesson, campaign: _, ...others } = settings;
   const named = protocolField(protocol === undefined ? {} : { protocol });
   return {
     format: named.protocol === undefined ? RECORD_FORMAT : PROTOCOL_RECORD_FORMAT,

@@ -1,6 +1,7 @@
 /** The state of a room, computed by folding its event log. */
 import type { Seat } from '../game/seats.ts';
 import { outlineOf } from '../protocols.ts';
+import type { FinishedNight, Hunch, Reaction } from './campaign.ts';
 import type { Aided, Member, Reply, RoomEvent } from './events.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from './settings.ts';
 
@@ -54,7 +55,20 @@ export interface RoomState {
    * is the token's hash, so the entry survives leaving and rejoining with that token.
    */
   readonly held: ReadonlyMap<string, Sight>;
+  /** The last nights of the room's campaigns, oldest first. */
+  readonly nights: readonly FinishedNight[];
+  /** The hunches of the current or last night. */
+  readonly hunches: readonly Hunch[];
+  /** Who is ready for the next night. */
+  readonly ready: readonly Member[];
+  /** Each member's latest reaction to the last night. */
+  readonly reactions: ReadonlyMap<Member, Reaction>;
+  /** The class has closed the records of the nights. */
+  readonly withheld: boolean;
 }
+
+/** A room is held in memory. */
+const NIGHTS_KEPT = 30;
 
 const FREE: Chair = { member: null, bot: false };
 
@@ -79,6 +93,11 @@ export const NO_ROOM: RoomState = {
   replies: [],
   aids: [],
   held: new Map(),
+  nights: [],
+  hunches: [],
+  ready: [],
+  reactions: new Map(),
+  withheld: false,
 };
 
 export function seatOf({ chairs }: RoomState, member: Member): Seat | null {
@@ -138,7 +157,8 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
     case 'left': {
       const members = new Map(room.members);
       members.delete(event.member);
-      return { ...withoutSeat(room, event.member), members, guarded: room.guarded || event.removed === true };
+      const ready = room.ready.filter((member) => member !== event.member);
+      return { ...withoutSeat(room, event.member), members, ready, guarded: room.guarded || event.removed === true };
     }
     case 'rekeyed': {
       const before = room.members.get(event.member);
@@ -170,9 +190,14 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
         ...room,
         settings: event.settings,
         intermission: null,
+        ready: [],
         chairs: chairsFor(event.settings, room.chairs),
         partners: new Map([...room.partners].filter(([, seat]) => seatsIn(event.settings).includes(seat))),
       };
+    case 'resized': {
+      const settings = { ...room.settings, armies: event.armies };
+      return { ...room, settings, chairs: chairsFor(settings, room.chairs) };
+    }
     case 'frozen':
       return { ...room, frozen: { still: event.still } };
     case 'thawed':
@@ -192,6 +217,9 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
         released: false,
         aids: [],
         held: new Map(held),
+        hunches: [],
+        ready: [],
+        reactions: new Map(),
       };
     }
     case 'aided':
@@ -200,8 +228,24 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
       const { question, answer, seq } = event;
       return { ...room, replies: [...room.replies, { question, answer, seq }] };
     }
-    case 'over':
-      return { ...room, phase: 'over', intermission: room.settings.mission === undefined ? null : 'counting' };
+    case 'guessed':
+      return { ...room, hunches: [...room.hunches, { member: event.member, yes: event.yes, right: event.right }] };
+    case 'over': {
+      const intermission = room.settings.mission === undefined ? null : 'counting';
+      return { ...room, phase: 'over', intermission, nights: withTonight(room) };
+    }
+    case 'scored': {
+      const { session, stars } = event;
+      return { ...room, nights: room.nights.map((night) => (night.session === session ? { ...night, stars } : night)) };
+    }
+    case 'readied': {
+      const others = room.ready.filter((member) => member !== event.member);
+      return { ...room, ready: event.on ? [...others, event.member] : others };
+    }
+    case 'reacted':
+      return { ...room, reactions: new Map(room.reactions).set(event.member, event.with) };
+    case 'withheld':
+      return { ...room, withheld: event.on };
     case 'lingered':
       return { ...room, intermission: 'held' };
     case 'cleared':
@@ -209,6 +253,14 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
     case 'released':
       return { ...room, released: true };
   }
+}
+
+function withTonight(room: RoomState): readonly FinishedNight[] {
+  const { settings, session, members, hunches, nights } = room;
+  const { campaign, mission = 1 } = settings;
+  if (campaign === undefined || session === null) return nights;
+  const tonight = { session, mission, places: sightsIn(room), witnesses: [...members.keys()], hunches, stars: null };
+  return [...nights, tonight].slice(-NIGHTS_KEPT);
 }
 
 const seatsIn = (settings: RoomSettings): readonly Seat[] => outlineOf(settings).seats(settings.armies);

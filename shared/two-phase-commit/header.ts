@@ -28,9 +28,18 @@ export function readinessOf({ armies, seed, ready }: GameHeader): readonly boole
 }
 
 export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeader {
-  const { format, id, armies, level, mission } = header;
+  const { format, id, armies, level, mission, campaign } = header;
   // A record from another program may not say who was ready.
   const isDealt = 'seed' in (header as object) || header.ready !== undefined;
   const ready = isDealt && seat !== null && isAcceptor(seat) ? (readinessOf(header)[armyOf(seat) - 1] ?? null) : null;
-  return { format, protocol: outline.id, id, armies, level, ready, ...(mission === undefined ? {} : { mission }) };
+  return {
+    format,
+    protocol: outline.id,
+    id,
+    armies,
+    level,
+    ready,
+    ...(mission === undefined ? {} : { mission }),
+    ...(campaign && { campaign }),
+  };
 }

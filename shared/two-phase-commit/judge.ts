@@ -1,10 +1,10 @@
 /** The verdict on a whole record, and its timeline (docs/two-phase-commit.md, "The verdict"). Both are public formats. */
 import type { SessionRecord } from '../game/record.ts';
 import type { Seat } from '../game/seats.ts';
-import { quadrantOf, type Verdict as EngineVerdict } from '../game/verdict.ts';
+import { isClean, quadrantOf, type Stars, type Verdict as EngineVerdict } from '../game/verdict.ts';
 import { moverOf, type GameEvent } from './events.ts';
 import type { Decision, NotebookState } from './letters.ts';
-import { outline, type RuleId, type Violation } from './outline.ts';
+import { OFFICER, outline, type RuleId, type Violation } from './outline.ts';
 import { isProtocolEvent } from './record.ts';
 import {
   advance,
@@ -80,6 +80,16 @@ export function judgeRecord({ header, events }: SessionRecord): Verdict {
     inDoubt: inDoubt(referee),
     violations,
   };
+}
+
+/** An abort is as good an agreement as a commit. The armies have agreed once the officer and most generals have decided. */
+export function starsOf({ outcome, decided, violations }: Verdict): Stars {
+  const seats = Object.values(decided);
+  const deciders = seats.filter((decision) => decision !== null).length;
+  const together = RESULTS[outcome] === 'decided';
+  const agreed =
+    together || (outcome !== 'broken' && decided[OFFICER] !== null && deciders - 1 > (seats.length - 1) / 2);
+  return { agreed, together, clean: isClean(violations) };
 }
 
 /** Events that the judge ignores repeat the previous state. */

@@ -1,8 +1,9 @@
-/** The missions that a class plays: a calm game, a raid on the officer, a lost decision, and then a storm. */
+/** The missions, which are also the nights of a campaign: a calm game, a raid on the officer, a lost decision, and then a storm. */
 import { isDelivered } from '../game/message-log.ts';
 import { CALM_VALLEY, type NetworkSettings } from '../game/network.ts';
 import type { Seat } from '../game/seats.ts';
-import type { HostedGame } from '../room/hosting.ts';
+import { nightOf } from '../room/campaign.ts';
+import type { DealtNight, HostedGame, NightTable } from '../room/hosting.ts';
 import { defaultSettings, type RoomSettings } from '../room/settings.ts';
 import type { Settings } from './header.ts';
 import { isDecision } from './letters.ts';
@@ -56,12 +57,32 @@ export function missionSettings(number: number, armies: number): RoomSettings & 
   };
 }
 
+/** Too few to keep a decision from everyone, because a general in doubt can ask the others. */
+const CATCHES = 5;
+
+/** The same missions in a campaign, where they go faster for a person who plays alone. */
+export function dealNight({ id, armies, people, red }: NightTable): DealtNight & Settings {
+  const number = outline.nights.findIndex((night) => night === id) + 1;
+  const { valley, pace, ready } = missionSettings(number, armies);
+  const isAlone = people.length <= 1 && !red;
+  const walk = red ? ([3500, 5000] as const) : isAlone ? ([800, 1600] as const) : valley.walk;
+  return {
+    ...(ready && { ready }),
+    valley: { ...valley, walk, ...(isAlone && { hiding: [4000, 10_000] }) },
+    pace: isAlone ? [800, 1600] : pace,
+    night: red ? 180_000 : 240_000,
+    ...(red && { catches: CATCHES }),
+  };
+}
+
 /** What a room's timers ask of a game that is a mission. */
-export function missionIn(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid'> {
+export function missionIn(state: GameState): Pick<HostedGame, 'isMoveDue' | 'takeRaid' | 'factFor'> {
   const { header, referee } = state;
-  let isRaidPlanned = header.mission !== undefined && rungOf(header.mission).raid;
+  const { mission, campaign } = header;
+  let isRaidPlanned = mission !== undefined && rungOf(campaign ? nightOf(header, mission).number : mission).raid;
   return {
     isMoveDue: (seat) => isMoveDue(state, seat),
+    factFor: (seat) => (seat === OFFICER ? inDoubt(referee).length > 0 : seatIn(referee, OFFICER).decided !== null),
     takeRaid() {
       if (!isRaidPlanned || inDoubt(referee).length === 0 || !haveAllVoted(state)) return null;
       isRaidPlanned = false;

@@ -38,6 +38,7 @@ export const outline = {
   officerCampsAlone: true,
   // Three or four people are the officer and the generals. A fifth commands the red army, and the next ones add generals.
   seating: (people: number) => ({ armies: Math.min(5, Math.max(2, people - (people < 5 ? 1 : 2))), red: people >= 5 }),
+  nights: ['calm', 'raid', 'lost-decision', 'storm'],
   rules: RULES,
   classLengths: [20],
   concepts: CONCEPTS,

@@ -2,7 +2,7 @@
 import type { ErasedTypes, Protocol } from '../game/protocol.ts';
 import type { Act, GameEvent, PlayerCommand, PlayerEvent } from './events.ts';
 import { playerHeader, type GameHeader, type PlayerHeader } from './header.ts';
-import { judgeRecord, timeline, watcher, type JudgedEvent } from './judge.ts';
+import { judgeRecord, starsOf, timeline, watcher, type JudgedEvent, type Verdict } from './judge.ts';
 import { EMPTY_NOTEBOOK, type Letter } from './letters.ts';
 import { dawnAfter, decideMove, type GameState } from './moves.ts';
 import { outline } from './outline.ts';
@@ -21,6 +21,7 @@ interface Types extends Pick<ErasedTypes, 'recordHeader'> {
   readonly seen: PlayerEvent;
   readonly view: PlayerView;
   readonly judged: JudgedEvent;
+  readonly verdict: Verdict;
   readonly referee: Referee;
   readonly state: GameState;
   readonly scene: SceneState;
@@ -32,6 +33,7 @@ export const protocol: Protocol<Types> = {
   outline,
   record: RECORD,
   judge: judgeRecord,
+  stars: starsOf,
   timeline,
   blankNotebook: EMPTY_NOTEBOOK,
   newReferee,

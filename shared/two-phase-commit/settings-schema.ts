@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { networkSchemas } from '../game/schemas.ts';
 import { lessonId } from '../lessons/schema.ts';
-import { COMMON_SETTINGS } from '../room/settings-schema.ts';
+import { COMMON_SETTINGS, withFirstNight } from '../room/settings-schema.ts';
 import { REPLY_KINDS, SENT_KINDS } from './letters.ts';
 import { lessons } from './lessons/lessons.ts';
 import type { Scene } from './scenes.ts';
@@ -25,4 +25,13 @@ function playsBuiltIn({ lesson, scene, armies }: v.InferOutput<typeof shape>): b
   return builtIn?.armies === armies && JSON.stringify(builtIn.scene) === JSON.stringify(scene);
 }
 
-export const settingsSchema = v.pipe(shape, v.check(playsBuiltIn));
+/** Its missions are played as a campaign, which deals its own plot. */
+const isOneGame = ({ campaign, mission, lesson }: v.InferOutput<typeof shape>): boolean =>
+  (campaign === undefined ? mission : lesson) === undefined;
+
+export const settingsSchema = v.pipe(
+  shape,
+  v.check(playsBuiltIn),
+  v.check(isOneGame),
+  v.transform((settings) => withFirstNight(settings)),
+);

@@ -2,11 +2,13 @@
 import type { Parent, PlayerHeader } from '../game/header.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
 import type { Seat } from '../game/seats.ts';
+import type { Stars } from '../game/verdict.ts';
 import type { RuleId } from '../protocols.ts';
+import type { Reaction } from '../room/campaign.ts';
 import type { Member } from '../room/events.ts';
 import type { PartView } from '../room/hosting.ts';
 import type { RoomSettings } from '../room/settings.ts';
-import type { Phase } from '../room/state.ts';
+import type { Phase, Sight } from '../room/state.ts';
 
 export interface SeatView {
   readonly seat: Seat;
@@ -67,12 +69,48 @@ export interface LessonView {
 }
 
 export interface MissionView {
-  /** Counted from 1. `missionAt` gives its place on the ladder. */
+  /** Counted from 1. */
   readonly number: number;
   /** This mission is over, and the next game is the next mission. */
   readonly finished: boolean;
   /** Milliseconds until the next mission when this view was sent. Null without a countdown. */
   readonly nextIn: number | null;
+}
+
+export interface NightPlayer {
+  readonly member: Member;
+  /** Null once the player has left the room. */
+  readonly name: string | null;
+  readonly place: Sight;
+  readonly hunches: { readonly right: number; readonly of: number };
+}
+
+/** A finished night. */
+export interface NightView {
+  readonly session: string;
+  readonly number: number;
+  /** Null for a moment, while the game is judged. */
+  readonly stars: Stars | null;
+  /** This member may have its record. */
+  readonly open: boolean;
+  readonly players: readonly NightPlayer[];
+}
+
+export interface CampaignView {
+  /** Which of the room's campaigns this is, from 1. */
+  readonly round: number;
+  /** The night that is on, has just ended, or comes first. From 1 to `length`. */
+  readonly night: number;
+  readonly length: number;
+  readonly nights: readonly NightView[];
+  readonly ready: readonly Member[];
+  readonly reactions: Readonly<Record<Member, Reaction>>;
+  /** This member's own hunches tonight. `right` is null until dawn. */
+  readonly hunches: readonly { readonly yes: boolean; readonly right: boolean | null }[];
+  /** This member's place in the next night. Null during a night, for a watcher, and in a class, which seats its rooms. */
+  readonly next: Sight | null;
+  /** Milliseconds since the night ended when this view was sent. Null during a night, and after a restart. */
+  readonly sinceDawn: number | null;
 }
 
 export interface GameView {
@@ -120,6 +158,8 @@ export interface RoomView {
   readonly lesson: LessonView | null;
   /** Null unless the room plays missions. */
   readonly mission: MissionView | null;
+  /** Null unless the missions are a campaign. */
+  readonly campaign: CampaignView | null;
   /** The game that this one was forked from. Null if it is not a fork. */
   readonly fork: Parent | null;
   /** The game is paused for a question of the class. It resumes when the question ends. */

@@ -25,7 +25,7 @@ import type { RequestName, Requests } from './schemas.ts';
  * Sent in the handshake as `auth.version`. Increment it whenever a request is extended, because an older server would
  * refuse that request. Pages back to the oldest version are served. All others are refused with `old-version`.
  */
-export const WIRE_VERSION = 3;
+export const WIRE_VERSION = 4;
 export const OLDEST_WIRE_VERSION = 1;
 /** The first version whose clients know that a room names its protocol. */
 export const PROTOCOLS_SINCE = 3;

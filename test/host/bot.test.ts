@@ -16,7 +16,7 @@ function writingTimes(stage: Stage, used: number[] = [], company = false): reado
   const times: number[] = [];
   let now = 0;
   const view = newView(playerHeader(gameHeader(settings, 'game', 'seed'), 'P1'), 'P1');
-  const table = { settings, company: () => company, soloView: () => null };
+  const table = { settings, people: () => (company ? (['P2', 'A1'] as const) : []), soloView: () => null };
   const bot = new Bot({
     view,
     policy: botPolicy(view, table, newParts(stage).get('P1') ?? null),

@@ -21,7 +21,7 @@ export function headerOf(protocol, seed, valley = {}, further = {}) {
 
 /** The move that a room's bot would make with this view. */
 export function botMove(header, view, now) {
-  const table = { settings: header, company: () => false, soloView: () => null };
+  const table = { settings: header, people: () => [], soloView: () => null };
   const hosted = partOf(header, 'hosting').forGame(newGame(protocolOf(header), header));
   return view.down ? null : hosted.newBot(view, table).next(now);
 }
@@ -61,7 +61,7 @@ export class AnyGame {
 
   /** Bots play until this game time. `raids` are `{ at, type, seat }`, and are skipped if they can't be carried out. */
   play(until, raids = []) {
-    const table = { settings: this.header, company: () => false, soloView: () => null };
+    const table = { settings: this.header, people: () => [], soloView: () => null };
     const hosted = partOf(this.header, 'hosting').forGame(this.state);
     const bots = [...this.views].map(([seat, view]) => ({ seat, view, policy: hosted.newBot(view, table) }));
     const left = raids.toSorted((a, b) => a.at - b.at);

@@ -1,4 +1,5 @@
 /** Handlers for room requests: entering a room, sending commands, and fetching the record. */
+import { mayOpenNight } from '../../room/campaign.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { RequestName, Requests } from '../../wire/schemas.ts';
 import { Json, jsonObject } from '../base/json-text.ts';
@@ -75,10 +76,13 @@ export const ROOM = {
     });
   }),
 
-  record: inRoom(async ({ room, subscriber }, _, { deps }) => {
-    if (!room.viewFor(subscriber).record || room.game === null) return refused('record-closed');
-    const { session } = room.game;
-    return { ok: true, name: `${room.code}-${session}.jsonl`, text: await deps.verdicts.record(session) };
+  record: inRoom(async ({ room, subscriber }, { session = room.game?.session }, { deps }) => {
+    if (session === undefined) return refused('record-closed');
+    const isLast = session === room.game?.session;
+    const isOpen = isLast ? room.viewFor(subscriber).record : mayOpenNight(room.state, subscriber.member, session);
+    if (!isOpen) return refused('record-closed');
+    const text = await deps.verdicts.record(session);
+    return text === '' ? refused('session-gone') : { ok: true, name: `${room.code}-${session}.jsonl`, text };
   }),
 } satisfies RoomRequests;
 

@@ -27,8 +27,8 @@ export class Bots {
   readonly #all = new Map<Seat, Bot>();
   /** The bots that have read their log. */
   readonly #ready = new Map<Seat, { readonly bot: Bot; readonly view: PlayerView }>();
-  /** Several people play here. */
-  #company = false;
+  /** The seats in which people play. */
+  #people: readonly Seat[] = [];
   /** The recent letters of a general who plays alone. Null in a lesson, which sets its own timing. */
   #solo: PlayerView | null = null;
 
@@ -39,13 +39,13 @@ export class Bots {
   /** Starts and stops bots, so that exactly the bots' seats have one. */
   fill(game: Game, { chairs, settings }: RoomState): void {
     const people = [...chairs].filter(([, { member, bot }]) => member !== null && !bot).map(([seat]) => seat);
-    this.#company = people.length > 1;
-    const solo = this.#company || settings.lesson !== undefined ? undefined : people.find(isAcceptor);
+    this.#people = people;
+    const solo = people.length > 1 || settings.lesson !== undefined ? undefined : people.find(isAcceptor);
     if (solo !== this.#solo?.seat) this.#solo = solo === undefined ? null : game.newView(solo);
     for (const [seat, { bot }] of chairs) {
       // The director of a scene plays its bots.
       if (!bot || game.header.scene !== undefined) this.#stop(seat);
-      else if (!this.#all.has(seat)) this.#start(game, seat, settings);
+      else if (!this.#all.has(seat)) this.#start(game, seat);
     }
   }
 
@@ -71,15 +71,16 @@ export class Bots {
     this.#ready.delete(seat);
   }
 
-  #start(game: Game, seat: Seat, settings: RoomState['settings']): void {
+  #start(game: Game, seat: Seat): void {
     const owner = this.#owner;
+    const settings = game.header;
     const { clock, chance, log } = owner.deps;
     const stream = game.viewers.get(seat);
     if (stream === undefined) return;
     const view = game.newView(seat);
     const bot = new Bot({
       view,
-      policy: game.hosted.newBot(view, { settings, company: () => this.#company, soloView: () => this.#solo }),
+      policy: game.hosted.newBot(view, { settings, people: () => this.#people, soloView: () => this.#solo }),
       pace: settings.pace,
       after: (milliseconds, ring) => clock.after(milliseconds / game.speed, ring),
       chance,

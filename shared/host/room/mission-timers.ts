@@ -3,11 +3,13 @@
  * follows the result. They keep nothing durable, so after a restart both waits begin again.
  */
 import type { Seat } from '../../game/seats.ts';
+import { READY_MS } from '../../room/campaign.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import type { Member } from '../../room/events.ts';
 import { RESULT_MS } from '../../room/missions.ts';
-import { seatOf } from '../../room/state.ts';
+import { seatOf, sightOf } from '../../room/state.ts';
 import type { Answer } from '../base/stream-writer.ts';
+import type { Game } from './game.ts';
 import type { RoomPresence } from './room-presence.ts';
 import type { PendingOwner, UncommittedRoom } from './uncommitted-room.ts';
 
@@ -15,6 +17,8 @@ import type { PendingOwner, UncommittedRoom } from './uncommitted-room.ts';
 const IDLE_MS = 60_000;
 const ABSENT_MS = 15_000;
 const CHECK_MS = 5000;
+/** The longest that a host can pause a campaign among friends, in milliseconds. */
+const PAUSE_MS = 120_000;
 
 interface TimedRoom extends Pick<PendingOwner, 'deps' | 'waiting' | 'changed'> {
   readonly stalled: boolean;
@@ -30,6 +34,10 @@ export class MissionTimers {
   readonly #dueSince = new Map<Seat, number>();
   /** The clock's time at which the result has been shown for long enough. */
   #nextAt: number | null = null;
+  /** The clock's time at which the last game ended. Null if that was before the room was loaded. */
+  #dawnAt: number | null = null;
+  #wasPlaying = false;
+  #pausedAt: number | null = null;
   #stopChecking: (() => void) | null = null;
   #stopCountdown: (() => void) | null = null;
 
@@ -43,6 +51,10 @@ export class MissionTimers {
     return this.#nextAt === null ? null : Math.max(0, this.#nextAt - this.#room.deps.clock.now());
   }
 
+  get sinceDawn(): number | null {
+    return this.#dawnAt === null ? null : this.#room.deps.clock.now() - this.#dawnAt;
+  }
+
   /** Whether the room's class may start the next mission now. */
   get isReady(): boolean {
     const { playing, state } = this.#pending;
@@ -54,17 +66,32 @@ export class MissionTimers {
     const { playing, game, state } = this.#pending;
     const { clock } = this.#room.deps;
     const isLive = !this.#room.waiting;
+    if (this.#wasPlaying && !playing) this.#dawnAt = clock.now();
+    this.#wasPlaying = playing;
+    if (isLive && playing && game?.header.campaign !== undefined) this.#raidIfDue();
     if (isLive && playing && game?.header.mission !== undefined)
       this.#stopChecking ??= clock.after(CHECK_MS, this.#check);
     else this.#endChecks();
-    // Bots don't play on by themselves once every player has gone.
-    const hasPlayer = [...state.chairs.values()].some(({ member, bot }) => member !== null && !bot);
-    if (!isLive || state.intermission !== 'counting' || !hasPlayer) this.#endCountdown();
-    else if (this.#nextAt === null) {
-      this.#nextAt = clock.now() + RESULT_MS;
-      this.#stopCountdown = clock.after(RESULT_MS, this.#advance);
+    const wait = isLive && state.intermission === 'counting' ? this.#wait() : null;
+    if (wait === null) this.#endCountdown();
+    else if (this.#nextAt === null || (wait === 0 && this.nextIn !== 0)) {
+      this.#endCountdown();
+      this.#nextAt = clock.now() + wait;
+      this.#stopCountdown = clock.after(wait, this.#advance);
       this.#room.presence.changed();
     }
+  }
+
+  /** The length of the countdown to the next mission. Null while there is no reason to start it. */
+  #wait(): number | null {
+    const { state } = this.#pending;
+    // Bots don't play on by themselves once every player has gone.
+    const hasPlayer = [...state.chairs.values()].some(({ member, bot }) => member !== null && !bot);
+    if (!state.settings.campaign) return hasPlayer ? RESULT_MS : null;
+    const programs = new Set([...state.chairs.values()].flatMap(({ member, program }) => (program ? [member] : [])));
+    const players = [...state.members.keys()].filter((one) => sightOf(state, one) !== null && !programs.has(one));
+    if (!players.some((one) => state.ready.includes(one))) return state.class !== null && hasPlayer ? READY_MS : null;
+    return players.some((one) => !state.ready.includes(one) && this.#room.presence.tabsOf(one) > 0) ? READY_MS : 0;
   }
 
   /** The member has tried a move or reopened the room. That takes their seat back from a bot. */
@@ -79,7 +106,7 @@ export class MissionTimers {
   /** A host who ends a mission by hand also decides when the next one starts. */
   noteEnd(): void {
     const { state } = this.#pending;
-    if (state.settings.mission === undefined || state.class !== null) return;
+    if (state.settings.mission === undefined || state.settings.campaign || state.class !== null) return;
     this.#pending.runInternal({ type: 'close' });
     this.#pending.add([{ type: 'lingered' }], null);
   }
@@ -92,21 +119,35 @@ export class MissionTimers {
   readonly #check = (): void => {
     this.#stopChecking = null;
     const { game, state } = this.#pending;
-    if (game !== null && !game.still && !this.#room.waiting) {
-      const raided = game.hosted.takeRaid?.() ?? null;
-      if (raided !== null) this.#raid(raided);
-      for (const [seat, { member, bot }] of state.chairs) {
-        if (member === null || bot || game.hosted.isMoveDue?.(seat) !== true) {
-          this.#dueSince.delete(seat);
-          continue;
-        }
-        const since = this.#dueSince.get(seat) ?? game.now();
-        this.#dueSince.set(seat, since);
-        if (game.now() - since >= (this.#room.presence.tabsOf(member) > 0 ? IDLE_MS : ABSENT_MS)) this.#man(seat, true);
-      }
+    if (game !== null && !this.#room.waiting) {
+      // Nobody waits for a person who plays a campaign alone.
+      const isAlone = state.settings.campaign === true && state.class === null && state.members.size === 1;
+      this.#raidIfDue();
+      if (!isAlone && !game.still) this.#coverIdle(game);
+      if (!isAlone && state.settings.campaign && state.class === null) this.#limitPause(game);
     }
     this.update();
   };
+
+  #coverIdle(game: Game): void {
+    for (const [seat, { member, bot }] of this.#pending.state.chairs) {
+      if (member === null || bot || game.hosted.isMoveDue?.(seat, game.now()) !== true) {
+        this.#dueSince.delete(seat);
+        continue;
+      }
+      const since = this.#dueSince.get(seat) ?? game.now();
+      this.#dueSince.set(seat, since);
+      if (game.now() - since >= (this.#room.presence.tabsOf(member) > 0 ? IDLE_MS : ABSENT_MS)) this.#man(seat, true);
+    }
+  }
+
+  #limitPause(game: Game): void {
+    const now = this.#room.deps.clock.now();
+    this.#pausedAt = game.still ? (this.#pausedAt ?? now) : null;
+    if (this.#pausedAt === null || now - this.#pausedAt < PAUSE_MS) return;
+    game.act({ type: 'resume' }, { role: 'host' }, null);
+    this.#room.changed();
+  }
 
   readonly #advance = (): void => {
     const { state } = this.#pending;
@@ -114,14 +155,17 @@ export class MissionTimers {
     this.#nextAt = this.#room.deps.clock.now();
     if (state.class !== null) this.#room.tellClass();
     else if (state.host !== null && state.intermission === 'counting') {
-      const type = this.#room.presence.presenter.cursor === null ? 'start' : 'linger';
+      const type = state.settings.campaign || this.#room.presence.presenter.cursor === null ? 'start' : 'linger';
       this.#room.arrange(state.host, `after-${state.session}`, { type }, () => undefined);
     }
   };
 
-  #raid(seat: Seat): void {
+  #raidIfDue(): void {
+    const { game } = this.#pending;
+    const seat = game === null || game.still ? null : (game.hosted.takeRaid?.() ?? null);
+    if (seat === null) return;
     this.#pending.arrive();
-    this.#pending.game?.act({ type: 'raid', seat }, { role: 'host' }, null);
+    game?.act({ type: 'raid', seat }, { role: 'host' }, null);
     this.#room.changed();
   }
 
@@ -136,6 +180,7 @@ export class MissionTimers {
     this.#stopChecking?.();
     this.#stopChecking = null;
     this.#dueSince.clear();
+    this.#pausedAt = null;
   }
 
   #endCountdown(): void {

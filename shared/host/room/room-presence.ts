@@ -23,7 +23,7 @@ export interface RoomSubscriber extends Subscriber, RoomViewer {
 interface VisitedRoom extends Pick<ViewedRoom, 'state' | 'game'> {
   readonly code: string;
   readonly deps: RoomDeps;
-  readonly missions: { readonly noteActivity: (member: Member) => void };
+  readonly missions: { readonly noteActivity: (member: Member) => void; readonly update: () => void };
   readonly wake: () => void;
   readonly streamOf: (member: Member) => ViewerStream | null;
   readonly viewFor: (viewer: RoomViewer) => RoomView;
@@ -51,6 +51,13 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     this.#room.wake();
     if (this.tabsOf(subscriber.member) === 0) this.#room.missions.noteActivity(subscriber.member);
     super.enter(subscriber);
+  }
+
+  /** The others may have been waiting only for this member. */
+  override leave(subscriber: RoomSubscriber): boolean {
+    const was = super.leave(subscriber);
+    if (was && !this.closed) this.#room.missions.update();
+    return was;
   }
 
   tabsOf(member: Member): number {

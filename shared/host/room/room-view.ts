@@ -2,10 +2,12 @@
 import { protocolIdOf } from '../../protocols.ts';
 import type { LessonForPlayers } from '../../lessons/for-players.ts';
 import type { Seat } from '../../game/seats.ts';
+import { nextLineup } from '../../room/campaign-seating.ts';
+import { mayOpenNight, nightOf, nightsSoFar } from '../../room/campaign.ts';
 import type { Member } from '../../room/events.ts';
 import type { PartView } from '../../room/hosting.ts';
 import { seatOf } from '../../room/state.ts';
-import type { LessonView, MissionView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
+import type { CampaignView, LessonView, MissionView, RoomView, SeatView, WatcherView } from '../../wire/room-view.ts';
 import type { HostDeps } from '../base/deps.ts';
 import type { Game } from './game.ts';
 import type { AdmissionOwner, RoomAdmission } from './room-admission-requests.ts';
@@ -16,7 +18,7 @@ export interface ViewedRoom extends AdmissionOwner {
   readonly stalled: boolean;
   readonly deps: Pick<HostDeps, 'lan'>;
   readonly door: Pick<RoomAdmission, 'shownTo'>;
-  readonly missions: { readonly nextIn: number | null };
+  readonly missions: { readonly nextIn: number | null; readonly sinceDawn: number | null };
 }
 
 /** Whose view it is. */
@@ -81,11 +83,14 @@ export function viewFor(room: ViewedRoom, { member, atServer }: RoomViewer): Roo
     game: game?.view(seat) ?? null,
     lesson: lessonOf(room),
     mission: missionOf(room),
+    campaign: campaignOf(room, member),
     fork: game?.header.parent ?? null,
     frozen: state.frozen !== null,
     stalled: room.stalled,
     claims: room.door.shownTo(member),
-    record: phase === 'over' && (isHost || released || state.attempt !== null),
+    record:
+      phase === 'over' &&
+      (isHost || released || state.attempt !== null || mayOpenNight(state, member, state.session ?? '')),
   };
 }
 
@@ -112,6 +117,37 @@ function lessonOf({ state: { settings, phase }, game }: ViewedRoom): LessonView 
 function missionOf({ state: { settings, intermission }, missions }: ViewedRoom): MissionView | null {
   if (settings.mission === undefined) return null;
   return { number: settings.mission, finished: intermission !== null, nextIn: missions.nextIn };
+}
+
+function campaignOf({ state, names, missions }: ViewedRoom, viewer: Member): CampaignView | null {
+  const { settings, phase, ready, reactions, hunches } = state;
+  if (!settings.campaign) return null;
+  const { round, number, length } = nightOf(settings, settings.mission ?? 1);
+  const isOn = phase === 'playing';
+  const nights = nightsSoFar(state).map(({ session, mission, stars, places, hunches: all }) => ({
+    session,
+    number: nightOf(settings, mission).number,
+    stars,
+    open: mayOpenNight(state, viewer, session),
+    players: [...places].map(([member, place]) => {
+      const own = all.filter((hunch) => hunch.member === member);
+      const score = { right: own.filter(({ right }) => right).length, of: own.length };
+      return { member, name: names.get(member) ?? null, place, hunches: score };
+    }),
+  }));
+  return {
+    round,
+    night: number,
+    length,
+    nights,
+    ready,
+    reactions: Object.fromEntries(reactions),
+    hunches: hunches
+      .filter(({ member }) => member === viewer)
+      .map(({ yes, right }) => ({ yes, right: isOn ? null : right })),
+    next: isOn || state.class !== null ? null : (nextLineup(state).places.get(viewer) ?? null),
+    sinceDawn: isOn ? null : missions.sinceDawn,
+  };
 }
 
 interface Standing {

@@ -205,7 +205,10 @@ export class Room implements Running, StreamOwner, PendingOwner {
       if (fault !== null) return fault;
       const session = this.deps.ids.session();
       const before = this.#pending.state;
-      const decision = decideRoom(before, command, member, session, this.#pending.game?.seq);
+      const { game } = this.#pending;
+      const sight = command.type === 'hunch' ? sightOf(before, member) : null;
+      const fact = sight !== null && sight !== 'red' && game?.hosted.factFor(sight) === true;
+      const decision = decideRoom(before, command, member, session, game?.seq, fact);
       if (!decision.ok) return refused(decision.code);
       this.#pending.add(decision.events, own);
       if (command.type === 'start') this.#pending.begin(session);
@@ -329,7 +332,7 @@ export class Room implements Running, StreamOwner, PendingOwner {
         this.#forgetNames();
         this.door.membersChanged();
       }
-      if (state !== before.state || begun || ran !== game?.running) this.presence.changed();
+      if (isNews(before.state, state) || begun || ran !== game?.running) this.presence.changed();
       else this.presence.partsChanged();
       this.#closeIfOver();
       this.#setClock();
@@ -402,8 +405,22 @@ export class Room implements Running, StreamOwner, PendingOwner {
     if (this.state.phase !== 'over' || this.#told === game.session) return;
     this.#told = game.session;
     this.presence.tellVerdict(game);
+    if (game.header.campaign !== undefined) void this.#score(game);
     if (this.state.class !== null) this.tellClass();
   }
+
+  /** `tellVerdict` reports a failure of the judge. The night then stays without stars until the room is loaded again. */
+  async #score(game: Game): Promise<void> {
+    const frame = await this.deps.verdicts.of(game).catch(() => null);
+    if (frame === null || this.gone) return;
+    this.#pending.runInternal({ type: 'score', session: game.session, stars: game.protocol.stars(frame.verdict) });
+  }
+}
+
+/** A hunch is no news. Even an unchanged view would tell the others that somebody is waiting. */
+function isNews(before: RoomState, after: RoomState): boolean {
+  if (before.hunches === after.hunches) return before !== after;
+  return (Object.keys(after) as (keyof RoomState)[]).some((key) => key !== 'hunches' && before[key] !== after[key]);
 }
 
 /** The members whose token has changed. */

@@ -3,6 +3,10 @@
  * log have one owner, so all commands are decided in one order.
  */
 import { roomStream } from '../base/stream-names.ts';
+import { Dice } from '../../game/dice.ts';
+import type { GameHeader } from '../../game/header.ts';
+import { partOf } from '../../protocols.ts';
+import { nightOf } from '../../room/campaign.ts';
 import type { InternalRoomCommand } from '../../room/commands.ts';
 import { decideRoomInternal } from '../../room/decide.ts';
 import type { Member, RoomEvent } from '../../room/events.ts';
@@ -101,7 +105,8 @@ export class UncommittedRoom {
   begin(session: string): void {
     const { clock, limits, ids } = this.#owner.deps;
     const { settings, speed, class: ofClass, chairs, red } = this.state;
-    const header = gameHeader(settings, session, ids.seed());
+    const seed = ids.seed();
+    const header = settings.campaign ? nightHeader(this.state, session, seed) : gameHeader(settings, session, seed);
     const options = { header, clock, sha256: ids.sha256, keep: limits.tailEvents, speed };
     this.#game = Game.begin({ ...options, red: ofClass !== null || red !== null }, chairs);
     this.bots.stopAll();
@@ -163,4 +168,20 @@ export class UncommittedRoom {
       if (news.length > 0 && stream.viewer.role === 'player') this.bots.tell(game, stream.viewer.seat, news);
     }
   }
+}
+
+/** How long the armies get for their last orders in a campaign, in milliseconds of game time. */
+const LAST_ORDERS_MS = 20_000;
+
+/** The plot follows from the game's secret seed, so not even the host can know it. */
+function nightHeader({ settings, chairs, red }: RoomState, session: string, seed: string): GameHeader {
+  const { id, number } = nightOf(settings, settings.mission ?? 1);
+  const people = [...chairs].flatMap(([seat, { member, bot }]) => (member === null || bot ? [] : [seat]));
+  const table = { id, armies: settings.armies, people, red: red !== null };
+  const { catches, backOff, ...dealt } = partOf(settings, 'hosting').dealNight(table, new Dice(`${seed} plot`));
+  const level = number === 1 ? 'guided' : 'exam';
+  return {
+    ...gameHeader({ ...settings, ...dealt, level, dawn: LAST_ORDERS_MS }, session, seed),
+    campaign: { ends: dealt.night, ...(catches !== undefined && { catches }), ...(backOff && { backOff }) },
+  };
 }

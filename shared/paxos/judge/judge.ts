@@ -6,7 +6,7 @@ import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { firstKnownAt, type Knowledge } from '../knowledge.ts';
 import { agreementHolds, knowledgeOf, type Referee } from '../referee.ts';
 import { seatsOf, type Seat } from '../../game/seats.ts';
-import { quadrantOf } from '../../game/verdict.ts';
+import { isClean, quadrantOf, type Stars } from '../../game/verdict.ts';
 import { battleOf } from './battle.ts';
 import { blameFor } from './blame.ts';
 import { review } from './review.ts';
@@ -28,6 +28,13 @@ export function judgeRecord({ header, events }: SessionRecord): Verdict {
     blame: outcome === 'broken' ? blameFor(header, protocol, violations) : [],
     battle: battleOf(referee),
   };
+}
+
+/** A victory at a time that was never chosen is luck, and earns no star. */
+export function starsOf({ outcome, battle, chosen, violations }: Verdict): Stars {
+  const agreed = outcome === 'consensus' && chosen.some(({ value }) => value === battle.value);
+  const together = agreed && battle.earned && battle.armies.every(({ value }) => value === battle.value);
+  return { agreed, together, clean: isClean(violations) };
 }
 
 function outcomeOf(referee: Referee): Outcome {

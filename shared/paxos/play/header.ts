@@ -12,6 +12,8 @@ export interface GameHeader extends Engine.GameHeader, RuleSettings {
   readonly wishes: Readonly<Record<Proposer, string>>;
   readonly scene?: Scene;
   readonly stage?: Stage;
+  /** The seat that a campaign's night will raid. */
+  readonly raid?: Seat;
 }
 
 export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {
@@ -24,7 +26,7 @@ export interface PlayerHeader extends Engine.PlayerHeader, RuleSettings {
 }
 
 export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeader {
-  const { format, id, armies, acceptRule, tent, letters, level, scene, mission } = header;
+  const { format, id, armies, acceptRule, tent, letters, level, scene, mission, campaign } = header;
   // A record from another program has no wishes.
   const { wishes = {} }: Partial<GameHeader> = header;
   const wish = seat === null ? null : (wishes[seat as Proposer] ?? null);
@@ -34,6 +36,7 @@ export function playerHeader(header: GameHeader, seat: Seat | null): PlayerHeade
     ...(isOnlyOfficer(header, seat) ? { alone: true } : {}),
     ...(scene === undefined ? {} : { officers: scene.officers }),
     ...(mission === undefined ? {} : { mission }),
+    ...(campaign && { campaign }),
   };
 }
 

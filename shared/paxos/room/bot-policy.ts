@@ -1,10 +1,11 @@
 /** When a Paxos bot in a room starts, how long it waits, and whether it follows a script. All times are game time. */
-import { armyOf, isAcceptor } from '../../game/seats.ts';
+import { armyOf, isAcceptor, isProposer } from '../../game/seats.ts';
 import type { BotPolicy, BotTable } from '../../room/hosting.ts';
 import { isRequest } from '../letters.ts';
 import type { OfficerTemper } from '../play/bots/officer-bot.ts';
 import { honestBot, stageBot } from '../play/bots/script-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
+import { dueInCampaign } from '../play/night.ts';
 import { patienceOf } from '../play/patience.ts';
 import type { Part } from '../play/script-progress.ts';
 import { LEAST_PATIENCE } from '../play/script.ts';
@@ -12,6 +13,8 @@ import type { PlayerView } from '../play/view.ts';
 
 /** After this long, a solo player is taken to be ignoring a letter. */
 const IGNORED_MS = 120_000;
+/** In a campaign, a bot leaves the retries to the people who are officers, and only steps in after this long. */
+const RESCUE_MS = 120_000;
 
 /** `given` is the seat's part in a lesson. It is updated in place, so it is always current. */
 export function botPolicy(view: PlayerView, table: BotTable<PlayerView>, given: Part | null): BotPolicy<PlayerCommand> {
@@ -38,7 +41,14 @@ export function botPolicy(view: PlayerView, table: BotTable<PlayerView>, given: 
 
   /** A bot without a part waits at least as long as human players are told to wait. */
   function freeTemper(): OfficerTemper {
-    return table.company() ? { ...temper, patience: Math.max(temper.patience, patienceOf(view)) } : soloTemper();
+    return table.people().length > 1
+      ? { ...temper, patience: Math.max(temper.patience, patienceOf(view)) }
+      : soloTemper();
+  }
+
+  if (header.campaign !== undefined) {
+    const wait = (): number => (table.people().some(isProposer) ? RESCUE_MS + 20_000 * army : soloTemper().patience);
+    return { hasTimeouts: true, next: (now) => dueInCampaign(view, now, wait()) };
   }
 
   return {

@@ -62,7 +62,7 @@ export function playableEvent(given: unknown): GameEvent | null {
 }
 
 /** A lesson's script or a mission ends where its game is forked. */
-const NOT_KEPT: ReadonlySet<string> = new Set(['lesson', 'scene', 'stage', 'mission']);
+const NOT_KEPT: ReadonlySet<string> = new Set(['lesson', 'scene', 'stage', 'mission', 'campaign']);
 
 /** The settings of a room that continues such a game: those of its header where they make sense, else the defaults. */
 export function settingsOf(header: Header): RoomSettings {

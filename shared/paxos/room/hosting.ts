@@ -6,12 +6,13 @@ import type { Hosting, PartView, Script } from '../../room/hosting.ts';
 import { entry, reply, time } from '../play/command-schemas.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import type { GameEvent } from '../play/events.ts';
-import { isMoveDue } from '../play/mission.ts';
+import { isMoveDue, isRaidDue } from '../play/mission.ts';
 import { dueCue, followEvent, newParts, type Part, type Parts } from '../play/script-progress.ts';
 import { NO_STAGE } from '../play/script.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import { botPolicy } from './bot-policy.ts';
+import { dealNight } from './nights.ts';
 
 export const MOVES = [
   v.strictObject({ type: v.literal('prepare'), to: some(acceptor), n: number }),
@@ -39,11 +40,15 @@ const BY_TYPE = new Map<unknown, v.GenericSchema<unknown, PlayerCommand>>(
 
 export const hosting: Hosting<{ move: PlayerCommand; event: GameEvent; view: PlayerView; state: GameState }> = {
   move: v.lazy((input) => BY_TYPE.get((input as Partial<PlayerCommand> | null)?.type) ?? anyMove),
+  dealNight,
   forGame(state) {
+    const { raid } = state.header;
     const parts = newParts(state.header.stage ?? NO_STAGE);
     return {
       newBot: (view, table) => botPolicy(view, table, parts.get(view.seat) ?? null),
-      isMoveDue: (one) => isMoveDue(state, one),
+      isMoveDue: (one, now) => isMoveDue(state, one, now),
+      factFor: () => state.referee.chosen.length > 0,
+      takeRaid: () => (raid !== undefined && isRaidDue(state, raid) ? raid : null),
       ...(parts.size > 0 && { script: scriptOf(parts, state) }),
     };
   },

@@ -72,6 +72,7 @@ export function roomView({
     game: session === null ? null : gameView(session, seat, game),
     lesson: null,
     mission: null,
+    campaign: null,
     fork: null,
     frozen: false,
     stalled: false,

@@ -1,0 +1,51 @@
+/**
+ * Back-off in a campaign. A ballot takes five hand-offs between people, so officers start one after another, and each
+ * retry waits for the rivals' turns. The waits depend only on the officer's own letters, and so reveal nothing.
+ */
+import type { NightRules } from '../../game/header.ts';
+import { armyOf, type Seat } from '../../game/seats.ts';
+import type { SentLetter } from '../events.ts';
+import type { PlayerCommand } from './commands.ts';
+
+/** When one seat sent what, in game time. */
+export interface Sendings {
+  /** The first prepare under each number. */
+  readonly ballots: Map<number, number>;
+  /** The last sending of each letter, by `keyOf`. */
+  readonly letters: Map<string, number>;
+}
+
+export const newSendings = (): Sendings => ({ ballots: new Map(), letters: new Map() });
+
+const keyOf = (kind: string, to: Seat, content: object): string =>
+  [kind, to, 'n' in content ? content.n : '', 'value' in content ? content.value : ''].join(' ');
+
+export function noteSending({ ballots, letters }: Sendings, letter: SentLetter, at: number): void {
+  if (letter.kind === 'prepare' && !ballots.has(letter.n)) ballots.set(letter.n, at);
+  letters.set(keyOf(letter.kind, letter.to, letter), at);
+}
+
+export interface Sender {
+  readonly header: { readonly armies: number; readonly campaign?: NightRules };
+  readonly seat: Seat;
+  readonly sendings: Sendings;
+}
+
+/** The game time from which this move is allowed. Only a new ballot or a repeated letter ever has to wait. */
+export function notBefore(sender: Sender, command: PlayerCommand): number {
+  const { header, sendings } = sender;
+  const backOff = header.campaign?.backOff;
+  if (backOff === undefined || !('to' in command)) return 0;
+  if (command.type === 'prepare' && !sendings.ballots.has(command.n)) return nextBallotAt(sender);
+  const sent = command.to.flatMap((to) => sendings.letters.get(keyOf(command.type, to, command)) ?? []);
+  return sent.length === 0 ? 0 : Math.max(...sent) + backOff.resend;
+}
+
+/** The first ballots overlap, which makes the rivalry. If all retry as soon as they may, the later ones take turns. */
+export function nextBallotAt({ header: { armies, campaign }, seat, sendings: { ballots } }: Sender): number {
+  const { stagger = 0, turn = 0 } = campaign?.backOff ?? {};
+  const army = armyOf(seat);
+  if (ballots.size === 0) return stagger * (army - 1);
+  const wait = ballots.size === 1 ? stagger * (armies - army) + turn * army : turn * armies;
+  return Math.max(...ballots.values()) + wait;
+}

@@ -1,0 +1,23 @@
+/** What a night of a campaign asks of a seat, judged by that seat's own view. */
+import { isAcceptor } from '../../game/seats.ts';
+import { notBefore } from './back-off.ts';
+import { dutifully, orderAsTold, unanswered } from './bots/general-bot.ts';
+import { officerBot } from './bots/officer-bot.ts';
+import type { PlayerCommand } from './commands.ts';
+import type { PlayerView } from './view.ts';
+
+/** The officer gives the army's order. Its announcement may have been caught, so the general steps in after this long. */
+const OFFICER_ORDERS_MS = 20_000;
+
+/** The correct move that is due at this game time. A retry is due only after `patience` without progress. */
+export function dueInCampaign(view: PlayerView, now: number, patience = Infinity): PlayerCommand | null {
+  if (view.ended || view.down) return null;
+  if (!isAcceptor(view.seat)) {
+    const move = officerBot(view, { wish: view.header.wish ?? '06:00', patience }, now);
+    return move !== null && notBefore(view, move) <= now ? move : null;
+  }
+  const [request] = unanswered(view);
+  if (request !== undefined) return dutifully(view, request);
+  const toldAt = [...view.received.values()].find(({ letter }) => letter.kind === 'announce')?.firstAt ?? Infinity;
+  return view.ends !== null || now - toldAt >= OFFICER_ORDERS_MS ? orderAsTold(view) : null;
+}

@@ -1,0 +1,120 @@
+/** The five nights of a campaign of Paxos. Times are milliseconds of game time; `bench -- campaign` measures their effect. */
+import type { Dice } from '../../game/dice.ts';
+import type { BackOff } from '../../game/header.ts';
+import { CALM_VALLEY, type LetterMatch, type ScriptLine } from '../../game/network.ts';
+import { acceptorsOf, isAcceptor, isProposer, proposersOf, quorumOf, type Seat } from '../../game/seats.ts';
+import type { DealtNight, NightTable } from '../../room/hosting.ts';
+import { outline } from '../outline.ts';
+
+interface Stage extends NightTable {
+  readonly dice: Dice;
+  /** The general who alone gets a proposal that goes astray. It is a person if possible, who then has a vote to report. */
+  readonly keeper: Seat;
+}
+
+interface Plot {
+  /** Below about 20 s, each officer outbids the previous one before its proposal arrives. */
+  readonly stagger: number;
+  readonly script: readonly ScriptLine[];
+  readonly raid?: Seat;
+}
+
+const PLOTS: Readonly<Record<string, (stage: Stage) => Plot>> = {
+  rivals: () => ({ stagger: 15_000, script: [] }),
+  'lost-proposal': (stage) => ({ stagger: 30_000, script: halfLost(stage, 'P1') }),
+  stragglers: (stage) => ({ stagger: 22_000, script: stragglers(stage) }),
+  raid: (stage) => ({
+    stagger: 33_000,
+    script: halfLost(stage, 'P1'),
+    raid: stage.people.includes(stage.keeper) ? stage.keeper : (stage.people[0] ?? stage.keeper),
+  }),
+  'red-army': (stage) => ({ stagger: 15_000, script: stage.red ? [] : ambush(stage) }),
+} satisfies Record<(typeof outline.nights)[number], (stage: Stage) => Plot>;
+
+/** Two rivalries fit with time to spare. Against a red army the clock is the opponent's weapon, and is tighter. */
+const CLOCK = { usual: 300_000, red: 180_000, perExtraArmy: 45_000 };
+/** On the other nights, the valley does part of the red army's work. */
+const CATCHES = { ownNight: 6, otherNights: 5 };
+
+export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot, 'raid'> & { wishes: string[] } {
+  const { id, armies, people, red } = table;
+  const generals = people.filter(isAcceptor);
+  const stage = { ...table, dice, keeper: dice.pick(generals.length > 0 ? generals : acceptorsOf(armies)) };
+  const { stagger, script, raid } = PLOTS[id]?.(stage) ?? { stagger: 0, script: [] };
+  const isAlone = people.length + Number(red) <= 1;
+  return {
+    wishes: dice.shuffled(outline.defaults.wishes.slice(0, Math.max(5, armies))),
+    valley: {
+      ...CALM_VALLEY,
+      ownCampAtOnce: false,
+      // A commander needs time to see a messenger and tap it.
+      walk: red ? [3500, 5000] : isAlone ? [800, 1600] : [1500, 3000],
+      script: [...script, ...leaveItToPeople(stage)],
+    },
+    pace: isAlone && !red ? [800, 1600] : [5000, 9000],
+    night: (red ? CLOCK.red : CLOCK.usual) + CLOCK.perExtraArmy * Math.max(0, armies - 3),
+    backOff: backOffFor(table, stagger),
+    ...(red && { catches: (id === 'red-army' ? CATCHES.ownNight : CATCHES.otherNights) + Math.max(0, armies - 3) }),
+    ...(raid && { raid }),
+  };
+}
+
+/** The waits protect other people's turns, so they are short where there is nobody to protect. */
+function backOffFor({ people, red }: NightTable, stagger: number): BackOff {
+  if (people.length <= 1 && !red) return { stagger: Math.round(stagger / 4), turn: 4000, resend: 8000 };
+  return { stagger, turn: people.filter(isProposer).length === 1 ? 15_000 : 45_000, resend: 25_000 };
+}
+
+const caught = (match: LetterMatch): ScriptLine => ({ match: { ...match, nth: 1 }, do: 'capture' });
+
+/** An officer's first proposal reaches only one general, so the next ballot meets a half-accepted time. */
+function halfLost({ armies, keeper }: Stage, from: Seat): readonly ScriptLine[] {
+  return acceptorsOf(armies).flatMap((to) => (to === keeper ? [] : [caught({ from, to, kind: 'accept' })]));
+}
+
+/** The first proposal arrives after higher promises, and one general's replies arrive twice while another's are late. */
+function stragglers({ armies, people, dice, keeper }: Stage): readonly ScriptLine[] {
+  const late = (by: number): number => (people.length > 1 ? by : by / 3) * (1 + dice.below(3) / 4);
+  const others = dice.shuffled(acceptorsOf(armies).filter((general) => general !== keeper));
+  const slow = others.slice(0, armies - quorumOf(armies));
+  return [
+    ...others.map((to): ScriptLine => ({
+      match: { from: 'P1', to, kind: 'accept', nth: 1 },
+      do: 'delay',
+      by: late(24_000),
+    })),
+    ...['promise', 'accepted'].flatMap((kind): readonly ScriptLine[] => [
+      { match: { from: keeper, kind }, do: 'copy', after: 1500 },
+      ...slow.map((from): ScriptLine => ({ match: { from, kind }, do: 'delay', by: late(12_000) })),
+    ]),
+  ];
+}
+
+/** A red army without a commander: it twice catches just enough letters to keep an officer from a majority. */
+function ambush({ armies, people, dice }: Stage): readonly ScriptLine[] {
+  const officer = people.findLast(isProposer) ?? proposersOf(armies).at(-1) ?? 'P1';
+  return [dice.pick(['prepare', 'promise']), dice.pick(['accept', 'accepted'])].flatMap((kind) => {
+    const generals = dice.shuffled(acceptorsOf(armies)).slice(0, armies - quorumOf(armies) + 1);
+    const isRequest = kind === 'prepare' || kind === 'accept';
+    return generals.map((one) =>
+      caught(isRequest ? { from: officer, to: one, kind } : { from: one, to: officer, kind }),
+    );
+  });
+}
+
+/**
+ * Bots could agree among themselves before a person has made a move. So the bot officers' first proposals go astray,
+ * and a general who plays alone is in every majority.
+ */
+function leaveItToPeople(stage: Stage): readonly ScriptLine[] {
+  const { armies, people, red, dice } = stage;
+  const bots = proposersOf(armies).filter((officer) => !people.includes(officer));
+  if (people.some(isProposer)) return bots.flatMap((officer) => halfLost(stage, officer));
+  if (people.length !== 1 || red) return [];
+  return bots.flatMap((from) =>
+    dice
+      .shuffled(acceptorsOf(armies).filter((general) => !people.includes(general)))
+      .slice(quorumOf(armies) - 1)
+      .map((to): ScriptLine => ({ match: { from, to }, do: 'capture' })),
+  );
+}

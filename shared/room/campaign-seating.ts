@@ -1,0 +1,126 @@
+/** Who plays where in a campaign among friends. The game grows with the company, seats rotate, and bots fill the rest. */
+import { armyOf, isProposer, type Seat } from '../game/seats.ts';
+import { outlineOf, type Named } from '../protocols.ts';
+import { campaignSettings, nightOf, type FinishedNight } from './campaign.ts';
+import type { Member, RoomEvent } from './events.ts';
+import { placeAfter } from './seating.ts';
+import { seatOf, type RoomState, type Sight } from './state.ts';
+
+/** A smaller company stays together on the red army's night, and faces scripted catches. */
+const FEWEST_WITH_RED = 4;
+const USUAL_ARMIES = 3;
+
+/** A free seat of the role that has fewer people. The first person is an officer, and later ties go to the generals. */
+export function neededSeat(free: readonly Seat[], taken: readonly Seat[]): Seat | undefined {
+  const officers = taken.filter(isProposer).length;
+  const needsOfficer = officers === 0 || officers < taken.length - officers;
+  return free.find((seat) => isProposer(seat) === needsOfficer) ?? free[0];
+}
+
+/** The fewest armies, from the usual number up, that have a seat for each of these people. */
+function armiesSeating(named: Named, people: number): number {
+  const { armies, seats } = outlineOf(named);
+  let count = USUAL_ARMIES;
+  while (count < armies.most && seats(count).length < people) count += 1;
+  return count;
+}
+
+const MOST_ARMIES = 5;
+
+/** Adds an army for one more person. Null during a night, and if the game is as large as it gets. */
+export function growCampaign({ settings, chairs, phase }: RoomState, member: Member): readonly RoomEvent[] | null {
+  const armies = armiesSeating(settings, chairs.size + 1);
+  const added = outlineOf(settings)
+    .seats(armies)
+    .filter((seat) => !chairs.has(seat));
+  const seat = neededSeat(added, [...chairs.keys()]);
+  if (phase === 'playing' || armies > MOST_ARMIES || seat === undefined) return null;
+  return [
+    { type: 'resized', armies },
+    { type: 'sat', member, seat },
+  ];
+}
+
+interface Lineup {
+  readonly mission: number;
+  readonly armies: number;
+  readonly places: ReadonlyMap<Member, Sight>;
+}
+
+/** The night that `start` would begin. After a night, everyone moves on by one seat. */
+export function nextLineup(room: RoomState): Lineup {
+  const { settings, chairs, red, intermission } = room;
+  const movesOn = intermission !== null;
+  const mission = (settings.mission ?? 1) + (movesOn ? 1 : 0);
+  const seated = [...chairs].flatMap(([seat, { member }]) => (member === null ? [] : [[member, seat] as const]));
+  const people = [...seated.map(([member]) => member), ...(red === null ? [] : [red])];
+  const programs = [...chairs].flatMap(([seat, { program }]) => (program ? [seat] : []));
+  const keepsRed = red !== null && (!movesOn || people.length === 1 || redIn(room.nights.at(-1)) !== red);
+  const draftsRed = !keepsRed && hasRedArmy(room, mission, people.length - programs.length);
+  const blue = people.length - (keepsRed || draftsRed ? 1 : 0);
+  // The first night keeps the size that the host has chosen, and a program keeps its seat.
+  const least = Math.max(movesOn ? 0 : settings.armies, ...programs.map(armyOf));
+  const armies = Math.max(least, armiesSeating(settings, blue));
+
+  const ring = outlineOf(settings)
+    .seats(armies)
+    .filter((seat) => !programs.includes(seat))
+    .sort((a, b) => armyOf(a) - armyOf(b));
+  const places = new Map<Member, Sight>();
+  for (const [member, seat] of seated) {
+    if (programs.includes(seat)) places.set(member, seat);
+    else if (ring.includes(seat)) places.set(member, movesOn ? placeAfter(seat, ring) : seat);
+  }
+  const commander = keepsRed ? red : draftsRed ? draft(room, places, ring) : null;
+  if (commander !== null) places.set(commander, 'red');
+  for (const member of people.filter((one) => !places.has(one))) {
+    const taken = [...places.values()].filter((place) => place !== 'red');
+    const seat = neededSeat(
+      ring.filter((one) => !taken.includes(one)),
+      taken,
+    );
+    if (seat !== undefined) places.set(member, seat);
+  }
+  return { mission, armies, places };
+}
+
+function redIn(night: FinishedNight | undefined): Member | null {
+  return [...(night?.places ?? [])].find(([, place]) => place === 'red')?.[0] ?? null;
+}
+
+/** A red army that the friends chose plays every night. One that was drafted for its own night goes home afterwards. */
+function hasRedArmy({ settings, red, nights }: RoomState, mission: number, people: number): boolean {
+  const isItsNight = (number: number): boolean => nightOf(settings, number).id === 'red-army';
+  const wasDrafted = isItsNight(mission - 1) && redIn(nights.at(-2)) === null;
+  return (red !== null && !wasDrafted) || (isItsNight(mission) && people >= FEWEST_WITH_RED);
+}
+
+/** The red army takes an officer's place if it can. Of those, it goes to whoever has commanded it least. */
+function draft({ nights }: RoomState, places: Lineup['places'], ring: readonly Seat[]): Member | null {
+  const movable = [...places].filter(([, place]) => ring.some((seat) => seat === place));
+  const officers = movable.filter(([, place]) => place !== 'red' && isProposer(place));
+  const turns = (member: Member): number => nights.filter((night) => redIn(night) === member).length;
+  const [first] = (officers.length > 0 ? officers : movable)
+    .map(([member]) => member)
+    .sort((a, b) => turns(a) - turns(b));
+  return first ?? null;
+}
+
+/** Seats the room for its next night. */
+export function seatForNight(room: RoomState): readonly RoomEvent[] {
+  const { mission, armies, places } = nextLineup(room);
+  const moves = [...places].map(([member, seat]): RoomEvent => {
+    if (seat === 'red') return { type: 'commanded', member };
+    const isProgram = seatOf(room, member) === seat && room.chairs.get(seat)?.program === true;
+    return { type: 'sat', member, seat, ...(isProgram && { program: true }) };
+  });
+  const bots = outlineOf(room.settings)
+    .seats(armies)
+    .filter((seat) => ![...places.values()].includes(seat));
+  // The players move first, because a seat that one of them leaves loses its bot.
+  return [
+    { type: 'settled', settings: campaignSettings(room.settings, armies, mission) },
+    ...moves,
+    ...bots.map((seat): RoomEvent => ({ type: 'manned', seat, bot: true })),
+  ];
+}
