@@ -14,7 +14,7 @@ import type { DeskProps } from './seat/desk-props.ts';
 import * as twoPhaseCommit from './two-phase-commit/parts.ts';
 import type { Cast, Words } from './words/protocol-words.ts';
 import type { PlayerFold } from './play/player-game.ts';
-import type { EndingProps, SettingsProps, SoloSettings, StatePart, VerdictProps } from './room/protocol-parts.ts';
+import type { EndingProps, SettingsProps, StatePart, VerdictProps } from './room/protocol-parts.ts';
 
 /** What a protocol supplies to the page, with its types erased. */
 export interface Parts {
@@ -39,7 +39,6 @@ export interface Parts {
   /** Enough of the rules for a first game. */
   readonly rules: Component<{ armies: number }>;
   readonly settings: Component<SettingsProps>;
-  readonly solo: SoloSettings;
 }
 
 interface Entry {

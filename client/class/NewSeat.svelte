@@ -4,7 +4,7 @@
   import Badge from '../parts/Badge.svelte';
   import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
-  import { missionBriefing, missionTitle } from '../words/missions.ts';
+  import { nightBriefing, nightTitle } from '../words/missions.ts';
   import type { Named } from '../../shared/protocols.ts';
   import { castOf } from '../protocols.ts';
   import { classPart } from './load-parts.ts';
@@ -33,8 +33,8 @@
     <b>{m.class_now_player({ who: castOf(of).label(seat) })}</b>
     <span>{classPart(of, 'classWords')?.job(seat)}</span>
     {#if mission !== undefined}<span>
-        <strong>{missionTitle(of, mission)}</strong>
-        {missionBriefing(of, mission)}
+        <strong>{nightTitle(of, mission)}</strong>
+        {nightBriefing(of, mission)}
       </span>{/if}
     {#if taken}<span>{m.class_now_taken()}</span>{/if}
   </p>

@@ -13,13 +13,7 @@
   import TextField from '../parts/TextField.svelte';
   import { goToAssignment, goToClass, goToRoom } from '../browser/navigation.ts';
 
-  interface Props {
-    name: string;
-    /** True if an action elsewhere on the page needs the name, and it is empty. */
-    nameMissing: boolean;
-    code: string;
-  }
-  let { name = $bindable(), nameMissing = $bindable(), code = $bindable() }: Props = $props();
+  let { name = $bindable(), code = $bindable() }: { name: string; code: string } = $props();
 
   type Refusal = Exclude<Reply<'join'>, { ok: true }>;
   type Inside = { readonly ok: true; readonly go: () => Promise<unknown> };
@@ -27,6 +21,7 @@
   const OF_CODES: ReadonlySet<string> = new Set(['unknown-room', 'room-full', 'class-locked', 'class-full']);
 
   let codeMissing = $state(false);
+  let nameMissing = $state(false);
   let refusal = $state.raw<Refusal | null>(null);
   let form = $state<HTMLFormElement>();
   const door = new Door(() => name);

@@ -178,10 +178,14 @@ export function rememberPerson(code: string, name: string): void {
   remember(`person/${code}`, name);
 }
 
+/** What a solo game calls a player without a name, in each language. Earlier releases stored it as the name. */
+const STAND_INS: ReadonlySet<string> = new Set(['Player', '玩家']);
+
 export function recallName(): string {
-  return recall('name') ?? '';
+  const name = recall('name') ?? '';
+  return STAND_INS.has(name) ? '' : name;
 }
 
 export function rememberName(name: string): void {
-  remember('name', name);
+  if (!STAND_INS.has(name)) remember('name', name);
 }

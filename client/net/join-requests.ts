@@ -3,7 +3,7 @@ import type { Introduction } from '../../shared/class/identify.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
-import { missionSettings } from '../../shared/room/missions.ts';
+import { campaignSettings } from '../../shared/room/campaign.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
 import { classCredentials } from './student-credentials.ts';
 import { Connection } from './connection.svelte.ts';
@@ -26,6 +26,7 @@ import {
 import { isNamesake, nameKey, sameName, withoutNumber } from '../../shared/room/names.ts';
 import type { Reply } from './response.ts';
 import type { Refusal } from './retry-when-busy.ts';
+import { wantSeat } from './wanted-seat.ts';
 import { forget, recall, remember } from '../browser/storage.ts';
 
 /** Opens a connection for `use`, and closes it afterwards. A new room or class may be opened on any server. */
@@ -105,6 +106,7 @@ export async function comeIn(of: 'room' | 'class', code: string, said: Introduct
   );
   if (!reply.ok) return reply;
   credentials.remember(reply, reply.name ?? name, namesake);
+  if (of === 'room') wantSeat(code);
   rememberName(said.name);
   return reply;
 }
@@ -177,6 +179,7 @@ export async function claimPlace(
   if (reply.ok && reply.in) {
     credentials.remember({ code, token }, name.trim(), identifier !== undefined || withoutNumber(name) !== name);
     rememberName(withoutNumber(name));
+    if (of === 'room') wantSeat(code);
   }
   if (reply.ok ? reply.in : reply.code === 'claim-over') forgetToken(code, name);
   return reply;
@@ -212,8 +215,10 @@ export async function beginWorksheet(
 }
 
 export async function openRoom(name: string): Promise<Reply<'open'>> {
-  const reply = await once((connection) => connection.request('open', { name, settings: missionSettings(1) }));
-  if (reply.ok) keep(reply, name);
+  const reply = await once((connection) => connection.request('open', { name, settings: campaignSettings({}) }));
+  if (!reply.ok) return reply;
+  keep(reply, name);
+  wantSeat(reply.code);
   return reply;
 }
 
@@ -221,7 +226,11 @@ export async function openRoom(name: string): Promise<Reply<'open'>> {
  * Opens a local room, fills all other seats with bots, and starts the game. A player without a seat sees everything,
  * and may play the red army. If only the opening succeeds, the player can do the rest in the lobby.
  */
-export function playWithBots(name: string, seat: Seat | null, settings: RoomSettings): Promise<Reply<'open'>> {
+export function playWithBots(
+  name: string,
+  seat: Seat | 'needed' | null,
+  settings: RoomSettings,
+): Promise<Reply<'open'>> {
   return once(async (connection) => {
     const reply = await connection.request('open', { name, settings });
     if (!reply.ok) return reply;

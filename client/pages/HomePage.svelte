@@ -1,19 +1,19 @@
 <script module lang="ts">
   /** Keeps the typed code while the user visits other pages. */
   let typed = '';
-  /** Keeps the protocol and the difficulty from one game to the next. */
+  /** Keeps the protocol from one game to the next. */
   let protocol = $state(protocolIdOf({}));
-  let difficulty = $state<Difficulty>('easy');
 </script>
 
 <script lang="ts">
+  import { tick } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { m } from '../i18n/generated/messages.js';
   import CourseStart from '../course/CourseStart.svelte';
   import Valley from '../home/Valley.svelte';
   import { recallName } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
-  import { OFFLINE, type Reply } from '../net/response.ts';
+  import type { Reply } from '../net/response.ts';
   import { openRoom, playWithBots } from '../net/join-requests.ts';
   import { HAS_SERVER } from '../browser/base.ts';
   import Choice from '../parts/Choice.svelte';
@@ -28,9 +28,9 @@
   import OpenClass from '../home/OpenClass.svelte';
   import Story from '../home/Story.svelte';
   import { OUTLINES, protocolIdOf } from '../../shared/protocols.ts';
-  import { castOf, pagePart } from '../protocols.ts';
-  import type { Difficulty } from '../words/protocol-words.ts';
-  import { readyAlone } from '../net/alone-worker-socket.ts';
+  import { castOf } from '../protocols.ts';
+  import { campaignSettings } from '../../shared/room/campaign.ts';
+  import TextField from '../parts/TextField.svelte';
 
   type Way = 'play' | 'open';
 
@@ -42,6 +42,8 @@
   $effect(() => {
     typed = code;
   });
+  /** Create room was pressed without a name, so its card asks for one. */
+  let asksName = $state(false);
   let nameMissing = $state(false);
   let opening = $state<Way | null>(null);
   let trouble = $state.raw<{ readonly way: Way; readonly reply: Exclude<Reply<'open'>, { ok: true }> } | null>(null);
@@ -57,13 +59,8 @@
     else trouble = { way, reply };
   }
 
-  const play = (seat: 'P1' | 'A1'): Promise<void> =>
-    go('play', async () => {
-      readyAlone();
-      const solo = await pagePart({ protocol }, 'solo').catch(() => null);
-      if (solo === null) return OFFLINE;
-      return playWithBots(name.trim() === '' ? m.home_player() : name, seat, solo.default(difficulty, seat));
-    });
+  const play = (): Promise<void> =>
+    go('play', () => playWithBots(name.trim() || m.home_player(), 'needed', campaignSettings({ protocol })));
 
   const protocols = $derived(
     OUTLINES.map(({ id }) => ({
@@ -73,19 +70,14 @@
       choose: () => (protocol = id),
     })),
   );
-  const difficulties = $derived(
-    (['easy', 'medium', 'hard'] as const).map((option) => ({
-      label: { easy: m.home_easy, medium: m.home_medium, hard: m.home_hard }[option](),
-      hint: castOf({ protocol }).difficulty(option),
-      chosen: option === difficulty,
-      choose: () => (difficulty = option),
-    })),
-  );
 
-  async function open(): Promise<void> {
-    nameMissing = name.trim() === '';
-    if (nameMissing) document.getElementById('name')?.focus();
-    else await go('open', () => openRoom(name));
+  async function open(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    nameMissing = asksName && name.trim() === '';
+    if (name.trim() !== '') return go('open', () => openRoom(name));
+    asksName = true;
+    await tick();
+    document.getElementById('host-name')?.focus();
   }
 </script>
 
@@ -103,7 +95,7 @@
     <div class="together">
       <section class="stack-2" aria-labelledby="join-heading">
         <h2 class="heading-4" id="join-heading">{m.home_code()}</h2>
-        <JoinForm bind:name bind:nameMissing bind:code />
+        <JoinForm bind:name bind:code />
       </section>
       <section class="stack-2" aria-labelledby="teach-heading">
         <h2 class="heading-4" id="teach-heading">{m.home_teach()}</h2>
@@ -118,24 +110,31 @@
   </section>
   <ul class="doors">
     <Soon>
-      <Door title={m.home_play()} words={m.home_play_words()}>
+      <Door title={m.home_alone()} words={m.home_play_words()}>
         {#snippet picture()}<DoorPicture door="play" />{/snippet}
-        <div class="difficulty"><Choice legend={m.lobby_protocol()} options={protocols} inline /></div>
-        <div class="difficulty"><Choice legend={m.home_difficulty()} options={difficulties} inline /></div>
-        <button class="button" aria-disabled={opening !== null} onclick={() => void play('P1')}>
-          {m.home_play_officer()}
-        </button>
-        <button class="button" aria-disabled={opening !== null} onclick={() => void play('A1')}>
-          {m.home_play_general()}
-        </button>
+        <div class="protocol"><Choice legend={m.lobby_protocol()} options={protocols} inline /></div>
+        <button class="button" aria-disabled={opening !== null} onclick={() => void play()}>{m.home_play()}</button>
         {@render said('play')}
       </Door>
       {#if HAS_SERVER}
         <Door title={m.home_open()} words={m.home_open_words()}>
           {#snippet picture()}<DoorPicture door="open" />{/snippet}
-          <button class="button" aria-disabled={opening !== null} onclick={() => void open()}>
-            {m.home_open_button()}
-          </button>
+          <form class="wrap-2" novalidate aria-label={m.home_open()} onsubmit={(event) => void open(event)}>
+            {#if asksName}
+              <TextField
+                id="host-name"
+                label={m.home_open_name()}
+                bind:value={name}
+                error={nameMissing ? m.join_name_missing() : null}
+                maxlength={100}
+                autocomplete="nickname"
+                dir="auto"
+              />
+            {/if}
+            <button class="button" class:primary={asksName} aria-disabled={opening !== null}>
+              {m.home_open_button()}
+            </button>
+          </form>
           {@render said('open')}
         </Door>
       {:else}
@@ -203,9 +202,15 @@
   .doors:not(:has(:global(li))) {
     min-height: 100vh;
   }
-  .difficulty,
+  .protocol,
   .said {
     flex-basis: 100%;
+  }
+  form {
+    flex-basis: 100%;
+  }
+  form > :global(.text-field) {
+    flex: 1 1 100%;
   }
   /* On a narrower page the text would cover the hill with the first flag. */
   @media (max-width: 1240px) {

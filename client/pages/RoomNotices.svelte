@@ -36,6 +36,7 @@
   const briefing = $derived.by(() => {
     const { play } = model;
     if (!playing || play?.header.mission === undefined || view?.you.role !== 'player') return null;
+    if (view.campaign === null) return null;
     return play.view.sent.length > 0 || briefed === play.header.id
       ? null
       : { seat: play.seat, mission: play.header.mission };

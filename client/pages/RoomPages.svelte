@@ -10,6 +10,7 @@
   import RoomNotices from './RoomNotices.svelte';
   import PlayPage from './PlayPage.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { seatNewcomer } from '../room/seat-newcomer.svelte.ts';
   import { provideCast } from '../parts/cast.ts';
   import { castOf, pagePart, prefetchParts } from '../protocols.ts';
 
@@ -56,6 +57,7 @@
   const named = $derived(protocol === undefined ? {} : { protocol });
   const watches = $derived(model.view?.you.role === 'instructor');
   provideCast(() => named);
+  seatNewcomer(() => model);
 
   // The protocol's parts load beside the page that shows them. The verdict loads during the game, because the network
   // may be down at the end.

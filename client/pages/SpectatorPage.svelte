@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
-  import Board from '../board/Board.svelte';
+  import NightTrack from '../campaign/NightTrack.svelte';
   import { m } from '../i18n/generated/messages.js';
-  import { sidesOf } from '../board/layout.ts';
+  import { wantsSeat } from '../net/wanted-seat.ts';
   import LeaveButton from '../room/LeaveButton.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import SeatBoard from '../room/SeatBoard.svelte';
@@ -10,16 +10,21 @@
 
   /** The spectator's view. It shows only that a game is running, and who plays. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
+
+  const { campaign } = $derived(view);
+  const isLate = $derived(campaign !== null && view.class === null && wantsSeat(view.code));
 </script>
 
 <div class="spectator page-body">
-  <div class="side stack-4">
-    <h1 class="heading-6">{m.watch_spectator()}</h1>
-    <p class="muted large">{m.watch_spectator_words()}</p>
-    <div class="valley"><Board {...sidesOf(view)} /></div>
-    {#if view.class === null}<LeaveButton {model} code={view.code} />{/if}
+  <div class="stack-3">
+    <h1 class="heading-6">
+      {campaign === null ? m.watch_spectator() : m.campaign_under_way({ number: campaign.night })}
+    </h1>
+    <p class="muted large">{isLate ? m.campaign_latecomer() : m.watch_spectator_words()}</p>
+    {#if campaign !== null}<NightTrack {model} {view} {campaign} />{/if}
+    {#if view.class === null}<p><LeaveButton {model} code={view.code} /></p>{/if}
   </div>
-  <section class="stack-4" aria-labelledby="players-heading">
+  <section class="stack-2" aria-labelledby="players-heading">
     <h2 class="heading-5" id="players-heading">{m.watch_who()}</h2>
     <SeatBoard {model} {view} />
     <WatcherList {model} {view} />
@@ -32,14 +37,6 @@
     grid-template-columns: minmax(0, 1fr) minmax(0, 1.2fr);
     gap: var(--s-5) var(--s-6);
     align-items: start;
-  }
-  .side {
-    justify-items: start;
-  }
-  .valley {
-    --valley-height: 14rem;
-    justify-self: stretch;
-    min-width: 0;
   }
   @media (max-width: 1000px) {
     .spectator {

@@ -3,7 +3,6 @@ import { loadPart } from '../../shared/protocols.ts';
 import { HAS_SERVER } from '../browser/base.ts';
 import { readyRoom } from '../browser/navigation.ts';
 import { readyAlone } from '../net/alone-worker-socket.ts';
-import { prefetchParts } from '../protocols.ts';
 
 /** Many visitors have left by this time, and need no prefetch. */
 const STAYS_MS = 3000;
@@ -14,7 +13,6 @@ let waiting: ReturnType<typeof setTimeout> | undefined;
 async function fetchAll(): Promise<void> {
   readyAlone();
   readyRoom();
-  prefetchParts({}, 'solo');
   const line = HAS_SERVER ? [import('socket.io-client')] : [];
   await Promise.allSettled([loadPart({}, 'lessons'), ...line]);
 }

@@ -27,7 +27,13 @@ export const cast: Cast = {
   },
   isPlain: (header) => (header as PlayerHeader).letters === 'announcements',
   redGoal: m.red_goal,
-  difficulty: (level) => ({ easy: m.home_easy_hint, medium: m.home_medium_hint, hard: m.home_hard_hint })[level](),
+  nights: {
+    rivals: [m.night_rivals, m.night_rivals_words],
+    'lost-proposal': [m.night_lost, m.night_lost_words],
+    stragglers: [m.night_stragglers, m.night_stragglers_words],
+    raid: [m.night_raid, m.night_raid_words],
+    'red-army': [m.night_red, m.night_red_words],
+  },
 };
 
 export const parts = {
@@ -48,5 +54,4 @@ export const parts = {
   ending: () => import('./judge/RoomEnding.svelte'),
   rules: () => import('./HowToPlay.svelte'),
   settings: () => import('./SettingsFields.svelte'),
-  solo: () => import('./solo.ts'),
 };

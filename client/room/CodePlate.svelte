@@ -21,22 +21,32 @@
   const hosts = $derived(hostsFor(location, lan ?? []));
   let host = $derived(chosenHost(hosts));
   const address = $derived(joinLink(host, code, 'room'));
+
+  /** A phone opens its share sheet. Browsers have none on plain http. */
+  const canShare = 'share' in navigator && matchMedia('(pointer: coarse)').matches;
+  const action = $derived(canShare ? m.room_share() : m.room_copy());
+
+  async function send(): Promise<void> {
+    // Closing the sheet rejects the promise.
+    if (canShare) await navigator.share({ url: address }).catch(() => undefined);
+    else await copying.copy(address, () => link);
+  }
 </script>
 
-<div class="plate stack-1">
+<div class="plate" class:share>
   <p class="label">{m.room_code()}</p>
   <!-- Read out letter by letter, not as a word. -->
   <h1 translate="no" aria-label={m.room_title({ code: [...code].join(' ') })}>{formatCode(code)}</h1>
   {#if share}
     <div class="qr"><QrCode text={address} label={m.desk_qr({ address })} /></div>
-    <div class="link wrap-2">
+    <div class="link">
       <input bind:this={link} readonly value={address} aria-label={m.room_link()} />
-      <button class="button" onclick={() => void copying.copy(address, () => link)}>
-        <Icon name="copy" />{m.room_copy()}
+      <button class="button square" aria-label={action} title={action} onclick={() => void send()}>
+        <Icon name={canShare ? 'share' : 'copy'} />
       </button>
     </div>
-    <div class="line-1-2"><AddressChoice {hosts} bind:host /></div>
-    <p class="said small" role="status">
+    {#if hosts.length > 1}<div class="line-1-2 below"><AddressChoice {hosts} bind:host /></div>{/if}
+    <p class="said small below no-gap" role="status">
       {#if copying.done === 'yes'}{m.room_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
     </p>
   {/if}
@@ -45,11 +55,16 @@
 <style>
   .plate {
     container-type: inline-size;
-    padding: var(--s-4) var(--s-5) var(--s-2);
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    padding: var(--s-4) var(--s-5);
     border-radius: var(--r-paper);
     background: var(--valley);
     color: var(--on-valley);
     box-shadow: var(--lift-1);
+  }
+  .plate > * {
+    grid-column: 1;
   }
   .label {
     font: var(--slanted) 400 var(--text-3) / 1.2 var(--font-display);
@@ -64,15 +79,31 @@
     color: var(--lantern);
     white-space: nowrap;
   }
-  .qr {
-    width: 9rem;
+  .share h1 {
+    font-size: 1.75rem;
+    font-size: 10cqi;
+  }
+  .plate > .qr {
+    grid-area: 1 / 2 / span 3;
+    align-self: center;
+    width: 8.5rem;
+    margin-left: var(--s-3);
   }
   .link {
-    width: 100%;
+    display: flex;
+    align-self: end;
+    gap: var(--s-1);
+  }
+  .link .button {
+    flex: none;
+  }
+  .plate > .below {
+    grid-column: 1 / -1;
     margin-top: var(--s-2);
   }
   input {
-    flex: 1 1 7rem;
+    flex: 1;
+    width: 0;
     min-width: 0;
     min-height: var(--touch);
     padding: 0 var(--s-3);
@@ -83,10 +114,23 @@
     text-overflow: ellipsis;
   }
   .said {
-    min-height: 1.2rem;
     color: var(--on-valley-2);
   }
   .plate :focus-visible {
     outline-color: var(--lantern);
+  }
+  @media (max-width: 1000px) {
+    .share {
+      padding: var(--s-2) var(--s-2) var(--s-2) var(--s-3);
+    }
+    .share .label {
+      font-size: var(--text-2);
+    }
+    .share h1 {
+      font-size: min(2.75rem, 10cqi);
+    }
+    .plate > .qr {
+      width: 6.25rem;
+    }
   }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
+  import NightTrack from '../campaign/NightTrack.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { isAlone } from '../net/alone-room-code.ts';
   import CodePlate from './CodePlate.svelte';
@@ -32,46 +33,50 @@
         lan={view.lan}
       />{/if}
   </div>
-  <section class="stack-4" aria-labelledby="seats-heading">
-    <h2 class="heading-5" id="seats-heading">{m.lobby_seats()}</h2>
-    {#if view.you.host && view.class === null && !isAlone(view.code)}<p class="muted">{m.lobby_host_words()}</p>{/if}
+  <section aria-labelledby="seats-heading">
+    <h2 class="hidden" id="seats-heading">{m.lobby_seats()}</h2>
     <SeatBoard {model} {view} />
     <WatcherList {model} {view} />
   </section>
-  <div class="desk">
+  <div class="desk stack-3">
+    {#if view.campaign !== null}<NightTrack {model} {view} campaign={view.campaign} />{/if}
     {#if view.you.host}<HostDesk {model} {view} />{:else if !seated}<WaitingFor {model} {view} />{/if}
   </div>
-  {#if view.lesson === null}<div class="rules"><LobbyRules {view} /></div>{/if}
-  {#if view.you.host}<div class="settings"><SettingsForm {model} /></div>{/if}
+  <div class="more stack-2">
+    {#if view.lesson === null}<LobbyRules {view} />{/if}
+    {#if view.you.host}<SettingsForm {model} />{/if}
+  </div>
 </div>
 
 <style>
   .lobby {
     display: grid;
-    grid-template:
-      'plate seats' auto 'desk seats' auto 'desk rules' 1fr 'settings settings' auto / minmax(0, 24rem)
-      minmax(0, 1fr);
-    gap: var(--s-4) var(--s-6);
+    grid-template: 'plate seats' auto 'desk seats' 1fr 'more more' auto / minmax(0, 26rem) minmax(0, 1fr);
+    gap: var(--s-5) var(--s-6);
     align-items: start;
+    max-width: 76rem;
   }
   .plate {
     grid-area: plate;
   }
-  .desk {
-    grid-area: desk;
-  }
-  .rules {
-    grid-area: rules;
-  }
-  .settings {
-    grid-area: settings;
-  }
   section {
     grid-area: seats;
   }
+  .desk {
+    grid-area: desk;
+  }
+  .more {
+    grid-area: more;
+  }
   @media (max-width: 1000px) {
     .lobby {
-      grid-template: 'plate' auto 'seats' auto 'desk' auto 'rules' auto 'settings' auto / minmax(0, 1fr);
+      grid-template: 'plate' auto 'seats' auto 'desk' auto 'more' auto / minmax(0, 1fr);
+      gap: var(--s-1);
+      max-width: 40rem;
+      padding-top: var(--s-2);
+    }
+    .more {
+      margin-top: var(--s-3);
     }
   }
 </style>

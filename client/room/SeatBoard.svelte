@@ -1,75 +1,130 @@
 <script lang="ts">
-  import { seatingFor } from '../../shared/room/seating.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
+  import Landscape from '../board/Landscape.svelte';
+  import { sidesOf } from '../board/layout.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Emblem from '../parts/Emblem.svelte';
-  import type { RoomModel } from '../play/room-model.svelte.ts';
-  import SeatRow from './SeatRow.svelte';
   import { provideCast } from '../parts/cast.ts';
+  import type { RoomModel } from '../play/room-model.svelte.ts';
   import { castOf } from '../protocols.ts';
+  import { mayTakeSeat } from './free-seats.ts';
+  import RedSeat from './RedSeat.svelte';
+  import SeatTile from './SeatTile.svelte';
 
+  /** Who sits where, laid out like the board: the generals, the valley with the red army, and the officers. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
+  provideCast(() => view);
+
+  let width = $state(0);
+  let height = $state(0);
+
+  const layout = $derived({ ...sidesOf(view), width: width || 358, height: height || 116 });
   const free = $derived(view.seats.filter(({ member, bot }) => member === null && !bot).length);
   const bots = $derived(view.seats.filter(({ member }) => member === null).length);
   const playing = $derived(view.phase === 'playing');
-  const taken = $derived(view.seats.length + (view.red === null ? 0 : 1));
-  /** Some protocols make another place when every seat has a player. */
-  const grows = $derived(
-    bots === 0 &&
-      view.lesson === null &&
-      view.you.role !== 'red' &&
-      (seatingFor(view, taken + 1)?.places.length ?? 0) > taken,
-  );
-  /** During a game the host sees too much to take a seat. In a class, students cannot choose their seats. */
-  const mayChoose = $derived(
-    view.class === null && view.you.seat === null && (playing ? !view.you.host && bots > 0 : free > 0 || grows),
-  );
-  const cast = $derived(castOf(view));
-  const camps = $derived([...new Set(view.seats.map(({ seat }) => cast.army(seat)))]);
-
-  provideCast(() => view);
+  const showsRed = $derived(view.red !== null || (view.class === null && view.lesson === null && !playing));
+  /** The red camp and its seat are centred together, in pixels from the left. */
+  const redCamp = $derived(showsRed ? Math.max(40, layout.width / 2 - 150) : layout.width / 2);
+  const yourPlace = $derived.by(() => {
+    if (view.you.role === 'red') return m.lobby_red_seat();
+    return view.you.seat === null ? null : castOf(view).label(view.you.seat);
+  });
 </script>
 
-<p class="sum muted spread" role="status">
-  <span>
-    {#if playing || (view.class !== null && bots > 0)}{m.lobby_bots_play({ bots, seats: view.seats.length })}
-    {:else if free === 0}{m.lobby_full()}
-    {:else}{m.lobby_free({ free, seats: view.seats.length })}{/if}
-  </span>
-  {#if mayChoose}
-    <button class="button primary" onclick={() => void model.arrange({ type: 'sit', seat: 'any' })}>
-      {m.lobby_any_seat()}
-    </button>
-  {/if}
-</p>
-<ul class="armies stack-4">
-  {#each camps as army (army)}
-    <li class="card a{army}">
-      <h3 class="heading-4 row-2"><Emblem {army} />{army === 0 ? m.lobby_headquarters() : m.seat_army({ army })}</h3>
-      <ul>
-        {#each view.seats.filter(({ seat }) => cast.army(seat) === army) as seat (seat.seat)}
-          <SeatRow {model} {view} {seat} />
-        {/each}
-      </ul>
-    </li>
-  {/each}
-</ul>
+{#snippet row(side: readonly Seat[])}
+  <ul>
+    {#each view.seats.filter(({ seat }) => side.includes(seat)) as seat (seat.seat)}
+      <SeatTile {model} {view} {seat} />
+    {/each}
+  </ul>
+{/snippet}
+
+<div class="seat-board">
+  <div class="camps" class:crowded={layout.width / layout.far.length < 100} style:--camps={layout.far.length}>
+    {@render row(layout.far)}
+    <div class="valley" style:padding-left="{redCamp + 36}px" bind:clientWidth={width} bind:clientHeight={height}>
+      <Landscape {layout} redAt={redCamp / layout.width} fallen={false}><g></g></Landscape>
+      {#if showsRed}<RedSeat {model} {view} />{/if}
+    </div>
+    {@render row(layout.near)}
+  </div>
+  <div class="sum">
+    <p class="muted small" role="status">
+      {#if playing || (view.class !== null && bots > 0)}{m.lobby_bots_play({ bots, seats: view.seats.length })}
+      {:else if view.campaign !== null && bots > 0}{m.lobby_bots_fill()}
+      {:else if free === 0}{m.lobby_full()}
+      {:else}{m.lobby_free({ free, seats: view.seats.length })}{/if}
+    </p>
+    {#if mayTakeSeat(view)}
+      <button class="button primary" onclick={() => void model.arrange({ type: 'sit', seat: 'needed' })}>
+        {m.lobby_any_seat()}
+      </button>
+    {:else if yourPlace !== null && view.class === null}
+      <button
+        class="button plain stand small"
+        aria-label={m.lobby_stand_from({ who: yourPlace })}
+        onclick={() => void model.arrange({ type: 'stand' })}
+      >
+        {m.lobby_stand()}
+      </button>
+    {/if}
+  </div>
+</div>
 
 <style>
+  .seat-board {
+    min-width: 0;
+  }
+  .camps {
+    --face: 2.75rem;
+    --name: var(--text-3);
+    display: grid;
+    grid-template-columns: minmax(calc(var(--camps) * 3.75rem), 1fr);
+    /* More than five armies don't fit side by side on a phone. */
+    overflow-x: auto;
+  }
+  .crowded {
+    --face: 2.5rem;
+    --name: var(--text-1);
+  }
+  ul {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+  }
+  .valley {
+    position: relative;
+    display: flex;
+    align-items: center;
+    min-height: 7.25rem;
+    padding: 1.75rem var(--s-2);
+    overflow: hidden;
+    background: radial-gradient(var(--valley) 35%, var(--valley-deep));
+    forced-color-adjust: none;
+  }
   .sum {
-    gap: var(--s-2) var(--s-4);
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s-2);
     min-height: var(--touch);
   }
-  .armies {
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 15rem), 1fr));
+  .sum .button {
+    flex: none;
   }
-  .armies > li {
-    padding: var(--s-3) var(--s-4) var(--s-2);
-    border-top: 4px solid currentColor;
+  .stand {
+    padding: 0 var(--s-2);
+    text-decoration: underline;
+    text-underline-offset: 3px;
   }
-  h3 :global(.emblem) {
-    width: 1.75rem;
-    height: 1.75rem;
+  @media (min-width: 1001px) {
+    .camps:not(.crowded) {
+      --face: 4.5rem;
+      --name: var(--text-5);
+    }
+    .valley {
+      min-height: 13rem;
+    }
   }
 </style>

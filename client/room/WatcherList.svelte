@@ -10,8 +10,8 @@
 </script>
 
 {#if view.watchers.length > 0}
-  <section class="stack-2" aria-labelledby="watchers-heading">
-    <h3 class="heading-4" id="watchers-heading">{m.lobby_watchers()}</h3>
+  <section class="wrap-0-3" aria-labelledby="watchers-heading">
+    <h3 class="eyebrow tap-line" id="watchers-heading">{m.lobby_watchers()}</h3>
     <ul>
       {#each view.watchers as { member, name, here } (member)}
         <li class="line-1-2">
@@ -34,7 +34,8 @@
   ul {
     display: flex;
     flex-wrap: wrap;
-    gap: var(--s-1) var(--s-5);
+    gap: 0 var(--s-4);
+    min-width: 0;
   }
   li {
     min-width: 0;

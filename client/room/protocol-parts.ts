@@ -9,7 +9,6 @@ import type { RoomModel } from '../play/room-model.svelte.ts';
 import type { ReplayedGame } from '../replay/game.svelte.ts';
 import type { FullSession } from '../replay/open-session.ts';
 import type { Standing } from '../replay/replay-part.ts';
-import type { Difficulty } from '../words/protocol-words.ts';
 import type { EditableSettings } from './settings-editor.svelte.ts';
 
 /** What holds in a running game. These are global facts, so they are never on a player's screen. */
@@ -52,6 +51,3 @@ export interface SettingsProps<Own = object> {
   draft: EditableSettings<RoomSettings & Own>;
   advanced: boolean;
 }
-
-/** The settings for one person playing with bots. */
-export type SoloSettings = (difficulty: Difficulty, seat: 'P1' | 'A1') => RoomSettings;

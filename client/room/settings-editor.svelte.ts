@@ -1,6 +1,7 @@
 /**
  * Settings that are being edited. Each change is sent at once. Later changes build on it before the response arrives.
  */
+import { campaignSettings } from '../../shared/room/campaign.ts';
 import { defaultSettings, ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
 import { outlineOf } from '../../shared/protocols.ts';
@@ -21,13 +22,9 @@ export interface Settled {
   readonly settle: (settings: RoomSettings) => void;
 }
 
-/** A mission's settings aren't edited. Any change starts from the defaults, and sets up a single game instead. */
 export function settledRoom(model: RoomModel): Settled {
   return {
-    settings: () => {
-      const settings = model.view?.settings ?? null;
-      return settings?.mission === undefined ? settings : { ...defaultSettings(settings), armies: settings.armies };
-    },
+    settings: () => model.view?.settings ?? null,
     waits: () => model.pending.length > 0,
     settle: (settings) => void model.arrange({ type: 'settle', settings }),
   };
@@ -45,8 +42,22 @@ export class SettingsEditor implements EditableSettings {
     });
   }
 
-  get settings(): RoomSettings {
+  get #current(): RoomSettings {
     return this.#own ?? this.#of.settings() ?? ROOM_DEFAULTS;
+  }
+
+  /** A night's settings aren't edited. Any change starts from the defaults, and sets up a single game instead. */
+  get settings(): RoomSettings {
+    const settings = this.#current;
+    return settings.mission === undefined ? settings : { ...defaultSettings(settings), armies: settings.armies };
+  }
+
+  get isCampaign(): boolean {
+    return this.#current.campaign === true;
+  }
+
+  playCampaign(): void {
+    this.#settle(campaignSettings(this.settings, this.settings.armies));
   }
 
   change(part: Partial<RoomSettings>): void {
@@ -58,7 +69,8 @@ export class SettingsEditor implements EditableSettings {
     const { armies, level, valley, pace, dawn } = this.settings;
     const { most } = outlineOf({ protocol }).armies;
     const kept = { armies: Math.min(armies, most), level, valley: { ...valley, script: [] }, pace, dawn };
-    this.#settle({ ...defaultSettings({ protocol }), ...kept });
+    const single = { ...defaultSettings({ protocol }), ...kept };
+    this.#settle(this.isCampaign ? campaignSettings({ protocol }, kept.armies) : single);
   }
 
   #settle(settings: RoomSettings): void {

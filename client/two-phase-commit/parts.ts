@@ -29,7 +29,12 @@ export const cast: Cast = {
     return ready === null ? '' : ready ? m.tpc_secret_ready() : m.tpc_secret_unready();
   },
   redGoal: m.tpc_red_goal,
-  difficulty: (level) => ({ easy: m.tpc_solo_easy, medium: m.tpc_solo_medium, hard: m.tpc_solo_hard })[level](),
+  nights: {
+    calm: [m.tpc_night_calm, m.tpc_night_calm_words],
+    raid: [m.tpc_night_raid, m.tpc_night_raid_words],
+    'lost-decision': [m.tpc_night_lost, m.tpc_night_lost_words],
+    storm: [m.tpc_night_storm, m.tpc_night_storm_words],
+  },
 };
 
 export const parts = {
@@ -48,5 +53,4 @@ export const parts = {
   ending: () => import('./verdict/RoomEnding.svelte'),
   rules: () => import('./HowToPlay.svelte'),
   settings: () => import('./SettingsFields.svelte'),
-  solo: () => import('./solo.ts'),
 };

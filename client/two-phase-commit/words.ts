@@ -76,12 +76,6 @@ export default {
   face: ({ kind }) => ({ title: kind, detail: glossWords(kind as LetterKind) }),
   kind: kindOf,
   notebook: (notebook) => stateWords((notebook as Notebook).state),
-  missions: [
-    [m.tpc_mission_calm, m.tpc_mission_calm_words],
-    [m.tpc_mission_raid, m.tpc_mission_raid_words],
-    [m.tpc_mission_lost, m.tpc_mission_lost_words],
-    [m.mission_storm, m.tpc_mission_storm_words],
-  ],
   outcome: (outcome) => OUTCOMES[outcome as Outcome](),
   meaning: (verdict) => meaningWords(verdict as Verdict),
   knew: (verdict, seat) => knewWords(verdict as Verdict, seat),

@@ -1,25 +1,21 @@
-/** The name and briefing of each mission. Each call reads the current language, so callers redraw. */
-import { missionAt, type Mission } from '../../shared/room/missions.ts';
-import { m } from '../i18n/generated/messages.js';
+/** The name and briefing of each night of a campaign. Each call reads the current language, so callers redraw. */
 import type { Named } from '../../shared/protocols.ts';
-import { loadedPart } from '../protocols.ts';
+import { nightOf } from '../../shared/room/campaign.ts';
+import { m } from '../i18n/generated/messages.js';
+import { castOf } from '../protocols.ts';
 
-const WORDS: Readonly<Record<Mission, readonly [name: () => string, briefing: () => string]>> = {
-  rivals: [m.mission_rivals, m.mission_rivals_words],
-  'lost-proposal': [m.mission_lost, m.mission_lost_words],
-  stragglers: [m.mission_stragglers, m.mission_stragglers_words],
-  storm: [m.mission_storm, m.mission_storm_words],
-};
+const wordsOf = (named: Named, mission: number) => castOf(named).nights[nightOf(named, mission).id];
 
-function wordsOf(named: Named, number: number): (typeof WORDS)[Mission] {
-  const own = loadedPart(named, 'words')?.missions;
-  return own?.[number - 1] ?? own?.at(-1) ?? WORDS[missionAt(number)];
+/** "The raid". `mission` counts a room's nights from 1, across its campaigns. */
+export function nightName(named: Named, mission: number): string {
+  return wordsOf(named, mission)?.[0]() ?? '';
 }
 
-export function missionTitle(named: Named, number: number): string {
-  return m.mission_title({ number, name: wordsOf(named, number)[0]() });
+/** "Night 4: The raid". */
+export function nightTitle(named: Named, mission: number): string {
+  return m.night_title({ number: nightOf(named, mission).number, name: nightName(named, mission) });
 }
 
-export function missionBriefing(named: Named, number: number): string {
-  return wordsOf(named, number)[1]();
+export function nightBriefing(named: Named, mission: number): string {
+  return wordsOf(named, mission)?.[1]() ?? '';
 }

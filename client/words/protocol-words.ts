@@ -14,8 +14,6 @@ export interface Headline {
   readonly won: boolean | null;
 }
 
-export type Difficulty = 'easy' | 'medium' | 'hard';
-
 /** How a protocol and its seats are named. It is always loaded. */
 export interface Cast {
   readonly title: () => string;
@@ -41,8 +39,8 @@ export interface Cast {
   readonly isPlain?: (header: PlayerHeader) => boolean;
   /** What the red army tries to do. */
   readonly redGoal: () => string;
-  /** Describes a game with bots. */
-  readonly difficulty: (level: Difficulty) => string;
+  /** The nights of its campaign, by id. A briefing says what is at stake, and never who will be hit. */
+  readonly nights: Readonly<Record<string, readonly [name: () => string, briefing: () => string]>>;
 }
 
 /** What a letter says, short enough for a card: "ok #4" over "had #2 07:00". */
@@ -61,8 +59,6 @@ export interface Words {
   readonly notebook: (notebook: object) => string;
   /** Describes an event of one of the protocol's own types. `eventWords` handles the engine's. */
   readonly move?: (event: { readonly type: string }, cast: Cast) => string | null;
-  /** Replaces the standard missions' names and briefings. The last one repeats. */
-  readonly missions?: readonly (readonly [name: () => string, briefing: () => string])[];
   /** A few words for one of the verdict's outcomes. */
   readonly outcome: (outcome: string) => string;
   /** One sentence on how the game went, and whether the rules were kept. */

@@ -25,7 +25,7 @@ function armiesSeating(named: Named, people: number): number {
   return count;
 }
 
-const MOST_ARMIES = 5;
+export const MOST_ARMIES = 5;
 
 /** Adds an army for one more person. Null during a night, and if the game is as large as it gets. */
 export function growCampaign({ settings, chairs, phase }: RoomState, member: Member): readonly RoomEvent[] | null {

@@ -17,7 +17,7 @@ const TOKEN = 't'.repeat(32);
 const ROOM = { code: CODE, phase: 'lobby', armies: 3, free: 6 } as const;
 
 async function submit(): Promise<void> {
-  render(JoinForm, { name: 'Ann', nameMissing: false, code: '' });
+  render(JoinForm, { name: 'Ann', code: '' });
   await fireEvent.input(screen.getByLabelText('Room or class code'), { target: { value: 'k7q 4mx' } });
   await fireEvent.click(screen.getByRole('button', { name: 'Join' }));
 }

@@ -103,7 +103,7 @@ describe('a code', () => {
   });
 
   test('an assignment’s link opens the assignment', async () => {
-    render(JoinForm, { name: '', nameMissing: false, code: '' });
+    render(JoinForm, { name: '', code: '' });
     const code = screen.getByLabelText('Room or class code');
     expect(code.hasAttribute('maxlength')).toBe(false);
     await type(code, 'Homework: https://paxos.example/class/K7Q4MX/assignment/2.');

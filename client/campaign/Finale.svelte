@@ -1,0 +1,149 @@
+<script lang="ts">
+  import type { CampaignView, RoomView } from '../../shared/wire/room-view.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import type { RoomModel } from '../play/room-model.svelte.ts';
+  import PersonName from '../room/PersonName.svelte';
+  import Company from './Company.svelte';
+  import NightTrack from './NightTrack.svelte';
+  import PlaceBadge from './PlaceBadge.svelte';
+  import ReadyCheck from './ReadyCheck.svelte';
+  import { honoursOf, rankOf, STARS_A_NIGHT, totalStars } from './score.ts';
+
+  /** The end of a campaign: the team's score and rank, and an honour for each player. */
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    campaign: CampaignView;
+    seconds: number | null;
+  }
+  let { model, view, campaign, seconds }: Props = $props();
+
+  const uid = $props.id();
+
+  const stars = $derived(totalStars(campaign.nights));
+  const most = $derived(STARS_A_NIGHT * campaign.length);
+  const rank = $derived(rankOf(stars, most));
+  const isJudged = $derived(campaign.nights.every((night) => night.stars !== null));
+</script>
+
+<section class="card" aria-labelledby={uid}>
+  <header>
+    <svg class="sunrise" viewBox="-200 -100 400 100" preserveAspectRatio="xMidYMax slice" aria-hidden="true">
+      <g class="sun">
+        <circle r="112" pathLength="48" />
+      </g>
+      <path d="M-200 0V-22Q-160 -44 -110 -16T0 -6T110 -18T200 -26V0Z" />
+    </svg>
+    <h2 id={uid}>{m.campaign_over()}</h2>
+    {#if isJudged}
+      <p class="total" role="img" aria-label={m.campaign_total({ stars, most })}>★ {stars}<small>/{most}</small></p>
+      <p class="rank">{rank.title}</p>
+    {:else}<p role="status">{m.judging_short()}</p>{/if}
+  </header>
+  <div class="body stack-3">
+    <NightTrack {model} {view} {campaign} />
+    {#if isJudged}
+      <ul aria-label={m.campaign_honours()}>
+        {#each honoursOf(campaign.nights) as { member, name, place, title, reason }, i (member)}
+          <li class="ruled" style:--turn={i + 2}>
+            <PlaceBadge {place} />
+            <div>
+              <p class="heading-3"><PersonName {name} /> · <span class="honour">{title}</span></p>
+              <p class="muted small">{reason}</p>
+            </div>
+          </li>
+        {/each}
+      </ul>
+      <p class="again item-title">
+        {rank.next === null ? m.campaign_again_perfect() : m.campaign_again({ count: rank.next - stars })}
+      </p>
+    {/if}
+    <ReadyCheck {model} {view} {campaign} {seconds} />
+    <Company {model} {view} {campaign} />
+  </div>
+</section>
+
+<style>
+  header {
+    position: relative;
+    display: grid;
+    justify-items: center;
+    padding: var(--s-3) var(--s-3) var(--s-6);
+    overflow: hidden;
+    background: linear-gradient(var(--valley-deep), var(--valley) 55%, #5b4a58);
+    color: var(--on-valley);
+    text-align: center;
+  }
+  header > :not(svg) {
+    position: relative;
+  }
+  .sunrise {
+    position: absolute;
+    inset: 0 0 -1px;
+    width: 100%;
+    height: calc(100% + 1px);
+    fill: var(--raised);
+  }
+  .sun {
+    animation: spread calc(3 * var(--t-mark)) var(--ease);
+  }
+  /* The dashes of so wide a stroke are the rays. */
+  circle {
+    fill: none;
+    stroke: var(--lantern);
+    stroke-width: 224;
+    stroke-dasharray: 1;
+    opacity: 0.1;
+  }
+  @keyframes spread {
+    from {
+      transform: rotate(-40deg) scale(0.1);
+    }
+  }
+  h2 {
+    font: var(--slanted) 400 var(--text-3) / 1.3 var(--font-display);
+  }
+  .total {
+    color: var(--lantern);
+    font: 700 3.75rem / 1.1 var(--font-display);
+    font-variant-numeric: lining-nums;
+    animation: stamp var(--t-mark) var(--ease);
+  }
+  small {
+    font-size: var(--text-5);
+  }
+  .rank {
+    font: 700 var(--text-5) / 1.2 var(--font-display);
+    animation: stamp var(--t-mark) var(--ease) var(--t-mark) backwards;
+  }
+  @keyframes stamp {
+    from {
+      opacity: 0;
+      transform: scale(1.8);
+    }
+  }
+  .body {
+    padding: var(--s-2) var(--s-3) var(--s-3);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--s-3);
+    animation: appear var(--t-seal) var(--ease) calc(var(--turn) * var(--t-seal)) backwards;
+  }
+  li div {
+    min-width: 0;
+  }
+  @keyframes appear {
+    from {
+      opacity: 0;
+    }
+  }
+  .honour {
+    font-style: var(--slanted);
+  }
+  .again {
+    text-align: center;
+    text-wrap: balance;
+  }
+</style>

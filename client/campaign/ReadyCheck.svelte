@@ -1,0 +1,90 @@
+<script lang="ts">
+  import type { CampaignView, RoomView } from '../../shared/wire/room-view.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { isAlone } from '../net/alone-room-code.ts';
+  import Icon from '../parts/Icon.svelte';
+  import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { mayTakeSeat } from '../room/free-seats.ts';
+  import { listed } from '../words/text.ts';
+  import { peopleIn } from './people.ts';
+
+  /** The button that moves the room on, with who is still awaited. */
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    campaign: CampaignView;
+    /** Until the next night starts anyway. */
+    seconds: number | null;
+  }
+  let { model, view, campaign, seconds }: Props = $props();
+
+  const people = $derived(peopleIn(view));
+  const isSolo = $derived(isAlone(view.code) || people.length === 1);
+  const plays = $derived(people.some(({ member, place }) => member === view.you.member && place !== null));
+  const isReady = $derived(campaign.ready.includes(view.you.member));
+  const awaited = $derived(
+    people.filter(({ member, place, here }) => place !== null && here && !campaign.ready.includes(member)),
+  );
+  const others = $derived(awaited.filter(({ member }) => member !== view.you.member));
+  const label = $derived.by(() => {
+    if (campaign.night === campaign.length) return m.host_start_again();
+    return isSolo ? m.campaign_next_night() : m.campaign_ready();
+  });
+  const leads = $derived(view.you.host && view.class === null);
+</script>
+
+<div class="stack-1">
+  <div class="acts">
+    {#if plays}
+      <button
+        class="button main-button"
+        class:primary={!isReady}
+        class:ready={isReady}
+        aria-pressed={isSolo ? null : isReady}
+        onclick={() => void model.arrange({ type: 'ready', on: !isReady })}
+      >
+        <Icon name={isReady ? 'check' : 'play'} />{label}
+      </button>
+    {:else if mayTakeSeat(view)}
+      <button class="button primary main-button" onclick={() => void model.arrange({ type: 'sit', seat: 'needed' })}>
+        {m.lobby_any_seat()}
+      </button>
+    {/if}
+    {#if leads && (isReady || !plays)}
+      <button class="button" onclick={() => void model.arrange({ type: 'start' })}>{m.mission_start()}</button>
+    {/if}
+  </div>
+  {#if !isSolo || seconds !== null}
+    <div class="waiting muted">
+      <p class="breaks" role="status">
+        {#if campaign.ready.length === 0}{m.campaign_when_ready()}
+        {:else if others.length > 0}
+          {m.campaign_waiting({ names: listed(others.map(({ name }) => name ?? m.room_nameless())) })}
+        {:else if awaited.length > 0}{m.campaign_waiting_you()}{/if}
+      </p>
+      {#if seconds !== null}<b role="timer">{m.mission_next_in({ seconds })}</b>{/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .acts,
+  .waiting {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--s-2);
+  }
+  .main-button {
+    flex: 1;
+  }
+  .ready,
+  .ready:hover {
+    border-color: var(--army-3);
+    background: var(--army-3-soft);
+    color: var(--army-3);
+  }
+  b {
+    flex: none;
+    color: var(--ink);
+  }
+</style>

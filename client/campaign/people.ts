@@ -1,0 +1,21 @@
+import type { Sight } from '../../shared/room/state.ts';
+import type { RoomView, WatcherView } from '../../shared/wire/room-view.ts';
+
+export interface Person extends WatcherView {
+  /** Null for somebody who watches. */
+  readonly place: Sight | null;
+}
+
+/** The room's players, and whoever is there to watch. Programs, and a class's instructor, are not part of the company. */
+export function peopleIn({ seats, red, watchers, host, class: ofClass }: RoomView): readonly Person[] {
+  return [
+    ...seats.flatMap(({ seat: place, member, name, here, program, partners }) => [
+      ...(member === null || program ? [] : [{ member, name, here, place }]),
+      ...partners.map((partner) => ({ ...partner, place })),
+    ]),
+    ...(red === null ? [] : [{ ...red, place: 'red' as const }]),
+    ...watchers
+      .filter(({ member, here }) => here && (ofClass === null || member !== host))
+      .map((watcher) => ({ ...watcher, place: null })),
+  ];
+}

@@ -1,1 +1,0 @@
-export { soloSettings as default } from '../../shared/paxos/room/difficulty.ts';
