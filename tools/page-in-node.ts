@@ -8,8 +8,11 @@ import { ROOT } from './command.ts';
 const browser = (server: 'some' | 'none') => ({
   addEventListener: () => undefined,
   document: { documentElement: { dataset: { base: '.', server } } },
-  // Pretend that the user leads a class. For other users, styles/base.css hides the link back to the class.
-  localStorage: { getItem: (key: string) => (key.endsWith('desks') ? 'AAAAAA' : null) },
+  // Pretend that the user has a campaign to go back to. For other users, styles/base.css hides the link.
+  localStorage: {
+    getItem: (key: string) =>
+      key.endsWith('recent') ? `room/0AAAAAA/${Date.now()}` : key.endsWith('room/0AAAAAA') ? 'token' : null,
+  },
   location: { pathname: '/', search: '', hash: '' },
   matchMedia: () => ({ matches: false, addEventListener: () => undefined }),
   navigator: { languages: [] },

@@ -7,52 +7,50 @@
   import Icon from '../parts/Icon.svelte';
   import { castOf, hasPagePart } from '../protocols.ts';
   import ShareButton from './ShareButton.svelte';
-  import type { SessionSummary } from './stored-session.ts';
-  import { ORIGIN_WORDS, titleOf } from './words.ts';
+  import { ownLogOf, type Game } from './games.ts';
+  import { friendsWords, ORIGIN_WORDS, placeWords, titleOf } from './words.ts';
 
   interface Props {
-    card: SessionSummary;
+    card: Game;
     onsave: () => void;
     ondelete: () => void;
   }
   let { card, onsave, ondelete }: Props = $props();
 
   const title = $derived(titleOf(card));
-  const rules = $derived(card.about?.rules ?? []);
-  const times = $derived(card.about?.times ?? []);
+  const friends = $derived(friendsWords([card]));
+  const own = $derived(ownLogOf(card));
+  const broken = $derived((own ?? card).about?.rules.length ?? 0);
   const saved = $derived(dateWords(card.savedAt));
   const named = (what: string): string => m.keep_named({ what, game: title });
 </script>
 
 <li class="card stack-2" class:fatal={card.quadrant === 'fatal'}>
   <h3><a href="/replay/{encodeURIComponent(card.id)}">{title}</a></h3>
+  {#if friends !== null}<p class="bold breaks">{friends}</p>{/if}
   <p class="line-1-2">
     {#if card.quadrant !== null}<QuadrantChip of={card} quadrant={card.quadrant} />{/if}
     {#if card.protocol !== undefined}<span class="chip">{castOf(card).title()}</span>{/if}
-    <span class="chip">{ORIGIN_WORDS[card.origin]()}</span>
+    {#if card.origin !== 'room'}<span class="chip">{ORIGIN_WORDS[card.origin]()}</span>{/if}
     {#if card.lesson && card.origin === 'class'}<span class="chip">
         {m.room_title({ code: formatCode(card.name) })}
       </span>{/if}
-    <span class="chip">{m.armies_count({ armies: card.armies })}</span>
-    <span class="chip">{m.events_count({ events: card.events })}</span>
     {#if !card.ended}<span class="chip"><Icon name="wait" />{m.library_unended()}</span>{/if}
   </p>
   <p class="small quiet">
-    {saved}{#if times.length > 0}&ensp;{m.library_times({ times: times.join(m.list_comma()) })}{/if}
+    {saved}{#if card.seat === null}&ensp;{placeWords(card)}{/if}
   </p>
-  {#if rules.length > 0}
+  {#if broken > 0}
     <p class="small rules line-1-2">
-      <Icon name="warn" />{(card.seat === null ? m.library_rules : m.library_rules_own)({
-        rules: rules.join(m.list_comma()),
-      })}
+      <Icon name="warn" />{(own === undefined ? m.library_rules : m.library_rules_own)({ count: broken })}
     </p>
   {/if}
   <div class="acts line-1-2">
     <a class="button primary" href="/replay/{encodeURIComponent(card.id)}" aria-label={named(m.library_replay())}>
       <Icon name="play" />{m.library_replay()}
     </a>
-    {#if card.seat !== null && rules.length > 0 && hasPagePart(card, 'mistakes')}
-      <a class="button" href="/replay/{encodeURIComponent(card.id)}/retry" aria-label={named(m.retry_title())}>
+    {#if own !== undefined && broken > 0 && hasPagePart(card, 'mistakes')}
+      <a class="button" href="/replay/{encodeURIComponent(own.id)}/retry" aria-label={named(m.retry_title())}>
         {m.retry_title()}
       </a>
     {/if}

@@ -2,6 +2,7 @@
 import type { Quadrant } from '../../shared/game/verdict.ts';
 import { OUTLINES, protocolIdOf } from '../../shared/protocols.ts';
 import { plainText } from '../../shared/room/typed-text.ts';
+import { ownLogOf, type Game } from './games.ts';
 import { ORIGINS, type SessionSummary, type Origin } from './stored-session.ts';
 
 export const SORTS = ['newest', 'name', 'longest', 'outcome'] as const;
@@ -33,10 +34,10 @@ const searchable = (text: string): string => plainText(text).toLowerCase();
 
 /** `titleOf` gives the title on the card, because users search for the text that they see. */
 export function filterSessions(
-  cards: readonly SessionSummary[],
+  cards: readonly Game[],
   filter: Readonly<Filter>,
   titleOf: (card: SessionSummary) => string,
-): readonly SessionSummary[] {
+): readonly Game[] {
   const words = searchable(filter.text)
     .split(/\s+/)
     .filter((word) => word !== '');
@@ -45,7 +46,7 @@ export function filterSessions(
       (filter.quadrant === 'any' || card.quadrant === filter.quadrant) &&
       (filter.origin === 'any' || card.origin === filter.origin) &&
       (filter.protocol === 'any' || protocolIdOf(card) === filter.protocol) &&
-      (!filter.mistaken || (card.seat !== null && (card.about?.rules.length ?? 0) > 0)) &&
+      (!filter.mistaken || (ownLogOf(card)?.about?.rules.length ?? 0) > 0) &&
       words.every((word) => isFound(card, word, titleOf)),
   );
   return left.sort(ORDERS[filter.sort](titleOf));
@@ -65,7 +66,8 @@ function isFound(card: SessionSummary, word: string, titleOf: (card: SessionSumm
   const { codes = [], times = [], rules = [] } = card.about ?? {};
   // A rule id must match exactly: O1 is not X01, and G1 is not G10.
   if (rules.some((rule) => rule.toLowerCase() === word)) return true;
-  const texts = [titleOf(card), card.name, card.id, ...codes, ...times];
+  const names = card.players?.flatMap(({ name }) => name ?? []) ?? [];
+  const texts = [titleOf(card), card.name, card.id, ...codes, ...times, ...names];
   return texts.some((text) => searchable(text).includes(word));
 }
 

@@ -92,8 +92,10 @@ const idOf = (session: string): string => `library/${session}`;
 /** True if this session exists only in this page. */
 export const isUnsaved = (id: string): boolean => unsaved.has(idOf(id));
 
-export function downloadSession({ card: { name, lesson, seat }, body }: StoredSession): void {
-  const stem = fileNameOf(name.replace(/\.(jsonl|json|txt)$/i, ''), lesson);
+export function downloadSession({ card: { name, lesson, seat, night }, body }: StoredSession): void {
+  const stem = night
+    ? `${name}-${night.round}-${night.id}`
+    : fileNameOf(name.replace(/\.(jsonl|json|txt)$/i, ''), lesson);
   if (body.kind === 'record') saveFile(`${stem}.jsonl`, body.text, 'application/jsonl');
   else saveFile(`${stem}.${seat ?? ''}.json`, `${JSON.stringify(body)}\n`, 'application/json');
 }

@@ -6,7 +6,7 @@ import type { Named } from '../../shared/protocols.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
 import { pagePartOf } from '../protocols.ts';
-import type { SessionSummary, StoredSession, Origin } from './stored-session.ts';
+import type { Company, SessionSummary, StoredSession, Origin } from './stored-session.ts';
 
 /** The judge's result for a record. The server and this browser's judge use the same shape. */
 export interface Judgement {
@@ -15,7 +15,7 @@ export interface Judgement {
 }
 
 /** Where a session comes from, and when. */
-export interface Source extends Pick<SessionSummary, 'lesson'> {
+export interface Source extends Company, Pick<SessionSummary, 'lesson'> {
   readonly origin: Origin;
   readonly name: string;
   readonly codes: readonly string[];

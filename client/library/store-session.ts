@@ -5,10 +5,10 @@ import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { VerdictFrame } from '../../shared/wire/wire.ts';
 import { pagePart } from '../protocols.ts';
 import { keptOwn, keptRecord, nameFor, ownId, type Judgement, type Source } from './session-summary.ts';
-import type { SessionSummary, StoredSession } from './stored-session.ts';
+import type { Company, SessionSummary, StoredSession } from './stored-session.ts';
 import type { Library } from './library.ts';
 
-/** Above this many own games, the oldest are deleted. Imported records are never evicted. */
+/** Above this many own games, the oldest are deleted. Whole records are never evicted. */
 export const OWN_LIMIT = 200;
 
 export type From = Omit<Source, 'savedAt'>;
@@ -17,8 +17,28 @@ export type From = Omit<Source, 'savedAt'>;
 export async function keepRecord(library: Library, text: string, judged: Judgement, from: From): Promise<string> {
   const name = nameFor(judged.verdict.record);
   const id = await freeId(library, name, (kept) => isSame(kept, text, from));
-  await library.keep(keptRecord(id, text, judged, { ...from, savedAt: Date.now() }));
+  const before = await library.find(id);
+  // A game that was played here keeps its names and its date, even if it is downloaded and imported again.
+  if (before?.card.players !== undefined && before.card.ended) await annotate(library, id, from);
+  else await library.keep(keptRecord(id, text, judged, { ...from, savedAt: Date.now() }));
   return id;
+}
+
+/** Adds what a room knows about a stored game. */
+export async function annotate(library: Library, id: string, company: Company): Promise<void> {
+  const kept = await library.find(id);
+  if (kept === null) return;
+  const card = { ...kept.card, ...combined(kept.card, company) };
+  if (JSON.stringify(card) !== JSON.stringify(kept.card)) await library.keep({ card, body: kept.body });
+}
+
+/** What is stored comes first, because a room forgets the names of those who have left. */
+function combined(stored: Company, news: Company): Company {
+  const place = stored.place ?? news.place;
+  const night = stored.night?.stars ? stored.night : (news.night ?? stored.night);
+  const added = news.players?.filter((player) => !stored.players?.some((other) => other.place === player.place));
+  const players = stored.players ? [...stored.players, ...(added ?? [])] : added;
+  return { ...(place && { place }), ...(players && { players }), ...(night && { night }) };
 }
 
 /** Keeps files that were judged. */
@@ -44,7 +64,8 @@ export async function keepOwn(
   const more = held === null || held.log.events.length < log.events.length;
   if (!more && (verdict === null || held.verdict !== null)) return id;
   const savedAt = before?.card.savedAt ?? Date.now();
-  await library.keep(keptOwn(log, verdict ?? held?.verdict ?? null, { ...from, savedAt }));
+  const source = { ...from, ...combined(before?.card ?? {}, from), savedAt };
+  await library.keep(keptOwn(log, verdict ?? held?.verdict ?? null, source));
   for (const { id: oldest } of ownOf(await library.list()).slice(OWN_LIMIT)) await library.remove(oldest);
   return id;
 }

@@ -1,5 +1,5 @@
 /** A session as this browser keeps it: a whole record, or what one player saw of a game. */
-import type { Quadrant } from '../../shared/game/verdict.ts';
+import type { Quadrant, Stars } from '../../shared/game/verdict.ts';
 import type { Text } from '../../shared/lessons/lesson.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
@@ -21,8 +21,39 @@ export interface About {
   readonly size: number;
 }
 
+export type Place = Seat | 'red';
+
+export interface Player {
+  readonly place: Place;
+  /** Null if the room no longer had the name. */
+  readonly name: string | null;
+}
+
+/** A game's part in a campaign. The room's code is the session's `name`. */
+export interface Night {
+  /** The session of the campaign's first night. Rounds can repeat in a room, if its host changes the settings. */
+  readonly campaign: string;
+  /** Which of the room's campaigns it was, counted from 1. */
+  readonly round: number;
+  readonly number: number;
+  /** How many nights the campaign has. */
+  readonly length: number;
+  readonly id: string;
+  /** Null until it is judged. */
+  readonly stars: Stars | null;
+}
+
+/** What the room knew about a game, and its record doesn't say. Imported files and older entries have none of it. */
+export interface Company {
+  /** The people who played. Empty in a solo game. */
+  readonly players?: readonly Player[];
+  /** Where this browser's member played. */
+  readonly place?: Place;
+  readonly night?: Night;
+}
+
 /** The data that the list of sessions shows. */
-export interface SessionSummary {
+export interface SessionSummary extends Company {
   /** The session's id, plus the seat for one player's view: `ID` or `ID.A2`. */
   readonly id: string;
   /** Left out for Paxos. */

@@ -3,6 +3,10 @@ import { castOf } from '../protocols.ts';
 import { localized } from '../words/lesson-texts.ts';
 import { m } from '../i18n/generated/messages.js';
 import { formatCode } from '../net/credentials.ts';
+import { isAlone } from '../net/alone-room-code.ts';
+import { nightTitle } from '../words/missions.ts';
+import { listed } from '../words/text.ts';
+import { friendsIn, type Campaign } from './games.ts';
 import type { SessionSummary, Origin } from './stored-session.ts';
 
 export const ORIGIN_WORDS: Readonly<Record<Origin, () => string>> = {
@@ -16,11 +20,31 @@ export const ORIGIN_WORDS: Readonly<Record<Origin, () => string>> = {
 };
 
 export function titleOf(card: SessionSummary): string {
-  const { origin, name, lesson, seat, about } = card;
+  const { origin, name, lesson, seat, about, night } = card;
+  if (night !== undefined) return nightTitle(card, night.number);
   if (origin === 'example') return examples.find((one) => one.name === name)?.title() ?? name;
   const place = about?.codes.includes(name) === true ? m.room_title({ code: formatCode(name) }) : name;
-  const played = lesson ? localized(lesson) : place;
+  const played = lesson ? localized(lesson) : place !== name && isAlone(name) ? m.library_solo() : place;
   return seat === null ? played : m.library_own_title({ room: played, who: castOf(card).label(seat) });
+}
+
+/** "With Ann and Bo". Null if the games don't say who played. */
+export function friendsWords(games: readonly SessionSummary[]): string | null {
+  const friends = friendsIn(games);
+  if (friends === null) return null;
+  return friends.length === 0 ? m.library_with_bots() : m.library_with({ names: listed(friends) });
+}
+
+export function campaignTitle({ nights }: Campaign): string {
+  return friendsWords(nights) ?? m.room_title({ code: formatCode(nights[0].name) });
+}
+
+/** "as general 2". Empty if the reader didn't play. */
+export function placeWords(card: SessionSummary): string {
+  const { place, seat } = card;
+  if (place === undefined) return '';
+  if (place === 'red') return m.library_as_red();
+  return (seat === null ? m.library_as : m.library_as_only)({ who: castOf(card).label(place) });
 }
 
 /** Characters, as kilobytes or megabytes. */

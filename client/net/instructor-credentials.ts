@@ -5,6 +5,7 @@ import { newToken } from './new-token.ts';
 import type { Credential } from './credentials.ts';
 import type { Reply } from './response.ts';
 import { once } from './join-requests.ts';
+import { noteVisit } from './recent-places.ts';
 import { openSocket } from './open-socket.ts';
 import { saveFile } from '../browser/save-file.ts';
 import { askToPersist, forget, recall, remember } from '../browser/storage.ts';
@@ -23,6 +24,7 @@ export function recallOwnClass(code: string): Credential | null {
 export function rememberOwnClass({ code, token }: Credential): void {
   remember(`desk/${code}`, token, { kind: 'link', download: () => downloadLink({ code, token }) });
   remember('desks', [code, ...ownClasses().filter((one) => one !== code)].slice(0, MOST).join(' '));
+  noteVisit('desk', code);
 }
 
 /** Codes of the classes that were led from here, the latest first. */

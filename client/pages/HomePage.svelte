@@ -21,7 +21,7 @@
   import Page from '../parts/Page.svelte';
   import Soon from '../parts/Soon.svelte';
   import { goToRoom, readyRoom } from '../browser/navigation.ts';
-  import BackToClass from '../home/BackToClass.svelte';
+  import BackLinks from '../home/BackLinks.svelte';
   import Door from '../home/Door.svelte';
   import DoorPicture from '../home/DoorPicture.svelte';
   import JoinForm from '../home/JoinForm.svelte';
@@ -82,7 +82,7 @@
 </script>
 
 <Page title={m.home_title()}>
-  {#if HAS_SERVER}<BackToClass />{/if}
+  <BackLinks />
   <section class="hero" aria-labelledby="pitch">
     {#if wide.current}<Valley />{/if}
     <div class="pitch">

@@ -24,7 +24,11 @@
   import SessionCard from '../library/SessionCard.svelte';
   import { NO_FILTER, filterSessions, type Filter } from '../library/filter.ts';
   import FilterFields from '../library/FilterFields.svelte';
-  import { sizeWords, titleOf } from '../library/words.ts';
+  import { campaignTitle, sizeWords, titleOf } from '../library/words.ts';
+  import CampaignCard from '../library/CampaignCard.svelte';
+  import { campaignsIn, gamesIn, idsOf, isNight, type Campaign, type Game } from '../library/games.ts';
+  import { wayBack, type WayBack } from '../library/way-back.ts';
+  import Fold from '../parts/Fold.svelte';
 
   const intake = new JudgedFiles(judgeInWorker());
 
@@ -34,12 +38,27 @@
   let filter = $state<Filter>({ ...NO_FILTER });
   let said = $state.raw<() => string>(() => '');
   let heading = $state<HTMLElement>();
+  let importing = $state<HTMLElement>();
 
   /** A page of cards: hundreds at once would make every keystroke of a search slow. */
   const PAGE = 60;
+  /** Few enough that the other games are within reach below them. */
+  const CAMPAIGN_PAGE = 6;
+  /** A list this short needs no search. */
+  const FEW = 3;
   let shown = $state(PAGE);
+  let campaignsShown = $state(CAMPAIGN_PAGE);
 
-  const found = $derived(filterSessions(cards ?? [], filter, titleOf));
+  const games = $derived(gamesIn(cards ?? []));
+  const allCampaigns = $derived(campaignsIn(games));
+  const entries = $derived(allCampaigns.length + games.filter((game) => !isNight(game)).length);
+  const found = $derived(filterSessions(games, filter, titleOf));
+  const singles = $derived(found.filter((game) => !isNight(game)));
+  /** A campaign is shown whole if any of its nights is found. */
+  const campaigns = $derived.by(() => {
+    const ids = new Set(found.map(({ night }) => night?.campaign));
+    return [...ids].flatMap((id) => allCampaigns.find((campaign) => campaign.id === id) ?? []);
+  });
   const mistaken = $derived(
     ownOf(cards ?? []).some((card) => (card.about?.rules.length ?? 0) > 0 && hasPagePart(card, 'mistakes')),
   );
@@ -55,6 +74,9 @@
     if (submissions.length === 0) return;
     const [only] = await intake.submit(submissions, keeperOf(library, origin));
     await load();
+    await tick();
+    // A file can be dropped anywhere on the page.
+    importing?.scrollIntoView({ block: 'nearest' });
     // The user picked this example to watch it, so open its replay.
     const kept = only?.finding.state === 'judged' ? only.finding.kept : undefined;
     if (origin === 'example' && kept !== undefined) await goToReplay(kept);
@@ -66,22 +88,22 @@
     else downloadSession(kept);
   }
 
-  async function remove(card: SessionSummary): Promise<void> {
-    const title = titleOf(card);
-    const isGone = await library.remove(card.id);
+  async function remove(doomed: readonly Game[], done: () => string): Promise<void> {
+    const gone = await Promise.all(idsOf(doomed).map((id) => library.remove(id)));
     await load();
-    said = () => (isGone ? m.library_deleted({ name: title }) : m.library_not_deleted());
+    said = gone.every(Boolean) ? done : m.library_not_deleted;
     await tick();
     // The button that was pressed is gone.
     heading?.focus();
   }
 
-  async function removeAll(): Promise<void> {
-    const gone = await Promise.all((cards ?? []).map(({ id }) => library.remove(id)));
-    await load();
-    said = () => (gone.every(Boolean) ? m.library_deleted_all() : m.library_not_deleted());
-    await tick();
-    heading?.focus();
+  const removeNamed = (doomed: readonly Game[], name: string): void =>
+    void remove(doomed, () => m.library_deleted({ name }));
+
+  /** Only a room's latest campaign leads back to it. */
+  function backFrom(campaign: Campaign): WayBack | null {
+    const [night] = campaign.nights;
+    return allCampaigns.find(({ nights }) => nights[0].name === night.name) === campaign ? wayBack(night) : null;
   }
 </script>
 
@@ -90,83 +112,103 @@
 
 <Page title={m.library_title()}>
   <div class="page-body stack-5">
-    <header>
-      <h1 class="heading-6">{m.library_title()}</h1>
-      <p class="readable muted large">{m.library_words()}</p>
+    <header class="spread wrap-2">
+      <h1 class="heading-6" tabindex="-1" bind:this={heading}>{m.library_title()}</h1>
+      {#if mistaken}<a class="button" href="/retry">{m.retry_practise()}</a>{/if}
     </header>
-    <section class="stack-4" aria-label={m.library_add()}>
-      <DropZone
-        onrecords={(submissions: readonly JudgedFile[]) => void take(submissions)}
-        words={{ now: m.library_drop_now(), act: m.library_paste_keep(), privacy: m.library_privacy() }}
-      />
-      {#if intake.cases.length > 0}<IntakeList incoming={intake.cases} />{/if}
-    </section>
     {#if trouble !== null}
       <p class="notice" role="alert">{trouble === 'full' ? m.library_full() : m.library_closed()}</p>
     {/if}
-    <section class="kept stack-3" aria-labelledby="kept-heading">
-      <h2 class="heading-5" id="kept-heading" tabindex="-1" bind:this={heading}>{m.library_kept_heading()}</h2>
-      {#if cards === null}
-        <p class="quiet" role="status">{m.library_opening()}</p>
-      {:else if cards.length === 0}
-        <div class="empty stack-3">
-          <p>{m.library_empty()}</p>
-          <p><a class="button primary" href="/">{m.library_play()}</a></p>
-        </div>
-      {:else}
-        {#if mistaken}<p><a class="button" href="/retry">{m.retry_practise()}</a></p>{/if}
-        <FilterFields bind:filter {cards} />
-        <p class="small quiet" role="status">
-          {found.length === cards.length
-            ? m.library_count({ count: cards.length })
-            : m.library_found({ found: found.length, count: cards.length })}&ensp;{sizeWords(size)}
-        </p>
-        {#if found.length === 0}
-          <p>{m.library_none_found()}</p>
-          <button class="button" onclick={() => (filter = { ...NO_FILTER })}>{m.library_show_all()}</button>
-        {/if}
-        <ul class="stack-4">
-          {#each found.slice(0, shown) as card (card.id)}
-            <SessionCard {card} onsave={() => void save(card)} ondelete={() => void remove(card)} />
-          {/each}
-        </ul>
-        {#if found.length > shown}
-          <button class="button" onclick={() => (shown += PAGE)}>{m.keep_more({ count: found.length - shown })}</button>
-        {/if}
-        <div class="all">
-          <SureButton sure={m.library_delete_all_sure({ count: cards.length })} onsure={() => void removeAll()}>
-            {m.library_delete_all()}
-          </SureButton>
-        </div>
+    {#if cards === null}
+      <p class="quiet" role="status">{m.library_opening()}</p>
+    {:else if games.length === 0}
+      <div class="stack-3 readable large">
+        <p>{m.library_empty()}</p>
+        <p><a class="button primary" href="/">{m.library_play()}</a></p>
+      </div>
+    {:else}
+      {@const count = games.length}
+      {#if entries > FEW || found.length < count}
+        <Fold heading={m.library_search()} level={2}>
+          <div class="stack-2">
+            <FilterFields bind:filter cards={games} />
+            <p class="small quiet" role="status">{m.library_found({ found: found.length, count })}</p>
+          </div>
+        </Fold>
       {/if}
-    </section>
+      {#if found.length === 0}
+        <p>{m.library_none_found()}</p>
+        <p><button class="button" onclick={() => (filter = { ...NO_FILTER })}>{m.library_show_all()}</button></p>
+      {/if}
+      {#if campaigns.length > 0}
+        <section class="stack-3" aria-labelledby="campaigns-heading">
+          <h2 class="heading-5" id="campaigns-heading">{m.library_campaigns()}</h2>
+          <ul class="stack-4">
+            {#each campaigns.slice(0, campaignsShown) as campaign (campaign.id)}
+              <CampaignCard
+                {campaign}
+                back={backFrom(campaign)}
+                ondelete={() => removeNamed(campaign.nights, campaignTitle(campaign))}
+              />
+            {/each}
+          </ul>
+          {#if campaigns.length > campaignsShown}
+            <p>
+              <button class="button" onclick={() => (campaignsShown += 2 * CAMPAIGN_PAGE)}>
+                {m.library_more_campaigns({ count: campaigns.length - campaignsShown })}
+              </button>
+            </p>
+          {/if}
+        </section>
+      {/if}
+      {#if singles.length > 0}
+        <section class="stack-3" aria-labelledby="singles-heading">
+          <h2 class="heading-5" id="singles-heading">{m.library_singles()}</h2>
+          <ul class="stack-4">
+            {#each singles.slice(0, shown) as card (card.id)}
+              <SessionCard {card} onsave={() => void save(card)} ondelete={() => removeNamed([card], titleOf(card))} />
+            {/each}
+          </ul>
+          {#if singles.length > shown}
+            <p>
+              <button class="button" onclick={() => (shown += PAGE)}>
+                {m.keep_more({ count: singles.length - shown })}
+              </button>
+            </p>
+          {/if}
+        </section>
+      {/if}
+      <div class="spread wrap-2">
+        <p class="small quiet">{m.library_count({ count, size: sizeWords(size) })}</p>
+        <SureButton
+          sure={m.library_delete_all_sure({ count })}
+          onsure={() => void remove(games, m.library_deleted_all)}
+        >
+          {m.library_delete_all()}
+        </SureButton>
+      </div>
+    {/if}
+    <div class="stack-3" bind:this={importing}>
+      <Fold heading={m.library_add()} level={2} kept>
+        <DropZone
+          onrecords={(submissions: readonly JudgedFile[]) => void take(submissions)}
+          words={{ now: m.library_drop_now(), act: m.library_paste_keep(), privacy: m.library_privacy() }}
+        />
+      </Fold>
+      {#if intake.cases.length > 0}<IntakeList incoming={intake.cases} />{/if}
+    </div>
     <p class="hidden" role="status">{said()}</p>
   </div>
   <ExampleList onrecords={(submissions: readonly JudgedFile[]) => void take(submissions.map(unnamed), 'example')} />
 </Page>
 
 <style>
-  .kept {
-    justify-items: start;
-  }
-  .kept > :global(.fields),
-  .kept > ul {
-    justify-self: stretch;
-  }
   ul {
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 24rem), 1fr));
-  }
-  .empty {
-    justify-items: start;
-    max-width: 44rem;
-    font-size: var(--text-3);
   }
   .notice {
     padding: var(--s-3) var(--s-4);
     background: var(--away-soft);
     border-left: 4px solid var(--away);
-  }
-  .all {
-    margin-top: var(--s-3);
   }
 </style>

@@ -14,7 +14,10 @@
   import { stampsOf, type Session } from '../replay/open-session.ts';
   import type { Viewpoint } from '../replay/track.ts';
   import { ReplayedGame } from '../replay/game.svelte.ts';
-  import { namesIn } from '../replay/known-names.ts';
+  import type { WayBack } from '../library/way-back.ts';
+  import { addressOf as addressOfPlace } from '../net/recent-places.ts';
+  import type { Names } from '../parts/cast.ts';
+  import { backWords } from '../words/places.ts';
   import Soon from '../parts/Soon.svelte';
 
   interface Props {
@@ -22,13 +25,16 @@
     id: string | null;
     session: Session;
     name: string;
+    names?: Names;
+    /** The room in which the game was played, if the reader is still a member. */
+    back?: WayBack | null;
     /** The game was played in a class, which decides what comes next. */
     inClass?: boolean;
     /** Shown among the things to do with the game. */
     beside?: Snippet;
   }
   /** One session on its own page. The URL stores the current position. */
-  let { id, session, name, inClass = false, beside }: Props = $props();
+  let { id, session, name, names = new Map(), back = null, inClass = false, beside }: Props = $props();
 
   // svelte-ignore state_referenced_locally (another session is another page)
   const head = new Playhead(stampsOf(session));
@@ -60,11 +66,16 @@
 
 <Page title={m.replay_page({ name })} footer={false}>
   {#snippet bar()}
+    {#if back !== null}
+      <a class="button back" href={addressOfPlace(back)} aria-label={backWords(back)}>
+        <Icon name="back" /><span>{backWords(back)}</span>
+      </a>
+    {/if}
     <p class="name" class:quiet={name === ''}><b data-cuts>{name}</b> <span class="quiet">{m.replay_title()}</span></p>
   {/snippet}
   <Soon>
     <h1 class="hidden">{m.replay_page({ name })}</h1>
-    <ReplayDesk {game} {name} {head} bind:as names={namesIn(id)} entire={touring}>
+    <ReplayDesk {game} {name} {head} bind:as {names} entire={touring}>
       {#snippet actions()}
         {#if touring}
           <button class="button" onclick={() => void goBack()}><Icon name="back" />{m.tour_to_result()}</button>
@@ -89,6 +100,18 @@
 </Page>
 
 <style>
+  .back {
+    flex: none;
+  }
+  @media (max-width: 900px) {
+    .back {
+      width: var(--touch);
+      padding: 0;
+    }
+    .back span {
+      display: none;
+    }
+  }
   .name {
     display: flex;
     flex-shrink: 1000;

@@ -4,11 +4,14 @@
   import Soon from '../parts/Soon.svelte';
   import FlawNote from '../judge/FlawNote.svelte';
   import { withLesson } from '../library/lesson-title.ts';
-  import { library } from '../library/library.ts';
+  import { downloadSession, library } from '../library/library.ts';
   import { titleOf } from '../library/words.ts';
   import { route } from '../browser/navigation.ts';
   import ReplayNote from '../replay/ReplayNote.svelte';
   import { openBody } from '../replay/open-session.ts';
+  import { namesOn } from '../library/stored-names.ts';
+  import { wayBackFromReplay } from '../library/way-back.ts';
+  import Icon from '../parts/Icon.svelte';
   import ShareButton from '../library/ShareButton.svelte';
 
   const id = $derived(route.params.id ?? '');
@@ -23,7 +26,7 @@
       openBody(kept.body),
       import('./OpenSession.svelte'),
     ]);
-    return { card, opened };
+    return { card, body: kept.body, opened };
   }
 </script>
 
@@ -46,9 +49,16 @@
               id={result.card.id}
               name={titleOf(result.card)}
               {session}
+              names={namesOn(result.card)}
+              back={wayBackFromReplay(result.card)}
               inClass={result.card.origin === 'class'}
             >
-              {#snippet beside()}<ShareButton card={result.card} />{/snippet}
+              {#snippet beside()}
+                <ShareButton card={result.card} />
+                <button class="button" onclick={() => downloadSession(result)}>
+                  <Icon name="save" />{m.library_save()}
+                </button>
+              {/snippet}
             </OpenSession>
           {/snippet}
         </Later>

@@ -12,7 +12,6 @@
   import PrintButton from '../parts/PrintButton.svelte';
   import { hideRuleIds } from '../parts/RuleMark.svelte';
   import { ReplayedGame } from '../replay/game.svelte.ts';
-  import { rememberNames } from '../replay/known-names.ts';
   import { openBody, type FullSession } from '../replay/open-session.ts';
   import { playersOf } from '../room/players-of.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
@@ -63,9 +62,6 @@
         if (current) game = opened;
       });
     return () => (current = false);
-  });
-  $effect(() => {
-    if (view.game !== null) rememberNames(view.game.session, names);
   });
 
   async function open(shown: Verdict): Promise<ReplayedGame<FullSession> | null> {

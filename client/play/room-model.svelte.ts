@@ -8,9 +8,10 @@ import type { Refused } from '../../shared/wire/refusal.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { WireCommand } from '../../shared/wire/schemas.ts';
 import type { Answer, LogFrame, VerdictFrame } from '../../shared/wire/wire.ts';
-import { titlePlayed } from '../library/lesson-title.ts';
-import { keepOwn } from '../library/store-session.ts';
 import { library } from '../library/library.ts';
+import { RoomGames } from '../library/room-games.ts';
+import { isAlone } from '../net/alone-room-code.ts';
+import { forgetVisit, noteVisit } from '../net/recent-places.ts';
 import type { Connection, Status } from '../net/connection.svelte.ts';
 import { Rejoin } from '../net/rejoin.ts';
 import { Outbox } from '../net/outbox.svelte.ts';
@@ -46,6 +47,8 @@ export class RoomModel {
   seated = $state.raw<RoomView['seats']>([]);
   /** The debrief of this room. */
   readonly debrief: DebriefFollow;
+  /** Saves this room's games in the library. */
+  readonly games = new RoomGames(library, (session) => this.record(session));
   readonly #connection: Connection;
   readonly #place: Credential;
   readonly #beside: boolean;
@@ -56,6 +59,8 @@ export class RoomModel {
   /** The log at the time of the last `enter` request. */
   #asked: OwnLog | null = null;
   #seenAt = 0;
+  /** Whether the home page leads back here. Null until the first room view. */
+  #listed: boolean | null = null;
 
   /** `beside`: another object owns the connection, and uses it for other rooms too. */
   constructor(connection: Connection, place: Credential, beside = false) {
@@ -227,6 +232,7 @@ export class RoomModel {
 
   #end(trouble: Trouble): void {
     this.trouble = trouble;
+    if (trouble === 'removed' || trouble.code === 'bad-token') forgetVisit(this.#place.code);
     this.close();
   }
 
@@ -236,12 +242,24 @@ export class RoomModel {
     else if (room.game?.session !== this.view?.game?.session) this.seated = [];
     this.view = room;
     this.#seenAt = performance.now();
+    this.#list(room);
+    this.games.catchUp(room);
     const { game, you } = room;
     if (game?.session !== this.verdict?.session) this.verdict = null;
     if (game === null || this.#log?.isOf(game, you) === true) return false;
     this.#log = new OwnLog(game, you);
     this.ownSession = null;
     return true;
+  }
+
+  /** A student goes back through the class. Of solo games, only an unfinished campaign is worth going back to. */
+  #list({ code, class: ofClass, attempt, campaign, you }: RoomView): void {
+    const isUnfinished = campaign !== null && campaign.nights.length < campaign.length;
+    const listed = isAlone(code) ? isUnfinished : ofClass === null || (attempt === null && !you.host);
+    if (listed === this.#listed) return;
+    this.#listed = listed;
+    if (listed) noteVisit(ofClass === null ? 'room' : 'class', ofClass ?? code);
+    else forgetVisit(code);
   }
 
   #judge(frame: VerdictFrame): void {
@@ -266,13 +284,7 @@ export class RoomModel {
     const finished = log?.finished ?? null;
     if (log === null || finished === null || this.view === null) return;
     const verdict = this.verdict?.session === log.session ? this.verdict : null;
-    const { code, class: ofClass, lesson } = this.view;
-    const id = await keepOwn(library, finished, verdict, {
-      origin: ofClass === null ? 'room' : 'class',
-      name: code,
-      lesson: await titlePlayed(lesson),
-      codes: ofClass === null ? [code] : [code, ofClass],
-    });
+    const id = await this.games.keepOwn(this.view, this.seated, finished, verdict);
     if (this.#log === log) this.ownSession = id;
   }
 }

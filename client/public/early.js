@@ -19,8 +19,8 @@
   const theme = recall('theme');
   if (theme === 'light' || theme === 'dark') page.dataset.theme = theme;
 
-  // The first page keeps room for the way back to a class that this browser leads.
-  if (recall('desks')) page.dataset.leads = '';
+  // The first page keeps room for the way back to a room or a class.
+  if (recall('desks') || recall('recent')) page.dataset.leads = '';
 
   // As in client/i18n/language.svelte.ts.
   const preferred = [recall('language') ?? '', ...navigator.languages].map((tag) => tag.toLowerCase().split('-')[0]);

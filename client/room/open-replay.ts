@@ -1,28 +1,48 @@
 /** Opens the replay of a room's finished game. The record is first stored in this browser. */
-import type { RoomView } from '../../shared/wire/room-view.ts';
+import type { NightView, RoomView } from '../../shared/wire/room-view.ts';
+import { goToReplay } from '../browser/navigation.ts';
+import { m } from '../i18n/generated/messages.js';
 import { keepRecord } from '../library/store-session.ts';
 import { titlePlayed } from '../library/lesson-title.ts';
 import { library } from '../library/library.ts';
+import { among, sourceOf } from '../library/room-games.ts';
 import { refusalWords } from '../words/refusals.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
+import { playersOf } from './players-of.ts';
 
-/** `go` navigates to the stored record. Returns an error message, or null. */
-export async function openReplay(
-  model: RoomModel,
-  view: RoomView,
-  go: (id: string) => Promise<unknown>,
-): Promise<string | null> {
+/** Navigates to a stored record. */
+type Go = (id: string) => Promise<unknown>;
+
+/** Opens the whole replay of one of the campaign's finished nights. Returns an error message, or null. */
+export async function openNight(model: RoomModel, night: NightView, go: Go = goToReplay): Promise<string | null> {
+  if (model.view === null) return null;
+  const saved = await model.games.keepNight(model.view, night).catch(() => null);
+  if (saved === null) return m.replay_failed();
+  if (!saved.ok) return night.open ? refusalWords(saved) : m.library_withheld();
+  await go(saved.id);
+  return null;
+}
+
+/** Opens the whole replay of the last game. Returns an error message, or null. */
+export async function openReplay(model: RoomModel, view: RoomView, go: Go): Promise<string | null> {
+  const night = view.campaign?.nights.find(({ session }) => session === view.game?.session);
+  if (night !== undefined) return openNight(model, night, go);
   const judged = model.verdict;
   const reply = await model.record();
   if (!reply.ok) return refusalWords(reply);
   if (judged === null) return null;
-  const { code, class: ofClass, fork } = view;
+  const { openBody } = await import('../replay/open-session.ts');
+  const opened = await openBody({ kind: 'record', text: reply.text });
+  const index = opened.ok && opened.session.kind === 'record' ? opened.session.index : undefined;
+  const players = [...playersOf(view, model.seated, index)].map(([place, name]) => ({ place, name }));
+  const place = model.play?.seat;
   const from = {
-    origin: fork !== null ? 'fork' : ofClass === null ? 'room' : 'class',
-    name: code,
+    ...sourceOf(view),
+    ...(view.fork !== null && { origin: 'fork' as const }),
     lesson: await titlePlayed(view.lesson),
-    codes: ofClass === null ? [code] : [code, ofClass],
-  } as const;
+    ...(place !== undefined && { place }),
+    ...among(view, players),
+  };
   await go(await keepRecord(library, reply.text, judged, from));
   return null;
 }

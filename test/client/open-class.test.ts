@@ -16,7 +16,7 @@ import {
   tokenIn,
 } from '../../client/net/instructor-credentials.ts';
 import OpenClass from '../../client/home/OpenClass.svelte';
-import BackToClass from '../../client/home/BackToClass.svelte';
+import BackLinks from '../../client/home/BackLinks.svelte';
 import DesksPage from '../../client/pages/OwnClassesPage.svelte';
 import NoLink from '../../client/dashboard/NoLink.svelte';
 import { fakeLines, fakeWays } from './support/stand-ins.ts';
@@ -162,16 +162,16 @@ test('a code that no class has is said of at the code', async () => {
 
 test('a browser leads back to the classes that it opened, the latest first, and forgets one that is no more', () => {
   const links = () => screen.queryAllByRole('link', { name: /class/ }).map((one) => one.getAttribute('href'));
-  render(BackToClass);
+  render(BackLinks);
   expect(links()).toEqual([]);
   cleanup();
   rememberOwnClass({ code: CODE, token: TOKEN });
-  render(BackToClass);
+  render(BackLinks);
   expect(links()).toEqual([`/desk/${CODE}`]);
   cleanup();
   rememberOwnClass({ code: 'CLASS2', token: TOKEN });
   rememberOwnClass({ code: CODE, token: NEW });
-  render(BackToClass);
+  render(BackLinks);
   expect(links()).toEqual(['/desk']);
   expect(ownClasses()).toEqual([CODE, 'CLASS2']);
   forgetOwnClass(CODE);

@@ -124,7 +124,7 @@ async function room(browser: DrivenBrowser, origin: string): Promise<void> {
 async function replay(browser: DrivenBrowser, origin: string): Promise<void> {
   await browser.open(`${origin}/replay`);
   // The examples move once the library has loaded.
-  await browser.see('p', /^Nothing has been saved/);
+  await browser.see('p', /^No games yet/);
   await browser.click('button', /^Two officers at once/);
   await browser.click('button', /^Export diagram$/);
   await browser.see(':popover-open');

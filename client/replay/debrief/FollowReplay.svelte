@@ -7,7 +7,8 @@
   import { stampsOf, type FullSession } from '../open-session.ts';
   import type { Viewpoint } from '../track.ts';
   import { ReplayedGame } from '../game.svelte.ts';
-  import { namesIn } from '../known-names.ts';
+  import { storedNames } from '../../library/stored-names.ts';
+  import type { Names } from '../../parts/cast.ts';
   import DebriefBar from './DebriefBar.svelte';
   import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
   import { movePlayhead } from './move-playhead.ts';
@@ -27,6 +28,9 @@
   const head = new Playhead(stampsOf(session));
   // svelte-ignore state_referenced_locally
   const game = new ReplayedGame(session);
+  let names = $state.raw<Names>(new Map());
+  // svelte-ignore state_referenced_locally
+  void storedNames(session.index.header.id).then((stored) => (names = stored));
   // svelte-ignore state_referenced_locally
   let as = $state<Viewpoint>(movePlayhead(head, session, line.cursor));
   let wanders = $state(false);
@@ -93,7 +97,7 @@
     {name}
     {head}
     bind:as={() => as, choose}
-    names={namesIn(session.index.header.id)}
+    {names}
     presenter={{ follows: !wanders, onrejoin: rejoin }}
   />
 </div>

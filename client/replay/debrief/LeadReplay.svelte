@@ -5,7 +5,8 @@
   import { stampsOf, type FullSession } from '../open-session.ts';
   import type { Viewpoint } from '../track.ts';
   import { ReplayedGame } from '../game.svelte.ts';
-  import { namesIn } from '../known-names.ts';
+  import { storedNames } from '../../library/stored-names.ts';
+  import type { Names } from '../../parts/cast.ts';
   import type { DebriefFollow } from '../../net/debrief-follow.svelte.ts';
   import { movePlayhead } from './move-playhead.ts';
   import { tellHalts } from './tell-halts.svelte.ts';
@@ -22,6 +23,9 @@
   const head = new Playhead(stampsOf(session));
   // svelte-ignore state_referenced_locally
   const game = new ReplayedGame(session);
+  let names = $state.raw<Names>(new Map());
+  // svelte-ignore state_referenced_locally
+  void storedNames(session.index.header.id).then((stored) => (names = stored));
   // svelte-ignore state_referenced_locally
   tellHalts(line, game);
   // After a reload, the presenter continues at the shared position.
@@ -47,4 +51,4 @@
   });
 </script>
 
-<ReplayDesk {game} {name} {head} bind:as names={namesIn(session.index.header.id)} />
+<ReplayDesk {game} {name} {head} bind:as {names} />

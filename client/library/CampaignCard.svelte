@@ -1,0 +1,130 @@
+<script lang="ts">
+  import { m } from '../i18n/generated/messages.js';
+  import { addressOf } from '../net/recent-places.ts';
+  import Icon from '../parts/Icon.svelte';
+  import NightStars from './NightStars.svelte';
+  import SureButton from '../parts/SureButton.svelte';
+  import { castOf } from '../protocols.ts';
+  import { dateWords } from '../words/dates.ts';
+  import { backWords } from '../words/places.ts';
+  import type { Campaign } from './games.ts';
+  import type { WayBack } from './way-back.ts';
+  import { campaignTitle, placeWords, titleOf } from './words.ts';
+
+  interface Props {
+    campaign: Campaign;
+    back: WayBack | null;
+    ondelete: () => void;
+  }
+  let { campaign, back, ondelete }: Props = $props();
+
+  const STARS_A_NIGHT = 3;
+
+  const { nights, stars } = $derived(campaign);
+  const [first] = $derived(nights);
+  const title = $derived(campaignTitle(campaign));
+  const most = $derived(STARS_A_NIGHT * first.night.length);
+  const isWithheld = $derived(nights.some(({ seat }) => seat !== null));
+</script>
+
+<li class="card">
+  <header>
+    <div>
+      <h3>{title}</h3>
+      <p class="small">
+        {dateWords(campaign.savedAt)}{#if first.protocol !== undefined}&ensp;{castOf(first).title()}{/if}
+      </p>
+    </div>
+    <p class="total" role="img" aria-label={m.library_stars({ stars, most })}><b>★ {stars}</b>/{most}</p>
+  </header>
+  <ol>
+    {#each nights as game (game.id)}
+      <li>
+        <a href="/replay/{encodeURIComponent(game.id)}">
+          <Icon name="play" />
+          <span class="night">
+            <b>{titleOf(game)}</b>
+            <span class="small quiet">{placeWords(game)}</span>
+          </span>
+          {#if game.night.stars !== null}<NightStars stars={game.night.stars} />{/if}
+        </a>
+      </li>
+    {/each}
+  </ol>
+  {#if isWithheld}
+    <p class="note small muted">{first.origin === 'class' ? m.library_withheld_saved() : m.library_not_fetched()}</p>
+  {/if}
+  <div class="acts wrap-2">
+    {#if back !== null}<a class="button primary" href={addressOf(back)}><Icon name="back" />{backWords(back)}</a>{/if}
+    <SureButton
+      sure={m.keep_delete_sure()}
+      label={m.keep_named({ what: m.keep_delete(), game: title })}
+      onsure={ondelete}
+    >
+      {m.keep_delete()}
+    </SureButton>
+  </div>
+</li>
+
+<style>
+  .card {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    padding: 0;
+    overflow: hidden;
+  }
+  header {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s-3);
+    padding: var(--s-3) var(--s-4);
+    background: var(--valley);
+    color: var(--on-valley-2);
+  }
+  h3 {
+    color: var(--on-valley);
+    font: 700 var(--text-4) / 1.25 var(--font-display);
+    overflow-wrap: anywhere;
+  }
+  .total {
+    white-space: nowrap;
+  }
+  .total b {
+    color: var(--lantern);
+    font: 700 var(--text-5) / 1 var(--font-display);
+  }
+  ol {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  ol a {
+    display: flex;
+    align-items: center;
+    gap: var(--s-3);
+    min-height: var(--touch);
+    padding: var(--s-1) var(--s-4);
+    border-bottom: 1px solid var(--edge);
+    color: inherit;
+    text-decoration: none;
+    outline-offset: -3px;
+  }
+  ol a:hover {
+    background: var(--sunk);
+  }
+  .night {
+    display: grid;
+    flex: 1;
+    min-width: 0;
+    line-height: 1.3;
+  }
+  .note {
+    padding: var(--s-3) var(--s-4) 0;
+  }
+  .acts {
+    margin-top: auto;
+    padding: var(--s-3) var(--s-4);
+  }
+</style>

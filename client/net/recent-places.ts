@@ -1,0 +1,55 @@
+/** The rooms and classes that this browser was in lately, so that other pages can lead back to them. */
+import { forget, recall, remember } from '../browser/storage.ts';
+import { roomCredentials } from './credentials.ts';
+import { classCredentials } from './student-credentials.ts';
+
+export interface RecentPlace {
+  /** The first part of its address: a room, a student's class or an instructor's dashboard. */
+  readonly kind: 'room' | 'class' | 'desk';
+  readonly code: string;
+  /** The last visit, in milliseconds since 1970. */
+  readonly at: number;
+}
+
+/** client/public/early.js reads this key too. */
+const KEY = 'recent';
+const MOST = 12;
+const LISTED_MS = 14 * 24 * 60 * 60 * 1000;
+const ENTRY = /^(room|class|desk)\/(\w+)\/(\d+)$/;
+
+function stored(): readonly RecentPlace[] {
+  return (recall(KEY) ?? '').split(' ').flatMap((entry) => {
+    const [, kind, code = '', at] = ENTRY.exec(entry) ?? [];
+    return kind === undefined ? [] : [{ kind: kind as RecentPlace['kind'], code, at: Number(at) }];
+  });
+}
+
+function store(places: readonly RecentPlace[]): void {
+  if (places.length === 0) forget(KEY);
+  else remember(KEY, places.map(({ kind, code, at }) => `${kind}/${code}/${at}`).join(' '));
+}
+
+function isCurrent({ kind, code, at }: RecentPlace): boolean {
+  if (Date.now() - at > LISTED_MS) return false;
+  return kind === 'desk' || (kind === 'room' ? roomCredentials : classCredentials).all(code).length > 0;
+}
+
+/** The latest first. Those that were left, or not visited for two weeks, are deleted from the list. */
+export function recentPlaces(): readonly RecentPlace[] {
+  const all = stored();
+  const current = all.filter(isCurrent);
+  if (current.length < all.length) store(current);
+  return current;
+}
+
+export function noteVisit(kind: RecentPlace['kind'], code: string): void {
+  const others = stored().filter((other) => other.kind !== kind || other.code !== code);
+  store([{ kind, code, at: Date.now() }, ...others].slice(0, MOST));
+}
+
+export function forgetVisit(code: string): void {
+  const all = stored();
+  if (all.some((place) => place.code === code)) store(all.filter((place) => place.code !== code));
+}
+
+export const addressOf = ({ kind, code }: Pick<RecentPlace, 'kind' | 'code'>): string => `/${kind}/${code}`;
