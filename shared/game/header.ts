@@ -66,8 +66,6 @@ export interface GameHeader extends Header {
   /** At least 128 random bits as text; the fates of all messengers follow from it. No player ever sees it. */
   readonly seed: string;
   readonly valley: NetworkSettings;
-  /** How long a bot thinks before each act, shortest and longest, in milliseconds of game time. */
-  readonly pace: readonly [number, number];
   readonly level: HelpLevel;
   /** The lesson that this game belongs to. */
   readonly lesson?: string;

@@ -22,6 +22,8 @@ export interface BotsOwner {
   readonly actForBot: (game: Game, seat: Seat, move: Move) => boolean;
 }
 
+type Timing = Pick<RoomState['settings'], 'valley' | 'pace'>;
+
 export class Bots {
   readonly #owner: BotsOwner;
   readonly #all = new Map<Seat, Bot>();
@@ -42,10 +44,13 @@ export class Bots {
     this.#people = people;
     const solo = people.length > 1 || settings.lesson !== undefined ? undefined : people.find(isAcceptor);
     if (solo !== this.#solo?.seat) this.#solo = solo === undefined ? null : game.newView(solo);
+    // A campaign's night deals its own timing. The oldest headers have no pace.
+    const { valley, pace = settings.pace } = game.header as Pick<Timing, 'valley'> & Partial<Timing>;
+    const timing = { valley, pace };
     for (const [seat, { bot }] of chairs) {
       // The director of a scene plays its bots.
       if (!bot || game.header.scene !== undefined) this.#stop(seat);
-      else if (!this.#all.has(seat)) this.#start(game, seat);
+      else if (!this.#all.has(seat)) this.#start(game, seat, timing);
     }
   }
 
@@ -71,9 +76,8 @@ export class Bots {
     this.#ready.delete(seat);
   }
 
-  #start(game: Game, seat: Seat): void {
+  #start(game: Game, seat: Seat, settings: Timing): void {
     const owner = this.#owner;
-    const settings = game.header;
     const { clock, chance, log } = owner.deps;
     const stream = game.viewers.get(seat);
     if (stream === undefined) return;
