@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { HTMLButtonAttributes } from 'svelte/elements';
+  import { m } from '../i18n/generated/messages.js';
   import type { Face } from '../words/protocol-words.ts';
 
   /** A move on a desk. All stamps look alike, so that none suggests itself. */
@@ -9,25 +10,39 @@
     /** Set for a stamp that stays down once it is pressed. */
     pressed?: boolean | undefined;
     hinted?: boolean | undefined;
+    /** Seconds until the move is allowed. Until then the stamp counts down, and can't be pressed. */
+    wait?: number | undefined;
     /** Names the move in the page, as `data-move`. */
     move?: string | undefined;
     onpress: () => void;
   }
-  let { title, detail = '', label, pressed, hinted = false, move, onpress, children, ...rest }: Props = $props();
+  let {
+    title,
+    detail = '',
+    label,
+    pressed,
+    hinted = false,
+    wait = 0,
+    move,
+    onpress,
+    children,
+    ...rest
+  }: Props = $props();
 </script>
 
 <button
   {...rest}
-  class={['stamp', { hinted }, rest.class]}
+  class={['stamp', { hinted, waiting: wait > 0 }, rest.class]}
   type="button"
+  disabled={rest.disabled === true || wait > 0}
   data-move={move}
-  aria-label={label}
+  aria-label={wait > 0 ? m.desk_allowed_in({ move: label ?? title, seconds: wait }) : label}
   aria-pressed={pressed}
   aria-current={hinted ? 'step' : undefined}
   onclick={onpress}
 >
   {#if title !== ''}<b>{title}</b>{/if}
-  {#if detail !== ''}<small>{detail}</small>{/if}
+  {#if wait > 0}<small>{m.order_left({ seconds: wait })}</small>{:else if detail !== ''}<small>{detail}</small>{/if}
   {@render children?.()}
 </button>
 
@@ -61,6 +76,11 @@
     border-color: var(--line);
     color: var(--ink-2);
     cursor: default;
+  }
+  .waiting {
+    border-style: dashed;
+    background: none;
+    font-variant-numeric: tabular-nums;
   }
   [aria-pressed='true'] {
     background: var(--action);

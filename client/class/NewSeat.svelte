@@ -4,7 +4,6 @@
   import Badge from '../parts/Badge.svelte';
   import { provideCast } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
-  import { nightBriefing, nightTitle } from '../words/missions.ts';
   import type { Named } from '../../shared/protocols.ts';
   import { castOf } from '../protocols.ts';
   import { classPart } from './load-parts.ts';
@@ -18,11 +17,9 @@
     seat: Seat;
     /** True if the game is running and another player has already acted in this seat. */
     taken: boolean;
-    /** The number of the mission that begins. */
-    mission?: number;
     onclose: () => void;
   }
-  let { of, seat, taken, mission, onclose }: Props = $props();
+  let { of, seat, taken, onclose }: Props = $props();
 
   provideCast(() => of);
 </script>
@@ -32,10 +29,6 @@
     <Badge {seat} />
     <b>{m.class_now_player({ who: castOf(of).label(seat) })}</b>
     <span>{classPart(of, 'classWords')?.job(seat)}</span>
-    {#if mission !== undefined}<span>
-        <strong>{nightTitle(of, mission)}</strong>
-        {nightBriefing(of, mission)}
-      </span>{/if}
     {#if taken}<span>{m.class_now_taken()}</span>{/if}
   </p>
   <button class="bare-button" aria-label={m.room_refusal_close()} onclick={onclose}><Icon name="close" /></button>
@@ -63,9 +56,6 @@
   p :global(.emblem) {
     width: 2rem;
     height: 2rem;
-  }
-  strong {
-    display: block;
   }
   b {
     font: 700 var(--text-5) / 1.2 var(--font-display);

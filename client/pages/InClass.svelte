@@ -10,7 +10,8 @@
   import RoomNote from '../parts/RoomNote.svelte';
   import ClassBar from '../class/ClassBar.svelte';
   import { ClassModel } from '../class/class-model.svelte.ts';
-  import SeatBar from '../seat/SeatBar.svelte';
+  import SeatBar, { hasSeatBar } from '../seat/SeatBar.svelte';
+  import SoundSwitch from '../seat/SoundSwitch.svelte';
 
   let { place, onlost, onswitch }: { place: Credential; onlost: () => void; onswitch: () => void } = $props();
 
@@ -24,13 +25,16 @@
   const playing = $derived([...model.rooms.values()].some((room) => room.view?.phase === 'playing'));
   const isPuzzle = $derived(view?.role === 'student' && view.warmUp !== null);
   const room = $derived(view?.role === 'student' && view.place !== null ? model.rooms.get(view.place.room) : undefined);
-  const play = $derived(room?.view?.phase === 'playing' ? room.play : null);
+  const seated = $derived(room !== undefined && hasSeatBar(room) ? room : null);
 </script>
 
-{#snippet seat()}{#if play !== null}<SeatBar {play} />{/if}{/snippet}
+{#snippet seat()}{#if seated !== null}<SeatBar model={seated} />{/if}{/snippet}
 
-<Page title={m.class_title({ code })} footer={!playing && !isPuzzle} seat={play === null ? undefined : seat}>
-  {#snippet bar()}<ClassBar {model} code={place.code} {onswitch} />{/snippet}
+<Page title={m.class_title({ code })} footer={!playing && !isPuzzle} seat={seated === null ? undefined : seat}>
+  {#snippet bar()}
+    <ClassBar {model} code={place.code} {onswitch} />
+    {#if seated !== null}<SoundSwitch view={seated.view} />{/if}
+  {/snippet}
   {#if trouble !== null}
     {#if model.elsewhere}
       <RoomNote heading={m.class_elsewhere()} words={m.class_elsewhere_words()}>

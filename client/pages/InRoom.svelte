@@ -10,7 +10,7 @@
   import Page from '../parts/Page.svelte';
   import DebriefPages from './DebriefPages.svelte';
   import { goToAssignment, searchOf, showInRoom } from '../browser/navigation.ts';
-  import SeatBar from '../seat/SeatBar.svelte';
+  import SeatBar, { hasSeatBar } from '../seat/SeatBar.svelte';
   import ResumedNotice from '../room/ResumedNotice.svelte';
   import RoomBar from '../room/RoomBar.svelte';
   import { RoomModel } from '../play/room-model.svelte.ts';
@@ -25,7 +25,6 @@
   const title = $derived(m.room_title({ code: formatCode(place.code) }));
   const trouble = $derived(model.trouble);
   const view = $derived(model.view);
-  const play = $derived(view?.phase === 'playing' ? model.play : null);
   /** The game whose debrief the host presents from this page. */
   const debrief = $derived(view?.you.host === true ? searchOf('debrief') : null);
 
@@ -42,9 +41,9 @@
   {/if}
 {/snippet}
 
-{#snippet seat()}{#if play !== null}<SeatBar {play} />{/if}{/snippet}
+{#snippet seat()}<SeatBar {model} />{/snippet}
 
-<Page {title} footer={view?.phase !== 'playing'} seat={play === null ? undefined : seat}>
+<Page {title} footer={view?.phase !== 'playing'} seat={hasSeatBar(model) ? seat : undefined}>
   {#snippet bar()}<RoomBar {model} code={place.code} />{/snippet}
   {#if trouble !== null}
     {#if model.elsewhere}

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import NewSeat from '../class/NewSeat.svelte';
   import { m } from '../i18n/generated/messages.js';
   import ForkNotice from '../room/ForkNotice.svelte';
   import BesideNotice from '../room/BesideNotice.svelte';
@@ -11,6 +10,8 @@
   import RefusalNotice from '../room/RefusalNotice.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
+  import RoomSound from '../seat/RoomSound.svelte';
+  import { hasSeatBar } from '../seat/SeatBar.svelte';
 
   interface Props {
     model: RoomModel;
@@ -30,26 +31,10 @@
       ? (view.seats.find(({ seat, bot }) => bot && seat === view.you.seat)?.seat ?? null)
       : null,
   );
-  /** The game whose briefing the player has closed. */
-  let briefed = $state('');
-  /** A mission's briefing stays until the first letter is sent from this seat. */
-  const briefing = $derived.by(() => {
-    const { play } = model;
-    if (!playing || play?.header.mission === undefined || view?.you.role !== 'player') return null;
-    if (view.campaign === null) return null;
-    return play.view.sent.length > 0 || briefed === play.header.id
-      ? null
-      : { seat: play.seat, mission: play.header.mission };
-  });
   const untilDawn = $derived(model.ends === null ? null : Math.max(0, Math.ceil((model.ends - game.now) / 1000)));
-
-  /** The briefing takes up much of a phone's screen, so it goes at the first press anywhere. */
-  function closeBriefing(): void {
-    if (briefing !== null) briefed = view?.game?.session ?? '';
-  }
 </script>
 
-<svelte:document onclick={closeBriefing} />
+<RoomSound {view} />
 
 <NoticeBoard bind:height>
   <LineNotice status={model.status} pending={model.pending.length} stalled={view?.stalled ?? false} />
@@ -57,13 +42,12 @@
   {#if playing && view?.game?.running === false}
     <Notice icon="pause">{m.room_paused()}</Notice>
   {/if}
-  <!-- A player's own table already shows this countdown. -->
-  {#if playing && untilDawn !== null && model.play === null}
+  <!-- A player's own screen already shows this countdown. -->
+  {#if playing && untilDawn !== null && !hasSeatBar(model)}
     <Notice icon="dawn" kind="dawn">
       {m.room_dawn()} <b class="bold" aria-hidden="true">{m.room_seconds({ seconds: untilDawn })}</b>
     </Notice>
   {/if}
-  {#if briefing !== null}<NewSeat of={view ?? {}} {...briefing} taken={false} onclose={closeBriefing} />{/if}
   {#if playing && view?.you.role === 'partner'}<BesideNotice {view} />{/if}
   {#if playing && keptSeat !== null}
     <Notice icon="bot">

@@ -59,6 +59,8 @@ export const ICONS = {
   last: { solid: 'M12 6.5v11l6.5-5.5zM4.5 6.5v11L11 12z', thick: { width: 2.6, path: 'M20.5 5.5v13' } },
   duel: { line: 'M3 8h12M11 4l4 4-4 4M21 16H9M13 12l-4 4 4 4' },
   bell: { line: 'M5 17.5h14c-1.6-1.6-2-3.5-2-6.5a5 5 0 0 0-10 0c0 3-.4 4.9-2 6.5zM10 20.5a2 2 0 0 0 4 0M12 6V3.5' },
+  sound: { line: 'M3.5 9.5h4L12.5 5v14l-5-4.5h-4zM16 9a4.2 4.2 0 0 1 0 6M18.5 6a8.2 8.2 0 0 1 0 12' },
+  muted: { line: 'M3.5 9.5h4L12.5 5v14l-5-4.5h-4zM16 9.5l5 5M21 9.5l-5 5' },
   dawn: { line: 'M2.5 18.5h19M6 18.5a6 6 0 0 1 12 0M12 3v4.5M4.2 8.7l2.5 2.5M19.8 8.7l-2.5 2.5' },
   tabs: { line: 'M3 20V7h5l1.5-2.5H15L16.5 7H21v13zM3 11h18' },
   menu: { thick: { width: 4, path: 'M5 12v.01M12 12v.01M19 12v.01' } },

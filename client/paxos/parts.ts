@@ -1,5 +1,5 @@
 /** Paxos's names, and what the registry loads on demand. Each module's default export is its part. */
-import { armyOf, isAcceptor } from '../../shared/game/seats.ts';
+import { armyOf, isAcceptor, quorumOf } from '../../shared/game/seats.ts';
 import { m } from '../i18n/generated/messages.js';
 import { seatLabel, seatSign } from '../words/judge.ts';
 import type { Cast } from '../words/protocol-words.ts';
@@ -34,6 +34,7 @@ export const cast: Cast = {
     raid: [m.night_raid, m.night_raid_words],
     'red-army': [m.night_red, m.night_red_words],
   },
+  redTip: (armies) => m.red_night_tip({ count: armies - quorumOf(armies) + 1 }),
 };
 
 export const parts = {

@@ -31,6 +31,8 @@ export interface News {
 export interface RedView {
   readonly walkers: Map<string, Walker>;
   captured: number;
+  /** How many of those the red army caught itself. The valley loses the others. */
+  caught: number;
   arrived: number;
   /** The game time at which each messenger was first captured, held or slowed. */
   readonly stops: Map<string, number>;
@@ -40,7 +42,7 @@ export interface RedView {
 }
 
 export function newRedView(): RedView {
-  return { walkers: new Map(), captured: 0, arrived: 0, stops: new Map(), news: null, raided: new Map() };
+  return { walkers: new Map(), captured: 0, caught: 0, arrived: 0, stops: new Map(), news: null, raided: new Map() };
 }
 
 export function followRedView(state: RedView, event: RedEvent): void {
@@ -68,6 +70,7 @@ export function followRedView(state: RedView, event: RedEvent): void {
       const walker = state.walkers.get(`${event.letter} ${event.copy}`);
       if (event.type === 'captured') state.captured += 1;
       else state.arrived += 1;
+      if (event.type === 'captured' && event.byRed === true) state.caught += 1;
       if (walker === undefined) return;
       if (event.type === 'captured') noteStop(state, walker, event.at);
       state.walkers.delete(walker.key);
@@ -103,7 +106,7 @@ const [, WALK_MS] = CALM_VALLEY.walk;
 const SHORT_OF_CAMP = 0.85;
 
 /** Estimates a messenger's progress. Its real pace is not known. */
-export function progressOf({ since, gone, held }: Walker, now: number): number {
+export function progressOf({ since, gone, held }: Walker, now: number, walk = WALK_MS): number {
   if (held) return gone;
-  return Math.min(SHORT_OF_CAMP, gone + Math.max(0, now - since) / WALK_MS);
+  return Math.min(SHORT_OF_CAMP, gone + Math.max(0, now - since) / walk);
 }

@@ -5,7 +5,6 @@
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import Board from '../board/Board.svelte';
   import { sidesOf } from '../board/layout.ts';
-  import Note from '../board/Note.svelte';
   import Stamp from '../board/Stamp.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
@@ -22,13 +21,15 @@
     raided: ReadonlyMap<Seat, number>;
     now: number;
     /** Shown while the valley is empty. */
-    empty: string;
+    empty: Snippet;
     /** What is pinned under a seat's name. */
     pinned?: Snippet<[Seat]> | undefined;
     /** The red army's goal and clock. With them, the board is all that is on screen. */
     goal?: Snippet | undefined;
+    /** With it, one tap catches a messenger, and there are no stamps and no raids. */
+    oncatch?: ((messenger: Walking) => void) | undefined;
   }
-  let { model, view, messengers, raided, now, empty, pinned, goal }: Props = $props();
+  let { model, view, messengers, raided, now, empty, pinned, goal, oncatch }: Props = $props();
 
   const DELAY_MS = 10_000;
 
@@ -39,6 +40,7 @@
 
   const sides = $derived(sidesOf(view.game?.header ?? view));
   const playing = $derived(view.phase === 'playing');
+  const commands = $derived(playing && oncatch === undefined);
   const picked = $derived(messengers.find((one) => one.key === key));
 
   function label({ face, copy, ...way }: Walking): string {
@@ -50,8 +52,9 @@
     return parts.filter(Boolean).join(m.list_comma());
   }
 
-  function pick(one: string, { detail }: MouseEvent): void {
-    key = one;
+  function pick(one: Walking, { detail }: MouseEvent): void {
+    if (oncatch !== undefined) return oncatch(one);
+    key = one.key;
     // The keyboard goes straight to the stamps. The messenger would arrive while it passed all the others.
     if (detail === 0) section?.querySelector<HTMLElement>('.stamp')?.focus();
   }
@@ -101,7 +104,7 @@
     {#snippet camp(seat)}
       {@render pinned?.(seat)}
       <!-- In a lesson, only the scene raids. -->
-      {#if playing && view.lesson === null}
+      {#if commands && view.lesson === null}
         {@const since = raided.get(seat)}
         {@const who = cast.label(seat)}
         {@const seconds = Math.max(0, Math.ceil((RAID_MS - Math.max(0, now - (since ?? now))) / 1000))}
@@ -115,15 +118,24 @@
         </button>
       {/if}
     {/snippet}
-    {#if messengers.length === 0}<Note>{empty}</Note>{/if}
-    <Messengers {...sides} {messengers} picked={key} announced={goal !== undefined} {label} onpick={pick} />
+    {#if messengers.length === 0}{@render empty()}{/if}
+    <Messengers
+      {...sides}
+      {messengers}
+      picked={oncatch === undefined ? key : null}
+      announced={goal !== undefined}
+      {label}
+      onpick={pick}
+    />
   </Board>
   <div class="near stack-2">
     {@render goal?.()}
-    <p class="picked small" id="picked-messenger">
-      {#if picked !== undefined}<b>{label(picked)}</b> · {picked.state}{:else if playing}{m.red_tap()}{/if}
-    </p>
-    {#if playing}
+    {#if oncatch === undefined}
+      <p class="picked small" id="picked-messenger">
+        {#if picked !== undefined}<b>{label(picked)}</b> · {picked.state}{:else if playing}{m.red_tap()}{/if}
+      </p>
+    {/if}
+    {#if commands}
       <div class="line-1">
         {@render stamp(m.watch_capture(), () => order({ type: 'capture' }))}
         {@render stamp(picked?.held ? m.watch_release() : m.watch_hold(), () =>

@@ -18,6 +18,7 @@
 <script lang="ts">
   import type { Seat } from '../../shared/game/seats.ts';
   import Badge from '../parts/Badge.svelte';
+  import { castHere } from '../parts/cast.ts';
   import { placeInLanes, type Places } from './lanes.ts';
 
   /** The messengers in a board's valley, as buttons. */
@@ -25,22 +26,28 @@
     far: readonly Seat[];
     near: readonly Seat[];
     messengers: readonly Walking[];
-    picked: string | undefined;
+    /** Null if a tap acts at once, so that none is ever picked. */
+    picked: string | null | undefined;
     /** Screen readers announce each one as it sets out. */
     announced: boolean;
     label: (messenger: Walking) => string;
-    onpick: (key: string, event: MouseEvent) => void;
+    onpick: (messenger: Walking, event: MouseEvent) => void;
   }
   let { far, near, messengers, picked, announced, label, onpick }: Props = $props();
 
-  const SEALED = { width: 64, height: 48 };
+  const SEALED = { width: 60, height: 58 };
+  const SEALED_WIDE = { width: 92, height: 64 };
   const OPEN = { width: 100, height: 58 };
+
+  const cast = castHere();
 
   let width = $state(0);
   let height = $state(0);
   let before: Places | undefined;
 
-  const size = $derived(messengers[0]?.face === undefined ? SEALED : OPEN);
+  const size = $derived(
+    messengers[0]?.face !== undefined ? OPEN : width >= 2 * far.length * SEALED_WIDE.width ? SEALED_WIDE : SEALED,
+  );
   const { scale, points } = $derived.by(() => {
     before = placeInLanes({ far, near, width: width || 390, height: height || 240 }, size, messengers, before);
     return before;
@@ -51,16 +58,19 @@
   {#each messengers as messenger (messenger.key)}
     {@const { key, from, to, copy, held, doomed, face } = messenger}
     <button
-      class={['messenger', { held, doomed }]}
-      aria-pressed={key === picked}
+      class={['messenger', face === undefined && (far.includes(to) ? 'up' : 'down'), { held, doomed }]}
+      aria-pressed={picked === null ? undefined : key === picked}
       style:left="{points.get(key)?.x}px"
       style:top="{points.get(key)?.y}px"
       style:width="{size.width - 4}px"
       style:height="{size.height - 4}px"
       style:transform="translate(-50%, -50%) scale({scale})"
-      onclick={(event) => onpick(key, event)}
+      onclick={(event) => onpick(messenger, event)}
     >
       <span class="hidden">{label(messenger)}</span>
+      {#if face === undefined}<b class="sender" aria-hidden="true" data-cuts>
+          {cast.player(from) ?? cast.role(from)}
+        </b>{/if}
       <span class="way" aria-hidden="true"><Badge seat={from} />›<Badge seat={to} /></span>
       {#if face !== undefined}
         <b aria-hidden="true" data-cuts>{face.title}</b><span aria-hidden="true" data-cuts>{face.detail}</span>
@@ -95,6 +105,19 @@
   button > * {
     line-height: 1.1;
   }
+  /* A sealed letter is rounded at the front. */
+  .up {
+    border-radius: 16px 16px 2px 2px;
+  }
+  .down {
+    border-radius: 2px 2px 16px 16px;
+  }
+  .sender {
+    overflow: hidden;
+    font-size: 12px;
+    line-height: 1.3;
+    text-overflow: ellipsis;
+  }
   .way {
     display: flex;
     align-items: center;
@@ -102,8 +125,8 @@
     gap: 1px;
   }
   .way :global(.badge) {
-    width: 23px;
-    height: 23px;
+    width: 22px;
+    height: 22px;
   }
   .held {
     border: 2px dashed var(--ink);

@@ -1,18 +1,23 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
+  import Note from '../board/Note.svelte';
   import { m } from '../i18n/generated/messages.js';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import { progressOf, stopsBefore, type News, type Walker } from '../play/red-army-view.ts';
   import { lessonAt } from '../lessons/lesson-at.ts';
+  import Briefing, { BRIEFING_MS } from '../seat/Briefing.svelte';
+  import { refusalWords } from '../words/refusals.ts';
+  import Catches from './Catches.svelte';
+  import type { Walking } from './Messengers.svelte';
   import { redGoalOf } from './red-goal.ts';
   import RedBar from './RedBar.svelte';
   import LiveBoard from './LiveBoard.svelte';
   import { wayWords } from '../words/letters.ts';
   import { castHere } from '../parts/cast.ts';
 
-  /** The screen of a student who commands the red army. */
-  let { model, view }: { model: Pick<RoomModel, 'red' | 'rule' | 'now' | 'ends'>; view: RoomView } = $props();
+  /** The screen of whoever commands the red army. In a campaign it has a few catches, and no other command. */
+  let { model, view }: { model: Pick<RoomModel, 'red' | 'act' | 'rule' | 'now' | 'ends'>; view: RoomView } = $props();
 
   const cast = castHere();
 
@@ -27,8 +32,14 @@
 
   const stopped = (before: number): number => (model.red === null ? 0 : stopsBefore(model.red.march, before));
 
+  /** A campaign's messengers are quicker, and would seem to vanish halfway. In milliseconds of game time. */
+  const walk = $derived(view.campaign === null ? undefined : 5000);
   const messengers = $derived(
-    seen.walkers.map((walker) => ({ ...walker, progress: progressOf(walker, clock.now), state: stateWords(walker) })),
+    seen.walkers.map((walker) => ({
+      ...walker,
+      progress: progressOf(walker, clock.now, walk),
+      state: stateWords(walker),
+    })),
   );
 
   function stateWords({ held, slowed, left, since }: Walker): string {
@@ -36,6 +47,30 @@
     if (held) return m.red_held({ seconds });
     return slowed ? m.red_slowed() : m.red_walks({ seconds });
   }
+
+  const header = $derived(view.game?.header);
+  const budget = $derived(header?.campaign?.catches);
+  const left = $derived((budget ?? 0) - (model.red?.march.caught ?? 0));
+
+  /** For how long the result of a tap replaces the tip, in milliseconds of game time. */
+  const RESULT_MS = 4000;
+  let result = $state.raw<{ readonly words: () => string; readonly at: number } | null>(null);
+  let isCatching = false;
+
+  async function capture(messenger: Walking): Promise<void> {
+    // A double tap must not spend a second catch.
+    if (isCatching || left <= 0) return;
+    isCatching = true;
+    const refused = await model.act({ type: 'capture', letter: messenger.letter, copy: messenger.copy });
+    isCatching = false;
+    const words = (): string => (refused ? refusalWords(refused) : SAYS.captured({ way: wayWords(messenger, cast) }));
+    result = { words, at: clock.now };
+  }
+
+  const line = $derived.by(() => {
+    if (result !== null && clock.now - result.at < RESULT_MS) return result.words();
+    return left > 0 ? cast.redTip(view.armies) : m.red_night_spent();
+  });
 
   const SAYS = {
     held: m.red_says_held,
@@ -47,7 +82,7 @@
   const newsWords = ({ what, walker }: News): string => SAYS[what]({ way: wayWords(walker, cast) });
 </script>
 
-<h1 class="hidden">{m.red_heading()}</h1>
+{#if view.campaign === null}<h1 class="hidden">{m.red_heading()}</h1>{/if}
 <p class="hidden" role="status">{seen.news === null ? '' : newsWords(seen.news)}</p>
 <LiveBoard
   {model}
@@ -55,11 +90,24 @@
   {messengers}
   raided={seen.raided}
   now={clock.now}
-  empty={seen.captured + seen.arrived === 0 ? m.red_words() : m.red_waiting()}
+  oncatch={budget === undefined ? undefined : (messenger: Walking) => void capture(messenger)}
 >
+  {#snippet empty()}
+    {#if budget === undefined || header === undefined}
+      <Note>{seen.captured + seen.arrived === 0 ? m.red_words() : m.red_waiting()}</Note>
+    {:else if clock.now < BRIEFING_MS}
+      <Briefing {header}>{m.red_night_job()}</Briefing>
+    {:else}
+      <Note>{m.red_night_empty()}</Note>
+    {/if}
+  {/snippet}
   {#snippet goal()}
-    <RedBar {model} {view} goal={aim} now={clock.now} {stopped}>
-      <p class="small muted">{m.red_count(seen)}</p>
-    </RedBar>
+    {#if budget === undefined}
+      <RedBar {model} {view} goal={aim} now={clock.now} {stopped}>
+        <p class="small muted">{m.red_count(seen)}</p>
+      </RedBar>
+    {:else}
+      <Catches {left} {budget} {line} />
+    {/if}
   {/snippet}
 </LiveBoard>

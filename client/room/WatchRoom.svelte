@@ -5,6 +5,7 @@
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import Board from '../board/Board.svelte';
   import { sidesOf } from '../board/layout.ts';
+  import Note from '../board/Note.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { lessonAt } from '../lessons/lesson-at.ts';
   import Dialog from '../parts/Dialog.svelte';
@@ -88,12 +89,13 @@
         {raided}
         pinned={goal === null ? pinned : undefined}
         now={clock.now}
-        empty={goal === null ? m.watch_valley_empty() : m.red_waiting()}
+        {empty}
         goal={goal === null ? undefined : bar}
       />
     {/snippet}
   </Part>
 {/snippet}
+{#snippet empty()}<Note>{goal === null ? m.watch_valley_empty() : m.red_waiting()}</Note>{/snippet}
 {#snippet pinned(seat: Seat)}
   <Part of={watch.header} name="state">
     {#snippet children({ standing }: StatePart)}<SeatStanding standing={standing(watch.game.referee, seat)} />{/snippet}

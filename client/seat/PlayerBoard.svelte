@@ -19,19 +19,23 @@
   import Note from '../board/Note.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Said from '../lessons/Said.svelte';
+  import { castHere } from '../parts/cast.ts';
+  import { Ticking } from '../parts/ticking.svelte.ts';
   import type { Words } from '../words/protocol-words.ts';
   import Arrivals from './Arrivals.svelte';
+  import Briefing, { BRIEFING_MS } from './Briefing.svelte';
   import Countdown from './Countdown.svelte';
   import type { DeskProps } from './desk-props.ts';
   import Drawers, { type Drawer } from './Drawers.svelte';
   import History from './History.svelte';
+  import Hunch from './Hunch.svelte';
   import type { Inbox } from './inbox.svelte.ts';
   import Knowledge from './Knowledge.svelte';
   import LessonStory from './LessonStory.svelte';
   import Obstacle from './Obstacle.svelte';
   import OwnNotes from './OwnNotes.svelte';
+  import { soundIn } from './sound.svelte.ts';
   import type { Submission } from './submission.svelte.ts';
-  import { whileWaiting } from './while-waiting.ts';
 
   /** A seat's screen in any protocol: the board in the fog, the desk on its near edge, and the drawers. */
   interface Props {
@@ -43,12 +47,17 @@
     pins: (from: Seat) => readonly Pin[];
     /** Names the next step. */
     prompt: string;
+    /** Follows the prompt. It changes every second, so screen readers get it from the stamps instead. */
+    countdown?: string | undefined;
     /** Changes whenever the controls take on another meaning. */
     situation: string;
     help: Help | null;
     knowledge: { readonly known: string; readonly unknown: string };
     /** The player has nothing to do. */
     waits: boolean;
+    /** In a campaign: what the seat is for, and the question of a hunch, which is null if the player knows the answer. */
+    job: string;
+    hunch: string | null;
     /** How many sent letters a raid has wiped from the player's memory. */
     forgotten?: number;
     /** The protocol's own notes, and its own drawers. */
@@ -64,10 +73,13 @@
     far,
     pins,
     prompt,
+    countdown,
     situation,
     help,
     knowledge,
     waits,
+    job,
+    hunch,
     forgotten = 0,
     notes,
     drawers,
@@ -75,12 +87,31 @@
   }: Props = $props();
 
   const uid = $props.id();
+  const cast = castHere();
   const laptop = new MediaQuery('(min-width: 62rem) and (min-height: 501px)');
-  const meanwhile = whileWaiting();
 
-  const { play, past = null, lesson = null } = $derived(desk);
+  const { play, past = null, lesson = null, room = null } = $derived(desk);
   const isLive = $derived(past === null && !play.view.ended);
   const isOver = $derived(play.view.ended || (past !== null && past.retried !== true));
+
+  /** Only a night of a campaign has a briefing and hunches, which come and go with time. */
+  const night = untrack(() => past === null && play.header.campaign !== undefined)
+    ? new Ticking(() => desk.now())
+    : null;
+  const isBriefing = $derived(night !== null && night.now < BRIEFING_MS && play.view.sent.length === 0);
+
+  const arrivals = $derived([...play.view.received.values()].reduce((sum, one) => sum + one.arrivals, 0));
+  /** Older letters come from catching up with the log, in milliseconds of game time. */
+  const FRESH = 3000;
+  let before = untrack(() => ({ arrivals, waits }));
+  $effect(() => {
+    const [isTurn, isLetter] = [before.waits && !waits, arrivals > before.arrivals];
+    before = { arrivals, waits };
+    untrack(() => {
+      if (!isLive || (isLetter && desk.now() - play.view.at > FRESH)) return;
+      if (isTurn || isLetter) soundIn(room?.view)?.ring(isTurn ? 'turn' : 'letter');
+    });
+  });
 
   const mishap = $derived.by(() => {
     if (play.view.mishap !== 'raid') return play.view.mishap && m.table_rain();
@@ -166,13 +197,19 @@
           {#if hints > 0 && help !== null}
             <Note>{help.steps[hints - 1]}</Note>
           {:else}
+            {#if isBriefing}
+              <Briefing header={play.header}>{m.class_now_player({ who: cast.seat(play.seat) })} {job}</Briefing>
+            {/if}
             {#if mishap !== null}<Note tone="warning">{mishap}</Note>{/if}
             {#if play.view.narration !== null && isLive}<Note><Said text={play.view.narration} /></Note>{/if}
             {@render notes?.()}
           {/if}
           {#if submission.pending && !desk.connected}<Note>{m.letter_kept()}</Note>{/if}
         </div>
-        {#if waits && isLive}{@render meanwhile?.()}{/if}
+        {#if night !== null && room?.view?.you.role === 'player'}
+          {@const isIdle = waits && isLive && !isBriefing && !desk.paused && play.view.ends === null}
+          <Hunch {room} question={isIdle ? hunch : null} {arrivals} now={night.now} onguessed={backToDesk} />
+        {/if}
       </div>
     </FogBoard>
   </div>
@@ -180,9 +217,10 @@
     <div class="prompt row-2" class:hidden={past !== null}>
       <h2 class="no-outline capital" id="{uid}-prompt" tabindex="-1" aria-live="polite" bind:this={heading}>
         {past === null ? (play.view.ended ? m.general_over() : prompt) : m.board_desk()}
+        {#if isLive && countdown !== undefined}<span aria-hidden="true">{countdown}</span>{/if}
       </h2>
       {#if isLive && inbox.waiting > 0}<span class="chip">{m.board_waiting({ count: inbox.waiting })}</span>{/if}
-      {#if isLive && play.view.ends !== null}<Countdown ends={play.view.ends} now={desk.now} />{/if}
+      {#if isLive && night === null && play.view.ends !== null}<Countdown ends={play.view.ends} now={desk.now} />{/if}
       {#if isLive && !desk.paused && help !== null && (hints < help.steps.length || help.show !== null)}
         <button class="button plain" type="button" onclick={() => hint(help)}>
           {hints >= help.steps.length ? m.help_show() : hints === 0 ? m.help_button() : m.help_more()}
@@ -255,6 +293,10 @@
     padding-left: var(--s-1);
     font: 700 1rem / 1.2 var(--font-display);
     overflow-wrap: anywhere;
+  }
+  h2 span {
+    font-variant-numeric: lining-nums tabular-nums;
+    white-space: nowrap;
   }
   .prompt .button {
     padding: 0 var(--s-2);

@@ -1,31 +1,69 @@
-<script lang="ts">
-  import Badge from '../parts/Badge.svelte';
-  import { provideCast } from '../parts/cast.ts';
-  import Term from '../parts/Term.svelte';
-  import type { PlayerGame } from '../play/player-game.ts';
-  import { castOf } from '../protocols.ts';
+<script lang="ts" module>
+  import type { RoomModel } from '../play/room-model.svelte.ts';
 
-  /** Shows the seat, and what it has been dealt in secret. */
-  let { play }: { play: Pick<PlayerGame, 'header' | 'seat'> } = $props();
-
-  provideCast(() => play.header);
-  const cast = $derived(castOf(play.header));
-  const secret = $derived(cast.secret(play.header));
+  /** Whether this member is playing, so that the page's header gives way to this bar. */
+  export function hasSeatBar({ view, play, red }: Pick<RoomModel, 'view' | 'play' | 'red'>): boolean {
+    return view?.phase === 'playing' && (play !== null || (red !== null && view.campaign !== null));
+  }
 </script>
 
-<Badge seat={play.seat} />
-<div>
-  <h1 class="capital">{cast.label(play.seat)}</h1>
-  <Term of={cast.term(play.seat)} below />
-</div>
-{#if secret !== ''}<p class="muted">{secret}</p>{/if}
+<script lang="ts">
+  import { m } from '../i18n/generated/messages.js';
+  import Badge from '../parts/Badge.svelte';
+  import { provideCast } from '../parts/cast.ts';
+  import Icon from '../parts/Icon.svelte';
+  import Term from '../parts/Term.svelte';
+  import { castOf } from '../protocols.ts';
+  import NightClock from './NightClock.svelte';
+
+  /** Shows the seat, what it has been dealt in secret, and a campaign's clock. */
+  let { model }: { model: Pick<RoomModel, 'view' | 'play' | 'now' | 'ends'> } = $props();
+
+  const { play, view } = $derived(model);
+  provideCast(() => play?.header ?? {});
+  const cast = $derived(castOf(play?.header ?? {}));
+  const secret = $derived(play === null ? '' : cast.secret(play.header));
+  const campaign = $derived(view?.campaign ?? null);
+  const lastOrders = $derived(view?.game?.header.campaign?.ends);
+</script>
+
+{#if play === null}
+  <span class="red"><Icon name="attack" /></span>
+  <h1 class="capital">{m.desk_red()}</h1>
+{:else}
+  <Badge seat={play.seat} />
+  <div>
+    <h1 class="capital">{cast.label(play.seat)}</h1>
+    <!-- The clock takes the secret's place. -->
+    {#if campaign !== null && secret !== ''}<p class="small muted">{secret}</p>
+    {:else}<Term of={cast.term(play.seat)} below />{/if}
+  </div>
+{/if}
+{#if campaign !== null && lastOrders !== undefined}
+  <NightClock {model} {campaign} {lastOrders} />
+{:else if secret !== ''}
+  <p class="secret muted">{secret}</p>
+{/if}
 
 <style>
   h1 {
     font: 700 var(--text-4) / 1.1 var(--font-display);
   }
-  p {
+  div p {
+    line-height: 1.1;
+  }
+  .secret {
     margin-left: auto;
     font-size: 1rem;
+  }
+  .red {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 2rem;
+    height: 2rem;
+    border-radius: 50%;
+    background: var(--captured);
+    color: var(--on-army);
   }
 </style>

@@ -35,6 +35,7 @@ export const cast: Cast = {
     'lost-decision': [m.tpc_night_lost, m.tpc_night_lost_words],
     storm: [m.tpc_night_storm, m.tpc_night_storm_words],
   },
+  redTip: () => m.tpc_red_tip(),
 };
 
 export const parts = {

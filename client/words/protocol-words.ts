@@ -41,6 +41,8 @@ export interface Cast {
   readonly redGoal: () => string;
   /** The nights of its campaign, by id. A briefing says what is at stake, and never who will be hit. */
   readonly nights: Readonly<Record<string, readonly [name: () => string, briefing: () => string]>>;
+  /** How the red army should spend its few catches in a campaign. */
+  readonly redTip: (armies: number) => string;
 }
 
 /** What a letter says, short enough for a card: "ok #4" over "had #2 07:00". */

@@ -15,7 +15,7 @@ import type { RedEvent } from '../../shared/game/redact.ts';
 import type { RedCommand } from '../../shared/game/commands.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
-import { roomView } from './support/rooms.ts';
+import { gameView, roomView } from './support/rooms.ts';
 
 const departed = (letter: string, from: Seat, to: Seat, at = 0, copy = 1): RedEvent => ({
   ...{ at, type: 'departed', letter, copy, from, to },
@@ -271,6 +271,47 @@ describe('the red table', () => {
     expect(document.activeElement).toBe(button('Raid general 2'));
   });
 
+  describe('in a campaign', () => {
+    function openNight(refusal = null): void {
+      const header = { ...gameView('g1', null).header, mission: 5, campaign: { ends: 180_000, catches: 2 } };
+      const act = (command: RedCommand) => rule(command).then(() => refusal);
+      const view = roomView({ seat: null, role: 'red', game: { header } });
+      render(RedTable, { model: { red, act, now: () => 5000, ends: null }, view });
+    }
+    const caught = (letter: string): RedEvent => ({ ...gone('captured', letter), byRed: true });
+
+    test('one tap catches a messenger, and there is no other command', async () => {
+      openNight();
+      expect(screen.getByText(/You command the red army\. Tap/)).toBeTruthy();
+      expect(screen.getByText(/It takes 2 catches to stop one majority/)).toBeTruthy();
+      await take(departed('L1', 'P1', 'A2'));
+      expect(screen.getAllByRole('button')).toEqual([button(way)]);
+      await Promise.all([press(way), press(way)]);
+      expect(ordered).toEqual([{ type: 'capture', letter: 'L1', copy: 1 }]);
+    });
+
+    test('only its own catches count, and without any a tap sends nothing', async () => {
+      openNight();
+      await take(
+        ...['L1', 'L2', 'L3', 'L4'].map((id) => departed(id, 'P1', 'A2')),
+        gone('captured', 'L1'),
+        caught('L2'),
+      );
+      expect(screen.getByText('Catches left: 1 of 2')).toBeTruthy();
+      await take(caught('L3'));
+      await press(way);
+      expect(ordered).toEqual([]);
+      expect(screen.getByText(/no catches left/)).toBeTruthy();
+    });
+
+    test('a tap that comes too late is explained at the near edge', async () => {
+      openNight({ code: 'no-messenger', params: {} });
+      await take(departed('L1', 'P1', 'A2'));
+      await press(way);
+      expect(await screen.findByText('That messenger is no longer on the way.')).toBeTruthy();
+    });
+  });
+
   test('all of it is there in Chinese', async () => {
     language.choose('zh');
     await take(departed('L1', 'P1', 'A2'));
@@ -296,6 +337,22 @@ describe('the lanes', () => {
     expect(new Set(all).size).toBe(count);
     expect(all.every((a) => a.x < 390 && a.y < 300 && all.every((b) => clear(a, b)))).toBe(true);
     expect(scale === 1).toBe(count <= 36);
+  });
+
+  test('replies line up in front of their officer, and never pass over each other', () => {
+    const replies = (progress: number) =>
+      (['A1', 'A2', 'A3'] as const).map((from) => ({ key: from, from, to: 'P3' as const, progress }));
+    let places = placeInLanes(layout, size, replies(0));
+    for (let progress = 0; progress < 0.9; progress += 0.05) {
+      const next = placeInLanes(layout, size, replies(progress), places);
+      for (const [key, { column, row, x }] of next.points) {
+        const before = places.points.get(key);
+        expect(Math.abs(column - before.column) + Math.abs(row - before.row)).toBeLessThanOrEqual(1);
+        expect(x).toBeGreaterThan(260);
+      }
+      places = next;
+    }
+    expect(Math.min(...[...places.points.values()].map(({ y }) => y))).toBeGreaterThan(100);
   });
 
   test('a messenger walks under its addressee’s name, and a newcomer doesn’t push it aside', () => {

@@ -27,7 +27,7 @@
   import { rightWords } from '../lessons/decision-words.ts';
   import { lessonIn, NO_LESSON } from '../lessons/lesson-context.svelte.ts';
   import LessonQuestion from '../lessons/LessonQuestion.svelte';
-  import { againWords, isOrderDue, nextStepFor } from '../lessons/next-step.ts';
+  import { againWords, hasLearnt, isOrderDue, nextStepFor } from '../lessons/next-step.ts';
   import { Practice } from '../lessons/practice.ts';
   import { newRules } from '../lessons/rule-cards.ts';
   import RuleCard from '../lessons/RuleCard.svelte';
@@ -47,6 +47,7 @@
   const { play, room = null, past = null } = untrack(() => desk);
   const { header, seat } = play;
   const isGeneral = isAcceptor(seat);
+  const isCampaign = header.campaign !== undefined && past === null;
   const isPaxos = header.letters !== 'announcements';
   const far: readonly Seat[] = (isGeneral || !isPaxos ? proposersOf : acceptorsOf)(header.armies).filter(
     (one) => one !== seat,
@@ -65,9 +66,9 @@
   });
   const submission = new Submission({ props: () => desk, hintsOn, onobjected: practice.missed, onsent });
   const picks = new SvelteSet<string>();
-  /** Only an officer who is being advised is told when it is time to retry. */
+  /** Outside a campaign, only an officer who is being advised is told when it is time to retry. */
   const clock =
-    !isGeneral && (header.level === 'guided' || header.mission !== undefined) ? new Ticking(() => desk.now()) : null;
+    header.mission !== undefined || (!isGeneral && header.level === 'guided') ? new Ticking(() => desk.now()) : null;
 
   /** Why the last decision was right. */
   let praise = $state('');
@@ -90,11 +91,15 @@
   const knowledge = $derived(knowledgeWords(play.view, cast));
 
   /** A scene or a script says whose turn it is. Otherwise an officer may write at any time. */
-  const writes = $derived(
-    !play.view.down &&
-      step.move?.type !== 'order' &&
-      (here.isDirected(play.view) || here.bound ? asked !== null : !step.waits || play.view.order === undefined),
-  );
+  const writes = $derived.by(() => {
+    if (play.view.down) return false;
+    if (isCampaign) return !hasLearnt(play.view) || step.move?.type === 'claim' || step.move?.type === 'announce';
+    if (step.move?.type === 'order') return false;
+    return here.isDirected(play.view) || here.bound ? asked !== null : !step.waits || play.view.order === undefined;
+  });
+  /** A campaign's officer who is done can still repeat the announcement, which may have been caught. */
+  const repeats = $derived(isCampaign && !play.view.down && play.view.sent.some(({ kind }) => kind === 'announce'));
+  const pace = $derived(isCampaign && clock !== null ? { now: clock.now, open: step.move?.type ?? null } : null);
   const situation = $derived(
     [letter?.id, writes, orders, play.view.sent.length, isGeneral ? '' : numbersFor(play.view), times].join(' '),
   );
@@ -173,8 +178,8 @@
   <p>{standing}</p>
   {@render orderStamps()}
 {/snippet}
-{#snippet orderStamps()}
-  <Row label={m.order_heading()} bare>
+{#snippet orderStamps(open?: boolean)}
+  <Row label={m.order_heading()} bare {open}>
     {#each [...times, null] as value (value)}
       <Stamp
         title={value === null ? m.desk_hold() : m.desk_attack({ value })}
@@ -197,7 +202,7 @@
   {#if step.scripted !== undefined}
     {@render scripted()}
   {:else if orders}
-    {@render orderStamps()}
+    {@render orderStamps(pace === null ? undefined : pace.open !== 'claim' && pace.open !== 'announce')}
   {:else if desk.ondawn && header.officers === undefined && step.isFree}
     <Row label={m.lesson_dawn()} bare>
       <Stamp title={m.lesson_dawn()} onpress={() => desk.ondawn?.(play.view.order !== undefined)} />
@@ -215,6 +220,7 @@
   {far}
   pins={(from: Seat) => pinned.filter((pin) => pin.letter.from === from).map(pinOf)}
   prompt={step.words}
+  countdown={step.countdown}
   {situation}
   help={step.help && {
     steps: step.help,
@@ -222,6 +228,8 @@
   }}
   {knowledge}
   waits={step.waits}
+  job={isGeneral ? m.class_now_general() : m.class_now_officer()}
+  hunch={hasLearnt(play.view) ? null : m.hunch_chosen()}
   {drawers}
 >
   {#snippet notes()}
@@ -250,7 +258,7 @@
   {:else}
     {#if !writes}<Knowledge {...knowledge} />{/if}
     {@render closing()}
-    {#if writes}
+    {#if writes || repeats}
       <OfficerDesk
         {play}
         {submission}
@@ -258,6 +266,8 @@
         {picked}
         {asked}
         dictated={here.bound}
+        {pace}
+        done={!writes}
         {shown}
       />
     {/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { acceptorsOf, proposersOf, seatsOf } from '../../../shared/game/seats.ts';
-  import { isRequest, samePair, type Letter, type Pair, type Request } from '../../../shared/paxos/letters.ts';
+  import { isRequest, samePair, type Letter, type Pair } from '../../../shared/paxos/letters.ts';
+  import { notBefore } from '../../../shared/paxos/play/back-off.ts';
   import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
   import Stamp from '../../board/Stamp.svelte';
   import { m } from '../../i18n/generated/messages.js';
@@ -22,8 +23,12 @@
     dictated: boolean;
     /** The move whose taps are pointed at. */
     shown: PlayerCommand | null;
+    /** In a campaign: the game time, and the kind of step that is open. */
+    pace: { readonly now: number; readonly open: PlayerCommand['type'] | null } | null;
+    /** Only the announcement is left on the desk. */
+    done: boolean;
   }
-  let { play, submission, pinned, picked, asked, dictated, shown }: Props = $props();
+  let { play, submission, pinned, picked, asked, dictated, shown, pace, done }: Props = $props();
 
   const given = $derived(dictated ? asked : shown);
   const numbers = $derived(
@@ -42,33 +47,53 @@
   const generalsFor = (type: 'prepare' | 'accept') =>
     asked?.type === type ? asked.to : acceptorsOf(play.header.armies);
 
-  function propose(value: string): void {
-    const n = dictated && asked?.type === 'accept' ? asked.n : numberOf(play.view, picked);
-    const isPromise = (letter: Letter): boolean => letter.kind === 'promise' && letter.n === n;
-    if (isUnpicked(play.view, picked, isPromise)) submission.remind(m.desk_pick_promises);
-    else submission.submit({ type: 'accept', to: generalsFor('accept'), n, value });
+  const isOpen = (...types: readonly PlayerCommand['type'][]): boolean | undefined =>
+    pace === null ? undefined : pace.open !== null && types.includes(pace.open);
+  const waitFor = (move: PlayerCommand): number =>
+    pace === null ? 0 : Math.ceil((notBefore(play.view, move) - pace.now) / 1000);
+
+  /** Where a campaign's mistakes play out, relying on too few letters is one of them. Picking none is a step left out. */
+  function needsPicks(supports: (letter: Letter) => boolean): boolean {
+    const isOwnMistake = pace !== null && play.header.level === 'exam' && picked.length > 0;
+    return !isOwnMistake && isUnpicked(play.view, picked, supports);
   }
 
-  /** Sends the last request again, to the generals who haven't answered it, or else to all. */
-  function resend(request: Request): void {
-    const asks = play.view.sent.filter((letter) => letter.kind === request.kind && letter.n === request.n);
+  const asking = (n: number): PlayerCommand => ({ type: 'prepare', to: generalsFor('prepare'), n });
+
+  function proposing(value: string): Extract<PlayerCommand, { type: 'accept' }> {
+    const n = dictated && asked?.type === 'accept' ? asked.n : numberOf(play.view, picked);
+    return { type: 'accept', to: generalsFor('accept'), n, value };
+  }
+
+  function propose(value: string): void {
+    const move = proposing(value);
+    if (needsPicks((letter) => letter.kind === 'promise' && letter.n === move.n))
+      submission.remind(m.desk_pick_promises);
+    else submission.submit(move);
+  }
+
+  /** The last request again, to the generals who haven't answered it. If all have, it goes to all, except in a campaign. */
+  const resending = $derived.by((): PlayerCommand | null => {
+    if (last === undefined) return null;
+    const asks = play.view.sent.filter((letter) => letter.kind === last.kind && letter.n === last.n);
     const replies = lettersOf(play.view).filter((letter) => 're' in letter && asks.some(({ id }) => id === letter.re));
-    const all = generalsFor(request.kind);
+    const all = generalsFor(last.kind);
     const silent = all.filter((general) => !replies.some(({ from }) => from === general));
-    const [to, n] = [silent.length === 0 || asked?.type === request.kind ? all : silent, request.n];
-    submission.submit(
-      request.kind === 'prepare' ? { type: 'prepare', to, n } : { type: 'accept', to, n, value: request.value },
-    );
+    if (silent.length === 0 && pace !== null) return null;
+    const [to, n] = [silent.length === 0 || asked?.type === last.kind ? all : silent, last.n];
+    return last.kind === 'prepare' ? { type: 'prepare', to, n } : { type: 'accept', to, n, value: last.value };
+  });
+
+  function announcing(value: string): PlayerCommand {
+    const others = seatsOf(play.header.armies).filter((seat) => seat !== play.seat);
+    return { type: 'announce', to: asked?.type === 'announce' ? asked.to : others, value };
   }
 
   function announce(chosen: Pair): void {
-    const others = seatsOf(play.header.armies).filter((seat) => seat !== play.seat);
-    const to = asked?.type === 'announce' ? asked.to : others;
-    const tell: readonly PlayerCommand[] = isQuiet ? [] : [{ type: 'announce', to, value: chosen.value }];
+    const tell = isQuiet ? [] : [announcing(chosen.value)];
     const isClaimed = play.view.claims.some((claim) => samePair(claim, chosen));
     if (!isQuiet && (isClaimed || (dictated && asked?.type === 'announce'))) submission.submit(...tell);
-    else if (isUnpicked(play.view, picked, (letter) => samePair(voteIn(letter), chosen)))
-      submission.remind(m.desk_pick_proof);
+    else if (needsPicks((letter) => samePair(voteIn(letter), chosen))) submission.remind(m.desk_pick_proof);
     else submission.submit({ type: 'claim', ...chosen, evidence: [...new Set(picked.map(({ id }) => id))] }, ...tell);
   }
 
@@ -91,50 +116,56 @@
     {/each}
   </Row>
 {:else}
-  {#if play.view.proposer.accepts.size > 0 || pinned.some(voteIn) || given?.type === 'announce'}
-    <Row label={m.desk_prove()}>
+  {#if done || play.view.proposer.accepts.size > 0 || pinned.some(voteIn) || given?.type === 'announce'}
+    <Row label={m.desk_prove()} open={isOpen('claim', 'announce')}>
       <Stamp
         title={pair === null ? m.desk_announce_any() : (isQuiet ? m.desk_declare : m.desk_announce)(pair)}
+        wait={pair === null ? 0 : waitFor(announcing(pair.value))}
         hinted={shown?.type === 'claim' || shown?.type === 'announce'}
         onpress={() => (pair === null ? submission.remind(m.desk_pick_proof) : announce(pair))}
       />
     </Row>
   {/if}
-  {#if last !== undefined || given?.type === 'accept'}
-    <Row label={m.desk_propose()}>
+  {#if !done && (last !== undefined || given?.type === 'accept')}
+    <Row label={m.desk_propose()} open={isOpen('accept')}>
       {#each times as time (time)}
         <Stamp
           title={time}
           detail={time === play.header.wish ? m.desk_yours() : ''}
           label={m.desk_propose_label({ time })}
+          wait={waitFor(proposing(time))}
           hinted={shown?.type === 'accept' && shown.value === time && !isResent}
           onpress={() => propose(time)}
         />
       {/each}
     </Row>
   {/if}
-  <Row label={m.desk_ask()}>
-    {#each numbers as n (n)}
-      <Stamp
-        title={ballotLabel(n)}
-        detail={play.view.proposer.prepared.has(n) ? m.desk_used() : ''}
-        label={m.desk_ask_label({ n })}
-        hinted={shown?.type === 'prepare' && shown.n === n}
-        onpress={() => submission.submit({ type: 'prepare', to: generalsFor('prepare'), n })}
-      />
-    {/each}
-    {#if last === undefined}
-      <span class="reserved"></span>
-    {:else}
-      <Stamp
-        title={m.desk_resend()}
-        detail={ballotLabel(last.n)}
-        label={m.desk_resend_label({ letter: letterLabel(last) })}
-        hinted={isResent}
-        onpress={() => resend(last)}
-      />
-    {/if}
-  </Row>
+  {#if !done}
+    <Row label={m.desk_ask()} open={isOpen('prepare')}>
+      {#each numbers as n (n)}
+        <Stamp
+          title={ballotLabel(n)}
+          detail={play.view.proposer.prepared.has(n) ? m.desk_used() : ''}
+          label={m.desk_ask_label({ n })}
+          wait={waitFor(asking(n))}
+          hinted={shown?.type === 'prepare' && shown.n === n}
+          onpress={() => submission.submit(asking(n))}
+        />
+      {/each}
+      {#if last === undefined || resending === null}
+        <span class="reserved"></span>
+      {:else}
+        <Stamp
+          title={m.desk_resend()}
+          detail={ballotLabel(last.n)}
+          label={m.desk_resend_label({ letter: letterLabel(last) })}
+          wait={waitFor(resending)}
+          hinted={isResent}
+          onpress={() => submission.submit(resending)}
+        />
+      {/if}
+    </Row>
+  {/if}
 {/if}
 
 <style>

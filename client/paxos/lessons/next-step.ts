@@ -1,13 +1,15 @@
 /** What a player's desk asks of them now. Each call reads the current language, so the calling page updates. */
-import { isAcceptor } from '../../../shared/game/seats.ts';
+import { armyOf, isAcceptor, proposerOf } from '../../../shared/game/seats.ts';
 import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
 import { actIn } from '../../../shared/paxos/lessons/decisions.ts';
 import { isRequest, type Request } from '../../../shared/paxos/letters.ts';
 import { firstOwnNumbers } from '../../../shared/paxos/own-numbers.ts';
+import { nextBallotAt } from '../../../shared/paxos/play/back-off.ts';
 import { dutifully } from '../../../shared/paxos/play/bots/general-bot.ts';
 import { roundInHand } from '../../../shared/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { adviceForOfficer, hintsOn } from '../../../shared/paxos/play/help.ts';
+import { dueInCampaign } from '../../../shared/paxos/play/night.ts';
 import { isRefused } from '../../../shared/paxos/play/patience.ts';
 import { moveAsked } from '../../../shared/paxos/play/scene/moves.ts';
 import type { PlayerView } from '../../../shared/paxos/play/view.ts';
@@ -32,6 +34,8 @@ export interface NextStep {
   readonly isFree: boolean;
   /** A move that a script dictates, and that the usual stamps may not be able to make. It gets a stamp of its own. */
   readonly scripted?: PlayerCommand;
+  /** Follows the words while the player has to wait for their turn. */
+  readonly countdown?: string;
 }
 
 /** `letter` is the request on a general's desk, and `now` is game time. */
@@ -47,6 +51,7 @@ export function nextStepFor(
   if (letter !== null) return answering(here, view, letter, cast);
   const asked = here.asked(view);
   if (view.ends !== null && view.order === undefined) return ask(m.order_dawn());
+  if (view.header.campaign !== undefined) return inCampaign(view, now, cast);
   if (asked?.type === 'answer') return ask(m.desk_letter_aside());
   if (here.isDirected(view)) return inScene(here, view, asked);
   const cue = here.part === null ? null : cueOf(here.part);
@@ -66,10 +71,52 @@ export function nextStepFor(
 export function isOrderDue(here: LessonContext, view: PlayerView, { move }: NextStep): boolean {
   if (view.down || view.order !== undefined) return move?.type === 'order';
   if (move?.type === 'order' || view.ends !== null) return true;
+  if (view.header.campaign !== undefined) return !isAcceptor(view.seat) && hasLearnt(view);
   if (here.isDirected(view) || here.bound) return false;
   return view.header.letters === 'announcements'
     ? isConfirmed(view)
     : view.claims.length + view.knowledge.told.size > 0;
+}
+
+/** The player can prove which time is chosen, or has been told. */
+export const hasLearnt = ({ knowledge }: PlayerView): boolean => knowledge.known.size + knowledge.told.size > 0;
+
+/** At every level, a campaign says whose turn it is and which kind of step is open, but never the answer. */
+function inCampaign(view: PlayerView, now: number, cast: Cast): NextStep {
+  const move = dueInCampaign(view, now);
+  if (isAcceptor(view.seat)) {
+    const who = cast.label(proposerOf(armyOf(view.seat)));
+    if (move?.type === 'order') return helped(view, ask(m.turn_step_in({ who }), move), []);
+    return waitFor(
+      hasLearnt(view) && view.order === undefined ? m.turn_officer_orders({ who }) : m.lesson_wait_letters(),
+    );
+  }
+  if (move === null) return betweenSteps(view, now, cast);
+  switch (move.type) {
+    case 'prepare':
+      return helped(view, ask(m.turn_ask(), move), prepareHelp(view, false));
+    case 'accept':
+      return helped(view, ask(m.turn_propose(), move), helpWords('accept'));
+    case 'claim':
+      return helped(view, ask(m.turn_prove(), move), helpWords('claim'));
+    case 'announce':
+      return helped(view, ask(m.turn_announce(), move), []);
+    default:
+      return helped(view, ask(m.order_heading(), move), []);
+  }
+}
+
+/** Why an officer in a campaign has to wait, and for how long. */
+function betweenSteps(view: PlayerView, now: number, cast: Cast): NextStep {
+  if (hasLearnt(view)) return waitFor(m.officer_advice_done());
+  const seconds = Math.ceil((nextBallotAt(view) - now) / 1000);
+  if (view.sent.length === 0) {
+    return { ...waitFor(m.turn_first({ who: cast.label('P1') })), countdown: m.turn_in({ seconds }) };
+  }
+  if (!isRefused(view)) return waitFor(seconds > 0 ? m.lesson_under_way() : m.lesson_wait_or_retry());
+  return seconds > 0
+    ? { ...waitFor(m.turn_outbid()), countdown: m.turn_again_in({ seconds }) }
+    : waitFor(m.turn_retry());
 }
 
 function answering(here: LessonContext, view: PlayerView, letter: Request, cast: Cast): NextStep {

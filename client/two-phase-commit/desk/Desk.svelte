@@ -28,7 +28,7 @@
   import HowToPlay from '../HowToPlay.svelte';
   import words, { glossWords, meansWords, stateWords } from '../words.ts';
   import { addressable, adviceFor, isDue, stampsOf, taskOf, usualAddressees } from './turn.ts';
-  import { answerPrompt, entryWords, knowledgeWords, movePrompt, sendWords, waitPrompt } from './voice.ts';
+  import { answerPrompt, entryWords, hunchWords, knowledgeWords, movePrompt, sendWords, waitPrompt } from './voice.ts';
   import WriteFreely from './WriteFreely.svelte';
 
   /** A seat in a game of two-phase commit. The upper row of stamps writes the notebook, and the lower one sends. */
@@ -167,6 +167,8 @@
   help={advice && { steps: [], show: () => (shownIn = situation) }}
   {knowledge}
   waits={letter === null && task === null}
+  job={isGeneral ? m.tpc_class_now_general() : m.tpc_class_now_officer()}
+  hunch={hunchWords(play.view)}
   forgotten={play.view.sentBeforeRaid ?? 0}
   drawers={[
     { name: m.lesson_rules(), icon: 'rules', content: rules },

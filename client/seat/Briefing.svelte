@@ -1,0 +1,38 @@
+<script lang="ts" module>
+  /** For how long a night's briefing is shown, in milliseconds of game time. */
+  export const BRIEFING_MS = 12_000;
+</script>
+
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { PlayerHeader } from '../../shared/game/header.ts';
+  import Note from '../board/Note.svelte';
+  import { nightBriefing, nightTitle } from '../words/missions.ts';
+
+  /** Opens a night of a campaign. `children` says who the player is tonight. */
+  let { header, children }: { header: PlayerHeader; children: Snippet } = $props();
+
+  const mission = $derived(header.mission ?? 1);
+</script>
+
+<Note>
+  <p class="title">{nightTitle(header, mission)}</p>
+  <p>{nightBriefing(header, mission)}</p>
+  <p class="role">{@render children()}</p>
+</Note>
+
+<style>
+  p {
+    text-align: center;
+  }
+  .title {
+    padding-top: var(--s-1);
+    font: 700 var(--text-4) / 1.2 var(--font-display);
+  }
+  .role {
+    margin-top: var(--s-1);
+    padding: var(--s-1) 0;
+    border-top: 1px solid var(--valley-line);
+    font-weight: 600;
+  }
+</style>
