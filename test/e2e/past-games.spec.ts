@@ -1,0 +1,60 @@
+/** A guest finds a campaign's nights under Past games, and goes back to their seat. */
+import { campaignSettings } from '../../shared/room/campaign.ts';
+import { LivePlayer } from '../support/live-player.ts';
+import { expect, test } from './fixtures.ts';
+import { lookAround, PHONE } from './table/look.ts';
+import { Person } from './table/person.ts';
+
+test.use({ viewport: PHONE });
+
+test('a night that ended while a guest was away is saved, and its replay leads back to their seat', async ({
+  page,
+  baseURL,
+}) => {
+  const host = await new LivePlayer(baseURL ?? '', 'Bartholomew').open(campaignSettings({}));
+  await host.sit('P1');
+  const guest = new Person(page, 'Clementine');
+  await guest.join(host.code);
+  const seat = () => host.room?.seats.find(({ name }) => name === guest.name);
+  await host.until(() => seat() !== undefined, 'the guest to be seated');
+  await host.arrange({ type: 'start' });
+  await expect(page.locator('.desk')).toBeVisible();
+
+  await page.goto('/');
+  await host.do({ type: 'end' });
+  await host.until(() => host.room?.mission?.finished === true, 'dawn');
+  await host.arrange({ type: 'start' });
+  const back = page.getByRole('link', { name: /^Back to room/ });
+  await back.click();
+  await expect(page.locator('.desk')).toBeVisible();
+  await expect.poll(() => page.evaluate(countSaved)).toBe(1);
+  const before = seat()?.seat;
+
+  await page.goto('/replay');
+  await expect(page.getByRole('heading', { name: 'With Bartholomew' })).toBeVisible();
+  await page.getByRole('link', { name: /^Night 1: Rival plans/ }).click();
+  await page.waitForURL(/\/replay\/./);
+  await page.reload();
+  await expect(page.getByLabel('View as')).toContainText('Bartholomew');
+  await back.click();
+  await expect(page.locator('.desk')).toBeVisible();
+  expect(seat()).toMatchObject({ seat: before, bot: false });
+  host.close();
+
+  await page.goto('/replay');
+  await expect(back).toBeVisible();
+  await lookAround(page, 'library-campaign');
+});
+
+/** Runs in the page. Opening the database before the page has created it would leave it without its store. */
+async function countSaved(): Promise<number> {
+  const NAME = 'three-armies-cards';
+  if (!(await indexedDB.databases()).some(({ name }) => name === NAME)) return 0;
+  return new Promise((resolve) => {
+    const opening = indexedDB.open(NAME);
+    opening.addEventListener('success', () => {
+      const counting = opening.result.transaction('cards').objectStore('cards').count();
+      counting.addEventListener('success', () => resolve(counting.result));
+    });
+  });
+}
