@@ -11,11 +11,12 @@
   /** Everyone's face after dawn, with who is ready and how they took it. */
   let { model, view, campaign }: { model: RoomModel; view: RoomView; campaign: CampaignView } = $props();
 
+  /** Only faces, which even a computer without an emoji font can show. */
   const FACES: Readonly<Record<Reaction, readonly [emoji: string, words: () => string]>> = {
-    cheer: ['🎉', m.reaction_cheer],
+    cheer: ['😎', m.reaction_cheer],
     laugh: ['😂', m.reaction_laugh],
     gasp: ['😱', m.reaction_gasp],
-    sorry: ['🙈', m.reaction_sorry],
+    sorry: ['😅', m.reaction_sorry],
   };
 
   const people = $derived(peopleIn(view));

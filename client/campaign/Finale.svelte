@@ -39,6 +39,8 @@
       <p class="total" role="img" aria-label={m.campaign_total({ stars, most })}>★ {stars}<small>/{most}</small></p>
       <p class="rank">{rank.title}</p>
     {:else}<p role="status">{m.judging_short()}</p>{/if}
+    <!-- Play again is far below on a phone. Screen readers get the countdown there. -->
+    {#if seconds !== null}<p class="small" aria-hidden="true">{m.campaign_again_in({ seconds })}</p>{/if}
   </header>
   <div class="body stack-3">
     <NightTrack {model} {view} {campaign} />

@@ -1,16 +1,24 @@
 <script lang="ts">
-  import { countStars } from '../../shared/game/verdict.ts';
-  import type { CampaignView, RoomView } from '../../shared/wire/room-view.ts';
+  import type { CampaignView, NightView, RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
+  import NightStars from '../library/NightStars.svelte';
+  import Icon from '../parts/Icon.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { openNight } from '../room/open-replay.ts';
   import { nightName } from '../words/missions.ts';
 
   /** A campaign's nights in a row. A finished night shows its stars, and opens its replay. */
-  let { view, campaign }: { model: RoomModel; view: RoomView; campaign: CampaignView } = $props();
+  let { model, view, campaign }: { model: RoomModel; view: RoomView; campaign: CampaignView } = $props();
 
   const numbers = $derived(Array.from({ length: campaign.length }, (_, i) => i + 1));
   /** The night that is on, or comes next. */
   const current = $derived(campaign.night + (view.mission?.finished === true ? 1 : 0));
+
+  let error = $state<string | null>(null);
+
+  async function replay(night: NightView): Promise<void> {
+    error = await openNight(model, night);
+  }
 </script>
 
 <ol aria-label={m.campaign_nights()}>
@@ -18,13 +26,19 @@
     {@const night = campaign.nights.find((one) => one.number === number)}
     <li aria-current={number === current ? 'step' : null}>
       <span class="stop">
-        {#if night?.stars}<span class="stars">{'★'.repeat(countStars(night.stars))}</span>
+        {#if night?.stars}<NightStars stars={night.stars} />
         {:else}<span class="number">{number}</span>{/if}
       </span>
       <span class="name small">{nightName(view, number)}</span>
+      {#if night?.open}
+        <span class="replay" aria-hidden="true"><Icon name="play" /></span>
+        <button class="bare-button" aria-label={m.campaign_replay({ number })} onclick={() => void replay(night)}
+        ></button>
+      {/if}
     </li>
   {/each}
 </ol>
+{#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
 
 <style>
   ol {
@@ -35,7 +49,7 @@
   li {
     position: relative;
     display: grid;
-    align-content: start;
+    grid-template-rows: auto 1fr auto;
     gap: 2px;
     color: var(--ink-2);
     text-align: center;
@@ -71,6 +85,27 @@
   .name {
     padding: 0 2px;
     line-height: 1.15;
+    text-wrap: balance;
+  }
+  .replay {
+    display: flex;
+    justify-self: center;
+    padding: 0.2rem 0.75rem;
+    border: 1px solid var(--line);
+    border-radius: var(--r-round);
+  }
+  .replay :global(.icon) {
+    width: 0.8rem;
+    height: 0.8rem;
+  }
+  button {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    border-radius: var(--r-control);
+  }
+  button:hover {
+    background: var(--shade);
   }
   [aria-current] {
     color: var(--ink);

@@ -6,7 +6,10 @@ export interface Person extends WatcherView {
   readonly place: Sight | null;
 }
 
-/** The room's players, and whoever is there to watch. Programs, and a class's instructor, are not part of the company. */
+/**
+ * The room's players and whoever is there to watch, in the order in which they joined. Programs and a class's instructor
+ * are left out.
+ */
 export function peopleIn({ seats, red, watchers, host, class: ofClass }: RoomView): readonly Person[] {
   return [
     ...seats.flatMap(({ seat: place, member, name, here, program, partners }) => [
@@ -17,5 +20,5 @@ export function peopleIn({ seats, red, watchers, host, class: ofClass }: RoomVie
     ...watchers
       .filter(({ member, here }) => here && (ofClass === null || member !== host))
       .map((watcher) => ({ ...watcher, place: null })),
-  ];
+  ].sort((a, b) => a.member.localeCompare(b.member, 'en', { numeric: true }));
 }

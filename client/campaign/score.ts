@@ -64,7 +64,7 @@ const MERITS: readonly ((turns: readonly Turn[]) => Merit)[] = [
     return { score: count, title: m.honour_general(), reason: m.honour_general_why({ count }) };
   },
   (turns) => {
-    const count = turns.filter((turn) => !isRed(turn) && turn.stars?.clean === true).length;
+    const count = turns.filter((turn) => !isRed(turn) && turn.stars?.agreed === true && turn.stars.clean).length;
     return { score: count, title: m.honour_clean(), reason: m.honour_clean_why({ count }) };
   },
   (turns) => {

@@ -37,7 +37,10 @@
   /** A game in a class marks decisions even without a lesson. */
   const isReady = $derived.by(() => {
     const { view } = model;
-    return view !== null && ((view.lesson ?? view.class ?? view.mission) === null || hasLessons(view));
+    if (view === null) return false;
+    // A campaign's lobby stays on screen while the host switches its protocol.
+    const isFreeLobby = view.phase === 'lobby' && (view.lesson ?? view.class) === null;
+    return (view.lesson ?? view.class ?? view.mission) === null || hasLessons(view) || isFreeLobby;
   });
 
   $effect(() => {

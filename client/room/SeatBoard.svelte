@@ -97,8 +97,8 @@
     position: relative;
     display: flex;
     align-items: center;
-    min-height: 7.25rem;
-    padding: 1.75rem var(--s-2);
+    min-height: 7.5rem;
+    padding: 1.6rem var(--s-1) 2.25rem;
     overflow: hidden;
     background: radial-gradient(var(--valley) 35%, var(--valley-deep));
     forced-color-adjust: none;

@@ -78,7 +78,7 @@
     grid-template-columns: minmax(0, 1fr);
     place-items: center;
     align-content: start;
-    padding: var(--s-1) 2px;
+    padding: var(--s-1) 1px;
     text-align: center;
   }
   .face {
@@ -178,6 +178,9 @@
   @media (max-width: 700px) {
     .term {
       display: none;
+    }
+    .role {
+      white-space: nowrap;
     }
   }
 </style>
