@@ -96,10 +96,12 @@ export async function openSimulatedClass(all: readonly Habit[], seed: string, mi
   const students = new Dice(seed).shuffled(all).map((habit, i) => {
     const name = `Student ${i + 1}`;
     const options = { code, name, habit, token: tokenOf(name), seed: `${seed} ${name}`, pace: () => PACE };
+    const socket = connect();
     return {
       name,
       habit,
-      student: new SimulatedStudent(connect() as StudentSocket, options),
+      socket,
+      student: new SimulatedStudent(socket as StudentSocket, options),
       idle: new Stretch(),
       moveless: new Stretch(),
     };
@@ -132,7 +134,8 @@ export async function openSimulatedClass(all: readonly Habit[], seed: string, mi
   /** Takes every step of the meeting's plan, and spends its minutes there. */
   async function followPlan(): Promise<void> {
     for (const [index, { kind, minutes: length }] of (await view()).plan.steps.entries()) {
-      if (index > 0) await teach({ type: 'step', from: index - 1, to: index });
+      if (index > 0)
+        await teach({ type: 'step', from: index - 1, to: index, ...(kind === 'missions' && { campaign: true }) });
       const seconds = 60 * (length ?? 0);
       await (kind === 'discuss' ? discuss(seconds) : pass(seconds, kind === 'missions'));
     }

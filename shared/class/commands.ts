@@ -61,8 +61,11 @@ export type ClassCommand =
   | { readonly type: 'thaw' }
   /** With a `protocol`, the meeting also changes to that protocol. */
   | { readonly type: 'plan'; readonly steps: readonly PlanStep[]; readonly protocol?: string }
-  /** Goes to a step of the plan and runs its commands. Does nothing if the class is no longer at `from`. */
-  | { readonly type: 'step'; readonly from: number; readonly to: number }
+  /**
+   * Goes to a step of the plan and runs its commands. Does nothing if the class is no longer at `from`. A `missions` step
+   * plays the campaign only with `campaign`, because older clients expect the ladder of missions.
+   */
+  | { readonly type: 'step'; readonly from: number; readonly to: number; readonly campaign?: true }
   /** Shows this slide of the briefing, counted from 0. */
   | { readonly type: 'slide'; readonly slide: number }
   /** Null: the wall follows the plan again. */

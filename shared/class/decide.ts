@@ -106,7 +106,7 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
     case 'step': {
       // A duplicate request (a double press, or two pages at once) takes only one step.
       if (state.plan.at !== command.from) return done();
-      return command.to in state.plan.steps ? takeStep(state, command.to, context) : refuse('unknown-step');
+      return command.to in state.plan.steps ? takeStep(state, command, context) : refuse('unknown-step');
     }
     case 'slide': {
       const { steps, at, slide } = state.plan;
@@ -158,7 +158,11 @@ function nextMeeting(state: ClassState, from: number): ClassDecision {
   return done(...closing, endMeeting(closing.reduce(evolveClass, state)));
 }
 
-function takeStep(state: ClassState, to: number, context: DecisionContext): ClassDecision {
+function takeStep(
+  state: ClassState,
+  { to, campaign }: Extract<ClassCommand, { type: 'step' }>,
+  context: DecisionContext,
+): ClassDecision {
   const commands = commandsFor(state, to, context.playing.size > 0);
   const { events, asked } = carriedOut(state, commands, context);
   // If all games are over, nobody can be asked. The class skips to the step after the question.
@@ -168,7 +172,7 @@ function takeStep(state: ClassState, to: number, context: DecisionContext): Clas
     ...closeWarmUp(state),
     ...closeTicket(state),
     ...events.filter(({ type }) => type !== 'stepped'),
-    { type: 'stepped', step, at: context.now },
+    { type: 'stepped', step, at: context.now, ...(campaign && { campaign }) },
     ...opening(context.subject),
   );
 }

@@ -197,7 +197,7 @@ export type ClassEvent =
   /** The whole plan of the class, from its first step. */
   | { readonly type: 'planned'; readonly steps: readonly PlanStep[] }
   /** The class goes to this step of its plan. `at`: when, in milliseconds since 1970. */
-  | { readonly type: 'stepped'; readonly step: number; readonly at: number }
+  | { readonly type: 'stepped'; readonly step: number; readonly at: number; readonly campaign?: true }
   | { readonly type: 'slide-shown'; readonly slide: number }
   /** The wall's scene until the next step. Null: the step's default scene. */
   | { readonly type: 'wall-held'; readonly scene: WallScene | null };

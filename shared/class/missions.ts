@@ -1,10 +1,11 @@
 /** A class's missions: which one each room is seated for, and how seats change from one to the next. */
+import { nightOf } from '../room/campaign.ts';
 import { rotatedSeat } from '../room/missions.ts';
 import type { ClassEvent, SeatPlace, Student } from './events.ts';
 import type { ClassState } from './state.ts';
 import { outlineOf } from '../protocols.ts';
 import { COMPANY, isSeatedByCompany, seatCompany } from './seating.ts';
-import type { Seat } from '../game/seats.ts';
+import { isProposer, type Seat } from '../game/seats.ts';
 import { placeAfter } from '../room/seating.ts';
 import type { RoomSettings } from '../room/settings.ts';
 
@@ -14,6 +15,10 @@ export interface MissionSet {
   readonly room: string;
   readonly number: number;
   readonly after: string | null;
+  /** The mission is a night of a campaign. */
+  readonly campaign?: true;
+  /** The student who commands the red army for this night only. */
+  readonly drafted?: Student;
 }
 
 /** A room is ready for its next mission. `present`: the students who have the class open. */
@@ -28,6 +33,8 @@ export interface NextMission {
 export const FEWEST_IN_NEW_ROOM = 3;
 /** Once every room has this many more students than seats, latecomers wait for a new room. */
 const MOST_EXTRA = 2;
+/** With fewer students in a room, everybody keeps a seat on the red army's night. */
+const FEWEST_TO_DRAFT = 4;
 
 export function isOnMissions({ plan }: ClassState): boolean {
   return plan.steps[plan.at]?.kind === 'missions';
@@ -51,14 +58,49 @@ export function latecomerPlace(state: ClassState): SeatPlace | null {
 export function decideNextMission(state: ClassState, { room, after, present }: NextMission): readonly ClassEvent[] {
   const last = state.missions.get(room);
   if (!isOnMissions(state) || !state.rooms.includes(room) || last?.after === after) return [];
-  const next = nextPlaces(state, room, present, after !== null);
+  const { campaign } = state.plan;
+  // A room that changes between the ladder and the campaign starts from the first mission.
+  const number = last !== undefined && last.campaign === campaign ? last.number + 1 : 1;
+  const next = new Map(nextPlaces(state, room, present, after !== null));
   if (next.size === 0) return [];
+  const isRedNight = campaign === true && nightOf(state.settings.room, number).id === 'red-army';
+  const drafted = isRedNight ? commanderAmong(next, present) : undefined;
+  if (drafted !== undefined) next.set(drafted, { room, seat: null, role: 'red' });
   return [
     ...[...next]
       .filter(([student, place]) => place !== state.students.get(student)?.place)
       .map(([student, place]): ClassEvent => ({ type: 'placed', student, place })),
-    { type: 'mission-set', room, number: (last?.number ?? 0) + 1, after },
+    {
+      type: 'mission-set',
+      room,
+      number,
+      after,
+      ...(campaign && { campaign }),
+      ...(drafted !== undefined && { drafted }),
+    },
   ];
+}
+
+/** Somebody without a seat of their own, or else an officer. Undefined if the room is small, or has a commander already. */
+function commanderAmong(places: Places, present: readonly Student[]): Student | undefined {
+  if (places.size < FEWEST_TO_DRAFT || [...places.values()].some(({ role }) => role === 'red')) return undefined;
+  const here = [...places].filter(([student]) => present.includes(student));
+  const officers = here.filter(([, { seat }]) => seat !== null && isProposer(seat));
+  const [student] =
+    here.find(([, { role }]) => role !== 'player') ??
+    officers.findLast(([, { seat }]) => holders(places, seat, 'partner').length === 0) ??
+    [];
+  return student;
+}
+
+/** The room's drafted commander, with the place to which they return: a free seat, or else beside a player. */
+export function returnOfDrafted(state: ClassState, room: string): { student: Student; place: SeatPlace } | null {
+  const places = placesIn(state, room);
+  const student = state.missions.get(room)?.drafted;
+  if (student === undefined || places.get(student)?.role !== 'red') return null;
+  const [seat] = freeSeats(state, places);
+  const place = seat === undefined ? leastShared(places) : ({ room, seat, role: 'player' } as const);
+  return place && { student, place };
 }
 
 type Places = ReadonlyMap<Student, SeatPlace>;
@@ -79,9 +121,9 @@ function nextPlaces(state: ClassState, room: string, present: readonly Student[]
 /** Gives the free seats to those in the room who have none, and then to waiting students. */
 function withLatecomers(state: ClassState, room: string, present: readonly Student[]): Places {
   const places = placesIn(state, room);
-  const free = outlineOf(state.settings.room)
-    .seats(state.settings.room.armies)
-    .filter((seat) => holders(places, seat, 'player').length === 0);
+  const back = returnOfDrafted(state, room);
+  if (back !== null) places.set(back.student, back.place);
+  const free = freeSeats(state, places);
   const seatless = [...places].filter(([, { role }]) => role === 'partner' || role === 'watcher');
   const waiting = waitingIn(state).filter((student) => present.includes(student));
   // A waiting student for whom no room has a seat shares one, at most one in each room.
@@ -96,6 +138,12 @@ function withLatecomers(state: ClassState, room: string, present: readonly Stude
     }
   }
   return places;
+}
+
+function freeSeats({ settings: { room } }: ClassState, places: Places): Seat[] {
+  return outlineOf(room)
+    .seats(room.armies)
+    .filter((seat) => holders(places, seat, 'player').length === 0);
 }
 
 /** Where two share a seat, the partner moves on and the player stays behind as a partner, so all take turns. */

@@ -115,7 +115,7 @@ export interface Columns<Event = GameEvent> {
 }
 
 export interface Teaching {
-  /** The settings of a room's mission, counted from 1. Each is harder than the last. */
+  /** The settings of a mission on the ladder that older clients' classes play, counted from 1. */
   readonly missionSettings: (number: number, armies: number) => RoomSettings;
   readonly columns: Columns;
   readonly marking: Marking;

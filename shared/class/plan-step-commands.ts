@@ -3,7 +3,7 @@ import { lessonWith } from '../lessons/built-in.ts';
 import { settingsOf } from '../lessons/settings-of.ts';
 import { defaultSettings } from '../room/settings.ts';
 import type { ClassCommand } from './commands.ts';
-import { needsRooms } from './missions.ts';
+import { needsRooms, returnOfDrafted } from './missions.ts';
 import { nextGame } from './plan.ts';
 import { askThatIsOn, type ClassState } from './state.ts';
 import { protocolIdOf } from '../protocols.ts';
@@ -14,9 +14,13 @@ export function commandsFor(state: ClassState, to: number, playing: boolean): re
   const seat: ClassCommand = { type: 'seat', all: false };
   switch (state.plan.steps[to]?.kind) {
     case 'sit':
-      return [...asked, ...(playing ? [] : lessonAt(state, to)), seat];
+      return [...asked, ...(playing ? [] : [...undraft(state), ...lessonAt(state, to)]), seat];
     case 'play':
-      return [...asked, ...(playing ? [] : [...newRound(state, true), ...lessonAt(state, to)]), seat];
+      return [
+        ...asked,
+        ...(playing ? [] : [...undraft(state), ...newRound(state, true), ...lessonAt(state, to)]),
+        seat,
+      ];
     case 'missions':
       // Each room rotates its own seats, and takes in latecomers, as its next mission starts.
       return [...asked, ...(playing ? [] : newRound(state, false)), ...(needsRooms(state) ? [seat] : [])];
@@ -32,6 +36,14 @@ export function commandsFor(state: ClassState, to: number, playing: boolean): re
     case undefined:
       return asked;
   }
+}
+
+/** Gives a place back to the students who still command the red army because the missions ended on its night. */
+function undraft(state: ClassState): readonly ClassCommand[] {
+  return state.rooms.flatMap((room): readonly ClassCommand[] => {
+    const back = returnOfDrafted(state, room);
+    return back === null ? [] : [{ type: 'move', ...back }];
+  });
 }
 
 /** Starts the next round, if the current round has been played. */

@@ -62,6 +62,8 @@ export interface Plan {
   readonly round: number;
   /** The scene that the instructor holds on the wall until the next step. Null: the step's default scene. */
   readonly held: WallScene | null;
+  /** The missions of this step are the nights of a campaign. */
+  readonly campaign?: true;
 }
 
 /** The limits on the number of steps and on the length of one step. */

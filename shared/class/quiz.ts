@@ -1,6 +1,6 @@
 /**
- * Generated questions in a class: the exit ticket, predictions during missions, and homework. Pages contain the
- * generator, so a question's seed is as secret as its key. Answers are stored only once, as evidence.
+ * Generated questions in a class: the exit ticket, homework, and predictions during older clients' missions. Pages contain
+ * the generator, so a question's seed is as secret as its key. Answers are stored only once, as evidence.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -16,9 +16,6 @@ import type { ClassState } from './state.ts';
 const TICKET = { least: 5, most: 8 };
 /** Per student and meeting. It bounds the log, and lasts for half an hour of waiting. */
 const MOST_PREDICTIONS = 120;
-
-/** Short waits get no prediction, and a tap that was meant for a letter can't answer one. */
-export const PREDICTION_DELAY_MS = 3000;
 
 /** One person's series of questions. */
 export interface Quiz {
@@ -80,7 +77,8 @@ export interface TicketView {
 /** The questions that the plan's current step offers this student. */
 export function quizAtStep(state: ClassState, student: Student): Quiz | null {
   const kind = state.plan.steps[state.plan.at]?.kind;
-  if (kind === 'missions') return { ...ticketOf(state, student), purpose: 'prediction', size: MOST_PREDICTIONS };
+  if (kind === 'missions' && !state.plan.campaign)
+    return { ...ticketOf(state, student), purpose: 'prediction', size: MOST_PREDICTIONS };
   return kind === 'ticket' ? ticketOf(state, student) : null;
 }
 

@@ -319,11 +319,16 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'planned':
       return { ...state, plan: { ...state.plan, steps: event.steps } };
     case 'stepped': {
-      const { step: at, at: since } = event;
+      const { step: at, at: since, campaign } = event;
+      const { steps } = state.plan;
       // Going back to the briefing returns to its last slide.
-      const slide = at < state.plan.at && state.plan.steps[at]?.kind === 'brief' ? SLIDES.length - 1 : 0;
+      const slide = at < state.plan.at && steps[at]?.kind === 'brief' ? SLIDES.length - 1 : 0;
       const term = { ...state.term, began: state.term.began ?? since };
-      return { ...state, term, plan: { ...state.plan, at, slide, since, round: state.round, held: null } };
+      return {
+        ...state,
+        term,
+        plan: { steps, at, slide, since, round: state.round, held: null, ...(campaign && { campaign }) },
+      };
     }
     case 'slide-shown':
       return { ...state, plan: { ...state.plan, slide: event.slide, held: null } };

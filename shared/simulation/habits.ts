@@ -8,7 +8,8 @@ import type { PosedQuestion } from '../questions/question.ts';
 
 /**
  * `cannot-tell` and `help-only` answer "I can't tell" wherever it is offered, and guess otherwise. `help-only` asks for
- * help before every move, and the other two guess their moves. A concept stands for a student who misunderstands it.
+ * help before every move, and guesses where there is none. The other two guess their moves. A concept stands for a
+ * student who misunderstands it.
  */
 export type Habit = 'correct' | 'guesser' | 'cannot-tell' | 'help-only' | 'idle' | Concept;
 
@@ -16,6 +17,9 @@ export type Habit = 'correct' | 'guesser' | 'cannot-tell' | 'help-only' | 'idle'
 const ERRS = { misunderstood: 80, other: 5 };
 
 const isGuessing = (habit: Habit): boolean => habit === 'guesser' || habit === 'cannot-tell';
+
+export const asksForHelp = (habit: Habit, { header }: PlayerView): boolean =>
+  habit === 'help-only' && header.level !== 'exam';
 
 function errs(habit: Habit, concept: Concept, dice: Dice): boolean {
   return habit !== 'correct' && dice.below(100) < (habit === concept ? ERRS.misunderstood : ERRS.other);
@@ -33,9 +37,9 @@ export function optionFor(habit: Habit, question: PosedQuestion, dice: Dice): st
 export function moveFor(habit: Habit, view: PlayerView, right: Move, dice: Dice): Move {
   const { marking, playing } = partOf(view.header, 'teaching');
   const concept = marking.testOf(view, right)?.concept;
-  if (concept === undefined || habit === 'help-only') return right;
+  if (concept === undefined || asksForHelp(habit, view)) return right;
   const wrong = playing.variantsOf(view, right).filter((move) => playing.warningOn(view, move) !== null);
-  if (isGuessing(habit)) return dice.pick([right, ...wrong]);
+  if (isGuessing(habit) || habit === 'help-only') return dice.pick([right, ...wrong]);
   const typical = wrong.filter((move) => {
     const rule = playing.warningOn(view, move);
     return rule !== null && conceptOfRule(rule) === concept;

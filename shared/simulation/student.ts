@@ -3,19 +3,21 @@
  * teaching benchmark use it. It has no timers: its owner calls `tick` about once a second.
  */
 import { roundOf } from '../class/discussion.ts';
-import { PREDICTION_DELAY_MS, type QuizCommand, type QuizView } from '../class/quiz.ts';
+import type { QuizCommand, QuizView } from '../class/quiz.ts';
 import { answeredBy } from '../class/evidence.ts';
 import type { Move } from '../game/commands.ts';
-import type { PlayerEvent } from '../game/redact.ts';
+import type { PlayerEvent, RedEvent } from '../game/redact.ts';
 import type { PlayerView } from '../game/view.ts';
 import { loadPart, partOf, protocolOf, type Named } from '../protocols.ts';
 import { shortestSolution } from '../puzzles/puzzles.ts';
+import { MOST_HUNCHES } from '../room/campaign.ts';
+import { messengerKey } from '../game/state.ts';
 import { Dice } from '../game/dice.ts';
 import type { StudentView } from '../wire/class-view.ts';
 import type { RoomView } from '../wire/room-view.ts';
 import type { RequestName, Requests } from '../wire/schemas.ts';
 import type { Answer, Answered, LogFrame, ServerToClient } from '../wire/wire.ts';
-import { moveFor, optionFor, type Habit } from './habits.ts';
+import { asksForHelp, moveFor, optionFor, type Habit } from './habits.ts';
 
 type On<Name extends keyof ServerToClient> = (event: Name, listener: ServerToClient[Name]) => void;
 
@@ -39,9 +41,23 @@ export interface StudentOptions {
 
 /** Something that the page offers. Thinking starts again whenever another task takes its place. */
 interface Task {
-  readonly kind: 'move' | 'prediction' | 'other';
+  readonly kind: 'move' | 'other';
   readonly key: string;
+  /** The student has made up their mind, but has to wait for a chance. */
+  readonly waits?: boolean;
   readonly run: () => Promise<unknown>;
+}
+
+/** A student who has had nothing to do for this long makes a hunch. In milliseconds. */
+const HUNCH_AFTER_MS = 10_000;
+/** As a campaign's red army, a student makes this many catches. */
+const CATCHES = 3;
+
+/** The red army's view of a game. */
+interface Valley {
+  readonly session: string;
+  readonly messengers: Map<string, { readonly letter: string; readonly copy: number }>;
+  catches: number;
 }
 
 /** Loads what simulated students need to attend a meeting on this protocol. */
@@ -57,10 +73,11 @@ export class SimulatedStudent {
   #room: RoomView | null = null;
   /** The game so far, and the number of its events. */
   #game: { readonly session: string; readonly view: PlayerView; events: number } | null = null;
+  #valley: Valley | null = null;
   /** The student's time minus the game's. */
   #behind = 0;
   #now = 0;
-  /** The page offers a prediction only after a short wait, and not over the result of a game. */
+  /** When the student last had a move to make, made a hunch, or saw a game's result. */
   #waitingSince = 0;
   #task: (Pick<Task, 'kind' | 'key'> & { readonly due: number }) | null = null;
   /** The move that the referee stopped, and that the student now corrects. */
@@ -102,7 +119,7 @@ export class SimulatedStudent {
     else if (task.key !== this.#task?.key) {
       const [least, most] = this.#options.pace();
       this.#task = { kind: task.kind, key: task.key, due: now + least + this.#dice.below(most - least + 1) };
-    } else if (now >= this.#task.due) {
+    } else if (now >= this.#task.due && task.waits !== true) {
       await task.run();
       this.#task = { ...this.#task, key: '' };
     }
@@ -119,17 +136,23 @@ export class SimulatedStudent {
       });
     }
     const room = this.#class?.place?.room;
-    const session = this.#room?.you.seat === null ? undefined : this.#room?.game?.session;
-    const isSeated = this.#game?.session === session && this.#game?.view.seat === this.#room?.you.seat;
-    if (room === undefined || (this.#room?.code === room && (session === undefined || isSeated))) return;
+    if (room === undefined || (this.#room?.code === room && this.#follows(this.#room))) return;
     await this.#ask('enter', { code: room, token, session: null, have: 0 }, (answer) => {
       if (!answer.ok) return;
       this.#seeRoom(answer.room);
       const { game, you } = answer.room;
       this.#game = game &&
         you.seat && { session: game.session, view: protocolOf(game.header).newView(game.header, you.seat), events: 0 };
+      this.#valley = game && you.role === 'red' ? { session: game.session, messengers: new Map(), catches: 0 } : null;
       if (answer.log !== null) this.#seeLog(answer.log);
     });
+  }
+
+  /** Whether the student has the log that goes with their place in this room. */
+  #follows({ game, you }: RoomView): boolean {
+    if (game === null) return true;
+    if (you.role === 'red') return this.#valley?.session === game.session;
+    return you.seat === null || (this.#game?.session === game.session && this.#game.view.seat === you.seat);
   }
 
   #seeRoom(room: RoomView): void {
@@ -138,7 +161,8 @@ export class SimulatedStudent {
   }
 
   #seeLog({ session, from, events }: LogFrame): void {
-    const game = this.#game;
+    const [game, valley] = [this.#game, this.#valley];
+    if (valley?.session === session) for (const event of events) seeInValley(valley, event as RedEvent);
     if (game?.session !== session) return;
     if (from !== game.events) this.#game = null;
     else for (const event of events) protocolOf(game.view.header).viewEvent(game.view, event as PlayerEvent);
@@ -165,11 +189,15 @@ export class SimulatedStudent {
         run: () => this.#study({ type: 'solve', puzzle, moves: shortestSolution(puzzle) }),
       };
     }
-    const move = this.#move() ?? this.#raid();
+    const move = this.#move() ?? this.#ambush();
     if (move !== null || this.#room?.phase === 'over') this.#waitingSince = this.#now;
-    if (move !== null) return move;
-    if (quiz?.purpose === 'prediction' && this.#now - this.#waitingSince < PREDICTION_DELAY_MS) return null;
-    return this.#question(quiz, (command) => this.#study(command)) ?? this.#homeworkTask();
+    return (
+      move ??
+      this.#question(quiz, (command) => this.#study(command)) ??
+      this.#ready() ??
+      this.#hunch() ??
+      this.#homeworkTask()
+    );
   }
 
   #move(): Task | null {
@@ -183,30 +211,56 @@ export class SimulatedStudent {
     return { kind: 'move', key, run: () => this.#attempt(view, right, key) };
   }
 
-  /** The red army raids one seat in each game. */
-  #raid(): Task | null {
-    const room = this.#room;
-    const session = room?.phase === 'playing' && room.game?.running === true ? room.game.session : null;
-    if (room === null || session === null || session === this.#raided || this.#class?.place?.role !== 'red')
-      return null;
+  /** The red army makes a few catches in a night of a campaign, and raids one seat in any other game. */
+  #ambush(): Task | null {
+    const [room, valley] = [this.#room, this.#valley];
+    if (valley === null || room?.game?.session !== valley.session) return null;
+    if (room.phase !== 'playing' || !room.game.running) return null;
+    const { session, messengers, catches } = valley;
+    const act = (command: Requests['act']['command']) => this.#ask('act', { id: this.#newId(), command });
+    const { campaign } = room.game.header;
+    if (campaign !== undefined) {
+      if (catches >= Math.min(CATCHES, campaign.catches ?? 0)) return null;
+      const run = () => act({ type: 'capture', ...this.#dice.pick([...messengers.values()]) });
+      return { kind: 'move', key: `catch ${session} ${catches}`, waits: messengers.size === 0, run };
+    }
     const run = (): Promise<unknown> => {
       this.#raided = session;
-      const command = { type: 'raid', seat: this.#dice.pick(room.seats).seat } as const;
-      return this.#ask('act', { id: this.#newId(), command });
+      return act({ type: 'raid', seat: this.#dice.pick(room.seats).seat });
     };
-    return { kind: 'move', key: `raid ${session}`, run };
+    return session === this.#raided ? null : { kind: 'move', key: `raid ${session}`, run };
+  }
+
+  /** The time for thinking stands for watching the dawn. */
+  #ready(): Task | null {
+    const room = this.#room;
+    if (room?.mission?.finished !== true || room.campaign?.ready.includes(room.you.member) !== false) return null;
+    return { kind: 'other', key: `ready ${room.game?.session}`, run: () => this.#arrange({ type: 'ready', on: true }) };
+  }
+
+  #hunch(): Task | null {
+    const room = this.#room;
+    if (room?.phase !== 'playing' || room.campaign === null || room.you.seat === null) return null;
+    const { length } = room.campaign.hunches;
+    if (length >= MOST_HUNCHES || this.#now - this.#waitingSince < HUNCH_AFTER_MS) return null;
+    const run = (): Promise<unknown> => {
+      this.#waitingSince = this.#now;
+      return this.#arrange({ type: 'hunch', yes: this.#dice.pick([true, false]) });
+    };
+    return { kind: 'other', key: `hunch ${room.game?.session} ${length}`, run };
   }
 
   /** Like the page, reports help and objections. One warning in four is ignored, where the level allows that. */
   async #attempt(view: PlayerView, right: Move, key: string): Promise<void> {
     const { habit } = this.#options;
-    const report = (command: Requests['arrange']['command']) => this.#ask('arrange', { id: this.#newId(), command });
-    if (habit === 'help-only') await report({ type: 'helped', re: answeredBy(right) });
+    const { level } = view.header;
+    if (asksForHelp(habit, view)) await this.#arrange({ type: 'helped', re: answeredBy(right) });
     const command = this.#stopped === key ? right : moveFor(habit, view, right, this.#dice);
-    if (command !== right && partOf(view.header, 'teaching').playing.warningOn(view, command) !== null) {
+    const isWrong = command !== right && partOf(view.header, 'teaching').playing.warningOn(view, command) !== null;
+    if (isWrong && level !== 'exam') {
       this.#stopped = key;
-      await report({ type: 'stopped', command });
-      if (view.header.level === 'guided' || this.#dice.below(4) > 0) return;
+      await this.#arrange({ type: 'stopped', command });
+      if (level === 'guided' || this.#dice.below(4) > 0) return;
     }
     await this.#ask('act', { id: this.#newId(), command }, (answer) => {
       if (answer.ok && answer.log !== null) this.#seeLog(answer.log);
@@ -216,13 +270,13 @@ export class SimulatedStudent {
   #question(quiz: QuizView | null, send: (command: QuizCommand) => Promise<unknown>): Task | null {
     if (quiz === null || quiz.answered >= quiz.size) return null;
     const { current, purpose, answered } = quiz;
-    const kind = purpose === 'prediction' ? 'prediction' : 'other';
     // Reading an explanation before the next question takes as long as answering one.
-    if (current?.answer !== null) return { kind, key: `${purpose} ${answered}`, run: () => send({ type: 'pose' }) };
+    if (current?.answer !== null)
+      return { kind: 'other', key: `${purpose} ${answered}`, run: () => send({ type: 'pose' }) };
     const { id, question } = current;
     const run = () =>
       send({ type: 'pick', question: id, option: optionFor(this.#options.habit, question, this.#dice) });
-    return { kind, key: id, run };
+    return { kind: 'other', key: id, run };
   }
 
   #homeworkTask(): Task | null {
@@ -244,6 +298,10 @@ export class SimulatedStudent {
     return null;
   }
 
+  #arrange(command: Requests['arrange']['command']): Promise<unknown> {
+    return this.#ask('arrange', { id: this.#newId(), command });
+  }
+
   #study(command: Requests['study']['command']): Promise<unknown> {
     return this.#ask('study', { id: this.#newId(), command });
   }
@@ -262,4 +320,11 @@ export class SimulatedStudent {
   #newId(): string {
     return `${this.#options.token.slice(0, 12)}-${Math.round(this.#now)}-${(this.#commands += 1)}`;
   }
+}
+
+function seeInValley(valley: Valley, event: RedEvent): void {
+  if (event.type === 'departed') valley.messengers.set(messengerKey(event), { letter: event.letter, copy: event.copy });
+  if (event.type !== 'delivered' && event.type !== 'captured') return;
+  valley.messengers.delete(messengerKey(event));
+  if (event.byRed) valley.catches += 1;
 }

@@ -201,7 +201,12 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
     steps: planSteps,
     protocol: v.exactOptional(v.picklist(OUTLINES.map(({ id }) => id))),
   }),
-  v.strictObject({ type: v.literal('step'), from: numberOrNone, to: numberOrNone }),
+  v.strictObject({
+    type: v.literal('step'),
+    from: numberOrNone,
+    to: numberOrNone,
+    campaign: v.exactOptional(v.literal(true)),
+  }),
   v.strictObject({ type: v.literal('slide'), slide: numberOrNone }),
   v.strictObject({ type: v.literal('hold-wall'), scene: v.nullable(v.picklist(WALL_SCENES)) }),
   v.strictObject({ type: v.literal('discuss'), after: numberOrNone }),

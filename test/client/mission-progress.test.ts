@@ -6,17 +6,20 @@ describe('missionProgress', () => {
     const game = (session: string, round: number) => ({ room: 'B', session, round, at: 0, lesson: null, gone: false });
     const desk = { rooms: ['A', 'B'], round: 2, played: [game('earlier', 1), game('last', 2)] };
     const mission = { number: 5, finished: true, nextIn: 0 };
-    expect(
-      missionProgress(desk, (code) => ({ mission: code === 'B' ? mission : null, phase: 'over', game: null })),
-    ).toEqual([{ room: 2, mission: 5, finished: 1 }]);
+    const judged = { number: 4, stars: { agreed: true, together: true, clean: false } };
+    const campaign = { nights: [judged, { number: 5, stars: null }] };
+    const room = { protocol: 'paxos', campaign, phase: 'over', game: null };
+    expect(missionProgress(desk, (code) => ({ ...room, mission: code === 'B' ? mission : null }))).toEqual([
+      { room: 2, protocol: 'paxos', mission: 5, finished: 1, nights: [judged] },
+    ]);
   });
 });
 
 describe('missionAdvice', () => {
   it.each([
     [[2, 1, 0], 1000, { kind: 'wait', behind: [2, 3] }],
-    [[2, 4], null, { kind: 'may' }],
-    [[5, 4], 1000, { kind: 'done' }],
+    [[5, 4], null, { kind: 'may' }],
+    [[6, 5], 1000, { kind: 'done' }],
     [[1], 0, { kind: 'time' }],
   ])('with %j missions finished and %j ms left is %j', (counts, left, advice) => {
     const progress = counts.map((finished, i) => ({ room: i + 1, mission: finished + 1, finished }));

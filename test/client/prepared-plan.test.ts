@@ -34,7 +34,7 @@ describe('moving through the plan', () => {
 
   test('skipping ahead is offered only before the first missions, and not where Next leads there', () => {
     const offers = PLANS[90].map((_, at) => skipAhead(viewAt(at, 0, PLANS[90]))).filter((offer) => offer !== null);
-    expect(offers).toEqual([0, 1].map((from) => ({ type: 'step', from, to: 3 })));
+    expect(offers).toEqual([0, 1].map((from) => ({ type: 'step', from, to: 3, campaign: true })));
     expect(skipAhead(viewAt(0, 0, PLANS.free))).toBeNull();
   });
 });

@@ -54,6 +54,13 @@ function tablesOf(files: Readonly<Record<string, string>>): object {
   );
 }
 
+function instructorsEntry({ returnVisit }: ReturnType<typeof readReleases>[number]) {
+  const entry = returnVisit.find(
+    ({ answer }) => (answer as { class?: DeskView } | undefined)?.class?.role === 'instructor',
+  );
+  return (entry?.payload ?? {}) as { code: string; token: string };
+}
+
 describe.each(readReleases())('release $name', (release) => {
   const { name, wireVersion } = release;
   const fixture = (file: string) => path.join(release.folder, file);
@@ -104,10 +111,7 @@ describe.each(readReleases())('release $name', (release) => {
       if (typeof store === 'string') throw new Error(store);
       const server = await startServer({ store, wallTime: () => RETURN_VISIT + 170 * 86_400_000 });
       onTestFinished(server.close);
-      const entry = release.returnVisit.find(
-        ({ answer }) => (answer as { class?: DeskView } | undefined)?.class?.role === 'instructor',
-      );
-      const { code, token } = (entry?.payload ?? {}) as { code: string; token: string };
+      const { code, token } = instructorsEntry(release);
       // The server deletes expired games soon after it starts.
       const game = sessionStream(answerIn(release.returnVisit, 'results').attempts[0]?.session ?? '');
       if (how === 'expire') await eventually(async () => (await store.lastAt(game)) === null, 'the deletion');
@@ -125,6 +129,30 @@ describe.each(readReleases())('release $name', (release) => {
       }
     });
   }
+
+  test('its class plays the campaign at its next missions', async () => {
+    const folder = temporaryFolder();
+    cpSync(fixture('sqlite'), folder, { recursive: true });
+    const store = await openFolder(folder, console);
+    if (typeof store === 'string') throw new Error(store);
+    const server = await startServer({ store, wallTime: () => RETURN_VISIT });
+    onTestFinished(server.close);
+    const { code, token } = instructorsEntry(release);
+    const instructor = Object.assign(instructorAt(server), { code });
+    await instructor.enterClass(token);
+    const { steps, at } = instructor.desk.plan;
+    await instructor.rule({ type: 'plan', steps: [...steps, { kind: 'missions', minutes: null }] });
+    await instructor.rule({ type: 'step', from: at, to: steps.length, campaign: true });
+    await eventually(async () => {
+      const answer = await instructor.request('enter', {
+        code: instructor.desk.rooms[0],
+        token,
+        session: null,
+        have: 0,
+      });
+      return answer.ok && answer.room.phase === 'playing' && answer.room.campaign?.night === 1;
+    }, 'the first night');
+  });
 
   test('its data folder is recovered with nothing lost when the first page is destroyed', async () => {
     const folder = temporaryFolder();

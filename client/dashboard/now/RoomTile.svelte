@@ -4,6 +4,7 @@
   import { outcomeWords } from '../rooms/card-words.ts';
   import OutcomeMark from '../rooms/OutcomeMark.svelte';
   import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
+  import RoomNight from '../rooms/RoomNight.svelte';
   import type { RoomProgress } from '../rooms/mission-progress.ts';
 
   /** A small tile with a room's status. Pressing it opens the room. */
@@ -33,7 +34,7 @@
       </span>
     {/if}
   {/if}
-  {#if progress !== undefined}<span class="progress quiet">{m.now_mission({ ...progress })}</span>{/if}
+  {#if progress !== undefined}<span class="progress quiet"><RoomNight {progress} /></span>{/if}
 </button>
 
 <style>
@@ -56,7 +57,7 @@
   .stuck {
     border-top-color: var(--ink-2);
   }
-  b {
+  button > b {
     display: flex;
     align-items: center;
     justify-content: end;

@@ -31,9 +31,13 @@ export function nextPress({ plan, discussion }: View): NextPress | null {
 /** Passes over `ask` steps, which stored plans may have. */
 export function nextStep({ steps, at }: DeskView['plan']): NextPress | null {
   for (const [to, { kind }] of steps.entries()) {
-    if (to > at && kind !== 'ask') return { does: kind, command: { type: 'step', from: at, to } };
+    if (to > at && kind !== 'ask') return { does: kind, command: stepTo({ steps, at }, to) };
   }
   return null;
+}
+
+function stepTo({ steps, at }: Pick<DeskView['plan'], 'steps' | 'at'>, to: number): ClassCommand {
+  return { type: 'step', from: at, to, ...(steps[to]?.kind === 'missions' && { campaign: true }) };
 }
 
 /** The moment behind a revealed question. Next presents it before it leaves the step. Null if there is none to show. */
@@ -55,7 +59,7 @@ export function skipAhead(view: View): ClassCommand | null {
   const { steps, at } = view.plan;
   const to = steps.findIndex(({ kind }) => isPlayStep(kind));
   const isAhead = to > at && steps[to]?.kind === 'missions' && nextPress(view)?.does !== 'missions';
-  return isAhead ? { type: 'step', from: at, to } : null;
+  return isAhead ? stepTo(view.plan, to) : null;
 }
 
 /** The command that goes back one slide or undoes the last step. Null if it would undo what people have done. */

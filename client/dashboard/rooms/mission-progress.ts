@@ -1,7 +1,7 @@
 /** How far each room has come in the current step's missions, and whether it is time to move on. */
-import { MISSIONS } from '../../../shared/room/missions.ts';
+import { outlineOf } from '../../../shared/protocols.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
+import type { NightView, RoomView } from '../../../shared/wire/room-view.ts';
 
 /** After this many missions, a room has seen the main idea, and everyone has changed seats. */
 const ENOUGH = 2;
@@ -9,23 +9,27 @@ const ENOUGH = 2;
 export interface RoomProgress {
   /** The room's number in its class. */
   readonly room: number;
+  readonly protocol: string;
   /** The number of its current or last mission. */
   readonly mission: number;
   /** How many missions it has finished in this step. */
   readonly finished: number;
+  /** The nights of its campaign that have their stars. Null if its missions are not a campaign. */
+  readonly nights: readonly NightView[] | null;
 }
 
 /** Leaves out rooms that haven't begun, such as those without students. */
 export function missionProgress(
   { rooms, played, round }: Pick<DeskView, 'rooms' | 'played' | 'round'>,
-  viewOf: (code: string) => Pick<RoomView, 'mission' | 'game' | 'phase'> | null,
+  viewOf: (code: string) => Pick<RoomView, 'protocol' | 'mission' | 'campaign' | 'game' | 'phase'> | null,
 ): readonly RoomProgress[] {
   return rooms.flatMap((code, i) => {
     const view = viewOf(code);
     if (view === null || view.mission === null) return [];
     const running = view.phase === 'playing' ? view.game?.session : undefined;
     const games = played.filter((game) => game.room === code && game.round === round && game.session !== running);
-    return [{ room: i + 1, mission: view.mission.number, finished: games.length }];
+    const nights = view.campaign?.nights.filter(({ stars }) => stars !== null) ?? null;
+    return [{ room: i + 1, protocol: view.protocol, mission: view.mission.number, finished: games.length, nights }];
   });
 }
 
@@ -38,5 +42,6 @@ export function missionAdvice(progress: readonly RoomProgress[], left: number | 
   if (left !== null && left <= 0) return { kind: 'time' };
   const behind = progress.filter(({ finished }) => finished < ENOUGH).map(({ room }) => room);
   if (behind.length > 0) return { kind: 'wait', behind };
-  return { kind: progress.every(({ finished }) => finished >= MISSIONS.length) ? 'done' : 'may' };
+  const isDone = progress.every((room) => room.finished >= outlineOf(room).nights.length);
+  return { kind: isDone ? 'done' : 'may' };
 }

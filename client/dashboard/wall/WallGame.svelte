@@ -5,12 +5,13 @@
   import { sidesOf } from '../../board/layout.ts';
   import { titleIn } from '../lessons/lesson-titles.ts';
   import type { RoomProgress } from '../rooms/mission-progress.ts';
+  import RoomNight from '../rooms/RoomNight.svelte';
   import { formatMinutes } from '../plan/step-times.ts';
   import { classPart } from '../../class/load-parts.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import Later from '../../parts/Later.svelte';
 
-  /** Shows the task and the time left. In missions it also shows how far each room is, but no outcome. */
+  /** Shows the task and the time left. In missions it also shows each room's night and stars, but not how a running game stands. */
   interface Props {
     model: ClassModel;
     view: DeskView;
@@ -44,8 +45,8 @@
     {/if}
     {#if progress.length > 0}
       <ul class:many={progress.length > MANY}>
-        {#each progress as { room, mission } (room)}
-          <li><b>{m.desk_room({ number: room })}</b> {m.wall_mission({ mission })}</li>
+        {#each progress as one (one.room)}
+          <li><b>{m.desk_room({ number: one.room })}</b> <RoomNight progress={one} /></li>
         {/each}
       </ul>
     {/if}

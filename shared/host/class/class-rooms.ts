@@ -1,5 +1,6 @@
 /** Creates and loads the rooms of a class, and reconciles them with its state. Reconciling is idempotent. */
 import { decideClassInternal } from '../../class/decide-internal.ts';
+import { isAnswerSecret } from '../../class/discussion.ts';
 import type { Student } from '../../class/events.ts';
 import { decideNextMission, isOnMissions } from '../../class/missions.ts';
 import { isAfterPlay } from '../../class/plan.ts';
@@ -22,6 +23,12 @@ const LAST_ORDERS = 30_000;
 
 export function settingsFor({ settings, students }: ClassState, room: string): RoomSettings {
   return settingsIn(settings.room, students.values(), room);
+}
+
+/** Whether a replay could give away the answer to a discussion's vote or to a pause's question. */
+function isQuestionOpen(state: ClassState): boolean {
+  const ask = state.asks.at(-1);
+  return isAnswerSecret(state) || (ask !== undefined && ask.on && !ask.shown);
 }
 
 export class ClassRooms {
@@ -123,6 +130,7 @@ export class ClassRooms {
     // A question freezes time as soon as it is decided, and until its end is durable.
     if (isStill(state, code) || isStill(decided, code)) room.classControl.freeze();
     else room.classControl.thaw();
+    room.classControl.withhold(isQuestionOpen(state) || isQuestionOpen(decided));
     await this.#followQuestion(room, state);
     await this.#followMissions(room, state);
     await this.#followPlan(room, state);
@@ -152,7 +160,7 @@ export class ClassRooms {
     const after = classControl.session;
     const set = state.missions.get(code);
     if (set?.after === after) {
-      await classControl.beginMission(set.number);
+      await classControl.beginMission(set);
       return;
     }
     const present = [...decided.students.keys()].filter((student) => this.#presence.whereabouts(student).is === 'here');

@@ -9,10 +9,13 @@ import type { Played } from '../../class/state.ts';
 import { hasActed } from '../../lessons/decisions.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import type { Member } from '../../room/events.ts';
-import { sightsIn, type RoomState } from '../../room/state.ts';
+import { sightsIn, type RoomState, type Sight } from '../../room/state.ts';
 import { roomAsOfGame } from '../room/room-as-of-game.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassDeps } from './deps.ts';
+
+/** The class may move on just after a night has begun. A night that is shorter than this counts against nobody. */
+const SHORTEST_NIGHT_MS = 45_000;
 
 export class GameMarker {
   readonly #log: ClassLog;
@@ -75,16 +78,22 @@ export class GameMarker {
       const who = students.get(member);
       return who === undefined || evidence.length === 0 ? [] : [{ type: 'observed', scope, who, evidence } as const];
     });
-    const participated = activityByStudent(summary.activity, students, sightsIn(room)).map(
-      ({ student, acted }): EvidenceEvent => ({
-        type: 'participated',
-        scope,
-        who: [student],
-        activity: `game ${session}`,
-        // A player who was stopped at every attempt has no move in the record.
-        done: acted || room.aids.some(({ member, aid }) => aid.type === 'stopped' && students.get(member) === student),
-      }),
-    );
+    const { activity } = summary;
+    const isNight = 'campaign' in record.header;
+    // A campaign's commander may rightly save the catches for a moment that never comes.
+    const hadTask = (sight: Sight): boolean =>
+      sight === 'red' ? !isNight || activity.red.acted : activity.seats.some(({ seat }) => seat === sight);
+    const sights = new Map([...sightsIn(room)].filter(([, sight]) => hadTask(sight)));
+    const isCutShort = isNight && activity.lasted < SHORTEST_NIGHT_MS;
+    const counted = activityByStudent(activity, students, sights).filter(({ acted }) => acted || !isCutShort);
+    const participated = counted.map(({ student, acted }): EvidenceEvent => ({
+      type: 'participated',
+      scope,
+      who: [student],
+      activity: `game ${session}`,
+      // A player who was stopped at every attempt has no move in the record.
+      done: acted || room.aids.some(({ member, aid }) => aid.type === 'stopped' && students.get(member) === student),
+    }));
     return [...observed, ...participated];
   }
 

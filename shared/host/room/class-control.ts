@@ -1,6 +1,8 @@
 /** The operations that a class performs on one of its rooms. They are idempotent. */
 import type { Moment, GroundTruth } from '../../class/events.ts';
 import { reconcileMembers, type DesiredMember } from '../../room/reconcile-members.ts';
+import { campaignSettings } from '../../room/campaign.ts';
+import type { MissionSet } from '../../class/missions.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import type { Member } from '../../room/events.ts';
 import type { RoomSettings } from '../../room/settings.ts';
@@ -74,9 +76,14 @@ export class ClassControl {
   }
 
   /** Starts a mission with bots on the empty seats. */
-  async beginMission(number: number): Promise<void> {
+  async beginMission({ number, campaign }: MissionSet): Promise<void> {
     const { settings } = this.#pending.state;
-    this.settle(partOf(settings, 'teaching').missionSettings(number, settings.armies));
+    const { armies } = settings;
+    this.settle(
+      campaign
+        ? campaignSettings(settings, armies, number)
+        : partOf(settings, 'teaching').missionSettings(number, armies),
+    );
     await this.begin(this.#room.deps.ids.session());
   }
 
@@ -137,6 +144,11 @@ export class ClassControl {
     const { state, game } = this.#pending;
     this.#pending.runInternal({ type: 'thaw' });
     if (state.frozen?.still === false) game?.act({ type: 'resume' }, { role: 'host' }, null);
+  }
+
+  /** Closes the records of a campaign's nights to the students, or opens them again. */
+  withhold(on: boolean): void {
+    this.#pending.runInternal({ type: 'withhold', on });
   }
 
   /** Whether the holder of this token may take this seat. Nobody may see two seats of one game. */

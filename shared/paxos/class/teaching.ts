@@ -5,6 +5,8 @@ import { isRequest } from '../letters.ts';
 import { generalBot } from '../play/bots/general-bot.ts';
 import type { PlayerCommand } from '../play/commands.ts';
 import { adviceForOfficer, hintsOn } from '../play/help.ts';
+import { dueInCampaign } from '../play/night.ts';
+import { patienceOf } from '../play/patience.ts';
 import type { GameState } from '../play/state.ts';
 import type { PlayerView } from '../play/view.ts';
 import { TIMES, type PosedQuestion } from '../questions/question.ts';
@@ -18,7 +20,10 @@ import { letterSentBy, type GameEvent } from '../play/events.ts';
 import { missionSettings } from '../../room/missions.ts';
 
 const playing: Playing<PlayerView, PlayerCommand, PosedQuestion> = {
-  nextMove: (view, now) => (isAcceptor(view.seat) ? generalBot(view) : adviceForOfficer(view, now, true)),
+  nextMove(view, now) {
+    if (view.header.campaign !== undefined) return dueInCampaign(view, now, patienceOf(view));
+    return isAcceptor(view.seat) ? generalBot(view) : adviceForOfficer(view, now, true);
+  },
   variantsOf,
   warningOn: (view, move) => hintsOn(view, move)[0]?.rule ?? null,
   solve: (question) => solve(question)?.id,

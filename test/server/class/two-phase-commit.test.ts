@@ -1,5 +1,5 @@
 /** One class holds a meeting on two-phase commit and then one on Paxos, with simulated students over the wire. */
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../bench/support/simulated-class.ts';
 import { actsCsv } from '../../../client/dashboard/sessions/exports.ts';
 import { questionSet } from '../../../shared/class/assignments.ts';
@@ -55,10 +55,19 @@ test('each game of a room has another officer', () => {
   }
 });
 
-test('a room without a red army commits in its first mission, and is blocked during its second', () => {
-  const [first, second] = games.filter(({ game }) => game.room === desk.rooms[1]);
-  expect(first.verdict.outcome).toBe('committed');
-  expect([...protocolOf(COMMIT).timeline(second.record)].map(({ outcome }) => outcome)).toContain('blocked');
+test('a room that keeps the rules commits on its first night, and is blocked during its second', async () => {
+  const room = await openSimulatedClass(HABITS.slice(0, 4), 'blocked', 20);
+  onTestFinished(room.stop);
+  await room.teach({ type: 'plan', steps: PLANS[20], ...COMMIT });
+  await room.pass(2);
+  await room.teach({ type: 'step', from: 0, to: 3, campaign: true });
+  await room.pass(420);
+  const { played } = await room.view();
+  const [first, second] = await Promise.all(played.slice(0, 2).map(({ session }) => room.ask('session', { session })));
+  expect(first.verdict.verdict.outcome).toBe('committed');
+  const { record } = readRecord(second.text);
+  expect(record.header).toMatchObject({ mission: 2, level: 'exam' });
+  expect([...protocolOf(COMMIT).timeline(record)].map(({ outcome }) => outcome)).toContain('blocked');
 });
 
 test('the meeting asks about all the concepts of two-phase commit, and no others', () => {
