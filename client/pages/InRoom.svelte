@@ -25,6 +25,7 @@
   const title = $derived(m.room_title({ code: formatCode(place.code) }));
   const trouble = $derived(model.trouble);
   const view = $derived(model.view);
+  const acts = $derived(model.pending.some(({ kind }) => kind === 'act'));
   /** The game whose debrief the host presents from this page. */
   const debrief = $derived(view?.you.host === true ? searchOf('debrief') : null);
 
@@ -37,7 +38,13 @@
 
 {#snippet resumed()}
   {#if view !== null && !isAlone(place.code)}
-    <ResumedNotice credentials={roomCredentials} code={place.code} name={view.you.name} onswitch={switchMember} />
+    <ResumedNotice
+      credentials={roomCredentials}
+      code={place.code}
+      name={view.you.name}
+      {acts}
+      onswitch={switchMember}
+    />
   {/if}
 {/snippet}
 

@@ -102,7 +102,7 @@
 </script>
 
 {#snippet said(offer: Snippet)}
-  <ResumedNotice credentials={classCredentials} code={view.code} name={view.name} {onswitch} />
+  <ResumedNotice credentials={classCredentials} code={view.code} name={view.name} {acts} {onswitch} />
   {#if newSeat !== null}<NewSeat of={view} {...newSeat} onclose={() => tell('known')} />{/if}
   {@render offer()}
   <!-- A nudge applies only to a running game. -->

@@ -9,11 +9,17 @@
     credentials: CredentialStore;
     code: string;
     name: string | null;
+    /** The member is making a move, so they have seen the name. The notice leaves its room to the board. */
+    acts: boolean;
     onswitch: () => void;
   }
-  let { credentials, code, name, onswitch }: Props = $props();
+  let { credentials, code, name, acts, onswitch }: Props = $props();
 
   let shown = $state(untrack(() => credentials.isResumed(code)));
+
+  $effect(() => {
+    if (acts) shown = false;
+  });
 
   function confirm(): void {
     credentials.confirm(code);

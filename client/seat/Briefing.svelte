@@ -9,15 +9,15 @@
   import Note from '../board/Note.svelte';
   import { nightBriefing, nightTitle } from '../words/missions.ts';
 
-  /** Opens a night of a campaign. `children` says who the player is tonight. */
-  let { header, children }: { header: PlayerHeader; children: Snippet } = $props();
+  /** Opens a night of a campaign. `children` says who the player is. The briefing itself isn't meant for the `red` army. */
+  let { header, red = false, children }: { header: PlayerHeader; red?: boolean; children: Snippet } = $props();
 
   const mission = $derived(header.mission ?? 1);
 </script>
 
 <Note>
   <p class="title">{nightTitle(header, mission)}</p>
-  <p>{nightBriefing(header, mission)}</p>
+  {#if !red}<p>{nightBriefing(header, mission)}</p>{/if}
   <p class="role">{@render children()}</p>
 </Note>
 

@@ -24,6 +24,8 @@
   const stars = $derived(campaign.nights.reduce((sum, night) => sum + (night.stars ? countStars(night.stars) : 0), 0));
 </script>
 
+<!-- A timer is silent, so screen readers hear this once. The prompt announces the last orders. -->
+<span class="hidden" role="status">{isUrgent && !isLast ? m.clock_soon() : ''}</span>
 <p class="score small">
   <span>{m.clock_night({ night: campaign.night, length: campaign.length })}</span>
   <b role="img" aria-label={m.clock_stars({ count: stars })}>★ {stars}</b>
@@ -32,8 +34,6 @@
   <small class:hidden={!isLast}>{isLast ? m.clock_dawn() : m.clock_last_orders()}</small>
   {formatGameTime(seconds * 1000)}
 </p>
-<!-- A timer is silent, so screen readers hear this once. The prompt announces the last orders. -->
-<span class="hidden" role="status">{isUrgent && !isLast ? m.clock_soon() : ''}</span>
 
 <style>
   p {

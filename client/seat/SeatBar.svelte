@@ -32,10 +32,10 @@
   <h1 class="capital">{m.desk_red()}</h1>
 {:else}
   <Badge seat={play.seat} />
-  <div>
-    <h1 class="capital">{cast.label(play.seat)}</h1>
+  <div class:tight={campaign !== null}>
+    <h1 class="capital" data-cuts>{cast.label(play.seat)}</h1>
     <!-- The clock takes the secret's place. -->
-    {#if campaign !== null && secret !== ''}<p class="small muted">{secret}</p>
+    {#if campaign !== null && secret !== ''}<p class="small muted" data-cuts>{secret}</p>
     {:else}<Term of={cast.term(play.seat)} below />{/if}
   </div>
 {/if}
@@ -49,8 +49,20 @@
   h1 {
     font: 700 var(--text-4) / 1.1 var(--font-display);
   }
-  div p {
-    line-height: 1.1;
+  /* Beside the clock, a second line of either text would push the desk off the screen. */
+  .tight {
+    min-width: 0;
+  }
+  .tight :is(h1, p) {
+    overflow: hidden;
+    line-height: 1.2;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  @media (max-width: 420px) {
+    .tight h1 {
+      font-size: var(--text-3);
+    }
   }
   .secret {
     margin-left: auto;

@@ -283,7 +283,7 @@ describe('the red table', () => {
     test('one tap catches a messenger, and there is no other command', async () => {
       openNight();
       expect(screen.getByText(/You command the red army\. Tap/)).toBeTruthy();
-      expect(screen.getByText(/It takes 2 catches to stop one majority/)).toBeTruthy();
+      expect(screen.getByText(/2 catches stop one majority/)).toBeTruthy();
       await take(departed('L1', 'P1', 'A2'));
       expect(screen.getAllByRole('button')).toEqual([button(way)]);
       await Promise.all([press(way), press(way)]);
