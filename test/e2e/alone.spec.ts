@@ -9,14 +9,21 @@ const PHONE = { width: 360, height: 780 };
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-test('a game with bots starts at the chosen difficulty', async ({ page }) => {
+test('one press starts a campaign with bots, which survives a reload and leaves the name empty', async ({ page }) => {
+  const player = new Person(page, 'Player');
   await page.goto('/');
-  await page.getByRole('group', { name: 'Difficulty' }).getByText('Hard', { exact: true }).click();
-  await page.getByRole('button', { name: 'As an officer' }).click();
-  await new Person(page, 'Player').atTable('P1');
-  await expect(page.getByRole('button', { name: 'Ask with #1' })).toBeVisible();
-  // The other difficulties offer a hint here.
-  await expect(page.getByRole('button', { name: 'Hint' })).toHaveCount(0);
+  await player.button('Play with bots').click();
+  await player.atTable('P1');
+  await ask(player, 1);
+  await player.button('Menu').click();
+  await player.button('End now').click();
+  await player.button('Yes, end it now').click();
+  await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
+  await page.reload();
+  await player.button('Next night').click();
+  await player.atTable('A1');
+  await page.goto('/');
+  await expect(page.getByLabel('Your name')).toHaveValue('');
 });
 
 test.describe('by touch', () => {
@@ -29,6 +36,7 @@ test.describe('by touch', () => {
     await page.getByLabel('Your name').fill('Li');
     await page.getByRole('button', { name: 'Create room' }).tap();
     await page.getByText('Settings', { exact: true }).tap();
+    await page.getByText('Single game', { exact: true }).tap();
     await page.getByRole('group', { name: 'Messenger travel time' }).getByText('Instant', { exact: true }).tap();
     const officer = new Person(page, 'Li');
     officer.hands = 'tap';
@@ -37,7 +45,6 @@ test.describe('by touch', () => {
       { match: { from: 'P2' }, do: 'capture' },
       { match: { from: 'P3' }, do: 'capture' },
     ]);
-    await page.getByRole('button', { name: 'Sit here: officer 1' }).tap();
     await page.getByRole('button', { name: 'Put bots in the 5 empty seats' }).tap();
     await page.getByRole('button', { name: 'Start game' }).tap();
     await ask(officer, 1);
@@ -61,10 +68,13 @@ test.describe('by keyboard', () => {
   test('a general answers a bot’s letters, and reads the verdict', async ({ page }) => {
     const keys = new Keys(page);
     await page.goto('/');
-    await keys.type('Your name', 'Wu');
     await keys.press('Create room');
+    await expect(page.getByLabel('What should your friends call you?')).toBeFocused();
+    await page.keyboard.type('Wu');
+    await page.keyboard.press('Enter');
     await page.waitForURL(/\/room\//);
     await keys.press('Settings');
+    await keys.choose('Mode', 'Single game');
     await keys.choose('Messenger travel time', 'Instant');
     await keys.press('Sit here: general 1');
     await keys.press('Put bots in the 5 empty seats');
@@ -84,7 +94,7 @@ test.describe('by keyboard', () => {
 
 test('a game that is played alone goes on at the server, from where it stands', async ({ page }) => {
   await page.goto('/');
-  await page.getByRole('button', { name: 'As an officer' }).click();
+  await page.getByRole('button', { name: 'Play with bots' }).click();
   // A room of this browser.
   await page.waitForURL(/\/room\/0/);
   await page.getByRole('button', { name: 'Menu' }).click();
@@ -133,11 +143,6 @@ class Keys {
   async again(name: string): Promise<void> {
     await expect(this.#page.locator(':focus')).toHaveText(name);
     await this.#page.keyboard.press('Enter');
-  }
-
-  async type(field: string, text: string): Promise<void> {
-    await this.#reach(field);
-    await this.#page.keyboard.type(text);
   }
 
   async choose(group: string, option: string): Promise<void> {

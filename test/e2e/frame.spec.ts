@@ -8,7 +8,7 @@ async function followLink({ page, name }: Person, code: string): Promise<void> {
   await page.goto(`/room/${code}`);
   await page.getByLabel('Your name').fill(name);
   await page.getByRole('button', { name: 'Join room' }).click();
-  await expect(page.getByRole('heading', { name: 'Seats' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Seats' })).toBeVisible();
 }
 
 test('an address inside the page that is none says so, and leads home', async ({ page }) => {
@@ -56,9 +56,9 @@ test('a code may be typed any way, and seats fill before everyone’s eyes', asy
   const code = await host.open();
   const guest = await Person.arrive(browser, 'Bob', {});
   await guest.join(code);
-  await expect(guest.page.getByText('The host will start the game')).toBeVisible();
+  await expect(guest.page.getByText('Waiting for Ada to start')).toBeVisible();
   await guest.sit('A2');
-  await expect(page.getByRole('listitem').filter({ hasText: /^general.*Bob/ })).toBeVisible();
+  await expect(page.getByRole('listitem').filter({ hasText: /Bob.*general 2/ })).toBeVisible();
   await expect(page.getByText('5 of 6 seats free')).toBeVisible();
 
   const begin = host.button('Start game');
@@ -105,7 +105,7 @@ test('whoever is removed is told, and comes again once the host agrees @long', a
   await guest.button('Ask to join').click();
   await expect(page.getByText('Bob is asking to join.')).toBeVisible();
   await page.getByRole('button', { name: 'Let them in' }).click();
-  await expect(guest.page.getByRole('heading', { name: 'Seats' })).toBeVisible();
+  await expect(guest.page.getByRole('region', { name: 'Seats' })).toBeVisible();
 });
 
 test('two people at one browser have a place each, and the host keeps theirs @long', async ({ page, context }) => {
@@ -119,7 +119,7 @@ test('two people at one browser have a place each, and the host keeps theirs @lo
   await other.page.close();
   const again = new Person(await context.newPage(), 'Bob');
   await again.join(code);
-  await expect(again.page.getByRole('listitem').filter({ hasText: /^general.*Bob.*you/ })).toBeVisible();
+  await expect(again.page.getByRole('listitem').filter({ hasText: /Bob.*general 2.*you/ })).toBeVisible();
 });
 
 test('a script that is none is refused line by line, and one that is right is kept @long', async ({ page }) => {
@@ -141,8 +141,8 @@ test('a script that is none is refused line by line, and one that is right is ke
 
 test('one tap plays with bots; the host ends it, reads the verdict and keeps the record', async ({ page }) => {
   await page.goto('/');
-  await page.getByRole('button', { name: 'As a general' }).click();
-  await expect(page.getByRole('heading', { name: 'general 1', level: 1 })).toBeVisible();
+  await page.getByRole('button', { name: 'Play with bots' }).click();
+  await expect(page.getByRole('heading', { name: 'officer 1', level: 1 })).toBeVisible();
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
   await page.getByRole('button', { name: 'Pause' }).click();
   await expect(page.getByText('The game is paused.', { exact: true })).toBeVisible();
@@ -152,7 +152,7 @@ test('one tap plays with bots; the host ends it, reads the verdict and keeps the
   await expect(page.getByText(/^\d+ s$/)).toHaveCount(1);
   await page.getByRole('button', { name: 'End now' }).click();
   await page.getByRole('button', { name: 'Yes, end it now' }).click();
-  await expect(page.getByRole('heading', { name: 'What you did as general 1' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'What you did as officer 1' })).toBeVisible();
   await expect(page.getByText('You didn’t break any rules.')).toBeVisible();
   await page.getByRole('heading', { name: 'Game record' }).click();
   const saving = page.waitForEvent('download');

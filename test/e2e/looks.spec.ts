@@ -51,7 +51,11 @@ test('a way through a room: first page, lobby, watching, verdict', async ({ page
   await lookAround(page, 'home');
   await page.getByLabel(/Your name|你的名字/).fill('Ada 小明');
   await page.getByRole('button', { name: /^(Create room|创建房间)$/ }).click();
+  await expect(page.getByRole('button', { name: /^(Leave seat|离席)/ })).toBeVisible();
+  await lookAround(page, 'campaign-lobby');
+  await page.getByRole('button', { name: /^(Leave seat|离席)/ }).click();
   await page.getByText(/^(Settings|设置)$/).click();
+  await page.getByText(/^(Single game|单局)$/).click();
   await page.getByText(/^(Advanced|高级设置)$/).click();
   await lookAround(page, 'lobby');
 
@@ -60,7 +64,7 @@ test('a way through a room: first page, lobby, watching, verdict', async ({ page
   await lookAround(guest, 'join');
   await guest.getByLabel(/Your name|你的名字/).fill('عبد');
   await guest.getByRole('button', { name: /Join room|加入房间/ }).click();
-  await expect(guest.getByRole('heading', { name: /^(Seats|席位)$/ })).toBeVisible();
+  await expect(guest.getByRole('region', { name: /^(Seats|席位)$/ })).toBeVisible();
 
   await page.getByRole('button', { name: /Put bots in|个空席位安排机器人/ }).click();
   await page.getByRole('button', { name: /Start game|开始对局/ }).click();

@@ -87,12 +87,12 @@ test('namesakes share a computer in a plain room @long', async ({ page, baseURL 
   await expect(tab.getByRole('button', { name: 'I’m Ada (2)' })).toBeVisible();
   await look(tab, 'door-name-taken', 'phone-light-en');
   await press(tab, 'I’m someone else with this name');
-  await expect(tab.getByRole('heading', { name: 'Seats' })).toBeVisible();
+  await expect(tab.getByRole('region', { name: 'Seats' })).toBeVisible();
   tab = await reopen(tab, `/room/${host.code}`);
   await expect(tab.getByText('You’ve joined as Ada (3)')).toBeVisible();
   await press(tab, 'Not you? Switch');
   await press(tab, 'Continue as Ada (2)');
-  await expect(tab.getByRole('heading', { name: 'Seats' })).toBeVisible();
+  await expect(tab.getByRole('region', { name: 'Seats' })).toBeVisible();
   await tab.reload();
   await expect(tab.getByText('You’ve joined as Ada (2)')).toBeVisible();
   host.close();

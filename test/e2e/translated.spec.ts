@@ -56,7 +56,7 @@ test('an officer proposes, and sees what comes of it', async ({ page }) => {
   await translate(page);
   await page.getByLabel('Your name').fill('Li');
   await page.getByRole('button', { name: 'Create room' }).click();
-  await page.getByText('Settings', { exact: true }).click();
+  await new Person(page, 'Li').chooseSingleGame();
   await page.getByRole('group', { name: 'Messenger travel time' }).getByText('Instant', { exact: true }).click();
   await page.getByRole('button', { name: 'Sit here: officer 1' }).click();
   await page.getByRole('button', { name: 'Put bots in the 5 empty seats' }).click();

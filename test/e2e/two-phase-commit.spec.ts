@@ -146,7 +146,7 @@ test('one person plays it with bots, from the home page and without a network', 
   await page.goto(home);
   await goOffline(page, server);
   await page.getByRole('group', { name: 'Protocol' }).getByText('Two-phase commit').click();
-  await officer.button('As an officer').click();
+  await officer.button('Play with bots').click();
   await expect(heading(officer, 'Ask every general whether they’re ready')).toBeVisible();
   const { words, controls, text } = await inSight(page);
   expect(words, text).toBeLessThanOrEqual(45);

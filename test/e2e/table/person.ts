@@ -81,8 +81,24 @@ export class Person {
     await this.move(drawer.getByRole('button', { name: `Attack at ${time}` }));
   }
 
-  /** Opens a room from the home page; returns its code. */
+  /** Opens a room for a single game, with its host watching and nobody seated on arrival. Returns its code. */
   async open(): Promise<string> {
+    const code = await this.openCampaign();
+    await this.chooseSingleGame();
+    await this.page.getByText('Settings', { exact: true }).click();
+    return code;
+  }
+
+  /** In a new room's lobby. The host stands up, and the settings stay open. */
+  async chooseSingleGame(): Promise<void> {
+    await this.button(/^Leave seat/).click();
+    await this.page.getByText('Settings', { exact: true }).click();
+    await this.page.getByText('Single game', { exact: true }).click();
+    await expect(this.button('Start game')).toBeVisible();
+  }
+
+  /** Creates a room from the home page, and returns its code. */
+  async openCampaign(): Promise<string> {
     await this.page.goto('/');
     await this.page.getByLabel('Your name').fill(this.name);
     await this.button('Create room').click();

@@ -1,0 +1,158 @@
+/** The panel between nights, the finale and its honours. */
+import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { honoursOf, rankOf } from '../../client/campaign/score.ts';
+import type { RoomModel } from '../../client/play/room-model.svelte.ts';
+import NextMission from '../../client/room/NextMission.svelte';
+import { nightBriefing, nightTitle } from '../../client/words/missions.ts';
+import { OUTLINES } from '../../shared/protocols.ts';
+import type { Sight } from '../../shared/room/state.ts';
+import type { CampaignView, NightView, RoomView } from '../../shared/wire/room-view.ts';
+import { friendsView } from './support/friends.ts';
+
+afterEach(cleanup);
+
+const WON = { agreed: true, together: true, clean: true };
+const LOST = { agreed: false, together: false, clean: true };
+const FRIENDS = { P1: 'Ada', A1: 'Bo', A2: 'Cy' };
+
+function night(number: number, stars: NightView['stars'], places: Readonly<Record<string, Sight>>): NightView {
+  const players = Object.entries(places).map(([name, place]) => ({
+    ...{ member: name, name, place },
+    hunches: { right: 0, of: 0 },
+  }));
+  return { session: `g${number}`, number, stars, open: true, players };
+}
+
+function afterNight(number: number, you: string, campaign: Partial<CampaignView> = {}, rest: Partial<RoomView> = {}) {
+  const nights = Array.from({ length: number }, (_, i) => night(i + 1, WON, { Ada: 'P1', Bo: 'A1', Cy: 'A2' }));
+  const mission = rest.mission ?? { number, finished: true, nextIn: null };
+  const view = friendsView(FRIENDS, you, { night: number, nights, ...campaign }, { phase: 'over', ...rest, mission });
+  const arrange = vi.fn();
+  render(NextMission, { model: { arrange } as unknown as RoomModel, view, mission });
+  return arrange;
+}
+
+const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
+const counting = (number: number) => ({ mission: { number, finished: true, nextIn: 30_000 } });
+
+test('every night of every protocol has a name and a briefing, in a later campaign too', () => {
+  for (const { id: protocol, nights } of OUTLINES) {
+    for (let number = 1; number <= nights.length; number += 1) {
+      expect(nightTitle({ protocol }, number + nights.length)).toMatch(new RegExp(`^Night ${number}: \\w`));
+      expect(nightBriefing({ protocol }, number)).not.toBe('');
+    }
+  }
+});
+
+describe('between nights', () => {
+  test('Ready comes first, with who is awaited, the countdown, the next seat and the score', async () => {
+    const arrange = afterNight(2, 'Bo', { ready: ['Ada'], next: 'P2' }, counting(2));
+    expect(screen.getAllByRole('button')[0]?.textContent.trim()).toBe('Ready');
+    expect(screen.getByRole('status').textContent).toBe('Waiting for Cy');
+    expect(screen.getByRole('timer').textContent).toBe('Starts in 30 s');
+    for (const text of ['Night 3: Stragglers', 'You’ll be officer 2.', '6 of 6 stars so far']) screen.getByText(text);
+    expect(screen.getAllByRole('button', { name: /^Replay night/ })).toHaveLength(2);
+    await press('Ready');
+    expect(arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on: true });
+  });
+
+  test('a host who is ready can take it back, or start without the others', async () => {
+    const arrange = afterNight(2, 'Ada', { ready: ['Ada'] });
+    expect(screen.getByRole('status').textContent).toBe('Waiting for Bo and Cy');
+    await press('Ready');
+    await press('Start now');
+    expect(arrange.mock.calls).toEqual([[{ type: 'ready', on: false }], [{ type: 'start' }]]);
+  });
+
+  test('nobody waits for a player who is away, and one whom a bot replaced just presses Ready', async () => {
+    const seats = friendsView(FRIENDS, 'Bo').seats.map((one) => ({ ...one, bot: true, here: one.name !== 'Cy' }));
+    const arrange = afterNight(2, 'Bo', { ready: ['Ada'] }, { seats });
+    expect(screen.getByRole('status').textContent).toBe('Everyone is waiting for you');
+    await press('Ready');
+    expect(arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on: true });
+  });
+
+  test.each([
+    [1, 1],
+    [2, 0],
+    [6, 0],
+  ])('after mission %i, the note that mistakes play out is shown %i times', (number, times) => {
+    afterNight(1, 'Bo', {}, { mission: { number, finished: true, nextIn: null } });
+    expect(screen.queryAllByText(/nobody stops a mistake/)).toHaveLength(times);
+  });
+
+  test('a reaction is sent, and a friend’s stands beside their name', async () => {
+    const arrange = afterNight(1, 'Bo', { reactions: { Cy: 'sorry' } });
+    expect(screen.getByRole('img', { name: 'My fault!' }).closest('li')?.textContent).toContain('Cy');
+    await press('Ha ha!');
+    expect(arrange).toHaveBeenCalledExactlyOnceWith({ type: 'react', with: 'laugh' });
+  });
+
+  test('alone, the button is Next night and nobody is awaited', () => {
+    afterNight(1, 'Ada', {}, { seats: friendsView({ P1: 'Ada' }, 'Ada').seats });
+    screen.getByRole('button', { name: 'Next night' });
+    expect(screen.queryByRole('status')).toBeNull();
+    expect(screen.queryByRole('group', { name: 'React' })).toBeNull();
+  });
+
+  test('a class has no host controls, and no replay that it withholds', () => {
+    afterNight(1, 'Ada', { ready: ['Ada'], nights: [{ ...night(1, WON, {}), open: false }] }, { class: 'CCCC33' });
+    screen.getByRole('button', { name: 'Ready', pressed: true });
+    expect(screen.queryByRole('button', { name: /Start now|Replay/ })).toBeNull();
+  });
+
+  test('a room on the old ladder shows only its mission and countdown', () => {
+    afterNight(2, 'Bo', {}, { campaign: null, ...counting(2) });
+    expect(document.body.textContent.replaceAll(/\s+/g, ' ').trim()).toBe('Mission 3 Starts in 30 s');
+  });
+});
+
+describe('the finale', () => {
+  test('gives the total, a rank, an honour for each friend and another go', async () => {
+    const nights = [WON, WON, LOST, WON, WON].map((stars, i) => night(i + 1, stars, { Ada: 'P1', Bo: 'A1', Cy: 'red' }));
+    const arrange = afterNight(5, 'Bo', { nights });
+    screen.getByRole('img', { name: '13 of 15 stars' });
+    screen.getByText('Masters of consensus');
+    screen.getByText('2 more stars would earn the next rank.');
+    const honours = within(screen.getByRole('list', { name: 'Honours' })).getAllByRole('listitem');
+    expect(honours.map(({ textContent }) => textContent.replaceAll(/\s+/g, ' ').trim())).toEqual([
+      'Ada · Master planner Won 13 stars as an officer',
+      'Bo · Steady hand Won 13 stars as a general',
+      'Cy · Terror of the night Won a night as the red army',
+    ]);
+    await press('Play again');
+    expect(arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on: true });
+  });
+
+  test('gives no rank until the last night is judged', () => {
+    afterNight(5, 'Bo', { nights: [night(5, null, { Bo: 'A1' })] });
+    expect(screen.queryByText('Lost in the fog')).toBeNull();
+    expect(screen.queryByRole('list', { name: 'Honours' })).toBeNull();
+  });
+
+  test.each([
+    [15, 15, 'Living legends', null],
+    [12, 15, 'Masters of consensus', 15],
+    [11, 15, 'Seasoned campaigners', 12],
+    [0, 15, 'Lost in the fog', 5],
+    [12, 12, 'Living legends', null],
+  ])('%i of %i stars: %s', (stars, most, title, next) => {
+    expect(rankOf(stars, most)).toEqual({ title, next });
+  });
+
+  test('honours hunches only if they beat guessing', () => {
+    const titleWith = (right: number) => {
+      const one = night(1, WON, { Ada: 'P1' });
+      return honoursOf([{ ...one, players: one.players.map((p) => ({ ...p, hunches: { right, of: 4 } })) }])[0]?.title;
+    };
+    expect([titleWith(3), titleWith(2)]).toEqual(['Sixth sense', 'Master planner']);
+  });
+
+  test('leaves nobody out of ten, even after a campaign without a star', () => {
+    const places = Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`Friend ${i}`, 'A1' as const]));
+    const reasons = (stars: NightView['stars']) => honoursOf([night(1, stars, places)]).map(({ reason }) => reason);
+    expect(reasons({ ...LOST, clean: false })).toEqual(Array.from({ length: 10 }, () => 'Held out for a night'));
+    expect(reasons(WON)).not.toContain('Held out for a night');
+  });
+});

@@ -1,0 +1,164 @@
+/** From the home page into a campaign's lobby, and to a seat. */
+import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { tick } from 'svelte';
+import { afterEach, describe, expect, test } from 'vitest';
+import { remember } from '../../client/browser/storage.ts';
+import { Connection } from '../../client/net/connection.svelte.ts';
+import { recallName, rememberName } from '../../client/net/credentials.ts';
+import { stopWantingSeat, wantSeat, wantsSeat } from '../../client/net/wanted-seat.ts';
+import HomePage from '../../client/pages/HomePage.svelte';
+import RoomPages from '../../client/pages/RoomPages.svelte';
+import { RoomModel } from '../../client/play/room-model.svelte.ts';
+import { campaignSettings } from '../../shared/room/campaign.ts';
+import type { RoomCommand } from '../../shared/room/commands.ts';
+import { defaultSettings } from '../../shared/room/settings.ts';
+import type { RoomView } from '../../shared/wire/room-view.ts';
+import { FakeLine, settled } from './support/fake-socket.ts';
+import { friendsView } from './support/friends.ts';
+import { fakeLines, fakeWays } from './support/stand-ins.ts';
+
+const lines = fakeLines();
+const { goToRoom } = fakeWays();
+
+const CODE = 'K7Q4MX';
+const TOKEN = 't'.repeat(32);
+const SIT = { type: 'sit', seat: 'needed' };
+let model: RoomModel | undefined;
+
+afterEach(() => {
+  cleanup();
+  model?.close();
+  stopWantingSeat(CODE);
+});
+
+async function enter(view: RoomView) {
+  const line = new FakeLine();
+  model = new RoomModel(new Connection(line), { code: CODE, token: TOKEN });
+  line.open();
+  await settled();
+  line.take('enter').answer({ ok: true, room: view, log: null, verdict: null });
+  await line.flush();
+  render(RoomPages, { model });
+  await tick();
+  return {
+    async show(room: RoomView): Promise<void> {
+      line.send('room', room);
+      await line.flush();
+    },
+    /** Acknowledges the commands that were sent since the last call. */
+    async sent(): Promise<readonly RoomCommand[]> {
+      const commands: RoomCommand[] = [];
+      for (await tick(), await settled(); line.asked.length > 0; await line.flush()) {
+        const { request, answer } = line.take('arrange');
+        commands.push(request.command);
+        answer({ ok: true });
+      }
+      return commands;
+    },
+  };
+}
+
+const press = async (name: string) => fireEvent.click(await screen.findByRole('button', { name }));
+
+describe('the home page', () => {
+  test('Create room asks for a missing name on the spot, and Enter then opens a campaign', async () => {
+    render(HomePage);
+    await press('Create room');
+    const field = await screen.findByLabelText<HTMLInputElement>('What should your friends call you?');
+    expect(document.activeElement).toBe(field);
+    await fireEvent.submit(field.form ?? field);
+    expect(screen.getByRole('alert').textContent).toBe('Enter the name you want others to see.');
+    expect(lines).toHaveLength(0);
+
+    await fireEvent.input(field, { target: { value: 'Ada' } });
+    await fireEvent.submit(field.form ?? field);
+    const [line = new FakeLine()] = lines;
+    line.open();
+    await settled();
+    const { request, answer } = line.take('open');
+    expect(request).toMatchObject({ name: 'Ada', settings: campaignSettings({}) });
+    answer({ ok: true, code: CODE, token: TOKEN });
+    await line.flush();
+    await settled();
+    expect(goToRoom).toHaveBeenCalledExactlyOnceWith(CODE);
+    expect(wantsSeat(CODE)).toBe(true);
+  });
+
+  test.each(['Player', '玩家'])('“%s” from a solo game is never offered as the name', (standIn) => {
+    remember('name', standIn);
+    expect(recallName()).toBe('');
+    rememberName('Ada');
+    rememberName(standIn);
+    expect(recallName()).toBe('Ada');
+  });
+});
+
+describe('a newcomer', () => {
+  const watching = (rest: Partial<RoomView> = {}) => friendsView({ P1: 'Ada' }, 'Bo', {}, rest);
+  const seated = friendsView({ P1: 'Ada', P2: 'Bo' }, 'Bo');
+
+  test('is seated once, and can stand up to watch', async () => {
+    wantSeat(CODE);
+    const room = await enter(watching());
+    expect(await room.sent()).toEqual([SIT]);
+    await room.show(seated);
+    await press('Leave seat: officer 2');
+    await room.show(watching());
+    expect(await room.sent()).toEqual([{ type: 'stand' }]);
+  });
+
+  test('who comes during a night is told so, and seated afterwards', async () => {
+    wantSeat(CODE);
+    const room = await enter(watching({ phase: 'playing' }));
+    await screen.findByText(/You’ll get a seat at dawn/);
+    expect(await room.sent()).toEqual([]);
+    await room.show(watching({ phase: 'over' }));
+    expect(await room.sent()).toEqual([SIT]);
+  });
+
+  test('chooses in a single game, where Take any seat also asks for the role that is needed', async () => {
+    wantSeat(CODE);
+    const room = await enter(watching({ mission: null, campaign: null }));
+    expect(await room.sent()).toEqual([]);
+    await press('Take any seat');
+    expect(await room.sent()).toEqual([SIT]);
+  });
+
+  test('gets another seat when a change of protocol takes theirs away', async () => {
+    const room = await enter(seated);
+    await room.show(watching({ protocol: 'two-phase-commit' }));
+    expect(await room.sent()).toEqual([SIT]);
+  });
+});
+
+describe('the lobby', () => {
+  const hosting = (settings = campaignSettings({})) => friendsView({ P1: 'Ada', A1: 'Bo' }, 'Ada', {}, { settings });
+
+  test('shows the nights and the red army’s seat, and starts with one press', async () => {
+    const room = await enter(hosting());
+    expect((await screen.findByRole('list', { name: 'Nights' })).children).toHaveLength(5);
+    screen.getByText(/Stop them agreeing on a time\.\s+Everyone takes turns\./);
+    expect(screen.queryByRole('button', { name: /Put (a )?bot/ })).toBeNull();
+    for (const name of ['Sit here: the red army', 'Sit here: general 2', 'Start the campaign']) await press(name);
+    expect(await room.sent()).toEqual([{ type: 'command' }, { type: 'sit', seat: 'A2' }, { type: 'start' }]);
+  });
+
+  test('offers a seventh friend a seat, because the campaign grows', async () => {
+    await enter(friendsView({ P1: 'Ada', P2: 'b', P3: 'c', A1: 'd', A2: 'e', A3: 'f' }, 'Gus'));
+    expect(await screen.findByRole('button', { name: 'Take any seat' })).toBeTruthy();
+  });
+
+  test('lets the host switch to the other protocol’s campaign, to a single game and back', async () => {
+    const commit = { protocol: 'two-phase-commit' };
+    const room = await enter(hosting());
+    for (const [option, settings] of [
+      ['Two-phase commit', campaignSettings(commit)],
+      ['Single game', defaultSettings(commit)],
+      ['Campaign', campaignSettings(commit)],
+    ] as const) {
+      await fireEvent.click(await screen.findByLabelText(option));
+      await room.show(hosting(settings));
+      expect(await room.sent()).toEqual([{ type: 'settle', settings }]);
+    }
+  });
+});

@@ -1,0 +1,129 @@
+/** A campaign as a guest on a phone and as a class see it. */
+import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
+import { dueInCampaign } from '../../shared/paxos/play/night.ts';
+import { campaignSettings } from '../../shared/room/campaign.ts';
+import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
+import { LivePlayer } from '../support/live-player.ts';
+import { expect, test } from './fixtures.ts';
+import { attend } from './table/class.ts';
+import { promise } from './table/general.ts';
+import { look, lookAround, PHONE } from './table/look.ts';
+import { Person } from './table/person.ts';
+
+test.use({ viewport: PHONE });
+
+const SPEED = 8;
+/** How long a scripted officer waits for progress before it retries, in milliseconds of game time. */
+const PATIENCE = 15_000;
+
+/** The friends make their moves at eight times the speed, until the night ends by itself. */
+async function playUntilDawn(host: LivePlayer, friends: readonly LivePlayer[]): Promise<void> {
+  await host.arrange({ type: 'speed', speed: SPEED });
+  const isOver = async (): Promise<boolean> => {
+    for (const friend of friends) {
+      if (friend.session !== friend.room?.game?.session) await friend.enter(true);
+      const now = (friend.room?.game?.now ?? 0) + (performance.now() - seenAt(friend)) * SPEED;
+      const move = dueInCampaign(friend.view, now, PATIENCE);
+      if (move !== null) await friend.act(move);
+    }
+    return host.room?.phase === 'over';
+  };
+  await expect.poll(isOver, { intervals: [100] }).toBe(true);
+  await host.arrange({ type: 'speed', speed: 1 });
+}
+
+const seen = new WeakMap<object, number>();
+
+/** When this player's room view, and so its game time, was first looked at. */
+function seenAt({ room }: LivePlayer): number {
+  if (room !== null && !seen.has(room)) seen.set(room, performance.now());
+  return seen.get(room ?? {}) ?? 0;
+}
+
+test('a guest plays two nights through a reload and a dropout, and replays the first', async ({ page, baseURL }) => {
+  const host = await new LivePlayer(baseURL ?? '', 'Ada').open(campaignSettings({}));
+  await host.sit('P1');
+  const guest = new Person(page, 'Bo');
+  await guest.join(host.code);
+  await expect(guest.button('Leave seat: general 1')).toBeVisible();
+  const seated = async (name: string, seat: 'P2' | 'P3' | 'A2' | 'A3'): Promise<LivePlayer> => {
+    const friend = await new LivePlayer(baseURL ?? '', name).join(host.code);
+    await friend.sit(seat);
+    return friend;
+  };
+  const dropout = await seated('Cy', 'A2');
+  const friends = [host, await seated('Di', 'A3'), await seated('Ed', 'P2'), await seated('Flo', 'P3')];
+  await expect(page.getByText('Flo', { exact: true })).toBeVisible();
+
+  await host.arrange({ type: 'start' });
+  await host.enter(true);
+  await host.do({ type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 });
+  await promise(guest, 1);
+  await page.reload();
+  await expect(page.getByRole('region', { name: 'Your notebook' })).toContainText('#1');
+  await playUntilDawn(host, [...friends, dropout]);
+
+  const panel = page.getByRole('region', { name: 'Before the next night' });
+  await expect(panel).toContainText('Night 2: The lost proposal');
+  await expect(panel).toContainText('You’ll be officer 2.');
+  await host.arrange({ type: 'react', with: 'laugh' });
+  await expect(panel.getByRole('listitem').filter({ hasText: 'Ada' }).getByLabel('Ha ha!')).toBeVisible();
+  await lookAround(page, 'between-nights');
+  for (const friend of friends) await friend.arrange({ type: 'ready', on: true });
+  await guest.button('Ready').click();
+  await expect(panel).toContainText('Waiting for Cy');
+  dropout.close();
+
+  await guest.atTable('P2');
+  await playUntilDawn(host, friends);
+  await expect(panel).toContainText('Night 3: Stragglers');
+  await expect(panel.getByRole('listitem').filter({ hasText: 'Cy' })).toContainText('away');
+  expect(host.room?.campaign?.nights.map(({ stars }) => stars?.agreed)).toEqual([true, true]);
+
+  await guest.button('Replay night 1').click();
+  await page.waitForURL(/\/replay\/./);
+  // Only the whole record can be viewed from somebody else's seat.
+  await expect(page.getByLabel('View as')).toContainText('Ada');
+  await expect(page.locator('.player [data-seat=A1]')).toContainText('Bo');
+  for (const friend of friends) friend.close();
+});
+
+test('a class sees each room’s mission, and a latecomer joins people @long', async ({
+  browser,
+  page,
+  baseURL: origin,
+}) => {
+  const baseURL = origin ?? '';
+  const instructor = new LiveInstructor(baseURL, 'instructor');
+  const code = await instructor.openClass(CLASS_DEFAULTS);
+  for (let i = 1; i <= 11; i += 1) await new LiveStudent(baseURL, `student ${i}`).attend(code, `Student ${i}`);
+  const student = await attend(browser, code, 'Ann', { baseURL, viewport: PHONE });
+  const steps = (['arrive', 'missions', 'end'] as const).map((kind) => ({ kind, minutes: 10 }));
+  for (const command of [
+    { type: 'plan', steps },
+    { type: 'step', from: 0, to: 1 },
+  ] as const) {
+    await instructor.request('teach', { id: instructor.newId(), command });
+  }
+  await expect(student.page.getByText('Mission 1: Rival plans')).toBeVisible();
+  await look(student.page, 'mission', 'student');
+  const late = await Person.arrive(browser, 'Lee', { viewport: PHONE });
+  await late.page.goto('/');
+  await late.page.getByLabel('Room or class code').fill(code);
+  await late.page.getByLabel('Your name').fill(late.name);
+  await late.button('Join').click();
+  await expect(late.page.getByText('You’ll get a seat of your own in the next mission.')).toBeVisible();
+  await look(late.page, 'mission', 'latecomer');
+
+  await page.goto(`/desk/${code}#${instructor.token}`);
+  await expect(page.getByText('Let them play.')).toBeVisible();
+  await expect(page.getByText('Mission 1 · 0 finished')).toHaveCount(2);
+  await look(page, 'mission', 'dashboard');
+  await page.goto(`/desk/${code}/wall`);
+  await expect(page.getByRole('listitem').filter({ hasText: /^Room/ })).toHaveText([
+    'Room 1 mission 1',
+    'Room 2 mission 1',
+  ]);
+  await look(page, 'mission', 'projector');
+  for (const one of [student, late]) await one.page.context().close();
+});
