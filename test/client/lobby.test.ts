@@ -1,7 +1,8 @@
 /** From the home page into a campaign's lobby, and to a seat. */
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import * as navigation from '../../client/browser/navigation.ts';
 import { remember } from '../../client/browser/storage.ts';
 import { Connection } from '../../client/net/connection.svelte.ts';
 import { recallName, rememberName } from '../../client/net/credentials.ts';
@@ -62,6 +63,7 @@ const press = async (name: string) => fireEvent.click(await screen.findByRole('b
 
 describe('the home page', () => {
   test('Create room asks for a missing name on the spot, and Enter then opens a campaign', async () => {
+    vi.spyOn(navigation, 'readyRoom').mockReturnValue();
     render(HomePage);
     await press('Create room');
     const field = await screen.findByLabelText<HTMLInputElement>('What should your friends call you?');
