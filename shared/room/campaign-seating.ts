@@ -1,7 +1,7 @@
 /** Who plays where in a campaign among friends. The game grows with the company, seats rotate, and bots fill the rest. */
 import { armyOf, isProposer, type Seat } from '../game/seats.ts';
 import { outlineOf, type Named } from '../protocols.ts';
-import { campaignSettings, nightOf, type FinishedNight } from './campaign.ts';
+import { campaignSettings, nightOf, redIn } from './campaign.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { placeAfter } from './seating.ts';
 import { seatOf, type RoomState, type Sight } from './state.ts';
@@ -82,10 +82,6 @@ export function nextLineup(room: RoomState): Lineup {
     if (seat !== undefined) places.set(member, seat);
   }
   return { mission, armies, places };
-}
-
-function redIn(night: FinishedNight | undefined): Member | null {
-  return [...(night?.places ?? [])].find(([, place]) => place === 'red')?.[0] ?? null;
 }
 
 /** A red army that the friends chose plays every night. One that was drafted for its own night goes home afterwards. */

@@ -21,6 +21,12 @@ export interface Hunch {
   readonly right: boolean;
 }
 
+export interface Score {
+  readonly stars: Stars;
+  /** In milliseconds of game time. */
+  readonly length: number;
+}
+
 export interface FinishedNight {
   readonly session: string;
   readonly mission: number;
@@ -29,7 +35,7 @@ export interface FinishedNight {
   readonly witnesses: readonly Member[];
   readonly hunches: readonly Hunch[];
   /** Null until the game is judged. */
-  readonly stars: Stars | null;
+  readonly score: Score | null;
 }
 
 /** The room deals the rest of each night when it starts, so that these settings tell the host nothing. */
@@ -68,4 +74,8 @@ export function nightsSoFar({ settings, nights, phase, intermission }: RoomState
 export function mayOpenNight({ nights, withheld, host }: RoomState, member: Member, session: string): boolean {
   const night = nights.find((one) => one.session === session);
   return night !== undefined && (member === host || (!withheld && night.witnesses.includes(member)));
+}
+
+export function redIn(night: FinishedNight | undefined): Member | null {
+  return [...(night?.places ?? [])].find(([, place]) => place === 'red')?.[0] ?? null;
 }

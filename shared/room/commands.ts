@@ -1,7 +1,6 @@
 /** The commands of a room. The sender is a separate argument, never part of the command. */
 import type { Seat } from '../game/seats.ts';
-import type { Stars } from '../game/verdict.ts';
-import type { Reaction } from './campaign.ts';
+import type { Reaction, Score } from './campaign.ts';
 import type { Aid, Member, Reply } from './events.ts';
 import type { RoomSettings } from './settings.ts';
 
@@ -52,7 +51,7 @@ export type InternalRoomCommand =
   | { readonly type: 'freeze'; readonly still: boolean }
   | { readonly type: 'thaw' }
   | { readonly type: 'close' }
-  | { readonly type: 'score'; readonly session: string; readonly stars: Stars }
+  | { readonly type: 'score'; readonly session: string; readonly score: Score }
   /** Closes the records of the nights to all but the host, or opens them again. */
   | { readonly type: 'withhold'; readonly on: boolean }
   /** Forgets the last game, which is over. */

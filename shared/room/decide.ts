@@ -236,8 +236,8 @@ export function decideRoomInternal(room: RoomState, command: InternalRoomCommand
     case 'thaw':
       return done(...(room.frozen === null ? [] : [{ type: 'thawed' } as const]));
     case 'score': {
-      const isDue = room.nights.some(({ session, stars }) => session === command.session && stars === null);
-      return isDue ? done({ type: 'scored', session: command.session, stars: command.stars }) : done();
+      const isDue = room.nights.some(({ session, score }) => session === command.session && score === null);
+      return isDue ? done({ type: 'scored', session: command.session, score: command.score }) : done();
     }
     case 'withhold':
       return room.nights.length === 0 || room.withheld === command.on

@@ -1,8 +1,7 @@
 /** The log of a room: who is in it and who sits where, from its opening on. Its games have logs of their own. */
 import type { Move } from '../game/commands.ts';
 import type { Seat } from '../game/seats.ts';
-import type { Stars } from '../game/verdict.ts';
-import type { Hunch, Reaction } from './campaign.ts';
+import type { Hunch, Reaction, Score } from './campaign.ts';
 import type { RoomSettings } from './settings.ts';
 
 /** A pseudonym, `m1`, `m2` … Names are stored separately, so they can be deleted without changing any log. */
@@ -70,7 +69,7 @@ export type RoomEvent =
   | (Hunch & { readonly type: 'guessed'; readonly seq: number })
   | { readonly type: 'over' }
   /** A night of a campaign has been judged. */
-  | { readonly type: 'scored'; readonly session: string; readonly stars: Stars }
+  | { readonly type: 'scored'; readonly session: string; readonly score: Score }
   | { readonly type: 'readied'; readonly member: Member; readonly on: boolean }
   | { readonly type: 'reacted'; readonly member: Member; readonly with: Reaction }
   /** The room's class closes the records of the nights while a question is open, and then opens them again. */

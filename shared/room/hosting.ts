@@ -28,6 +28,8 @@ export interface NightTable {
   readonly people: readonly Seat[];
   /** A person commands the red army. */
   readonly red: boolean;
+  /** The room's last few nights: their lengths in game time, and whether a person commanded the red army. */
+  readonly earlier: readonly { readonly length: number; readonly red: boolean }[];
 }
 
 /** It replaces the room's settings in the game's header. A protocol may add its own secrets. */

@@ -235,8 +235,8 @@ export function evolveRoom(room: RoomState, event: RoomEvent): RoomState {
       return { ...room, phase: 'over', intermission, nights: withTonight(room) };
     }
     case 'scored': {
-      const { session, stars } = event;
-      return { ...room, nights: room.nights.map((night) => (night.session === session ? { ...night, stars } : night)) };
+      const { session, score } = event;
+      return { ...room, nights: room.nights.map((night) => (night.session === session ? { ...night, score } : night)) };
     }
     case 'readied': {
       const others = room.ready.filter((member) => member !== event.member);
@@ -259,7 +259,7 @@ function withTonight(room: RoomState): readonly FinishedNight[] {
   const { settings, session, members, hunches, nights } = room;
   const { campaign, mission = 1 } = settings;
   if (campaign === undefined || session === null) return nights;
-  const tonight = { session, mission, places: sightsIn(room), witnesses: [...members.keys()], hunches, stars: null };
+  const tonight = { session, mission, places: sightsIn(room), witnesses: [...members.keys()], hunches, score: null };
   return [...nights, tonight].slice(-NIGHTS_KEPT);
 }
 

@@ -124,15 +124,15 @@ function campaignOf({ state, names, missions }: ViewedRoom, viewer: Member): Cam
   if (!settings.campaign) return null;
   const { round, number, length } = nightOf(settings, settings.mission ?? 1);
   const isOn = phase === 'playing';
-  const nights = nightsSoFar(state).map(({ session, mission, stars, places, hunches: all }) => ({
+  const nights = nightsSoFar(state).map(({ session, mission, score, places, hunches: all }) => ({
     session,
     number: nightOf(settings, mission).number,
-    stars,
+    stars: score?.stars ?? null,
     open: mayOpenNight(state, viewer, session),
     players: [...places].map(([member, place]) => {
       const own = all.filter((hunch) => hunch.member === member);
-      const score = { right: own.filter(({ right }) => right).length, of: own.length };
-      return { member, name: names.get(member) ?? null, place, hunches: score };
+      const count = { right: own.filter(({ right }) => right).length, of: own.length };
+      return { member, name: names.get(member) ?? null, place, hunches: count };
     }),
   }));
   return {

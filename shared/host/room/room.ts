@@ -413,7 +413,8 @@ export class Room implements Running, StreamOwner, PendingOwner {
   async #score(game: Game): Promise<void> {
     const frame = await this.deps.verdicts.of(game).catch(() => null);
     if (frame === null || this.gone) return;
-    this.#pending.runInternal({ type: 'score', session: game.session, stars: game.protocol.stars(frame.verdict) });
+    const score = { stars: game.protocol.stars(frame.verdict), length: game.now() };
+    this.#pending.runInternal({ type: 'score', session: game.session, score });
   }
 }
 

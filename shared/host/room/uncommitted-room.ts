@@ -6,7 +6,7 @@ import { roomStream } from '../base/stream-names.ts';
 import { Dice } from '../../game/dice.ts';
 import type { GameHeader } from '../../game/header.ts';
 import { partOf } from '../../protocols.ts';
-import { nightOf } from '../../room/campaign.ts';
+import { nightOf, redIn } from '../../room/campaign.ts';
 import type { InternalRoomCommand } from '../../room/commands.ts';
 import { decideRoomInternal } from '../../room/decide.ts';
 import type { Member, RoomEvent } from '../../room/events.ts';
@@ -174,10 +174,13 @@ export class UncommittedRoom {
 const LAST_ORDERS_MS = 20_000;
 
 /** The plot follows from the game's secret seed, so not even the host can know it. */
-function nightHeader({ settings, chairs, red }: RoomState, session: string, seed: string): GameHeader {
-  const { id, number } = nightOf(settings, settings.mission ?? 1);
+function nightHeader({ settings, chairs, red, nights }: RoomState, session: string, seed: string): GameHeader {
+  const { id, number, length } = nightOf(settings, settings.mission ?? 1);
   const people = [...chairs].flatMap(([seat, { member, bot }]) => (member === null || bot ? [] : [seat]));
-  const table = { id, armies: settings.armies, people, red: red !== null };
+  const earlier = nights
+    .slice(-length)
+    .flatMap((night) => (night.score === null ? [] : [{ length: night.score.length, red: redIn(night) !== null }]));
+  const table = { id, armies: settings.armies, people, red: red !== null, earlier };
   const { catches, backOff, ...dealt } = partOf(settings, 'hosting').dealNight(table, new Dice(`${seed} plot`));
   const level = number === 1 ? 'guided' : 'exam';
   return {

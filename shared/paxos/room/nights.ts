@@ -28,13 +28,15 @@ const PLOTS: Readonly<Record<string, (stage: Stage) => Plot>> = {
     script: halfLost(stage, 'P1'),
     raid: stage.people.includes(stage.keeper) ? stage.keeper : (stage.people[0] ?? stage.keeper),
   }),
-  'red-army': (stage) => ({ stagger: 15_000, script: stage.red ? [] : ambush(stage) }),
+  'red-army': (stage) => ({ stagger: 30_000, script: stage.red ? [] : ambush(stage) }),
 } satisfies Record<(typeof outline.nights)[number], (stage: Stage) => Plot>;
 
-/** Two rivalries fit with time to spare. Against a red army the clock is the opponent's weapon, and is tighter. */
-const CLOCK = { usual: 300_000, red: 180_000, perExtraArmy: 45_000 };
-/** On the other nights, the valley does part of the red army's work. */
-const CATCHES = { ownNight: 6, otherNights: 5 };
+/** Two rivalries fit, with time to spare. */
+const NIGHT_MS = 300_000;
+const extraFor = (armies: number): number => 30_000 * Math.max(0, armies - 3);
+
+/** The red army has enough catches to stop this many majorities. */
+const MAJORITIES_STOPPED = 3;
 
 export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot, 'raid'> & { wishes: string[] } {
   const { id, armies, people, red } = table;
@@ -52,11 +54,27 @@ export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot
       script: [...script, ...leaveItToPeople(stage)],
     },
     pace: isAlone && !red ? [800, 1600] : [5000, 9000],
-    night: (red ? CLOCK.red : CLOCK.usual) + CLOCK.perExtraArmy * Math.max(0, armies - 3),
+    night: red ? raceFor(stage) : NIGHT_MS + extraFor(armies),
     backOff: backOffFor(table, stagger),
-    ...(red && { catches: (id === 'red-army' ? CATCHES.ownNight : CATCHES.otherNights) + Math.max(0, armies - 3) }),
+    ...(red && { catches: MAJORITIES_STOPPED * (armies - quorumOf(armies) + 1) }),
     ...(raid && { raid }),
   };
+}
+
+/** How long a quick team's night lasts, a new team's, and how much longer a good red army makes it. */
+const QUICK_MS = 115_000;
+const UNTRIED_MS = 150_000;
+const SETBACK_MS = 50_000;
+
+/**
+ * A red army can only delay Paxos, so its night is a race against the clock. The clock follows the team's own earlier
+ * nights. Otherwise slow teams would always lose, and quick ones never.
+ */
+function raceFor({ armies, earlier, dice }: Stage): number {
+  const lengths = earlier.map(({ length, red }) => length - (red ? SETBACK_MS : 0)).sort((a, b) => a - b);
+  const usual = lengths[lengths.length >> 1] ?? UNTRIED_MS + extraFor(armies);
+  const race = Math.max(usual, QUICK_MS + extraFor(armies)) + 10_000 * (2 + dice.below(3));
+  return Math.min(NIGHT_MS + extraFor(armies), Math.round(race / 5000) * 5000);
 }
 
 /** The waits protect other people's turns, so they are short where there is nobody to protect. */

@@ -1,0 +1,121 @@
+/**
+ * npm run --silent bench -- campaign [CAMPAIGNS]
+ *
+ * Six impatient friends play campaigns on the real host in simulated time. Prints tables, then one line of JSON.
+ * docs/benchmarks.md explains the figures.
+ */
+import { outline } from '../shared/paxos/outline.ts';
+import { loadAllProtocols } from '../shared/protocols.ts';
+import { campaignSettings } from '../shared/room/campaign.ts';
+import { missionSettings } from '../shared/room/missions.ts';
+import type { RoomSettings } from '../shared/room/settings.ts';
+import { gather, pass, type Habits } from './support/friend.ts';
+import { SimulatedHost } from './support/simulated-host.ts';
+
+const CAMPAIGNS = Number(process.argv[2] ?? 50);
+const FRIENDS = 6;
+const USUAL: Habits = { pace: [4000, 12_000], catches: 'majority' };
+
+interface Night {
+  readonly id: string;
+  readonly hasRed: boolean;
+  readonly won: boolean;
+  readonly seconds: number;
+  /** Of the players in the three armies. */
+  readonly moves: readonly number[];
+  readonly waits: readonly number[];
+}
+
+interface Trial {
+  readonly settings: RoomSettings;
+  readonly habits?: Partial<Habits>;
+  /** A friend takes the red army's seat in the lobby, so that every night has a commander. */
+  readonly red?: boolean;
+}
+
+async function playFive(seed: string, { settings, habits, red = false }: Trial): Promise<readonly Night[]> {
+  const world = new SimulatedHost(seed);
+  const room = await world.host.rooms.open(settings);
+  const friends = await gather(world, room, FRIENDS, { ...USUAL, ...habits });
+  // Who sits where decides which officer's seat the red army leaves to a bot.
+  for (const friend of friends) friend.arrange({ type: 'stand' });
+  for (const friend of world.dice.shuffled(friends)) friend.arrange({ type: 'sit', seat: 'needed' });
+  await world.settle();
+  if (red) friends.find(({ member }) => member === room.state.chairs.get('P3')?.member)?.arrange({ type: 'command' });
+  const nights: Night[] = [];
+  for (const id of outline.nights) {
+    if (nights.length > 0 && settings.campaign) for (const friend of friends) friend.arrange({ type: 'ready', on: true });
+    else friends[0]?.arrange({ type: 'start' });
+    await pass(world, friends, 60, () => room.state.phase === 'playing');
+    const seconds = await pass(world, friends, 900, () => room.state.phase === 'over');
+    const { game } = room;
+    const judged = game && (await world.host.verdicts.of(game));
+    if (!judged || world.errors.length > 0) throw new Error(`${seed}, ${id}: ${JSON.stringify(world.errors)}`);
+    const players = friends.filter(({ play }) => play !== null);
+    nights.push({
+      id,
+      hasRed: room.state.red !== null,
+      won: game.protocol.stars(judged.verdict).agreed,
+      seconds,
+      moves: players.map(({ moves }) => moves),
+      waits: players.map(({ longestWait }) => longestWait / 1000),
+    });
+  }
+  await world.host.stop();
+  return nights;
+}
+
+async function play(name: string, trial: Trial, campaigns = CAMPAIGNS): Promise<readonly Night[]> {
+  const nights: Night[] = [];
+  for (let number = 1; number <= campaigns; number += 1) nights.push(...(await playFive(`${name} ${number}`, trial)));
+  return nights;
+}
+
+function median(numbers: readonly number[]): number {
+  const sorted = numbers.toSorted((a, b) => a - b);
+  return ((sorted[(sorted.length - 1) >> 1] ?? NaN) + (sorted[sorted.length >> 1] ?? NaN)) / 2;
+}
+
+const rounded = (number: number, digits = 0): number => Number(number.toFixed(digits));
+const shareOf = (nights: readonly Night[], won: boolean): number =>
+  rounded(nights.filter((night) => night.won === won).length / nights.length, 2);
+
+function figuresOf(nights: readonly Night[]): Record<string, number> {
+  const [red, calm] = [nights.filter(({ hasRed }) => hasRed), nights.filter(({ hasRed }) => !hasRed)];
+  return {
+    ...(calm.length > 0 && { agreed: shareOf(calm, true) }),
+    nightSeconds: rounded(median(nights.map(({ seconds }) => seconds))),
+    workRatio: rounded(median(nights.map(({ moves }) => Math.max(...moves) / Math.min(...moves))), 2),
+    idleSeconds: rounded(median(nights.flatMap(({ waits }) => waits))),
+    ...(red.length > 0 && { redWins: shareOf(red, false) }),
+  };
+}
+
+const byNight = (nights: readonly Night[]): object =>
+  Object.fromEntries(outline.nights.map((id) => [id, figuresOf(nights.filter((night) => night.id === id))]));
+
+if (!Number.isInteger(CAMPAIGNS) || CAMPAIGNS < 1) {
+  console.error('The number of campaigns must be a whole number from 1: npm run --silent bench -- campaign 50');
+  process.exit(2);
+}
+
+await loadAllProtocols();
+const settings = campaignSettings({});
+const nights = await play('campaign', { settings });
+console.table(byNight(nights));
+
+/** The comparisons play fewer campaigns. In those about the red army, it plays on all five nights. */
+const fewer = Math.ceil(CAMPAIGNS / 5);
+const against = async (catches: Habits['catches']): Promise<Record<string, number>> =>
+  figuresOf(await play(catches, { settings, red: true, habits: { catches } }, fewer));
+const others = {
+  missions: figuresOf(await play('missions', { settings: missionSettings(1) }, fewer)),
+  slowPlayers: figuresOf(await play('slow', { settings, habits: { pace: [8000, 20_000] } }, fewer)),
+  majorityRed: await against('majority'),
+  acceptanceRed: await against('acceptance'),
+  randomRed: await against('random'),
+  firstLettersRed: await against('first'),
+};
+console.table(others);
+const redWinsRandom = others.randomRed['redWins'];
+console.log(JSON.stringify({ campaigns: CAMPAIGNS, ...figuresOf(nights), redWinsRandom, ...others }));

@@ -1,0 +1,223 @@
+/** A simulated friend in a room of Paxos. It knows only the frames that its page would get. */
+import type { RedEvent } from '../../shared/game/redact.ts';
+import { acceptorsOf, isAcceptor, isProposer, quorumOf, seatsOf, type Seat } from '../../shared/game/seats.ts';
+import type { Json } from '../../shared/host/base/json-text.ts';
+import type { RoomSubscriber } from '../../shared/host/room/room-presence.ts';
+import type { Room } from '../../shared/host/room/room.ts';
+import { firstKnownAt } from '../../shared/paxos/knowledge.ts';
+import { isRequest } from '../../shared/paxos/letters.ts';
+import { notBefore } from '../../shared/paxos/play/back-off.ts';
+import { generalBot } from '../../shared/paxos/play/bots/general-bot.ts';
+import { nextNumber } from '../../shared/paxos/play/bots/officer-bot.ts';
+import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
+import type { PlayerHeader } from '../../shared/paxos/play/header.ts';
+import { dueInCampaign } from '../../shared/paxos/play/night.ts';
+import { isRefused } from '../../shared/paxos/play/patience.ts';
+import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
+import { newView, viewEvent, type PlayerView } from '../../shared/paxos/play/view.ts';
+import type { RoomCommand } from '../../shared/room/commands.ts';
+import type { Member } from '../../shared/room/events.ts';
+import type { Refused } from '../../shared/wire/refusal.ts';
+import type { RoomView } from '../../shared/wire/room-view.ts';
+import type { WireCommand } from '../../shared/wire/schemas.ts';
+import type { LogFrame } from '../../shared/wire/wire.ts';
+import type { SimulatedHost } from './simulated-host.ts';
+
+export interface Habits {
+  /** The shortest and the longest time for a move, in milliseconds. */
+  readonly pace: readonly [number, number];
+  /**
+   * What it catches as the red army: a reply that would complete a majority, such a reply only if it seems to be an
+   * acceptance, one letter in three, or the first letters that it sees.
+   */
+  readonly catches: 'majority' | 'acceptance' | 'random' | 'first';
+}
+
+/** How long a commander takes to see a messenger and tap it, in milliseconds. */
+const REACTION_MS = 1500;
+
+/** The move that is due or, failing that, any retry that the desk offers. */
+function impatientMove(view: PlayerView, now: number): PlayerCommand | null {
+  if (isAcceptor(view.seat) && view.header.campaign === undefined) return generalBot(view);
+  const due = dueInCampaign(view, now);
+  if (due !== null || view.down || isAcceptor(view.seat)) return due;
+  return retriesOf(view).find((retry) => notBefore(view, retry) <= now) ?? null;
+}
+
+function retriesOf(view: PlayerView): readonly PlayerCommand[] {
+  const { header, seat, knowledge, sent, received } = view;
+  const known = firstKnownAt(knowledge.known);
+  const others = seatsOf(header.armies).filter((other) => other !== seat);
+  if (known !== null) return header.campaign ? [{ type: 'announce', to: others, value: known.value }] : [];
+  if (knowledge.told.size > 0) return [];
+  const generals = acceptorsOf(header.armies);
+  const ballot: PlayerCommand = { type: 'prepare', to: generals, n: nextNumber(view) };
+  const last = sent.findLast(isRequest);
+  if (last === undefined) return [];
+  const asks = new Set(sent.flatMap((one) => (one.kind === last.kind && one.n === last.n ? [one.id] : [])));
+  const replies = [...received.values()].filter(({ letter }) => 're' in letter && asks.has(letter.re));
+  const to = generals.filter((general) => !replies.some(({ letter }) => letter.from === general));
+  if (to.length === 0) return [ballot];
+  const { n } = last;
+  const resend: PlayerCommand = last.kind === 'prepare' ? { type: 'prepare', to, n } : { type: 'accept', to, n, value: last.value };
+  return isRefused(view) ? [ballot, resend] : [resend, ballot];
+}
+
+type Departure = Extract<RedEvent, { type: 'departed' }>;
+
+/** Counts majorities from the lanes alone. A letter to every general starts a new count, and a resend continues it. */
+class Lookout {
+  readonly #armies: number;
+  readonly #asked = new Map<Seat, { readonly at: number; count: number }>();
+  readonly #replied = new Map<Seat, Set<Seat>>();
+  /** The officers whose last letter to every general seems to have been a proposal. */
+  readonly proposing = new Set<Seat>();
+
+  constructor(armies: number) {
+    this.#armies = armies;
+  }
+
+  completesMajority({ from, to, at }: Departure): boolean {
+    if (isProposer(from)) {
+      const burst = this.#asked.get(from)?.at === at ? this.#asked.get(from) : undefined;
+      const count = (burst?.count ?? 0) + Number(isAcceptor(to));
+      this.#asked.set(from, { at, count });
+      if (count < this.#armies || isProposer(to)) return false;
+      if (!this.proposing.delete(from) && this.#replied.has(from)) this.proposing.add(from);
+      this.#replied.delete(from);
+      return false;
+    }
+    const replied = this.#replied.get(to) ?? new Set<Seat>();
+    if (!replied.has(from) && replied.size === quorumOf(this.#armies) - 1) return true;
+    this.#replied.set(to, replied.add(from));
+    return false;
+  }
+}
+
+export class Friend {
+  readonly member: Member;
+  view: RoomView | null = null;
+  play: PlayerView | null = null;
+  /** Tonight: the moves made, and the longest time with none to make, in milliseconds. */
+  moves = 0;
+  longestWait = 0;
+  /** An idle friend makes no move and never says that they are ready. */
+  idle = false;
+  readonly refusals: Refused[] = [];
+  readonly #world: SimulatedHost;
+  readonly #habits: Habits;
+  readonly #subscriber: RoomSubscriber;
+  #room: Room;
+  #session: string | null = null;
+  #seenAt = 0;
+  #waitsSince = 0;
+  #movesAt: number | null = null;
+  #lookout = new Lookout(0);
+
+  constructor(world: SimulatedHost, room: Room, member: Member, habits: Habits) {
+    [this.#world, this.#room, this.member, this.#habits] = [world, room, member, habits];
+    const ignore = (): void => undefined;
+    const frames = { room: this.#show, log: this.#take, verdict: ignore, out: ignore, led: ignore, followers: ignore };
+    this.#subscriber = { member, atServer: false, ...frames };
+    this.enter(room);
+  }
+
+  enter(room: Room): void {
+    [this.#room, this.#session] = [room, null];
+    room.presence.enter(this.#subscriber);
+  }
+
+  leave(): void {
+    this.#room.presence.leave(this.#subscriber);
+    this.view = null;
+  }
+
+  arrange(command: RoomCommand): void {
+    this.#room.arrange(this.member, this.#world.id(), command, this.#answered);
+  }
+
+  act(command: WireCommand): void {
+    this.#room.act(this.member, this.#world.id(), command, this.#answered);
+  }
+
+  /** Looks at the page. A move takes its time from the moment when there is one to make. */
+  glance(): void {
+    const { clock, dice } = this.#world;
+    const { view, play } = this;
+    if (view?.game == null || view.phase !== 'playing' || play === null || play.ended || this.idle) return;
+    const now = view.game.now + clock.now() - this.#seenAt;
+    const move = impatientMove(play, now);
+    if (move === null) {
+      this.#movesAt = null;
+      this.longestWait = Math.max(this.longestWait, now - this.#waitsSince);
+      return;
+    }
+    const [least, most] = this.#habits.pace;
+    this.#waitsSince = now;
+    this.#movesAt ??= now + least + dice.below(most - least + 1);
+    if (now < this.#movesAt) return;
+    this.#movesAt = null;
+    this.moves += 1;
+    this.act(move);
+  }
+
+  readonly #answered = (refusal: Refused | null): void => {
+    if (refusal !== null) this.refusals.push(refusal);
+  };
+
+  readonly #show = (view: RoomView): void => {
+    [this.view, this.#seenAt] = [view, this.#world.clock.now()];
+    const { game, you } = view;
+    if (game === null || game.session === this.#session) return;
+    [this.#session, this.moves, this.longestWait, this.#waitsSince, this.#movesAt] = [game.session, 0, 0, 0, null];
+    this.play = you.seat === null ? null : newView(game.header as PlayerHeader, you.seat);
+    this.#lookout = new Lookout(view.armies);
+    this.#room.presence.follow(this.#subscriber, null, 0, (frame) => {
+      if (frame !== null && 'text' in frame) this.#take(frame);
+    });
+  };
+
+  readonly #take = (frame: Json): void => {
+    for (const event of (JSON.parse(frame.text) as LogFrame).events) {
+      if (this.play !== null) viewEvent(this.play, event as PlayerEvent);
+      else if (event.type === 'departed' && this.view?.you.role === 'red') this.#spot(event as Departure);
+    }
+  };
+
+  #spot(departure: Departure): void {
+    const { clock, dice } = this.#world;
+    const { letter, copy } = departure;
+    const { catches } = this.#habits;
+    const majority = this.#lookout.completesMajority(departure);
+    const acceptance = majority && this.#lookout.proposing.has(departure.to);
+    const isWanted = { majority, acceptance, random: dice.below(3) === 0, first: true }[catches];
+    if (isWanted && !this.idle) clock.after(REACTION_MS, () => this.act({ type: 'capture', letter, copy }));
+  }
+}
+
+/** Opens a room and lets this many friends join it, each taking the seat that is needed. The first is the host. */
+export async function gather(world: SimulatedHost, room: Room, count: number, habits: Habits): Promise<Friend[]> {
+  const friends: Friend[] = [];
+  for (let number = 1; number <= count; number += 1) {
+    room.join(`Friend ${number}`, `token ${number}`, () => undefined);
+    await world.settle();
+    const friend = new Friend(world, room, `m${number}`, habits);
+    friend.arrange({ type: 'sit', seat: 'needed' });
+    friends.push(friend);
+  }
+  await world.settle();
+  return friends;
+}
+
+const STEP_MS = 250;
+
+/** Lets up to this many seconds pass. Returns how many it took for the condition to hold. */
+export async function pass(world: SimulatedHost, friends: readonly Friend[], seconds: number, until = (): boolean => false): Promise<number> {
+  let passed = 0;
+  for (; passed < seconds * 1000 && !until(); passed += STEP_MS) {
+    world.clock.advance(STEP_MS);
+    for (const friend of friends) friend.glance();
+    await world.settle();
+  }
+  return passed / 1000;
+}
