@@ -37,14 +37,11 @@ async function playFive(seed: string, { settings, habits, red = false }: Trial):
   const world = new SimulatedHost(seed);
   const room = await world.host.rooms.open(settings);
   const friends = await gather(world, room, FRIENDS, { ...USUAL, ...habits });
-  // Who sits where decides which officer's seat the red army leaves to a bot.
-  for (const friend of friends) friend.arrange({ type: 'stand' });
-  for (const friend of world.dice.shuffled(friends)) friend.arrange({ type: 'sit', seat: 'needed' });
-  await world.settle();
-  if (red) friends.find(({ member }) => member === room.state.chairs.get('P3')?.member)?.arrange({ type: 'command' });
+  if (red) friends.at(-1)?.arrange({ type: 'command' });
   const nights: Night[] = [];
   for (const id of outline.nights) {
-    if (nights.length > 0 && settings.campaign) for (const friend of friends) friend.arrange({ type: 'ready', on: true });
+    if (nights.length > 0 && settings.campaign)
+      for (const friend of friends) friend.arrange({ type: 'ready', on: true });
     else friends[0]?.arrange({ type: 'start' });
     await pass(world, friends, 60, () => room.state.phase === 'playing');
     const seconds = await pass(world, friends, 900, () => room.state.phase === 'over');

@@ -59,7 +59,8 @@ function retriesOf(view: PlayerView): readonly PlayerCommand[] {
   const to = generals.filter((general) => !replies.some(({ letter }) => letter.from === general));
   if (to.length === 0) return [ballot];
   const { n } = last;
-  const resend: PlayerCommand = last.kind === 'prepare' ? { type: 'prepare', to, n } : { type: 'accept', to, n, value: last.value };
+  const resend: PlayerCommand =
+    last.kind === 'prepare' ? { type: 'prepare', to, n } : { type: 'accept', to, n, value: last.value };
   return isRefused(view) ? [ballot, resend] : [resend, ballot];
 }
 
@@ -201,6 +202,7 @@ export async function gather(world: SimulatedHost, room: Room, count: number, ha
   for (let number = 1; number <= count; number += 1) {
     room.join(`Friend ${number}`, `token ${number}`, () => undefined);
     await world.settle();
+    room.rename(`m${number}`, `Friend ${number}`);
     const friend = new Friend(world, room, `m${number}`, habits);
     friend.arrange({ type: 'sit', seat: 'needed' });
     friends.push(friend);
@@ -212,7 +214,12 @@ export async function gather(world: SimulatedHost, room: Room, count: number, ha
 const STEP_MS = 250;
 
 /** Lets up to this many seconds pass. Returns how many it took for the condition to hold. */
-export async function pass(world: SimulatedHost, friends: readonly Friend[], seconds: number, until = (): boolean => false): Promise<number> {
+export async function pass(
+  world: SimulatedHost,
+  friends: readonly Friend[],
+  seconds: number,
+  until = (): boolean => false,
+): Promise<number> {
   let passed = 0;
   for (; passed < seconds * 1000 && !until(); passed += STEP_MS) {
     world.clock.advance(STEP_MS);

@@ -19,6 +19,9 @@ interface Plot {
   readonly raid?: Seat;
 }
 
+/** Each officer could finish undisturbed, so it is the red army's catches that start a duel. */
+const RED_STAGGER_MS = 30_000;
+
 const PLOTS: Readonly<Record<string, (stage: Stage) => Plot>> = {
   rivals: () => ({ stagger: 15_000, script: [] }),
   'lost-proposal': (stage) => ({ stagger: 30_000, script: halfLost(stage, 'P1') }),
@@ -28,7 +31,7 @@ const PLOTS: Readonly<Record<string, (stage: Stage) => Plot>> = {
     script: halfLost(stage, 'P1'),
     raid: stage.people.includes(stage.keeper) ? stage.keeper : (stage.people[0] ?? stage.keeper),
   }),
-  'red-army': (stage) => ({ stagger: 30_000, script: stage.red ? [] : ambush(stage) }),
+  'red-army': (stage) => ({ stagger: RED_STAGGER_MS, script: stage.red ? [] : ambush(stage) }),
 } satisfies Record<(typeof outline.nights)[number], (stage: Stage) => Plot>;
 
 /** Two rivalries fit, with time to spare. */
@@ -55,7 +58,7 @@ export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot
     },
     pace: isAlone && !red ? [800, 1600] : [5000, 9000],
     night: red ? raceFor(stage) : NIGHT_MS + extraFor(armies),
-    backOff: backOffFor(table, stagger),
+    backOff: backOffFor(table, red ? RED_STAGGER_MS : stagger),
     ...(red && { catches: MAJORITIES_STOPPED * (armies - quorumOf(armies) + 1) }),
     ...(raid && { raid }),
   };
