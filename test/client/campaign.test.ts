@@ -104,13 +104,15 @@ describe('between nights', () => {
 
   test('a room on the old ladder shows only its mission and countdown', () => {
     afterNight(2, 'Bo', {}, { campaign: null, ...counting(2) });
-    expect(document.body.textContent.replaceAll(/\s+/g, ' ').trim()).toBe('Mission 3 Starts in 30 s');
+    expect(document.body.textContent.replaceAll(/\s+/g, ' ').trim()).toBe('Mission 3 Starts in 30 s Leave room');
   });
 });
 
 describe('the finale', () => {
   test('gives the total, a rank, an honour for each friend and another go', async () => {
-    const nights = [WON, WON, LOST, WON, WON].map((stars, i) => night(i + 1, stars, { Ada: 'P1', Bo: 'A1', Cy: 'red' }));
+    const nights = [WON, WON, LOST, WON, WON].map((stars, i) =>
+      night(i + 1, stars, { Ada: 'P1', Bo: 'A1', Cy: 'red' }),
+    );
     const arrange = afterNight(5, 'Bo', { nights });
     screen.getByRole('img', { name: '13 of 15 stars' });
     screen.getByText('Masters of consensus');

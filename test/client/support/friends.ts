@@ -20,7 +20,14 @@ export function friendsView(
     protocol: 'paxos',
     host: 'Ada',
     seats,
-    you: { ...view.you, member: you, name: you, host: you === 'Ada', seat, role: seat === null ? 'spectator' : 'player' },
+    you: {
+      ...view.you,
+      member: you,
+      name: you,
+      host: you === 'Ada',
+      seat,
+      role: seat === null ? 'spectator' : 'player',
+    },
     mission: { number: 1, finished: false, nextIn: null },
     campaign: {
       ...{ round: 1, night: 1, length: 5, nights: [], ready: [], reactions: {} },
