@@ -2,6 +2,7 @@
   import { countStars } from '../../shared/game/verdict.ts';
   import type { CampaignView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
+  import Icon from '../parts/Icon.svelte';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { formatGameTime } from '../words/events.ts';
@@ -31,7 +32,7 @@
   <b role="img" aria-label={m.clock_stars({ count: stars })}>★ {stars}</b>
 </p>
 <p class="clock" class:urgent={isUrgent} role="timer">
-  <small class:hidden={!isLast}>{isLast ? m.clock_dawn() : m.clock_last_orders()}</small>
+  {#if isLast}<Icon name="dawn" />{/if}<span class="hidden">{isLast ? m.clock_dawn() : m.clock_last_orders()}</span>
   {formatGameTime(seconds * 1000)}
 </p>
 
@@ -61,8 +62,9 @@
     font: 700 var(--text-4) / 1 var(--font-display);
     font-variant-numeric: lining-nums tabular-nums;
   }
-  small {
-    font: 400 var(--text-1) / 1 var(--font-body);
+  .clock :global(.icon) {
+    width: 1rem;
+    height: 1rem;
   }
   .urgent {
     background: var(--action);

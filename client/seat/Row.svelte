@@ -32,7 +32,7 @@
   }
   span {
     align-self: center;
-    min-width: 4.2rem;
+    min-width: var(--label-width, 4.2rem);
   }
   .open span {
     color: var(--ink);

@@ -2,6 +2,7 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { m } from '../../client/i18n/generated/messages.js';
+import ResumedNotice from '../../client/room/ResumedNotice.svelte';
 import RoomSound from '../../client/seat/RoomSound.svelte';
 import SeatBar from '../../client/seat/SeatBar.svelte';
 import SoundSwitch from '../../client/seat/SoundSwitch.svelte';
@@ -223,6 +224,15 @@ describe('chimes', () => {
   });
 });
 
+test('the notice of a resumed membership leaves with the first move', async () => {
+  const props = { credentials: { isResumed: () => true }, code: 'K7Q4MX', name: 'Ann', acts: false };
+  const { rerender } = render(ResumedNotice, props);
+  expect(canTap(m.door_confirm())).toBe(true);
+  await rerender({ acts: true });
+  await rerender({ acts: false });
+  expect(canTap(m.door_confirm())).toBe(false);
+});
+
 test('the header counts down to last orders and then to dawn, beside the night and the stars', async () => {
   const { play } = paxos('P1', NIGHT);
   const nights = [{ stars: { agreed: true, together: true, clean: false } }, { stars: null }];
@@ -237,5 +247,5 @@ test('the header counts down to last orders and then to dawn, beside the night a
   expect(page()).toContain('Night 2/5');
   expect(screen.getByRole('img', { name: '2 stars so far' })).toBeTruthy();
   expect(await at(280_000, null)).toEqual(['Last orders in 0:20', m.clock_soon()]);
-  expect(await at(301_000, 325_000)).toEqual(['Dawn 0:24', '']);
+  expect(await at(301_000, 325_000)).toEqual(['Time until dawn: 0:24', '']);
 });

@@ -193,46 +193,56 @@
     />
   </Panels>
   {#if past === null}
-    <Row label={m.desk_write_row()} bare={stamps.states.length === 0}>
-      {#each stamps.states as state (state)}
-        <Stamp
-          title={stateWords(state)}
-          detail={letter === null ? entryWords(play.view, state) : ''}
-          label={m.tpc_write_label({ state: stateWords(state) })}
-          pressed={replies.length > 0 ? written === state : undefined}
-          hinted={shown !== null &&
-            shown.type !== 'send' &&
-            shown.entry.state === state &&
-            (replies.length === 0 || state !== play.view.notebook.state)}
-          onpress={() => write(state)}
-        />
-      {/each}
-    </Row>
-    {#if letter !== null && replies.length > 0}
-      <Row label={m.desk_reply()}>
-        {#each [...replies, null] as kind (kind)}
+    <div class="rows">
+      <Row label={m.desk_write_row()} bare={stamps.states.length === 0}>
+        {#each stamps.states as state (state)}
           <Stamp
-            title={kind ?? m.stamp_silence()}
-            detail={kind === null ? '' : glossWords(kind)}
-            hinted={shown?.type === 'answer' && (shown.reply?.kind ?? null) === kind}
-            onpress={() => answer(letter, kind)}
+            title={stateWords(state)}
+            detail={letter === null ? entryWords(play.view, state) : ''}
+            label={m.tpc_write_label({ state: stateWords(state) })}
+            pressed={replies.length > 0 ? written === state : undefined}
+            hinted={shown !== null &&
+              shown.type !== 'send' &&
+              shown.entry.state === state &&
+              (replies.length === 0 || state !== play.view.notebook.state)}
+            onpress={() => write(state)}
           />
         {/each}
       </Row>
-    {:else}
-      <Row label={m.desk_send_row()} bare={stamps.kinds.length === 0}>
-        {#each stamps.kinds as kind (kind)}
-          <Stamp
-            title={kind}
-            detail={sendWords(kind)}
-            hinted={shown?.type === 'send' && shown.kind === kind}
-            onpress={() => submission.submit({ type: 'send', kind, to: usualAddressees(play.view, kind) })}
-          />
-        {/each}
-        {#if desk.ondawn && !directed && letter === null && task === null && play.view.sent.length > 0}
-          <Stamp title={m.lesson_dawn()} onpress={() => desk.ondawn?.(true)} />
-        {/if}
-      </Row>
-    {/if}
+      {#if letter !== null && replies.length > 0}
+        <Row label={m.desk_reply()}>
+          {#each [...replies, null] as kind (kind)}
+            <Stamp
+              title={kind ?? m.stamp_silence()}
+              detail={kind === null ? '' : glossWords(kind)}
+              hinted={shown?.type === 'answer' && (shown.reply?.kind ?? null) === kind}
+              onpress={() => answer(letter, kind)}
+            />
+          {/each}
+        </Row>
+      {:else}
+        <Row label={m.desk_send_row()} bare={stamps.kinds.length === 0}>
+          {#each stamps.kinds as kind (kind)}
+            <Stamp
+              title={kind}
+              detail={sendWords(kind)}
+              hinted={shown?.type === 'send' && shown.kind === kind}
+              onpress={() => submission.submit({ type: 'send', kind, to: usualAddressees(play.view, kind) })}
+            />
+          {/each}
+          {#if desk.ondawn && !directed && letter === null && task === null && play.view.sent.length > 0}
+            <Stamp title={m.lesson_dawn()} onpress={() => desk.ondawn?.(true)} />
+          {/if}
+        </Row>
+      {/if}
+    </div>
   {/if}
 </PlayerBoard>
+
+<style>
+  /* Short labels leave room for three entries side by side on a phone. */
+  .rows {
+    --label-width: 2.6rem;
+    display: contents;
+  }
+</style>
