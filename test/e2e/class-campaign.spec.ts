@@ -1,9 +1,10 @@
 /** A class's campaign on the students' phones, the dashboard and the projector. */
 import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
-import { LiveInstructor } from '../support/live-class.ts';
+import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { attend } from './table/class.ts';
-import { PHONE } from './table/look.ts';
+import { look, PHONE } from './table/look.ts';
+import { Person } from './table/person.ts';
 
 const steps = (['arrive', 'missions', 'end'] as const).map((kind) => ({ kind, minutes: 10 }));
 const TO_MISSIONS = { type: 'step', from: 0, to: 1, campaign: true } as const;
@@ -27,4 +28,45 @@ test('each meeting opens with the first night of its own protocol', async ({ bro
   }
   instructor.close();
   await page.context().close();
+});
+
+test('a class sees each room’s night and stars, and a latecomer joins people @long', async ({ browser, page, baseURL: origin }) => {
+  const baseURL = origin ?? '';
+  const instructor = new LiveInstructor(baseURL, 'instructor');
+  const code = await instructor.openClass(CLASS_DEFAULTS);
+  const student = await attend(browser, code, 'Ann', { baseURL, viewport: PHONE });
+  const others = Array.from({ length: 11 }, (_, i) => new LiveStudent(baseURL, `student ${i}`));
+  for (const [i, other] of others.entries()) await other.attend(code, `Student ${i}`);
+  await instructor.rule({ type: 'plan', steps });
+  await instructor.rule(TO_MISSIONS);
+  await expect(student.page.getByText('Night 1: Rival plans')).toBeVisible();
+  await look(student.page, 'mission', 'student');
+  const late = await Person.arrive(browser, 'Lee', { viewport: PHONE });
+  await late.page.goto('/');
+  await late.page.getByLabel('Room or class code').fill(code);
+  await late.page.getByLabel('Your name').fill(late.name);
+  await late.button('Join').click();
+  await expect(late.page.getByText('You’ll get a seat of your own in the next game.')).toBeVisible();
+  await look(late.page, 'mission', 'latecomer');
+
+  const [room = ''] = instructor.desk.rooms;
+  await instructor.request('enter', { code: room, token: instructor.token, session: null, have: 0 });
+  await instructor.request('act', { id: instructor.newId(), room, command: { type: 'end' } });
+  await student.button('Ready').click();
+  await late.button('Ready').click();
+  await expect(late.page.getByText('Night 2: The lost proposal')).toBeVisible();
+  await expect(late.page.locator('.desk')).toBeVisible();
+
+  await page.goto(`/desk/${code}#${instructor.token}`);
+  await expect(page.getByText('Let them play.')).toBeVisible();
+  await expect(page.getByRole('button', { name: /Room 1.*Night 2: The lost proposal.*1 of 3 stars/ })).toBeVisible();
+  await look(page, 'mission', 'dashboard');
+  await page.goto(`/desk/${code}/wall`);
+  await expect(page.getByRole('listitem').filter({ hasText: /^Room/ })).toHaveText([
+    'Room 1 Night 2: The lost proposal ★ 1/3',
+    'Room 2 Night 1: Rival plans',
+  ]);
+  await look(page, 'mission', 'projector');
+  for (const one of [instructor, ...others]) one.close();
+  for (const one of [student, late]) await one.page.context().close();
 });
