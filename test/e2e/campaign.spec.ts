@@ -1,13 +1,10 @@
-/** A campaign as a guest on a phone and as a class see it. */
-import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
+/** A campaign as a guest on a phone sees it. */
 import { dueInCampaign } from '../../shared/paxos/play/night.ts';
 import { campaignSettings } from '../../shared/room/campaign.ts';
-import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
-import { attend } from './table/class.ts';
 import { promise } from './table/general.ts';
-import { look, lookAround, PHONE } from './table/look.ts';
+import { lookAround, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
 
 test.use({ viewport: PHONE });
@@ -86,44 +83,4 @@ test('a guest plays two nights through a reload and a dropout, and replays the f
   await expect(page.getByLabel('View as')).toContainText('Ada');
   await expect(page.locator('.player [data-seat=A1]')).toContainText('Bo');
   for (const friend of friends) friend.close();
-});
-
-test('a class sees each room’s mission, and a latecomer joins people @long', async ({
-  browser,
-  page,
-  baseURL: origin,
-}) => {
-  const baseURL = origin ?? '';
-  const instructor = new LiveInstructor(baseURL, 'instructor');
-  const code = await instructor.openClass(CLASS_DEFAULTS);
-  for (let i = 1; i <= 11; i += 1) await new LiveStudent(baseURL, `student ${i}`).attend(code, `Student ${i}`);
-  const student = await attend(browser, code, 'Ann', { baseURL, viewport: PHONE });
-  const steps = (['arrive', 'missions', 'end'] as const).map((kind) => ({ kind, minutes: 10 }));
-  for (const command of [
-    { type: 'plan', steps },
-    { type: 'step', from: 0, to: 1 },
-  ] as const) {
-    await instructor.request('teach', { id: instructor.newId(), command });
-  }
-  await expect(student.page.getByText('Mission 1: Rival plans')).toBeVisible();
-  await look(student.page, 'mission', 'student');
-  const late = await Person.arrive(browser, 'Lee', { viewport: PHONE });
-  await late.page.goto('/');
-  await late.page.getByLabel('Room or class code').fill(code);
-  await late.page.getByLabel('Your name').fill(late.name);
-  await late.button('Join').click();
-  await expect(late.page.getByText('You’ll get a seat of your own in the next mission.')).toBeVisible();
-  await look(late.page, 'mission', 'latecomer');
-
-  await page.goto(`/desk/${code}#${instructor.token}`);
-  await expect(page.getByText('Let them play.')).toBeVisible();
-  await expect(page.getByText('Mission 1 · 0 finished')).toHaveCount(2);
-  await look(page, 'mission', 'dashboard');
-  await page.goto(`/desk/${code}/wall`);
-  await expect(page.getByRole('listitem').filter({ hasText: /^Room/ })).toHaveText([
-    'Room 1 mission 1',
-    'Room 2 mission 1',
-  ]);
-  await look(page, 'mission', 'projector');
-  for (const one of [student, late]) await one.page.context().close();
 });

@@ -21,8 +21,9 @@
   }
   let { model, view, left, progress }: Props = $props();
 
-  /** More rooms than this are listed in smaller type. */
-  const MANY = 10;
+  /** More than a few rooms are listed without the names of their nights, and many in smaller type. */
+  const FEW = 6;
+  const MANY = 9;
 
   const { armies, lesson } = $derived(view.settings.room);
   const part = $derived(classPart(view.settings.room, 'dashboard'));
@@ -46,7 +47,7 @@
     {#if progress.length > 0}
       <ul class:many={progress.length > MANY}>
         {#each progress as one (one.room)}
-          <li><b>{m.desk_room({ number: one.room })}</b> <RoomNight progress={one} /></li>
+          <li><b>{m.desk_room({ number: one.room })}</b> <RoomNight progress={one} brief={progress.length > FEW} /></li>
         {/each}
       </ul>
     {/if}

@@ -1,4 +1,5 @@
 /** Reads a running game of Paxos for its card on the dashboard: what is chosen, who knows it, and whether officers duel. */
+import type { PlayerHeader } from '../../../shared/game/header.ts';
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
 import { samePair, type Letter } from '../../../shared/paxos/letters.ts';
 import { knowledgeOf, type Referee } from '../../../shared/paxos/referee.ts';
@@ -53,7 +54,8 @@ interface Trace {
 export function newReader(game: WatchedGame, plot: object): GameReader {
   const referee = game.referee as Referee;
   const find = (id: string): Letter | null => letterOf(referee.messages, id);
-  const trace: Trace = { numbers: new Set(), bids: [], chosenAt: null, seats: newSeatViews(referee.settings, plot) };
+  const { campaign } = game.setting as PlayerHeader;
+  const trace: Trace = { numbers: new Set(), bids: [], chosenAt: null, seats: newSeatViews(referee.settings, plot, campaign) };
   return {
     follow(seen) {
       const { event, chosen } = seen as JudgedEvent;

@@ -2,6 +2,7 @@
 import { honestBot, stageBot } from '../../../shared/paxos/play/bots/script-bot.ts';
 import { unanswered } from '../../../shared/paxos/play/bots/general-bot.ts';
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
+import { notBefore } from '../../../shared/paxos/play/back-off.ts';
 import { patienceOf } from '../../../shared/paxos/play/patience.ts';
 import { moveFor } from '../../../shared/paxos/play/scene/moves.ts';
 import { answerCue, dueCue, isOver, type Part } from '../../../shared/paxos/play/script-progress.ts';
@@ -29,10 +30,10 @@ export function taskOf(seats: SeatViews, seat: Seat, lastAct: number, now: numbe
   // An army that has its order is done, unless the lesson wants more of it.
   if (cue === null && view.order !== undefined) return null;
   const act = officerAct(view, part, now);
-  if (act === null) return null;
+  if (act === null || notBefore(view, act) > now) return null;
   const ready = cue === null ? readySince(view, act) : (seats.due.get(seat) ?? 0);
   return {
-    ...{ seat, todo: taskKindOf(act, view), since: Math.max(lastAct, ready) },
+    ...{ seat, todo: taskKindOf(act, view), since: Math.max(lastAct, ready, notBefore(view, act)) },
     begins: cue === null && act.type === 'prepare',
   };
 }

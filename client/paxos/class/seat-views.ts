@@ -1,6 +1,6 @@
 /** Tracks each seat's view of a watched game, and the seat's progress in the lesson. */
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
-import { RECORD_FORMAT } from '../../../shared/game/header.ts';
+import { RECORD_FORMAT, type NightRules } from '../../../shared/game/header.ts';
 import { redactForPlayer, type RedactionContext } from '../../../shared/paxos/play/redact.ts';
 import { stepAt } from '../../../shared/game/scene/scene.ts';
 import type { Scene } from '../../../shared/paxos/play/scene/scene.ts';
@@ -29,8 +29,8 @@ export interface SeatViews {
   readonly settings: RuleSettings;
 }
 
-export function newSeatViews(settings: RuleSettings, { scene, stage = NO_STAGE }: Plot): SeatViews {
-  const header = { ...settings, format: RECORD_FORMAT, id: '', level: 'coached', wish: null } as const;
+export function newSeatViews(settings: RuleSettings, { scene, stage = NO_STAGE }: Plot, campaign?: NightRules): SeatViews {
+  const header = { ...settings, format: RECORD_FORMAT, id: '', level: 'coached', wish: null, ...(campaign && { campaign }) } as const;
   const seats = seatsOf(settings.armies);
   const parts = newParts(stage);
   const due = new Map([...parts].flatMap(([seat, part]) => (dueCue(part) === null ? [] : [[seat, 0] as const])));
