@@ -30,7 +30,11 @@ test('each meeting opens with the first night of its own protocol', async ({ bro
   await page.context().close();
 });
 
-test('a class sees each room’s night and stars, and a latecomer joins people @long', async ({ browser, page, baseURL: origin }) => {
+test('a class sees each room’s night and stars, and a latecomer joins people @long', async ({
+  browser,
+  page,
+  baseURL: origin,
+}) => {
   const baseURL = origin ?? '';
   const instructor = new LiveInstructor(baseURL, 'instructor');
   const code = await instructor.openClass(CLASS_DEFAULTS);

@@ -55,7 +55,12 @@ export function newReader(game: WatchedGame, plot: object): GameReader {
   const referee = game.referee as Referee;
   const find = (id: string): Letter | null => letterOf(referee.messages, id);
   const { campaign } = game.setting as PlayerHeader;
-  const trace: Trace = { numbers: new Set(), bids: [], chosenAt: null, seats: newSeatViews(referee.settings, plot, campaign) };
+  const trace: Trace = {
+    numbers: new Set(),
+    bids: [],
+    chosenAt: null,
+    seats: newSeatViews(referee.settings, plot, campaign),
+  };
   return {
     follow(seen) {
       const { event, chosen } = seen as JudgedEvent;

@@ -29,8 +29,19 @@ export interface SeatViews {
   readonly settings: RuleSettings;
 }
 
-export function newSeatViews(settings: RuleSettings, { scene, stage = NO_STAGE }: Plot, campaign?: NightRules): SeatViews {
-  const header = { ...settings, format: RECORD_FORMAT, id: '', level: 'coached', wish: null, ...(campaign && { campaign }) } as const;
+export function newSeatViews(
+  settings: RuleSettings,
+  { scene, stage = NO_STAGE }: Plot,
+  campaign?: NightRules,
+): SeatViews {
+  const header = {
+    ...settings,
+    format: RECORD_FORMAT,
+    id: '',
+    level: 'coached',
+    wish: null,
+    ...(campaign && { campaign }),
+  } as const;
   const seats = seatsOf(settings.armies);
   const parts = newParts(stage);
   const due = new Map([...parts].flatMap(([seat, part]) => (dueCue(part) === null ? [] : [[seat, 0] as const])));

@@ -112,7 +112,7 @@ function hadTask({ header, events }: SessionRecord, seat: Seat): boolean {
     if (header['scene'] !== undefined) {
       return played.some((event) => event.type === 'cued' && event.seat === seat && event.cue.task !== 'obey');
     }
-    const turn = nextBallotAt({ header: header as GameHeader, seat, sendings: newSendings() });
+    const turn = nextBallotAt({ header, seat, sendings: newSendings() });
     if ((played.at(-1)?.at ?? 0) < turn) return false;
     const part = (header as GameHeader).stage?.[seat];
     return (
