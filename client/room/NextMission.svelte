@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MissionView, RoomView } from '../../shared/wire/room-view.ts';
-  import BetweenNights from '../campaign/BetweenNights.svelte';
-  import Finale from '../campaign/Finale.svelte';
+  import BetweenNights from './campaign/BetweenNights.svelte';
+  import Finale from './campaign/Finale.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { provideCast } from '../parts/cast.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';

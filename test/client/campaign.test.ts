@@ -1,7 +1,7 @@
 /** The panel between nights, the finale and its honours. */
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { honoursOf, rankOf } from '../../client/campaign/score.ts';
+import { honoursOf, rankOf } from '../../client/room/campaign/score.ts';
 import type { RoomModel } from '../../client/play/room-model.svelte.ts';
 import NextMission from '../../client/room/NextMission.svelte';
 import { nightBriefing, nightTitle } from '../../client/words/missions.ts';

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { CampaignView, RoomView } from '../../shared/wire/room-view.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import { isAlone } from '../net/alone-room-code.ts';
-  import Icon from '../parts/Icon.svelte';
-  import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { mayTakeSeat } from '../room/free-seats.ts';
-  import { listed } from '../words/text.ts';
+  import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { isAlone } from '../../net/alone-room-code.ts';
+  import Icon from '../../parts/Icon.svelte';
+  import type { RoomModel } from '../../play/room-model.svelte.ts';
+  import { mayTakeSeat } from '../free-seats.ts';
+  import { listed } from '../../words/text.ts';
   import { peopleIn } from './people.ts';
 
   /** The button that moves the room on, with who is still awaited. */

@@ -1,8 +1,8 @@
 <script lang="ts">
-  import type { CampaignView, RoomView } from '../../shared/wire/room-view.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import type { RoomModel } from '../play/room-model.svelte.ts';
-  import PersonName from '../room/PersonName.svelte';
+  import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import type { RoomModel } from '../../play/room-model.svelte.ts';
+  import PersonName from '../PersonName.svelte';
   import Company from './Company.svelte';
   import NightTrack from './NightTrack.svelte';
   import PlaceBadge from './PlaceBadge.svelte';

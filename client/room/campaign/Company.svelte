@@ -1,10 +1,10 @@
 <script lang="ts">
-  import { REACTIONS, type Reaction } from '../../shared/room/campaign.ts';
-  import type { CampaignView, RoomView } from '../../shared/wire/room-view.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import Icon from '../parts/Icon.svelte';
-  import type { RoomModel } from '../play/room-model.svelte.ts';
-  import PersonName from '../room/PersonName.svelte';
+  import { REACTIONS, type Reaction } from '../../../shared/room/campaign.ts';
+  import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import Icon from '../../parts/Icon.svelte';
+  import type { RoomModel } from '../../play/room-model.svelte.ts';
+  import PersonName from '../PersonName.svelte';
   import { peopleIn } from './people.ts';
   import PlaceBadge from './PlaceBadge.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { Sight } from '../../shared/room/state.ts';
-  import Badge from '../parts/Badge.svelte';
-  import Icon from '../parts/Icon.svelte';
+  import type { Sight } from '../../../shared/room/state.ts';
+  import Badge from '../../parts/Badge.svelte';
+  import Icon from '../../parts/Icon.svelte';
 
   /** A seat's badge, the red army's flag, or an eye for somebody who watches. */
   let { place }: { place: Sight | null } = $props();

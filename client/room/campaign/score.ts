@@ -1,10 +1,10 @@
 /** A campaign's score, the team's rank, and an honour for each player. */
-import { isAcceptor, isProposer } from '../../shared/game/seats.ts';
-import { countStars } from '../../shared/game/verdict.ts';
-import type { Member } from '../../shared/room/events.ts';
-import type { Sight } from '../../shared/room/state.ts';
-import type { NightView } from '../../shared/wire/room-view.ts';
-import { m } from '../i18n/generated/messages.js';
+import { isAcceptor, isProposer } from '../../../shared/game/seats.ts';
+import { countStars } from '../../../shared/game/verdict.ts';
+import type { Member } from '../../../shared/room/events.ts';
+import type { Sight } from '../../../shared/room/state.ts';
+import type { NightView } from '../../../shared/wire/room-view.ts';
+import { m } from '../../i18n/generated/messages.js';
 
 export const STARS_A_NIGHT = 3;
 

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { CampaignView, RoomView } from '../../shared/wire/room-view.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { castOf } from '../protocols.ts';
-  import { nightBriefing, nightTitle } from '../words/missions.ts';
+  import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import type { RoomModel } from '../../play/room-model.svelte.ts';
+  import { castOf } from '../../protocols.ts';
+  import { nightBriefing, nightTitle } from '../../words/missions.ts';
   import Company from './Company.svelte';
   import NightTrack from './NightTrack.svelte';
   import PlaceBadge from './PlaceBadge.svelte';
