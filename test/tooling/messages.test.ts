@@ -206,6 +206,8 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
   'bad-addressees': [],
   'evidence-not-held': ['id'],
   'no-messenger': ['copy', 'id'],
+  'too-soon': ['seconds'],
+  'no-catches': [],
   'class-seats': [],
   'partner-writes': [],
   'unknown-class': ['code'],
