@@ -65,7 +65,7 @@ export const chunkGroups = (): Rolldown.CodeSplittingGroup[] => [
     [...REPLAY, 'paxos/replay/mistakes.ts'],
     [
       'pages/VerdictPage',
-      'paxos/judge/RoomEnding',
+      'paxos/judge/LessonDebrief',
       'dashboard/rooms/RoomsBoard',
       'paxos/replay/mistakes.ts',
       ...DIAGRAM,

@@ -12,7 +12,7 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { seatNewcomer } from '../room/seat-newcomer.svelte.ts';
   import { provideCast } from '../parts/cast.ts';
-  import { castOf, pagePart, prefetchParts } from '../protocols.ts';
+  import { castOf, prefetchParts } from '../protocols.ts';
 
   /** The pages of a joined room: before, during and after a game. A different room creates a new component. */
   interface Props {
@@ -51,7 +51,8 @@
     return (await Promise.all([import('../lessons/SceneQuestion.svelte'), loadQuestions(named)]))[0];
   }
 
-  const judged = $derived(model.view?.phase === 'over' && !asking ? model.verdict?.verdict : undefined);
+  /** The headline of the last game, once its dawn is over. */
+  let result = $state.raw<{ session: string | undefined; words: string } | null>(null);
   const header = $derived(model.view?.game?.header);
   const isPlain = $derived(header !== undefined && castOf(header).isPlain?.(header) === true);
   const current = $derived(model.view?.phase);
@@ -90,14 +91,10 @@
   });
 </script>
 
-<!-- Announces the verdict to screen readers, wherever the focus is. -->
+<!-- Announces the result to screen readers, wherever the focus is. -->
 <p class="hidden" role="status">
-  {#if judged !== undefined}
-    {#await pagePart(judged, 'words') then { default: words }}
-      {m.verdict_said({ meaning: isPlain ? '' : words.meaning(judged) })}
-    {:catch}
-      {m.verdict_said({ meaning: '' })}
-    {/await}
+  {#if current === 'over' && result !== null && result.session === model.view?.game?.session}
+    {m.verdict_said({ meaning: result.words })}
   {/if}
 </p>
 <RoomNotices {model} bind:height children={notices} />
@@ -127,7 +124,7 @@
   {@const { view } = model}
   <Later part={() => import('./VerdictPage.svelte')}>
     {#snippet children(VerdictPage)}
-      <VerdictPage {model} {view} {more} />
+      <VerdictPage {model} {view} {more} onresult={(words) => (result = { session: view.game?.session, words })} />
     {/snippet}
   </Later>
 {/if}

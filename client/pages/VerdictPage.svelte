@@ -1,10 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Verdict } from '../../shared/game/verdict.ts';
-  import { castOf, pagePart } from '../protocols.ts';
+  import { loadProtocol } from '../../shared/protocols.ts';
+  import { pagePart } from '../protocols.ts';
   import type { RoomView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import AttemptOver from '../class/AttemptOver.svelte';
+  import RoomDawn from '../dawn/RoomDawn.svelte';
   import { lessonPlayed } from '../lessons/lesson-at.ts';
   import { isAlone } from '../net/alone-room-code.ts';
   import { provideCast } from '../parts/cast.ts';
@@ -20,17 +22,27 @@
   import NextMission from '../room/NextMission.svelte';
   import OwnVerdict from '../room/OwnVerdict.svelte';
   import RecordButtons from '../room/RecordButtons.svelte';
-  import ReplayButton from '../room/ReplayButton.svelte';
   import SeatBoard from '../room/SeatBoard.svelte';
   import SeatedHere from '../room/SeatedHere.svelte';
   import SettingsForm from '../room/SettingsForm.svelte';
   import WaitingFor from '../room/WaitingFor.svelte';
   import WatcherList from '../room/WatcherList.svelte';
+  import Later from '../parts/Later.svelte';
   import Part from '../parts/Part.svelte';
   import type { Words } from '../words/protocol-words.ts';
 
-  /** Shows the result, the reason for it, and the next action. The rest is in collapsible sections. */
-  let { model, view, more = true }: { model: RoomModel; view: RoomView; more?: boolean } = $props();
+  /** Shows the dawn, the result and the next action. The rest is in collapsible sections. */
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    more?: boolean;
+    /** Gets the result's headline once it is shown. */
+    onresult?: (words: string) => void;
+  }
+  let { model, view, more = true, onresult = () => undefined }: Props = $props();
+
+  /** How long dawn waits for a record before it goes on without one. */
+  const RECORD_PATIENCE_MS = 4000;
 
   const verdict = $derived(model.verdict?.verdict ?? null);
   const lesson = $derived(lessonPlayed(view));
@@ -48,31 +60,44 @@
   );
   hideRuleIds();
 
-  // The record may be released some time after the game ends.
+  /** The host opens the record to everyone, so that all phones get the dawn. A class decides that for itself. */
+  const isShared = $derived(view.class === null && view.campaign === null && !solo);
+  const releases = $derived(isShared && view.you.host ? view.game?.session : undefined);
+  $effect(() => {
+    if (releases !== undefined) untrack(() => void model.arrange({ type: 'release' }));
+  });
+
   const released = $derived(view.record);
   const judged = $derived(verdict?.record);
   $effect(() => {
     const shown = judged === undefined ? null : untrack(() => verdict);
     if (shown === null) return undefined;
     let current = true;
-    const opening = released ? untrack(() => open(shown)) : withoutRecord(shown);
-    void opening
-      .catch(() => null)
-      .then((opened) => {
-        if (current) game = opened;
-      });
-    return () => (current = false);
+    const giveUp = setTimeout(() => (game ??= null), RECORD_PATIENCE_MS);
+    if (released) {
+      void untrack(() => open(shown))
+        .catch(() => null)
+        .then((opened) => {
+          if (current) game = opened;
+        });
+    } else if (!isShared) game = null;
+    return () => {
+      current = false;
+      clearTimeout(giveUp);
+    };
   });
 
   async function open(shown: Verdict): Promise<ReplayedGame<FullSession> | null> {
     const reply = await model.record();
     const opened = reply.ok ? await openBody({ kind: 'record', text: reply.text }) : null;
-    if (opened?.ok !== true || opened.session.kind !== 'record') return withoutRecord(shown);
-    return new ReplayedGame(opened.session, shown);
+    return opened?.ok === true && opened.session.kind === 'record' ? new ReplayedGame(opened.session, shown) : null;
   }
 
-  /** Loads what it takes to draw the battle from the verdict alone. */
-  const withoutRecord = (shown: Verdict): Promise<null> => pagePart(shown, 'replay').then(() => null);
+  /** Loads what it takes to tell a game from its verdict alone. */
+  async function dawnFor(shown: Verdict) {
+    await Promise.all([loadProtocol(shown), pagePart(shown, 'replay')]);
+    return { default: RoomDawn };
+  }
 </script>
 
 {#snippet next()}
@@ -84,52 +109,54 @@
   {:else}<WaitingFor {model} {view} />{/if}
 {/snippet}
 
-{#snippet lead()}
-  <div class="stack-3 screen-only">
-    <ReplayButton {model} {view} />
-    {@render next()}
+{#snippet details(verdict: Verdict)}
+  <div class="stack-2">
+    <Part of={verdict} name="words">
+      {#snippet children(words: Words)}
+        {#if view.game === null || words.cast.isPlain?.(view.game.header) !== true}
+          {#if seat !== null}<OwnVerdict {verdict} {seat} {words} stopped={view.you.stopped} />{/if}
+          <Fold heading={m.verdict_all()} kept>
+            {#key view.record}<LinkedVerdict {model} {view} {verdict} />{/key}
+          </Fold>
+        {/if}
+      {/snippet}
+    </Part>
+    <div class="stack-2 screen-only">
+      <Fold heading={m.verdict_record()}>
+        <div class="stack-3">
+          <RecordButtons {model} {view} />
+          <p><PrintButton /></p>
+        </div>
+      </Fold>
+      {#if lesson === null || !solo}
+        <Fold heading={more ? m.verdict_next() : m.lobby_seats()}>
+          <div class="stack-3">
+            {#if lesson !== null && view.you.host}{@render next()}{/if}
+            {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
+            <WatcherList {model} {view} />
+            {#if view.you.host}<SettingsForm {model} />{/if}
+          </div>
+        </Fold>
+      {/if}
+    </div>
   </div>
 {/snippet}
 
 <div class="page-body stack-4">
-  {#if verdict === null}
+  {#if verdict === null || view.game === null}
     <h1 class="heading-6">{m.verdict_heading()}</h1>
     <p class="eyebrow" role="status">{m.judging_short()}</p>
-    {#if !view.you.host}{@render next()}{/if}
+    <!-- A campaign's panel has the score, which would give the result away. -->
+    {#if !view.you.host && view.campaign === null}{@render next()}{/if}
   {:else}
-    <Part of={verdict} name="ending">
-      {#snippet children(Ending)}<Ending {model} {view} {verdict} {game} {lead} {next} />{/snippet}
-    </Part>
-    <div class="stack-2">
-      <Part of={verdict} name="words">
-        {#snippet children(words: Words)}
-          {#if view.game === null || words.cast.isPlain?.(view.game.header) !== true}
-            {#if seat !== null}<OwnVerdict {verdict} {seat} {words} stopped={view.you.stopped} />{/if}
-            <Fold heading={m.verdict_all()} beside={castOf(verdict).quadrant(verdict.quadrant)} kept>
-              {#key view.record}<LinkedVerdict {model} {view} {verdict} />{/key}
-            </Fold>
-          {/if}
+    {@const played = view.game}
+    {#key judged}
+      <Later part={() => dawnFor(verdict)}>
+        {#snippet children(Dawn)}
+          <Dawn {model} {view} {played} {verdict} {game} {onresult} {next}>{@render details(verdict)}</Dawn>
         {/snippet}
-      </Part>
-      <div class="stack-2 screen-only">
-        <Fold heading={m.verdict_record()} open={lesson === null && !solo}>
-          <div class="stack-3">
-            <RecordButtons {model} {view} />
-            <p><PrintButton /></p>
-          </div>
-        </Fold>
-        {#if lesson === null || !solo}
-          <Fold heading={more ? m.verdict_next() : m.lobby_seats()} open={lesson === null && !solo}>
-            <div class="stack-3">
-              {#if lesson !== null && view.you.host}{@render next()}{/if}
-              {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
-              <WatcherList {model} {view} />
-              {#if view.you.host}<SettingsForm {model} />{/if}
-            </div>
-          </Fold>
-        {/if}
-      </div>
-    </div>
+      </Later>
+    {/key}
   {/if}
 </div>
 

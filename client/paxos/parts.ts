@@ -52,7 +52,7 @@ export const parts = {
   words: () => import('./words/words.ts'),
   state: () => import('./boards/state.ts'),
   verdict: () => import('./judge/VerdictSheet.svelte'),
-  ending: () => import('./judge/RoomEnding.svelte'),
+  ending: () => import('./judge/LessonDebrief.svelte'),
   rules: () => import('./HowToPlay.svelte'),
   settings: () => import('./SettingsFields.svelte'),
 };

@@ -7,7 +7,7 @@
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import { pagePartOf } from '../protocols.ts';
-  import Dawn from './Dawn.svelte';
+  import Charge from './Charge.svelte';
   import type { RoadLetter } from './letters-on-roads.ts';
   import type { Battle, Standing } from './replay-part.ts';
   import SeatStanding from './SeatStanding.svelte';
@@ -19,8 +19,23 @@
     letters?: readonly RoadLetter[];
     down?: readonly Seat[];
     battle?: Battle | null;
+    /** The armies are still on their way, so the battle's outcome isn't shown yet. */
+    charging?: boolean;
+    /** The seats that stand in the spotlight. */
+    lit?: readonly Seat[];
+    /** Letters and armies walk to their places at a film's pace. */
+    filmed?: boolean;
   }
-  let { setting, standing, letters = [], down = [], battle = null }: Props = $props();
+  let {
+    setting,
+    standing,
+    letters = [],
+    down = [],
+    battle = null,
+    charging = false,
+    lit = [],
+    filmed = false,
+  }: Props = $props();
 
   /** The room that a letter takes, in pixels. */
   const LETTER = { width: 84, height: 38 };
@@ -29,9 +44,10 @@
   const words = $derived(pagePartOf(setting, 'diagram').words);
 </script>
 
-<div class={['game', battle !== null && (battle.won ? 'sunrise' : 'overcast')]}>
-  <Board {...sidesOf(setting)} {down} {letters} apart={LETTER} fallen={battle?.won === true}>
+<div class={['game', { filmed }, battle !== null && !charging && (battle.won ? 'sunrise' : 'overcast')]}>
+  <Board {...sidesOf(setting)} {down} {letters} apart={LETTER} fallen={battle?.won === true && !charging}>
     {#snippet camp(seat)}
+      {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
       <SeatStanding standing={standing?.(seat)} order={battle?.orders.find((one) => one.seat === seat)?.words} />
     {/snippet}
     {#snippet letter({ letter: one, captured }: RoadLetter)}
@@ -49,7 +65,7 @@
       </p>
     {/snippet}
     {#snippet ground(layout)}
-      {#if battle !== null}<Dawn {battle} {layout} />{/if}
+      {#if battle !== null}<Charge {battle} {layout} {charging} />{/if}
     {/snippet}
   </Board>
 </div>
@@ -85,6 +101,35 @@
     border-radius: 50%;
     background: var(--violation);
     color: var(--raised);
+  }
+  .spot {
+    position: absolute;
+    inset: 1px;
+    border: 3px solid;
+    border-radius: var(--r-control);
+    animation: appear var(--t-seal);
+  }
+  .filmed {
+    --t-charge: 1800ms;
+  }
+  .filmed .slip {
+    animation: walk 1.4s ease-in-out;
+  }
+  .filmed .captured :global(.icon) {
+    width: 1.6rem;
+    height: 1.6rem;
+    margin: -0.4rem;
+    animation: appear var(--t-move) 1.3s backwards;
+  }
+  @keyframes walk {
+    from {
+      transform: translate(var(--from-x), var(--from-y)) scale(0.6);
+    }
+  }
+  @keyframes appear {
+    from {
+      opacity: 0;
+    }
   }
   .game :global(.valley) {
     transition: background-color var(--t-mark) var(--ease);

@@ -6,6 +6,7 @@ import type { Seat } from '../../shared/game/seats.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
+import type { Reader, Story } from '../dawn/story.ts';
 import type { Cast, Face } from '../words/protocol-words.ts';
 import type { FullSession, Session } from './open-session.ts';
 import type { Playhead } from './playhead.svelte.ts';
@@ -53,6 +54,8 @@ export interface ReplayPart {
   standings(index: SessionIndex): (seat: Seat, seq: number) => Standing | null;
   /** Null if the game stopped before a battle. `index` is null for a viewer who may not have the record. */
   battle(verdict: Verdict, index: SessionIndex | null): Battle | null;
+  /** What dawn shows and says. Without `index`, it is told from the verdict alone. */
+  story(verdict: Verdict, index: SessionIndex | null, reader: Reader): Story;
 
   /** What a player has learned, each with the number of events in its log by then. */
   learned?(log: PlayerLog): Iterable<readonly [value: string, count: number]>;

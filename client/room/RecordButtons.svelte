@@ -44,7 +44,10 @@
         {@const { session } = view.game}
         <button class="button" onclick={() => lead(session)}><Icon name="host" />{m.debrief_lead()}</button>
       {/if}
-      <button class="button" onclick={() => void release()}><Icon name="eye" />{m.verdict_release()}</button>
+      <!-- Any other room shares its record by itself. -->
+      {#if view.class !== null}
+        <button class="button" onclick={() => void release()}><Icon name="eye" />{m.verdict_release()}</button>
+      {/if}
     {/if}
     <a class="button plain" href="/judge">{m.verdict_to_judge()}</a>
     <span role="status">{released ? m.verdict_released() : ''}</span>

@@ -3,12 +3,14 @@ import type { Component, Snippet } from 'svelte';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Referee } from '../../shared/game/state.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
+import type { LessonForPlayers } from '../../shared/lessons/for-players.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RoomModel } from '../play/room-model.svelte.ts';
 import type { ReplayedGame } from '../replay/game.svelte.ts';
 import type { FullSession } from '../replay/open-session.ts';
 import type { Standing } from '../replay/replay-part.ts';
+import type { Headline } from '../words/protocol-words.ts';
 import type { EditableSettings } from './settings-editor.svelte.ts';
 
 /** What holds in a running game. These are global facts, so they are never on a player's screen. */
@@ -33,16 +35,21 @@ export interface VerdictProps<V = Verdict> {
   inLesson?: boolean;
 }
 
-/** The top of a room's verdict page: the result, and what decided it. */
+/** A lesson's debrief, which judges the game by the lesson's goals. */
 export interface EndingProps<V = Verdict> {
   model: RoomModel;
   view: RoomView;
+  /** The lesson that was played. */
+  lesson: LessonForPlayers;
+  session: string;
   verdict: V;
   /** Null if the reader may not have the record. Undefined while it loads. */
   game: ReplayedGame<FullSession> | null | undefined;
-  /** The replay button, and what to do next. It follows the headline. */
-  lead: Snippet;
-  /** What to do next, alone, for a lesson's debrief. */
+  /** The headline for a reader whom the lesson gives no goals. */
+  outcome: Headline;
+  /** Lays out the game around the lesson's headline, its result and its closing story. */
+  layout: Snippet<[headline: Headline, result: Snippet, story: Snippet]>;
+  /** What a guest or a class does next. */
   next: Snippet;
 }
 

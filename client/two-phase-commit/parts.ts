@@ -51,7 +51,7 @@ export const parts = {
   words: () => import('./words.ts'),
   state: () => import('./state.ts'),
   verdict: () => import('./verdict/VerdictSheet.svelte'),
-  ending: () => import('./verdict/RoomEnding.svelte'),
+  ending: () => import('./verdict/LessonDebrief.svelte'),
   rules: () => import('./HowToPlay.svelte'),
   settings: () => import('./SettingsFields.svelte'),
 };

@@ -27,7 +27,8 @@ export function goalsHeadline({ lesson, goals, acted }: Played, success: string,
 
 function failureWords(missed: readonly Goal['kind'][]): string {
   if (missed.includes('clean')) return m.headline_unsafe();
-  return missed.every((kind) => kind === 'decide' || kind === 'answer') ? m.headline_almost() : m.headline_missed();
+  if (missed.some((kind) => kind !== 'decide' && kind !== 'answer')) return m.headline_missed();
+  return missed.includes('decide') ? m.headline_decision() : m.headline_question();
 }
 
 /** Says what came of a goal. It only names the goal while that isn't known, or if the player made no move to judge. */

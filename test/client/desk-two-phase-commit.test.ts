@@ -2,8 +2,8 @@
 import { cleanup, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test } from 'vitest';
 import { m } from '../../client/i18n/generated/messages.js';
-import { cast } from '../../client/two-phase-commit/parts.ts';
-import { headlineOf, storyOf } from '../../client/two-phase-commit/verdict/story.ts';
+import { namedCast } from '../../client/parts/cast.ts';
+import { storyOf } from '../../client/two-phase-commit/verdict/story.ts';
 import { judgeRecord } from '../../shared/two-phase-commit/judge.ts';
 import { canTap, heard, notebook, page, prompt, settled, showMe, shown, stamps, tap } from './support/desk.ts';
 import { GENERALS, twoPhaseCommit } from './support/seated-game.ts';
@@ -122,10 +122,11 @@ describe('a general', () => {
       .sit();
     await tap(entry('aborted'));
     const verdict = judgeRecord(game.record);
-    expect([headlineOf(verdict, false).won, headlineOf(verdict, true).won]).toEqual([false, true]);
-    expect(storyOf(verdict, cast)).toEqual([
+    const { headline, cause } = storyOf(verdict, null, { cast: namedCast(verdict), seat: null, red: null });
+    expect(headline.won).toBe(false);
+    expect(cause).toEqual([
       expect.stringMatching(/^general 2 and general 3 attacked, but general 1 went home/i),
-      expect.stringMatching(/^general 1 .*After saying yes, wait for the decision/i),
+      expect.stringMatching(/general 1 .*After saying yes, wait for the decision/i),
     ]);
   });
 

@@ -2,11 +2,9 @@
 import { beforeEach, expect, test } from 'vitest';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { lessonHeadline, type Played } from '../../client/paxos/lessons/headline.ts';
-import { namedCast } from '../../client/parts/cast.ts';
-import { endingFacts, redHeadline } from '../../client/paxos/words/outcome.ts';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { judge } from '../../shared/judge/judge.ts';
-import type { Battle, Verdict } from '../../shared/paxos/judge/verdict.ts';
+import type { Verdict } from '../../shared/paxos/judge/verdict.ts';
 import type { Goal } from '../../shared/lessons/lesson.ts';
 import { exampleText } from '../support/example-text.ts';
 
@@ -35,7 +33,7 @@ function headline(verdict: Verdict, goal: Goal, reached: boolean | null, rest: P
 }
 
 test.each([
-  ['Victory', WON, { kind: 'consensus' }],
+  [`The generals agreed on ${VALUE}`, WON, { kind: 'consensus' }],
   [`The generals agreed on ${VALUE}`, UNTOLD, { kind: 'consensus' }],
   ['Agreement broke, as planned', BROKEN, { kind: 'broken' }],
   ['No time was chosen, as planned', UNDECIDED, { kind: 'undecided' }],
@@ -45,7 +43,8 @@ test.each([
 });
 
 test.each([
-  ['Almost there', 'decide'],
+  ['A key decision to revisit', 'decide'],
+  ['A question to revisit', 'answer'],
   ['You broke a rule', 'clean'],
   ['Not this time', 'broken'],
 ] as const)('missing a goal is a failure even after a victory: %s', (words, kind) => {
@@ -67,27 +66,5 @@ test('the red army reads how long it held out', () => {
   expect(headline(UNDECIDED, MINUTE, false, { role, overBudget: true })).toEqual([
     'You stopped too many messengers',
     false,
-  ]);
-});
-
-test('outside a lesson, the red army wins if its camp holds', () => {
-  expect(redHeadline(WON, 23_000)).toEqual({ words: 'They agreed after 23 seconds', won: false });
-  expect(redHeadline(WON, null)).toEqual({ words: `They agreed on ${VALUE}`, won: false });
-  expect(redHeadline(UNDECIDED, null)).toEqual({ words: 'You kept them from agreeing', won: true });
-});
-
-const factsOf = (verdict: Verdict, plain: boolean) =>
-  endingFacts(verdict, null, { seat: null, cast: namedCast({}), plain, intended: true }).map(namedCast({}).sentence);
-
-test('an agreement without a victory is explained', () => {
-  expect(factsOf(UNTOLD, false)).toEqual(['Too few armies heard the time before dawn.']);
-});
-
-test('a game of announcements is told without Paxos terms', () => {
-  const armies = [1, 2].map((army) => ({ army, value: '06:00', justified: true }));
-  const battle: Battle = { outcome: 'victory', value: '06:00', earned: false, armies };
-  expect(factsOf({ ...UNDECIDED, battle }, true)).toEqual([
-    'Armies 1 and 2 attacked together at 06:00.',
-    'It worked, but they couldn’t both be sure that it would.',
   ]);
 });

@@ -61,11 +61,13 @@ describe('the debrief', () => {
     render(RoomPages, { model: made.model });
     await settled();
     await tick();
+    // The host's page shares the record.
+    if (made.line.asked[0] === 'arrange') made.line.take('arrange').answer({ ok: true });
     if (rest.record !== false) {
       while (made.line.asked.includes('record')) made.line.take('record').answer({ ok: true, name: 'g1.jsonl', text });
       await made.line.flush();
-      await screen.findByRole('slider');
-    }
+      await screen.findByRole('heading', { name: 'Turning points' });
+    } else await screen.findByRole('heading', { name: 'Verdict' });
     return made;
   }
 
@@ -91,7 +93,7 @@ describe('the debrief', () => {
     expect(screen.queryByText('What this shows')).toBeNull();
     expect(screen.getByText('How this story is meant to go')).toBeTruthy();
     expect(
-      screen.getByText('06:00 was chosen under number 1, as soon as generals 1 and 2 had accepted it.'),
+      screen.getByText('General 1 and general 2 accepted #1 06:00, and so it was chosen.', { selector: 'li' }),
     ).toBeTruthy();
   });
 

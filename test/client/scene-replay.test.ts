@@ -12,7 +12,6 @@ import replay from '../../client/paxos/replay/replay.ts';
 import { stopWords as wordsFor } from '../../client/paxos/replay/stop-words.ts';
 import { trackOfAll, trackOfOne, type Track } from '../../client/replay/track.ts';
 import OwnVerdict from '../../client/room/OwnVerdict.svelte';
-import { endingFacts } from '../../client/paxos/words/outcome.ts';
 import type { RecordEvent } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { beginningOf } from '../../shared/replay/fork.ts';
@@ -44,15 +43,17 @@ function played(id: string, person: Seat) {
 const cast = namedCast({});
 const stopWords = (stop) => wordsFor(stop, cast);
 const rowsOf = ({ seqs, words }: Track): readonly string[] => seqs.map((seq) => words(seq, cast));
-const factsFor = (verdict, index, seat) => endingFacts(verdict, index, { seat, cast, plain: false, intended: false });
+const storyFor = (verdict, index, seat) => replay.story(verdict, index, { seat, cast, red: null });
 
 test('a scene that stops when a time is chosen ends on the choice, without a battle', () => {
   const { verdict, index } = played('red-army', 'A1');
   expect(tourOf(index, verdict).at(-1)?.type).toBe('chosen');
   expect(replay.battle(verdict, index)).toBeNull();
-  const textContent = factsFor(verdict, index, null).join();
-  expect(textContent).toContain('was chosen under number');
-  expect(textContent).not.toMatch(/dawn|attack/);
+  const { headline, cause, charge } = storyFor(verdict, index, null);
+  expect(headline).toEqual({ words: expect.stringContaining('The generals agreed'), won: true });
+  expect(cause.join()).toContain('it was chosen');
+  expect(cause.join()).not.toMatch(/dawn|attack/);
+  expect(charge).toBeNull();
 });
 
 test('a lesson’s tour stops at the minority that is overtaken, and skips the routine', () => {
@@ -75,7 +76,7 @@ test('a victory after an unsafe move isn’t called well-earned', () => {
 
 test('an officer who learns the time in a later round is told which round that was', () => {
   const { verdict, index } = played('crossing', 'P1');
-  expect(factsFor(verdict, index, 'P1').at(-1)).toMatch(
+  expect(storyFor(verdict, index, 'P1').insight).toMatch(
     /^It was chosen again under number 3, and that’s when you knew/,
   );
 });
@@ -118,7 +119,7 @@ describe('rain', () => {
     const stopped = render(OwnVerdict, { verdict, words: paxos.words, seat: 'A2', stopped: 2 }).container.textContent;
     expect(stopped).toContain('The referee stopped you twice.');
     expect(stopped).not.toContain('break any rules');
-    expect(factsFor(verdict, index, 'A2').at(-1)).toMatch(/^It wasn’t your fault/);
+    expect(storyFor(verdict, index, 'A2').cause.at(-1)).toMatch(/^It wasn’t your fault/);
     expect(factsOf(record, verdict).mistake).toBeNull();
   });
 

@@ -42,7 +42,8 @@
   }
 
   function battleWords(): string {
-    if (inLesson) return dawnWords(battle);
+    // Nothing is called well earned beside an unsafe move.
+    if (inLesson || (battle.earned && verdict.quadrant !== 'sound')) return dawnWords(battle);
     switch (battle.outcome) {
       case 'victory':
         return battle.earned ? m.battle_victory_earned() : m.battle_victory_luck();

@@ -1,47 +1,31 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { LessonForPlayers } from '../../../shared/lessons/for-players.ts';
   import { clockOf, type Reached } from '../../../shared/lessons/goals.ts';
   import type { Clock } from '../../../shared/lessons/part.ts';
   import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
   import { scoreOf } from '../../../shared/paxos/lessons/score.ts';
-  import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
-  import type { RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Debrief from '../../course/Debrief.svelte';
   import { roleIn } from '../../lessons/lesson-at.ts';
   import { progress } from '../../lessons/progress.svelte.ts';
   import Fold from '../../parts/Fold.svelte';
   import { stopsBefore } from '../../play/red-army-view.ts';
-  import type { RoomModel } from '../../play/room-model.svelte.ts';
   import { redGoalOf } from '../../red/red-goal.ts';
+  import type { EndingProps } from '../../room/protocol-parts.ts';
   import type { Headline } from '../../words/protocol-words.ts';
   import SeatName from '../../parts/SeatName.svelte';
   import AnswerLines from '../lessons/AnswerLines.svelte';
   import { answers as kept } from '../lessons/answers.ts';
   import { lessonHeadline } from '../lessons/headline.ts';
   import LessonScore from '../lessons/LessonScore.svelte';
+  import { indexOf } from '../replayed-session.ts';
 
   /** Adds Paxos's own parts to a lesson's debrief: the red army's score, saboteurs and fixed questions. */
-  interface Props {
-    model: RoomModel;
-    view: RoomView;
-    /** The lesson that was played. */
-    lesson: LessonForPlayers;
-    verdict: Verdict;
-    session: string;
-    /** Null if this player may not have the record. Undefined while it loads. */
-    index: SessionIndex | null | undefined;
-    /** The game time at which a time was first chosen, if the record shows one. */
-    chosenAt: number | null;
-    /** The headline for a reader whom the lesson gives no goals. */
-    headline: Headline;
-    /** Lays out the game around the result and the story. */
-    layout: Snippet<[headline: Headline, result: Snippet, story: Snippet]>;
-    /** What a guest or a class does next. */
-    children: Snippet;
-  }
-  let { model, view, lesson, verdict, session, index, chosenAt, headline: general, layout, children }: Props = $props();
+  let { model, view, lesson, verdict, session, game, outcome, layout, next }: EndingProps<Verdict> = $props();
+
+  const index = $derived(game && indexOf(game.session));
+  /** The game time at which a time was first chosen, if the record shows one. */
+  const chosenAt = $derived(index?.events.find(({ seq }) => seq === verdict.chosen[0]?.seq)?.at ?? null);
 
   /**
    * The player's seat in the finished game, even if the player has changed seats since. The red army has goals only in
@@ -76,7 +60,7 @@
   const score = $derived(delay === null || !index ? null : scoreOf(index, delay));
 
   const headlineOf = (goals: readonly Reached[], acted: boolean): Headline =>
-    role === null ? general : lessonHeadline({ lesson, role, verdict, goals, acted, chosenAt, overBudget });
+    role === null ? outcome : lessonHeadline({ lesson, role, verdict, goals, acted, chosenAt, overBudget });
 
   /** A lone host in the red army's role is only a spectator, unless the lesson has a delay goal. */
   const counts = $derived(role !== 'red' || (delay !== null && Boolean(index)));
@@ -90,7 +74,7 @@
   {session}
   {role}
   {headlineOf}
-  next={children}
+  {next}
   {clock}
   lastAnswer={answers.at(-1)?.right}
   alwaysTold={plain || delay !== null}

@@ -5,7 +5,6 @@ import type { Goal } from '../../../shared/lessons/lesson.ts';
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { goalsHeadline } from '../../words/lesson-result.ts';
-import { agreedWords } from '../words/outcome.ts';
 import type { Headline } from '../../words/protocol-words.ts';
 
 export interface Played {
@@ -25,7 +24,7 @@ export function lessonHeadline(played: Played): Headline {
   return goalsHeadline(played, successWords(played), redFailureWords(played));
 }
 
-function successWords({ lesson, role, verdict: { battle, outcome, chosen }, goals }: Played): string {
+function successWords({ lesson, role, verdict: { outcome, chosen }, goals }: Played): string {
   const wants = (kind: Goal['kind']) => goals.some(({ goal }) => goal.kind === kind);
   const delay = goals.map(({ goal }) => goal).find((goal) => goal.kind === 'delay');
   if (role === 'red' && delay !== undefined) return m.headline_red_held({ seconds: Math.round(delay.for / 1000) });
@@ -34,7 +33,6 @@ function successWords({ lesson, role, verdict: { battle, outcome, chosen }, goal
   if (wants('broken')) return m.headline_broken();
   if (wants('undecided')) return m.headline_undecided();
   if (wants('break')) return m.headline_complete();
-  if (battle.earned) return m.outcome_victory();
   const [first] = chosen;
   return outcome === 'consensus' && first !== undefined
     ? m.headline_agreed({ value: first.value })
@@ -48,5 +46,8 @@ function redFailureWords({ role, verdict, goals, chosenAt, overBudget }: Played)
   );
   if (role !== 'red' || !isOverrun) return undefined;
   const [first] = verdict.chosen;
-  return first === undefined ? m.headline_red_early() : agreedWords(first.value, chosenAt);
+  if (first === undefined) return m.headline_red_early();
+  return chosenAt === null
+    ? m.headline_red_agreed({ value: first.value })
+    : m.headline_red_agreed_after({ seconds: Math.floor(chosenAt / 1000) });
 }

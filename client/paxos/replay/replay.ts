@@ -14,6 +14,7 @@ import Facts from './Facts.svelte';
 import GaugeBars from './GaugeBars.svelte';
 import TryAgain from './retry/TryAgain.svelte';
 import { standingOf } from '../boards/standing.ts';
+import { storyOf } from '../judge/story.ts';
 import { stopReason, stopWords, takeawayWords } from './stop-words.ts';
 
 const ICONS: Readonly<Partial<Record<Stop['type'], Replay.Stop['icon']>>> = {
@@ -31,12 +32,13 @@ const told = (stop: Stop): Replay.Stop => ({
 });
 
 function battle(
-  { battle: { outcome, armies, value: won } }: Verdict,
+  { battle: { outcome, armies, value: won }, outcome: agreement }: Verdict,
   index: SessionIndex | null,
 ): Replay.Battle | null {
   if (index !== null && endsOnChoice(index)) return null;
   return {
-    won: outcome === 'victory',
+    // The sun doesn't rise over two chosen times, even if the orders happened to match.
+    won: outcome === 'victory' && agreement !== 'broken',
     orders: armies.map(({ army, value }) => ({
       seat: acceptorOf(army),
       words: value === null ? m.army_holds() : m.army_attacks({ value }),
@@ -53,6 +55,7 @@ export default {
     index.header.letters === 'announcements' ? [] : takeawaysOf(index, verdict).map(takeawayWords),
   standings: (index: SessionIndex) => (seat: Seat, seq: number) => standingOf(index, seat, seq),
   battle,
+  story: storyOf,
   learned: ({ header, seat, events }: PlayerLog) => events.reduce(viewEvent, newView(header, seat)).knowledge.known,
   ownWords: (event: PlayerEvent) => (event.type === 'voted' ? m.replay_event_voted(event.vote) : null),
   Facts,

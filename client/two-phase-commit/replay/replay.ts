@@ -11,7 +11,7 @@ import { isProtocolEvent } from '../../../shared/two-phase-commit/record.ts';
 import { advance, newReferee, type Referee } from '../../../shared/two-phase-commit/referee.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Battle, ReplayPart, Standing } from '../../replay/replay-part.ts';
-import { seatsIn } from '../verdict/story.ts';
+import { seatsIn, storyOf } from '../verdict/story.ts';
 import { standingOf } from '../standing.ts';
 import { stops, takeaways } from './stops.ts';
 
@@ -46,5 +46,6 @@ export default {
   takeaways,
   standings,
   battle,
+  story: storyOf,
   why: () => import('../../replay/VerdictPanel.svelte'),
 } satisfies ReplayPart;

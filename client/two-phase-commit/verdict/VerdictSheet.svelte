@@ -4,19 +4,20 @@
   import { castHere, namedCast } from '../../parts/cast.ts';
   import words from '../words.ts';
   import Decisions from './Decisions.svelte';
-  import { headlineOf, storyOf } from './story.ts';
+  import { storyOf } from './story.ts';
   import type { VerdictProps } from '../../room/protocol-parts.ts';
 
   let { verdict, under, own = null }: VerdictProps<Verdict> = $props();
 
   const here = castHere();
   const cast = $derived(namedCast(verdict, here.names));
+  const { headline, cause } = $derived(storyOf(verdict, null, { cast, seat: null, red: null }));
 </script>
 
 <VerdictLayout {verdict} meaning={words.meaning(verdict)} {under} {own}>
   <div class="sheet stack-2 readable">
-    <p class="heading-4" class:fault-text={verdict.outcome === 'broken'}>{headlineOf(verdict, false).words}</p>
-    {#each storyOf(verdict, cast) as sentence (sentence)}<p>{cast.sentence(sentence)}</p>{/each}
+    <p class="heading-4" class:fault-text={verdict.outcome === 'broken'}>{headline.words}</p>
+    {#each cause as sentence (sentence)}<p>{cast.sentence(sentence)}</p>{/each}
     <Decisions {verdict} />
   </div>
 </VerdictLayout>

@@ -9,7 +9,7 @@
 <header class:won={headline.won === true} class:lost={headline.won === false}>
   {#if headline.won !== null}<span class="mark"><Icon name={headline.won ? 'check' : 'close'} /></span>{/if}
   <div>
-    <h1 class="eyebrow">{m.verdict_heading()}</h1>
+    <h1 class="hidden">{m.verdict_heading()}</h1>
     <h2 class="heading-5 breaks" lang={headline.lang}>{headline.words}</h2>
   </div>
 </header>
@@ -46,13 +46,14 @@
   .lost {
     border: 2px dashed var(--line);
   }
-  /* A phone's first screen is shared with the board. */
+  /* A phone's first screen is shared with the stars and the next action. */
   @media (max-width: 40rem) {
     header {
-      padding: var(--s-1) var(--s-3);
+      padding: var(--s-2) var(--s-3);
     }
     h2 {
       font-size: var(--text-4);
+      line-height: 1.15;
     }
   }
 </style>

@@ -1,0 +1,36 @@
+<script lang="ts">
+  import type { ComponentProps } from 'svelte';
+  import { keyOf } from '../browser/keyboard.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import DawnFilm from './DawnFilm.svelte';
+
+  /** The film on a player's own screen. It covers the page until it ends or is skipped. */
+  let film: Omit<ComponentProps<typeof DawnFilm>, 'children'> = $props();
+
+  let cover: HTMLElement;
+  // The film has the focus, and not its button, so that a key meant for the desk doesn't skip it.
+  $effect(() => cover.focus({ preventScroll: true }));
+
+  /** A control behind the film must not have the focus unseen. */
+  function reveal({ target }: FocusEvent): void {
+    if (target instanceof Node && !cover.contains(target) && !target.contains(cover)) film.onend();
+  }
+</script>
+
+<svelte:window onkeydown={(event) => keyOf(event) === 'Escape' && film.onend()} onfocusin={reveal} />
+
+<div class="cover no-outline screen-only" tabindex="-1" bind:this={cover}>
+  <DawnFilm {...film}>
+    <button class="button plain" onclick={film.onend}>{m.puzzle_film_skip()}</button>
+  </DawnFilm>
+</div>
+
+<style>
+  .cover {
+    position: fixed;
+    z-index: 10;
+    inset: 0;
+    padding-inline: max(0px, 50% - 32rem);
+    background: var(--valley-deep);
+  }
+</style>

@@ -1,0 +1,124 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Setting } from '../../shared/game/header.ts';
+  import type { Stars, Verdict } from '../../shared/game/verdict.ts';
+  import type { SessionIndex } from '../../shared/replay/session-index.ts';
+  import type { CampaignView } from '../../shared/wire/room-view.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { castHere } from '../parts/cast.ts';
+  import Icon from '../parts/Icon.svelte';
+  import { pagePartOf } from '../protocols.ts';
+  import GameBoard from '../replay/GameBoard.svelte';
+  import type { Headline } from '../words/protocol-words.ts';
+  import Credits from './Credits.svelte';
+  import ResultHeader from './ResultHeader.svelte';
+  import type { Story } from './story.ts';
+  import TeamStars from './TeamStars.svelte';
+
+  /** The result of a game: one judgement and its cause, the stars, what to do next, and then who and what decided it. */
+  interface Props {
+    setting: Pick<Setting, 'protocol' | 'armies'>;
+    verdict: Verdict;
+    /** Null if the reader may not have the record, or while it loads. */
+    index: SessionIndex | null;
+    story: Story;
+    headline: Headline;
+    cause: readonly string[];
+    /** Null in a lesson, which has goals instead. */
+    stars: Stars | null;
+    hunches?: CampaignView['hunches'] | undefined;
+    /** Gets the headline, for screen readers. */
+    onjudge: (words: string) => void;
+    /** What to do next. */
+    lead: Snippet;
+    children?: Snippet | undefined;
+  }
+  let {
+    setting,
+    verdict,
+    index,
+    story,
+    headline,
+    cause,
+    stars,
+    hunches = [],
+    onjudge,
+    lead,
+    children,
+  }: Props = $props();
+
+  const uid = $props.id();
+  const cast = castHere();
+  const part = $derived(pagePartOf(setting, 'replay'));
+  const standings = $derived(index && part.standings(index));
+  const last = $derived(index?.seqs.at(-1) ?? 0);
+  const battle = $derived(part.battle(verdict, index));
+  const right = $derived(hunches.filter((hunch) => hunch.right === true).length);
+
+  $effect(() => onjudge(headline.words));
+</script>
+
+<div class="ending">
+  <div class="stack-3">
+    <ResultHeader {headline} />
+    {#if cause.length > 0}
+      <p class="cause breaks">
+        {#each cause as words, i (i)}<span>{cast.sentence(words)}</span>{' '}{/each}
+      </p>
+    {/if}
+    {#if stars !== null}<TeamStars {stars} misses={story.misses} />{/if}
+    {#if hunches.length > 0}
+      <p class="row-2"><Icon name="ask" />{m.dawn_hunches({ right, count: hunches.length })}</p>
+    {/if}
+    {@render lead()}
+  </div>
+  <div class="stack-4">
+    {@render children?.()}
+    {#if stars !== null && story.credits.length > 0}<Credits credits={story.credits} />{/if}
+    <div class="screen screen-only">
+      <GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} {battle} />
+    </div>
+    {#if story.beats.length > 0}
+      <section class="stack-2" aria-labelledby={uid}>
+        <h3 class="heading-4" id={uid}>{m.dawn_points()}</h3>
+        <ol class="stack-1">
+          {#each story.beats as { seq, words } (seq)}<li class="breaks">{cast.sentence(words)}</li>{/each}
+        </ol>
+      </section>
+    {/if}
+    {#if story.insight !== null}<p class="row-2"><Icon name="eye" />{story.insight}</p>{/if}
+  </div>
+</div>
+
+<style>
+  .ending {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s-4) var(--s-6);
+    align-items: start;
+  }
+  .cause {
+    font-size: var(--text-3);
+    line-height: 1.3;
+  }
+  .screen {
+    height: 24rem;
+    border: 1px solid var(--edge);
+  }
+  ol {
+    padding-left: 1.4rem;
+    list-style: decimal;
+  }
+  @media (max-width: 900px) {
+    /* From edge to edge. */
+    .screen {
+      margin: 0 calc(-1 * var(--s-4));
+      border-width: 1px 0;
+    }
+  }
+  @media screen and (min-width: 901px) {
+    .ending {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+  }
+</style>

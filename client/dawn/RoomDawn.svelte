@@ -1,0 +1,122 @@
+<script lang="ts" module>
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- It is read only when a page opens.
+  const watched = new Set<string>();
+</script>
+
+<script lang="ts">
+  import { tick, untrack, type Snippet } from 'svelte';
+  import { prefersReducedMotion } from 'svelte/motion';
+  import type { Verdict } from '../../shared/game/verdict.ts';
+  import { protocolOf } from '../../shared/protocols.ts';
+  import type { GameView, RoomView } from '../../shared/wire/room-view.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { lessonPlayed } from '../lessons/lesson-at.ts';
+  import { castHere } from '../parts/cast.ts';
+  import Part from '../parts/Part.svelte';
+  import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { pagePartOf } from '../protocols.ts';
+  import type { ReplayedGame } from '../replay/game.svelte.ts';
+  import type { FullSession } from '../replay/open-session.ts';
+  import { commanderOf, placeIn } from '../room/players-of.ts';
+  import ReplayButton from '../room/ReplayButton.svelte';
+  import type { Headline } from '../words/protocol-words.ts';
+  import FullScreenDawn from './FullScreenDawn.svelte';
+  import GameEnding from './GameEnding.svelte';
+  import { asRed } from './story.ts';
+  import { LONGEST_FILM } from './timeline.ts';
+
+  /** How every game in a room ends: the film, and only then the result. A different game creates a new component. */
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    played: GameView;
+    verdict: Verdict;
+    /** Null if the reader may not have the record. Undefined while it loads. */
+    game: ReplayedGame<FullSession> | null | undefined;
+    /** Gets the headline once it is shown. */
+    onresult: (words: string) => void;
+    /** What to do next. */
+    next: Snippet;
+    /** The details, below the result. */
+    children: Snippet;
+  }
+  let { model, view, played, verdict, game, onresult, next, children }: Props = $props();
+
+  const cast = castHere();
+  const { session, header } = $derived(played);
+  const lesson = $derived(lessonPlayed(view));
+  const index = $derived(game && game.session.index);
+  const place = $derived(placeIn(view, model.play?.seat ?? null));
+  const told = $derived(
+    pagePartOf(verdict, 'replay').story(verdict, index ?? null, {
+      cast,
+      seat: place === 'red' ? null : place,
+      red: place === 'red' ? m.valley_you() : commanderOf(view),
+      plain: cast.isPlain?.(header) === true,
+    }),
+  );
+  const story = $derived(place === 'red' && lesson === null ? asRed(told) : told);
+
+  /** A campaign says when its dawn began. Any other dawn is for the pages that saw the game end. */
+  const since = untrack(() => view.campaign?.sinceDawn ?? (model.seated.length > 0 ? 0 : Infinity));
+  let filming = $state(untrack(() => since < LONGEST_FILM && !prefersReducedMotion.current && !watched.has(session)));
+  let judgement = $state<string | null>(null);
+  $effect(() => {
+    if (!filming && judgement !== null) onresult(judgement);
+  });
+
+  async function showResult(): Promise<void> {
+    watched.add(session);
+    filming = false;
+    await tick();
+    if (document.activeElement === document.body) document.getElementById('content')?.focus({ preventScroll: true });
+  }
+
+  /** A lesson that is meant to end undecided names nobody as the cause. */
+  const causeIn = ({ won }: Headline): readonly string[] =>
+    won === true && lesson?.headline !== undefined && verdict.outcome === 'undecided' && cast.isPlain?.(header) !== true
+      ? []
+      : story.cause;
+</script>
+
+{#snippet layout(headline: Headline, lead: Snippet, more?: Snippet)}
+  <GameEnding
+    setting={header}
+    {verdict}
+    index={index ?? null}
+    {story}
+    {headline}
+    cause={causeIn(headline)}
+    stars={lesson === null ? protocolOf(verdict).stars(verdict) : null}
+    hunches={view.campaign?.hunches}
+    onjudge={(words) => (judgement = words)}
+    {lead}
+    children={more}
+  />
+{/snippet}
+
+{#snippet lead()}
+  <div class="stack-3 screen-only">
+    {@render next()}
+    <ReplayButton {model} {view} />
+  </div>
+{/snippet}
+
+{#if filming}
+  <FullScreenDawn setting={header} {verdict} {index} story={told} {since} onend={() => void showResult()} />
+{/if}
+<!-- The result exists during the film, so that a lesson is counted even if the player leaves early. -->
+<div hidden={filming}>
+  <div class="stack-4">
+    {#if lesson === null}
+      {@render layout(story.headline, lead)}
+    {:else}
+      <Part of={verdict} name="ending">
+        {#snippet children(Debrief)}
+          <Debrief {model} {view} {lesson} {session} {verdict} {game} outcome={story.headline} {layout} {next} />
+        {/snippet}
+      </Part>
+    {/if}
+    {@render children()}
+  </div>
+</div>

@@ -1,0 +1,19 @@
+<script lang="ts">
+  import type { Reached } from '../../../shared/lessons/goals.ts';
+  import type { Verdict } from '../../../shared/two-phase-commit/judge.ts';
+  import Debrief from '../../course/Debrief.svelte';
+  import type { EndingProps } from '../../room/protocol-parts.ts';
+  import { goalsHeadline } from '../../words/lesson-result.ts';
+  import type { Headline } from '../../words/protocol-words.ts';
+
+  let { model, view, lesson, session, verdict, outcome, layout, next }: EndingProps<Verdict> = $props();
+
+  const seat = $derived(model.play?.seat ?? null);
+  /** A split matters more than which goal was missed. */
+  const split = $derived(verdict.outcome === 'broken' ? outcome.words : undefined);
+
+  const headlineOf = (goals: readonly Reached[], acted: boolean): Headline =>
+    seat === null ? outcome : goalsHeadline({ lesson, goals, acted }, outcome.words, split);
+</script>
+
+<Debrief {model} {view} {lesson} {verdict} {session} role={seat} {headlineOf} {next} ending={layout} />

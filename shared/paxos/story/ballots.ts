@@ -1,0 +1,109 @@
+/** A finished game, round by round: who asked, whose promises were relied on, what was proposed, and who accepted. */
+import { quorumOf, type Acceptor, type Proposer } from '../../game/seats.ts';
+import { arrivedBy, trailsOf, type Trail } from '../../replay/letter-trails.ts';
+import type { Verdict } from '../judge/verdict.ts';
+import { isRequest, samePair, type Letter, type Pair, type PromiseLetter } from '../letters.ts';
+import type { GameHeader } from '../play/header.ts';
+import { acceptedIn } from '../replay/reasons.ts';
+import type { SessionIndex } from '../replay/session-index.ts';
+
+export interface Ballot {
+  readonly officer: Proposer;
+  readonly n: number;
+  /** The seq of its first letter. */
+  readonly seq: number;
+  /** Every letter to or from the officer under this number. */
+  readonly trails: readonly Trail<Letter>[];
+  /** The first majority of promises to arrive before the proposal, or all of them if they are fewer. */
+  readonly promises: readonly PromiseLetter[];
+  readonly proposal: { readonly value: string; readonly seq: number } | null;
+  /** The promise that brought the proposed time. */
+  readonly report: PromiseLetter | null;
+  /** The time that the officer wanted, and gave up for the reported one. */
+  readonly gaveUp: string | null;
+}
+
+export interface Game {
+  readonly index: SessionIndex;
+  readonly verdict: Verdict;
+  readonly quorum: number;
+  readonly trails: readonly Trail<Letter>[];
+  /** In the order in which they began. */
+  readonly ballots: readonly Ballot[];
+}
+
+export function gameOf(index: SessionIndex, verdict: Verdict): Game {
+  const trails = trailsOf<Letter>(index);
+  const groups = new Map<string, Trail<Letter>[]>();
+  for (const trail of trails) {
+    const { letter } = trail;
+    if (letter.kind === 'announce') continue;
+    const key = `${isRequest(letter) ? letter.from : letter.to} ${letter.n}`;
+    if (isRequest(letter) && !groups.has(key)) groups.set(key, []);
+    groups.get(key)?.push(trail);
+  }
+  const ballots = [...groups.values()].flatMap((group) => ballotOf(index, group));
+  return { index, verdict, quorum: quorumOf(index.header.armies), trails, ballots };
+}
+
+function ballotOf({ header }: SessionIndex, trails: readonly Trail<Letter>[]): readonly Ballot[] {
+  const [first] = trails;
+  if (first === undefined || !isRequest(first.letter)) return [];
+  const { from: officer, n } = first.letter;
+  const [proposal = null] = trails.flatMap(({ letter, sent }) =>
+    letter.kind === 'accept' ? [{ value: letter.value, seq: sent }] : [],
+  );
+  const held = trails
+    .filter((trail) => arrivedBy(trail, proposal?.seq ?? Infinity))
+    .sort((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0))
+    .flatMap(({ letter }) => (letter.kind === 'promise' ? [letter] : []))
+    .filter(({ from }, i, all) => all.findIndex((one) => one.from === from) === i);
+  const [report = null] = held
+    .filter(({ accepted }) => accepted !== null && accepted.value === proposal?.value)
+    .sort((a, b) => (b.accepted?.n ?? 0) - (a.accepted?.n ?? 0));
+  const relied = report === null ? held : [report, ...held.filter((one) => one !== report)];
+  // A record from another program has no wishes.
+  const wish: unknown = (header as Partial<GameHeader>).wishes?.[officer];
+  const gaveUp = report !== null && typeof wish === 'string' && wish !== proposal?.value ? wish : null;
+  const promises = relied.slice(0, quorumOf(header.armies));
+  return [{ officer, n, seq: first.sent, trails, promises, proposal, report, gaveUp }];
+}
+
+export function ballotFor({ ballots }: Game, pair: Pair): Ballot | undefined {
+  return ballots.find(({ trails }) => trails.some(({ letter }) => letter.kind === 'accept' && samePair(letter, pair)));
+}
+
+/** The generals who accepted a pair, in order, up to the one who made it chosen. */
+export function votesFor({ index, quorum }: Game, pair: Pair): readonly { by: Acceptor; seq: number }[] {
+  return index.seen
+    .flatMap(({ event, vote }) => (event.type === 'answered' && samePair(vote, pair) ? [event] : []))
+    .filter(({ by }, i, all) => all.findIndex((one) => one.by === by) === i)
+    .slice(0, quorum);
+}
+
+/** The first seat that could prove the choice, and the letters that made up its proof. */
+export interface Proof {
+  readonly officer: Proposer;
+  readonly seq: number;
+  readonly pair: Pair;
+  readonly letters: readonly Letter[];
+}
+
+export function firstProof({ verdict, trails }: Game): Proof | null {
+  const [first] = Object.entries(verdict.knows)
+    .flatMap(([seat, since]) => (since === null ? [] : [{ officer: seat as Proposer, ...since }]))
+    .sort((a, b) => a.seq - b.seq);
+  if (first === undefined) return null;
+  const { officer, seq, value } = first;
+  const held = trails.filter((trail) => trail.letter.to === officer && arrivedBy(trail, seq));
+  const last = held.find(({ arrived }) => arrived === seq);
+  // In a shared tent, a vote that the officer sees can complete the proof.
+  const pair =
+    (last && acceptedIn(last.letter)) ?? verdict.chosen.findLast((one) => one.value === value && one.seq <= seq);
+  if (pair === undefined) return null;
+  const letters = held
+    .map(({ letter }) => letter)
+    .filter((letter) => samePair(acceptedIn(letter), pair))
+    .filter(({ from }, i, all) => all.findIndex((one) => one.from === from) === i);
+  return { officer, seq, pair: { n: pair.n, value: pair.value }, letters };
+}

@@ -1,0 +1,180 @@
+/** Why a game of Paxos fell short: the move that broke agreement, or what stalled it. The page has the words. */
+import type { RecordEvent } from '../../game/record.ts';
+import { armyOf, seatsOf, type Proposer, type Seat } from '../../game/seats.ts';
+import { hitchInExchange, hitchOnRoad, mostTelling, type Hitch } from '../../replay/letter-trails.ts';
+import type { ProtocolEvent } from '../events.ts';
+import type { Violation } from '../finding.ts';
+import { asPlayed, repair } from '../judge/repair.ts';
+import type { Verdict } from '../judge/verdict.ts';
+import { samePair, type Letter, type Pair } from '../letters.ts';
+import { isProtocolEvent } from '../play/record.ts';
+import { ballotFor, firstProof, votesFor, type Ballot, type Game } from './ballots.ts';
+
+/** The right move in place of the blamed one. */
+export type Instead =
+  | { readonly type: 'enclose'; readonly pair: Pair }
+  | { readonly type: 'write-vote'; readonly pair: Pair }
+  | { readonly type: 'write-promise'; readonly n: number }
+  | { readonly type: 'reject'; readonly n: number }
+  | { readonly type: 'propose'; readonly value: string }
+  | { readonly type: 'wait' }
+  | { readonly type: 'keep-rule' };
+
+export interface WhatIf {
+  readonly instead: Instead;
+  /** Another officer who would then have proposed a different time. */
+  readonly effect: { readonly officer: Proposer; readonly value: string } | null;
+}
+
+/** Replays the game with the blamed move repaired, as the judge did to find it. */
+export function whatIf({ index: { header, events } }: Game, blamed: Violation): WhatIf {
+  const played = (events as readonly RecordEvent[]).filter(isProtocolEvent);
+  const repaired = repair(header, played, asPlayed(header, played), new Set([blamed.seq])).events;
+  const now = new Map(repaired.map((event) => [event.seq, event]));
+  const [effect = null] = played.flatMap((was) => {
+    const [before, after] = [proposalIn(was), proposalIn(now.get(was.seq))];
+    const differs = before !== null && after !== null && before.value !== after.value && after.from !== blamed.by;
+    return differs ? [{ officer: after.from, value: after.value }] : [];
+  });
+  const was = played.find(({ seq }) => seq === blamed.seq);
+  return { instead: insteadOf(blamed, was, now.get(blamed.seq)), effect };
+}
+
+const proposalIn = (event: ProtocolEvent | undefined) =>
+  event?.type === 'sent' && event.letter.kind === 'accept' ? event.letter : null;
+
+function insteadOf({ rule }: Violation, was: ProtocolEvent | undefined, now: ProtocolEvent | undefined): Instead {
+  const proposal = proposalIn(now);
+  if (proposal !== null) return { type: 'propose', value: proposal.value };
+  if (rule === 'O1' || rule === 'O2') return { type: 'wait' };
+  if (was?.type !== 'answered' || now?.type !== 'answered') return { type: 'keep-rule' };
+  const { reply, notebook } = now;
+  if (reply?.kind === 'reject' && was.reply?.kind !== 'reject') return { type: 'reject', n: reply.n };
+  if (reply?.kind === 'promise' && was.reply?.kind === 'promise' && !samePair(reply.accepted, was.reply.accepted)) {
+    return reply.accepted === null ? { type: 'keep-rule' } : { type: 'enclose', pair: reply.accepted };
+  }
+  if (notebook.accepted !== null && !samePair(notebook.accepted, was.notebook.accepted)) {
+    return { type: 'write-vote', pair: notebook.accepted };
+  }
+  return notebook.promised > was.notebook.promised
+    ? { type: 'write-promise', n: notebook.promised }
+    : { type: 'keep-rule' };
+}
+
+export type Stall =
+  | Hitch<Letter>
+  | ({ readonly seq: number } & (
+      | { readonly type: 'unasked' }
+      /** `rounds` of these officers were each turned down for a rival's higher number. */
+      | { readonly type: 'duel'; readonly officers: readonly Proposer[]; readonly rounds: number }
+      | { readonly type: 'refused'; readonly letter: Letter }
+      /** The officer wrote to fewer generals than a majority. */
+      | { readonly type: 'too-few'; readonly officer: Proposer }
+      | { readonly type: 'unproposed'; readonly officer: Proposer; readonly n: number }
+      | { readonly type: 'unannounced'; readonly officer: Proposer; readonly value: string }
+      /** A raid took the officer down, with the next move in hand. */
+      | { readonly type: 'cut-off'; readonly officer: Proposer }
+    ));
+
+export interface Outbid {
+  readonly ballot: Ballot;
+  readonly rival: Ballot;
+  readonly rejection: Letter;
+  readonly seq: number;
+}
+
+/** The rounds that chose nothing, and that a general rejected because of another officer's higher number. */
+export function outbidIn({ ballots, verdict }: Game): readonly Outbid[] {
+  return ballots
+    .filter(({ n }) => !verdict.chosen.some((pair) => pair.n === n))
+    .flatMap((ballot) =>
+      ballot.trails
+        .flatMap(({ letter, sent }) => {
+          if (letter.kind !== 'reject' || letter.promised <= ballot.n) return [];
+          const rival = ballots.find(({ n, officer }) => n === letter.promised && officer !== ballot.officer);
+          return rival === undefined ? [] : [{ ballot, rival, rejection: letter, seq: sent }];
+        })
+        .slice(0, 1),
+    );
+}
+
+/** Why no time was chosen. Only the highest number could still have succeeded, so its fate is what counts. */
+export function whyUndecided(game: Game): readonly Stall[] {
+  const [highest] = game.ballots.toSorted((a, b) => b.n - a.n);
+  if (highest === undefined) return [{ type: 'unasked', seq: 0 }];
+  const outbid = outbidIn(game);
+  const officers = [...new Set(outbid.flatMap(({ ballot, rival }) => [ballot.officer, rival.officer]))];
+  const duel = { type: 'duel', seq: outbid.at(-1)?.seq ?? 0, officers, rounds: outbid.length } as const;
+  return [...(outbid.length > 1 ? [duel] : []), ...stallsOf(game, highest)].slice(0, 2);
+}
+
+function stallsOf(game: Game, ballot: Ballot): readonly Stall[] {
+  const { officer, n, proposal, promises, trails } = ballot;
+  if (proposal === null && promises.length >= game.quorum) {
+    const held = trails.filter(({ letter }) => promises.some(({ id }) => id === letter.id));
+    const seq = Math.max(...held.map(({ arrived = 0 }) => arrived));
+    return [raidOn(game, officer, ballot.seq) ?? { type: 'unproposed', seq, officer, n }];
+  }
+  const done: readonly Seat[] =
+    proposal === null ? promises.map(({ from }) => from) : votesFor(game, { n, ...proposal }).map(({ by }) => by);
+  const requests = lastRequests(ballot, proposal === null ? 'prepare' : 'accept');
+  if (requests.length < game.quorum) return [{ type: 'too-few', seq: proposal?.seq ?? ballot.seq, officer }];
+  const missing = requests.filter(({ letter }) => !done.includes(letter.to));
+  const refusals = trails.flatMap(({ letter, sent }) =>
+    letter.kind === 'reject' && missing.some((one) => one.letter.id === letter.re)
+      ? [{ type: 'refused', seq: sent, letter } as const]
+      : [],
+  );
+  const open = missing.filter(({ letter }) => !refusals.some((one) => one.letter.from === letter.to));
+  return [...refusals.slice(0, 1), ...mostTelling(open.map((request) => hitchInExchange(trails, request)))];
+}
+
+/** For each general, the last request of this kind that arrived, or else the last that was sent. */
+function lastRequests({ trails }: Ballot, kind: 'prepare' | 'accept'): Ballot['trails'] {
+  const requests = trails.filter(({ letter }) => letter.kind === kind);
+  const inOrder = [...requests, ...requests.filter(({ arrived }) => arrived !== undefined)];
+  return [...new Map(inOrder.map((trail) => [trail.letter.to, trail])).values()];
+}
+
+function raidOn({ index }: Game, officer: Proposer, since: number): Stall | undefined {
+  const raid = index.events.find((event) => event.type === 'crashed' && event.seat === officer && event.seq > since);
+  return raid && { type: 'cut-off', seq: raid.seq, officer };
+}
+
+/** Why some armies never heard of the chosen time. */
+export function whyUnheard(game: Game): readonly Stall[] {
+  const { verdict, trails } = game;
+  const [chosen] = verdict.chosen;
+  const unaware = unawareArmies(verdict);
+  if (chosen === undefined || unaware.length === 0) return [];
+  const proof = firstProof(game);
+  if (proof === null) {
+    const ballot = ballotFor(game, chosen);
+    const requests = ballot === undefined ? [] : lastRequests(ballot, 'accept');
+    return mostTelling(requests.map((request) => hitchInExchange(trails, request))).slice(0, 1);
+  }
+  const { officer, seq, pair } = proof;
+  const news = trails.filter(({ letter }) => letter.kind === 'announce' && letter.value === pair.value);
+  if (news.length === 0)
+    return [raidOn(game, officer, seq) ?? { type: 'unannounced', seq, officer, value: pair.value }];
+  const lost = news.filter(({ letter }) => unaware.includes(armyOf(letter.to)));
+  return mostTelling(lost.map((trail) => hitchOnRoad(trail))).slice(0, 1);
+}
+
+/** The armies in which nobody knew a time or was told one. */
+export function unawareArmies({ battle: { armies }, knows, told }: Verdict): readonly number[] {
+  const aware = seatsOf(armies.length).flatMap((seat) => ((knows[seat] ?? told[seat]) ? [armyOf(seat)] : []));
+  return armies.map(({ army }) => army).filter((army) => !aware.includes(army));
+}
+
+/** An announcement without proof of a time that was never chosen, which an army believed. */
+export function falseNews({ verdict, trails }: Game): { readonly slip: Violation; readonly value: string } | null {
+  const { violations, chosen, battle } = verdict;
+  for (const slip of violations.filter(({ rule }) => rule === 'O8')) {
+    const letter = trails.find(({ sent }) => sent === slip.seq)?.letter;
+    if (letter?.kind !== 'announce' || chosen.some(({ value }) => value === letter.value)) continue;
+    const { value } = letter;
+    if (battle.armies.some((army) => army.value === value && army.justified)) return { slip, value };
+  }
+  return null;
+}

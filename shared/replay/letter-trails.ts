@@ -1,0 +1,93 @@
+/** What became of each letter of a finished game, and why one that was needed did no good. */
+import { letterSentBy } from '../game/events.ts';
+import type { Letter } from '../game/message-log.ts';
+import type { Seat } from '../game/seats.ts';
+import { messengerKey } from '../game/state.ts';
+import type { SessionIndex } from './session-index.ts';
+import { valueAt } from './value-timeline.ts';
+
+/** The numbers are seqs. Of a letter's copies, the first to arrive or to be captured counts. */
+export interface Trail<L extends Letter = Letter> {
+  readonly letter: L;
+  readonly sent: number;
+  arrived?: number;
+  answered?: number;
+  captured?: number;
+  /** It walked into a raided camp, or was burnt there unanswered. The number is the raid's. */
+  raided?: number;
+  /** The red army's commander caught it. The valley would have let it walk on. */
+  caught?: true;
+}
+
+type Game = Pick<SessionIndex, 'down'> & { readonly events: readonly object[] };
+
+/** In the order of sending. */
+export function trailsOf<L extends Letter>({ events, down }: Game): readonly Trail<L>[] {
+  const trails = new Map<string, Trail<L>>();
+  const raids = new Map<Seat, number>();
+  const dues = new Map<string, number>();
+  for (const event of events as SessionIndex['events']) {
+    const { seq } = event;
+    const letter = letterSentBy(event) as L | null;
+    if (letter !== null) trails.set(letter.id, { letter, sent: seq });
+    if (event.type === 'departed' || event.type === 'diverted') dues.set(messengerKey(event), event.due ?? Infinity);
+    if (event.type === 'crashed') {
+      raids.set(event.seat, seq);
+      for (const one of trails.values())
+        if (one.letter.to === event.seat && one.arrived !== undefined && one.answered === undefined) one.raided ??= seq;
+    }
+    if (event.type !== 'answered' && event.type !== 'delivered' && event.type !== 'captured') continue;
+    const trail = trails.get(event.type === 'answered' ? event.re : event.letter);
+    if (trail === undefined) continue;
+    if (event.type === 'answered') trail.answered ??= seq;
+    else if (event.type === 'delivered') trail.arrived ??= seq;
+    else {
+      const isEarly = event.at < (dues.get(messengerKey(event)) ?? 0);
+      if (isEarly) trail.caught = true;
+      if (isEarly || !valueAt(down, seq).includes(trail.letter.to)) trail.captured ??= seq;
+      else trail.raided ??= raids.get(trail.letter.to) ?? seq;
+    }
+  }
+  return [...trails.values()];
+}
+
+export const arrivedBy = ({ arrived }: Trail, seq: number): boolean => arrived !== undefined && arrived <= seq;
+
+/** Why a letter did no good. `seq` is the moment at which that can be seen. */
+export interface Hitch<L extends Letter = Letter> {
+  readonly type: 'raided' | 'captured' | 'unanswered' | 'late';
+  readonly seq: number;
+  readonly letter: L;
+}
+
+/** Null if the letter was in its addressee's hands at the moment `by`. */
+export function hitchOnRoad<L extends Letter>(trail: Trail<L>, by = Infinity): Hitch<L> | null {
+  const { letter, sent, raided, captured } = trail;
+  if (arrivedBy(trail, by)) return null;
+  if (raided !== undefined && raided <= by) return { type: 'raided', seq: raided, letter };
+  if (captured !== undefined && captured <= by) return { type: 'captured', seq: captured, letter };
+  return { type: 'late', seq: sent, letter };
+}
+
+/** Follows a request and its reply. Null if the reply was back at the moment `by`. */
+export function hitchInExchange<L extends Letter>(
+  trails: readonly Trail<L>[],
+  request: Trail<L>,
+  by = Infinity,
+): Hitch<L> | null {
+  const { letter, arrived, raided } = request;
+  if (arrived === undefined || arrived > by) return hitchOnRoad(request, by);
+  const reply = trails.find((one) => 're' in one.letter && one.letter.re === letter.id && one.sent <= by);
+  if (reply !== undefined) return hitchOnRoad(reply, by);
+  return raided !== undefined && raided <= by
+    ? { type: 'raided', seq: raided, letter }
+    : { type: 'unanswered', seq: arrived, letter };
+}
+
+const TELLING: readonly Hitch['type'][] = ['raided', 'captured', 'unanswered', 'late'];
+
+/** One hitch of each kind, the most telling first. That a letter was late is said only if nothing else went wrong. */
+export function mostTelling<L extends Letter>(hitches: readonly (Hitch<L> | null)[]): readonly Hitch<L>[] {
+  const each = TELLING.flatMap((type) => hitches.find((one) => one?.type === type) ?? []);
+  return each.filter(({ type }, i) => type !== 'late' || i === 0);
+}

@@ -1,0 +1,297 @@
+/** What dawn says about a game: its cause, its turning points and its credits. */
+import { beforeEach, describe, expect, test } from 'vitest';
+import { asRed } from '../../client/dawn/story.ts';
+import { language } from '../../client/i18n/language.svelte.ts';
+import { namedCast } from '../../client/parts/cast.ts';
+import { pagePartOf } from '../../client/protocols.ts';
+import { readRecord } from '../../shared/judge/judge.ts';
+import { protocolOf } from '../../shared/protocols.ts';
+import { AnyGame, headerOf, player, PROTOCOLS, randomRaids, RED } from '../support/any-game.ts';
+import { exampleText } from '../support/example-text.ts';
+import { prngOf } from '../support/prng.ts';
+import { randomGame } from '../support/random-game.ts';
+import { parseScene } from '../support/scene/parse.ts';
+import { playScene } from '../support/scene/play.ts';
+import { loadPageParts } from './support/page-parts.ts';
+
+await loadPageParts('replay');
+beforeEach(() => language.choose('en'));
+
+const NAMES = new Map(Object.entries({ P1: 'Ann', P2: 'Pia', A1: 'Al', A2: 'Bo', A3: 'Cy' }));
+
+function tell(record, { names = NAMES, seat = null, red = null, isOpen = true } = {}) {
+  const { header } = record;
+  const [part, protocol] = [pagePartOf(header, 'replay'), protocolOf(header)];
+  const verdict = protocol.judge(record);
+  const reader = { cast: namedCast(header, names), seat, red, plain: header.letters === 'announcements' };
+  const story = part.story(verdict, isOpen ? part.index(record) : null, reader);
+  const plain = JSON.parse(JSON.stringify(story).replaceAll('\u00a0', ' '));
+  const credits = Object.fromEntries(plain.credits.map((credit) => [credit.seat, credit.words]));
+  return { ...plain, credits, points: plain.beats.map(({ words }) => words), stars: protocol.stars(verdict) };
+}
+
+const example = (name) => readRecord(exampleText(name)).record;
+
+/** The moves are in the notation of test/scenarios. `more` are further events, such as a raid. */
+function scene(moves, { header = {}, more = [] } = {}) {
+  const text = `title t\nchecks O1\n${moves}\nverdict undecided stuck\nbattle stalemate`;
+  const { record } = playScene(parseScene(text, 'story.scene'));
+  const { seq, at } = record.events.at(-1);
+  const further = more.map((event, i) => ({ ...event, seq: seq + i + 1, at }));
+  return { header: { ...record.header, ...header }, events: [...record.events, ...further] };
+}
+
+const PROMISED = 'P1 prepare 1 -> A1 A2\ndeliver prepare 1\nA1 A2 promise\ndeliver promise 1\n';
+const CHOSEN = `${PROMISED}P1 accept 1 06:00 -> A1 A2\ndeliver accept 1\nA1 A2 accept\n`;
+const PROVED = `${CHOSEN}deliver accepted 1\n`;
+const WON = `${PROVED}P1 announce 06:00 -> A2 A3\ndeliver announce\nP1 orders attack 06:00\nA2 orders attack 06:00\n`;
+/** Al promises without writing it down. */
+const CARELESS = (moves) =>
+  moves.replace('A1 A2 promise', 'A1 answers P1 prepare 1 with [0 | nothing] promise nothing\nA2 promises');
+
+describe('the cause', () => {
+  test('of a break is the fatal slip, and not the harmless one before it', () => {
+    const { headline, cause, points, misses, credits } = tell(
+      scene(`${CARELESS(CHOSEN)}
+        P2 prepare 2 -> A2 A3
+        deliver prepare 2
+        A2 answers P2 prepare 2 with [2 | 1 06:00] promise nothing
+        A3 promises
+        deliver promise 2
+        P2 accept 2 07:00 -> A2 A3
+        deliver accept 2
+        A2 A3 accept`),
+    );
+    expect(headline).toEqual({ words: 'Agreement broke: 06:00 and 07:00', won: false });
+    expect(cause).toEqual(['Had Bo enclosed #1 06:00, Pia would have proposed 06:00.']);
+    expect(points).toEqual([
+      'Al and Bo accepted #1 06:00, and so it was chosen.',
+      'Bo had accepted a time, but enclosed “nothing”.',
+      'Pia proposed #2 07:00.',
+      'Bo and Cy accepted #2 07:00, but 06:00 was already chosen!',
+    ]);
+    expect(misses.clean).toMatch(/^Al also broke the rule “Write the number down.*no harm/);
+    expect(credits).toEqual({});
+  });
+
+  test.each([
+    ['break-g2', 'Had Bo written down #2, agreement would have held.'],
+    ['break-g3', 'Had Bo rejected #1, agreement would have held.'],
+    ['break-g8', 'Had Bo written down #1 06:00, Pia would have proposed 06:00.'],
+    ['break-o1', 'Had Pia waited for a majority of promises, agreement would have held.'],
+    ['break-o3', 'Had Pia proposed 06:00, as the rules required, agreement would have held.'],
+    ['two-to-blame', 'It would have taken 2 corrections to save the agreement.'],
+  ])('of %s is told as what would have saved it, and the slip is on the board', (name, words) => {
+    const { cause, beats } = tell(example(name));
+    expect(cause.at(-1)).toBe(words);
+    expect(beats.filter(({ type }) => type === 'slip')).not.toEqual([]);
+  });
+
+  test('of a victory mentions a harmless slip once, as lucky', () => {
+    const { headline, cause, points, misses, credits } = tell(scene(`${CARELESS(WON)}A3 orders attack 06:00`));
+    expect(headline).toEqual({ words: 'Everyone agreed on 06:00', won: true });
+    expect(misses.clean).toBe(
+      'Al broke the rule “Write the number down before you promise it”. Luckily, it did no harm.',
+    );
+    expect([...cause, ...points].join()).not.toMatch(/rule|luck/i);
+    expect(credits.A1).not.toContain('promise');
+  });
+
+  const raid = (seat) => ({ more: [{ type: 'crashed', seat }] });
+  const ASKED = 'P1 prepare 1 -> A1 A2\n';
+  const HALF = `${ASKED}deliver prepare 1\nA1 promises\ndeliver promise 1`;
+  test.each([
+    ['a duel', example('duel'), /a duel/, 'Ann and Pia kept outbidding each other: 3 rounds failed that way.'],
+    [
+      'a capture',
+      scene(`${ASKED}capture prepare 1`),
+      /too little got/,
+      'the red army captured “prepare #1” on its way from Ann to Al.',
+    ],
+    ['an unanswered letter', scene(HALF), /before dawn/, 'Bo left “prepare #1” from Ann unanswered.'],
+    ['a raid', scene(HALF, raid('A2')), /too little got/, 'The red army raided Bo.'],
+    ['a raid on the officer', scene(PROMISED, raid('P1')), /too little got/, 'The red army raided Ann.'],
+    ['no proposal', scene(PROMISED), /before dawn/, 'Ann had enough promises for #1, but never proposed a time.'],
+    ['too few letters', scene('P1 prepare 1 -> A1'), /before dawn/, 'Ann wrote to too few generals for a majority.'],
+    ['no letter', scene('dawn'), /before dawn/, 'No officer asked the generals for a promise.'],
+    [
+      'a lost proof',
+      scene(`${CHOSEN}capture accepted 1`),
+      /chosen, but nobody knew/,
+      'the red army captured “accepted #1, 06:00” on its way from Al to Ann.',
+    ],
+    [
+      'no announcement',
+      scene(PROVED),
+      /chosen, but too few heard/,
+      'Ann had the proof for 06:00, but never announced it.',
+    ],
+    [
+      'false news',
+      scene('P1 announce 09:00 -> A2\ndeliver announce\nA2 orders attack 09:00'),
+      /before dawn/,
+      'Ann announced 09:00, which was never chosen.',
+    ],
+  ])('of a stall can be %s', (_, record, heading, words) => {
+    const { headline, cause } = tell(record);
+    expect(headline).toEqual({ words: expect.stringMatching(heading), won: false });
+    expect(cause[0]).toBe(words);
+  });
+
+  test('keeps a guess apart from a proof, and both from never having heard', () => {
+    const { misses, stars } = tell(example('battle-luck'));
+    expect(stars).toEqual({ agreed: true, together: false, clean: false });
+    expect(misses.together).toBe('Army 3 (Cy) attacked without proof. Army 2 (Bo and Pia) never heard the time.');
+  });
+
+  test('is not a victory if the armies only guessed alike', () => {
+    const { headline } = tell(scene('A1 orders attack 06:00\nA2 orders attack 06:00'));
+    expect(headline).toEqual({ words: 'No agreement: 06:00 was only a guess', won: false });
+  });
+
+  test('calls a nameless reader “you”', () => {
+    const { cause } = tell(example('break-g4'), { names: new Map(), seat: 'A2' });
+    expect(cause).toEqual(['Had you enclosed #1 06:00, officer 2 would have proposed 06:00.']);
+  });
+
+  test('has no Paxos terms in a game of announcements', () => {
+    const { headline, cause } = tell(example('announcements-alone'));
+    expect([headline.words, ...cause]).toEqual([
+      'The armies attacked together',
+      'armies 1 and 2 attacked together at 06:00.',
+      'It worked, but they couldn’t both be sure that it would.',
+      'Ann sent the last letter, and no one confirmed it.',
+    ]);
+  });
+});
+
+describe('credits', () => {
+  test.each(['deliver', 'capture'])('leave out letters that were late or lost (%s)', (fate) => {
+    const { credits } = tell(
+      scene(`P1 prepare 1 -> A1 A2 A3
+        deliver prepare 1
+        A1 A2 A3 promise
+        deliver A1 promise 1
+        deliver A2 promise 1
+        P1 accept 1 06:00 -> A1 A2 A3
+        ${fate} A3 promise 1
+        deliver accept 1
+        A1 A2 A3 accept
+        deliver A1 accepted 1
+        deliver A2 accepted 1
+        ${fate} A3 accepted 1
+        P1 announce 06:00 -> A2 P2
+        deliver announce
+        P2 announce 06:00 -> A1
+        ${fate} P2 announce`),
+    );
+    expect(credits).toEqual({
+      A1: 'gave a promise that counted and joined the deciding majority',
+      A2: 'gave a promise that counted and joined the deciding majority',
+      P1: 'proposed 06:00, got the proof first and spread the word',
+    });
+  });
+
+  test('go to the report that carried a time, and to the officer who gave up their own', () => {
+    const record = scene(
+      `${PROMISED}P1 accept 1 06:00 -> A2
+      deliver accept 1
+      A2 accepts
+      P2 prepare 2 -> A2 A3
+      deliver prepare 2
+      A2 A3 promise
+      deliver promise 2
+      P2 accept 2 06:00 -> A2 A3
+      deliver accept 2
+      A2 A3 accept`,
+      { header: { wishes: { P1: '06:00', P2: '07:00' } } },
+    );
+    const { credits, points } = tell(record);
+    expect(credits).toEqual({
+      P1: 'proposed 06:00',
+      A2: 'carried 06:00 into the next round and joined the deciding majority',
+      A3: 'gave a promise that counted and joined the deciding majority',
+      P2: 'gave up 07:00 for 06:00',
+    });
+    expect(points).toContain('Bo reported 06:00, so Pia gave up 07:00 and proposed it.');
+  });
+});
+
+describe('the red army', () => {
+  test('wins if the armies don’t, and reads what its catches did', () => {
+    const game = new AnyGame(headerOf('paxos', 'red'));
+    expect(game.act({ type: 'prepare', n: 1, to: ['A1', 'A2'] }, player('P1'))).toBeNull();
+    for (const { letter, copy } of game.state.messengers.values()) game.act({ type: 'capture', letter, copy }, RED);
+    const { headline, cause } = asRed(tell(game, { red: 'you' }));
+    expect(headline).toEqual({ words: 'You stopped them', won: true });
+    expect(cause.join(' ')).toMatch(/^No agreement.* You captured “prepare #1”/);
+    expect(tell(game, { red: 'Rex' }).cause[0]).toMatch(/^Rex captured “prepare #1”/);
+  });
+
+  test('never reads its defeat as a victory', () => {
+    expect(asRed(tell(scene(WON))).headline).toEqual({ words: 'You couldn’t stop them', won: false });
+  });
+});
+
+describe('two-phase commit', () => {
+  const told = (name) => tell(example(`two-phase-commit/${name}`));
+
+  test('counts a rightful abort as agreement, and credits the veto', () => {
+    const { headline, cause, credits } = told('one-veto');
+    expect([headline.won, cause[0]]).toEqual([true, 'Bo said no, and one no is enough.']);
+    expect(credits).toEqual({ A2: 'said no in time', P1: 'called it off and sent the abort' });
+  });
+
+  test('explains blocking, and shows the raid on the officer', () => {
+    const { headline, cause, points } = told('blocked');
+    expect(headline).toEqual({ words: 'Blocked: the generals can only wait', won: false });
+    expect(cause.join(' ')).toContain('They can’t go home');
+    expect(points).toContain('The red army raided Ann.');
+  });
+
+  test('credits the general who ended another’s doubt', () => {
+    expect(told('ask-a-neighbour').credits.A1).toContain('ended another general’s doubt');
+  });
+
+  test('traces a split back to the spoiled notebook, and calls a right guess lucky', () => {
+    expect(told('break-t6').cause.at(-1)).toContain('Bo broke the rule “Write “prepared” before you say yes”');
+    expect(told('lucky-guess').misses.clean).toMatch(/^Bo broke.*Luckily/);
+  });
+
+  test('blames the fatal slip, and not a harmless one before it', () => {
+    const record = example('two-phase-commit/break-t3');
+    const isYes = (event) => event.type === 'answered' && event.by === 'A1' && event.reply?.kind === 'yes';
+    const events = record.events.map((event) => (isYes(event) ? { ...event, notebook: { state: 'working' } } : event));
+    const { cause, misses } = tell({ ...record, events });
+    expect(cause.at(-1)).toContain('Bo broke the rule “After saying yes, wait for the decision”');
+    expect(misses.clean).toMatch(/^Al also broke/);
+  });
+});
+
+describe('any game', () => {
+  const SEEDS = Array.from({ length: 60 }, (_, i) => i + 1);
+
+  function expectWhole(record, seed) {
+    for (const isOpen of [true, false]) {
+      const { headline, cause, points, beats, misses, stars, credits } = tell(record, { isOpen });
+      const missed = Object.keys(stars).flatMap((star) => (stars[star] ? [] : [misses[star]]));
+      expect(headline.won, `seed ${seed}`).toBe(stars.agreed);
+      expect(cause.length, `seed ${seed}`).toBeGreaterThan(0);
+      expect(beats.length, `seed ${seed}`).toBeLessThanOrEqual(4);
+      for (const words of [headline.words, ...cause, ...points, ...missed, ...Object.values(credits)]) {
+        expect(words, `seed ${seed}`).not.toMatch(/^$|undefined|null|NaN/);
+      }
+    }
+  }
+
+  test('with slips of every kind has a story that agrees with its stars', () => {
+    for (const seed of SEEDS) expectWhole(randomGame(seed), seed);
+  });
+
+  test.each(PROTOCOLS)('of %s, with raids and cut short, has one too', (protocol) => {
+    for (const seed of SEEDS.slice(0, 20)) {
+      const game = new AnyGame(headerOf(protocol, `dawn ${seed}`));
+      expectWhole(game.play(seed * 4000, randomRaids(prngOf(seed), game.seats)), seed);
+    }
+  });
+});
