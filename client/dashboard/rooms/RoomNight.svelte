@@ -1,6 +1,6 @@
 <script lang="ts">
   import { nightOf } from '../../../shared/room/campaign.ts';
-  import { STARS_A_NIGHT, totalStars } from '../../campaign/score.ts';
+  import { STARS_A_NIGHT, totalStars } from '../../room/campaign/score.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { nightTitle } from '../../words/missions.ts';
   import type { RoomProgress } from './mission-progress.ts';
