@@ -55,13 +55,14 @@
     <p class="note small muted">{first.origin === 'class' ? m.library_withheld_saved() : m.library_not_fetched()}</p>
   {/if}
   <div class="acts wrap-2">
-    {#if back !== null}<a class="button primary" href={addressOf(back)}><Icon name="back" />{backWords(back)}</a>{/if}
+    {#if back !== null}<a class="button primary" href={addressOf(back)}>{backWords(back)}</a>{/if}
     <SureButton
+      icon
       sure={m.keep_delete_sure()}
       label={m.keep_named({ what: m.keep_delete(), game: title })}
       onsure={ondelete}
     >
-      {m.keep_delete()}
+      <Icon name="close" />
     </SureButton>
   </div>
 </li>
@@ -124,7 +125,11 @@
     padding: var(--s-3) var(--s-4) 0;
   }
   .acts {
+    justify-content: flex-end;
     margin-top: auto;
     padding: var(--s-3) var(--s-4);
+  }
+  .acts a {
+    margin-right: auto;
   }
 </style>

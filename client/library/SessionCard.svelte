@@ -38,7 +38,7 @@
     {#if !card.ended}<span class="chip"><Icon name="wait" />{m.library_unended()}</span>{/if}
   </p>
   <p class="small quiet">
-    {saved}{#if card.seat === null}&ensp;{placeWords(card)}{/if}
+    {saved}{#if card.seat === null && card.place !== undefined}&ensp;·&ensp;{placeWords(card)}{/if}
   </p>
   {#if broken > 0}
     <p class="small rules line-1-2">

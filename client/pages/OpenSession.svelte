@@ -67,8 +67,8 @@
 <Page title={m.replay_page({ name })} footer={false}>
   {#snippet bar()}
     {#if back !== null}
-      <a class="button back" href={addressOfPlace(back)} aria-label={backWords(back)}>
-        <Icon name="back" /><span>{backWords(back)}</span>
+      <a class="button plain back" href={addressOfPlace(back)} aria-label={backWords(back)}>
+        ←<span>{backWords(back)}</span>
       </a>
     {/if}
     <p class="name" class:quiet={name === ''}><b data-cuts>{name}</b> <span class="quiet">{m.replay_title()}</span></p>
@@ -108,7 +108,8 @@
       width: var(--touch);
       padding: 0;
     }
-    .back span {
+    .back span,
+    .back + .name span {
       display: none;
     }
   }
