@@ -72,12 +72,12 @@ describe('the library', () => {
     expect(protocolsIn(cards).map(found)).toEqual([['duel'], [BLOCKED]]);
   });
 
-  test('lists the rule that a player broke, but offers no retry where the protocol has none', () => {
+  test('says that a player broke a rule, but offers no retry where the protocol has none', () => {
     const session = exampleSession(SPLIT);
     const { verdict } = judged(session);
     const { card } = keptOwn(perspectiveOf(session.index, verdict.violations[0].by), { verdict }, source);
     render(SessionCard, { card });
-    expect(screen.getByRole('listitem').textContent).toMatch(/Two-phase commit[^]*T3/);
+    expect(screen.getByRole('listitem').textContent).toMatch(/Two-phase commit[^]*You broke 1 rule/);
     expect(screen.queryByRole('link', { name: /Try again/ })).toBeNull();
   });
 });
