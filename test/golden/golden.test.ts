@@ -31,7 +31,7 @@ const eventsOf = <Event>(name: string): readonly Event[] =>
 const written = (state: unknown): string =>
   `${JSON.stringify(state, (_, value: unknown) => (value instanceof Map || value instanceof Set ? [...value] : value), 1)}\n`;
 
-test.each(['room', 'attempt'])('the log of a room still loads: %s', async (name) => {
+test.each(['room', 'attempt', 'campaign'])('the log of a room still loads: %s', async (name) => {
   const state = eventsOf<RoomEvent>(name).reduce(evolveRoom, NO_ROOM);
   await expect(written(state)).toMatchFileSnapshot(fileOf(`${name}.state.json`));
 });
@@ -76,6 +76,12 @@ const ROOM: Readonly<Record<RoomEvent['type'], true>> = {
   over: true,
   cleared: true,
   released: true,
+  resized: true,
+  guessed: true,
+  scored: true,
+  readied: true,
+  reacted: true,
+  withheld: true,
 };
 const CLASS: Readonly<Record<ClassEvent['type'], true>> = {
   opened: true,
@@ -150,7 +156,7 @@ const GAME: Readonly<Record<GameEvent['type'], true>> = {
 };
 
 test.each([
-  ['rooms', ['room', 'attempt'], ROOM],
+  ['rooms', ['room', 'attempt', 'campaign'], ROOM],
   ['classes', ['class', 'term'], CLASS],
   ['games', ['session', 'scene'], GAME],
 ] as const)('every type of event is in a log: %s', (_, names, types) => {

@@ -12,14 +12,14 @@ import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 const textOf = (file: string): string => readFileSync(path.join(import.meta.dirname, '../..', file), 'utf8');
 const names = Object.keys(SETTINGS);
 /** No host chooses these one by one: a lesson or a mission sets them, or the whole valley has a form of its own. */
-const WITHOUT_CHOICE = ['valley', 'wishes', 'pace', 'night', 'letters', 'mission', 'lesson', 'scene', 'stage'];
+const WITHOUT_CHOICE = ['valley', 'wishes', 'pace', 'night', 'letters', 'mission', 'campaign', 'lesson', 'scene', 'stage'];
 
 describe.each(names)('the setting %s', (name) => {
   test('is described in docs/protocol.md and docs/lessons.md', () => {
     const section = textOf('docs/protocol.md').split('\n## Settings\n')[1]?.split('\n## ')[0];
     expect(section).toMatch(new RegExp(`["\`]${name}["\`]`));
     const fields = textOf('docs/lessons.md').split('\n## Fields\n')[1]?.split('\n## ')[0];
-    if (name !== 'lesson' && name !== 'mission') expect(fields).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
+    if (!['lesson', 'mission', 'campaign'].includes(name)) expect(fields).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
   });
 });
 
@@ -50,12 +50,13 @@ test('a player is given every field of PlayerHeader, the optional ones included'
     alone: true,
     officers: ['P1'],
     mission: 2,
+    campaign: { ends: 1000 },
   };
-  expect(playerHeader(header, 'P1')).toEqual(all);
+  expect(playerHeader({ ...header, campaign: { ends: 1000 }, raid: 'A1' }, 'P1')).toEqual(all);
 });
 
 /** How many settings each version of the wire knows. Add a version; never change one. */
-const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = { 1: 12, 2: 13, 3: 14 };
+const SETTINGS_BY_VERSION: Readonly<Record<number, number>> = { 1: 12, 2: 13, 3: 14, 4: 15 };
 
 test('a new setting comes with a new WIRE_VERSION, because an older server refuses it', () => {
   const advice = `Raise WIRE_VERSION, and add the new version to SETTINGS_BY_VERSION with ${names.length}.`;
