@@ -25,13 +25,14 @@ function playsBuiltIn({ lesson, scene, armies }: v.InferOutput<typeof shape>): b
   return builtIn?.armies === armies && JSON.stringify(builtIn.scene) === JSON.stringify(scene);
 }
 
-/** Its missions are played as a campaign, which deals its own plot. */
-const isOneGame = ({ campaign, mission, lesson }: v.InferOutput<typeof shape>): boolean =>
-  (campaign === undefined ? mission : lesson) === undefined;
-
 export const settingsSchema = v.pipe(
   shape,
   v.check(playsBuiltIn),
-  v.check(isOneGame),
+  // Its missions are played only as a campaign, which deals its own plot.
+  v.forward(
+    v.check(({ campaign, mission }) => campaign !== undefined || mission === undefined),
+    ['mission'],
+  ),
+  v.check(({ campaign, lesson }) => campaign === undefined || lesson === undefined),
   v.transform((settings) => withFirstNight(settings)),
 );

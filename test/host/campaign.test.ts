@@ -186,7 +186,7 @@ describe('moving on', () => {
     for (const friend of friends.slice(1)) friend.arrange({ type: 'ready', on: true });
     await wait(2);
     host.leave();
-    expect(await wait(100, isOn)).toBeLessThan(1);
+    expect(await wait(100, isOn)).toBeLessThan(6);
     await untilDawn();
     expect(friends[1]?.view?.campaign?.nights[1]?.stars?.agreed).toBe(true);
   });

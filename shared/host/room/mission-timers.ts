@@ -17,6 +17,8 @@ import type { PendingOwner, UncommittedRoom } from './uncommitted-room.ts';
 const IDLE_MS = 60_000;
 const ABSENT_MS = 15_000;
 const CHECK_MS = 5000;
+/** A player who isn't connected may only be reloading, so the others wait this long for them, in milliseconds. */
+const RELOAD_MS = 5000;
 /** The longest that a host can pause a campaign among friends, in milliseconds. */
 const PAUSE_MS = 120_000;
 
@@ -36,6 +38,8 @@ export class MissionTimers {
   #nextAt: number | null = null;
   /** The clock's time at which the last game ended. Null if that was before the room was loaded. */
   #dawnAt: number | null = null;
+  /** When the countdown began, and how long it was when it was last set. */
+  #countdown: { readonly since: number; readonly wait: number } | null = null;
   #wasPlaying = false;
   #pausedAt: number | null = null;
   #stopChecking: (() => void) | null = null;
@@ -74,10 +78,12 @@ export class MissionTimers {
     else this.#endChecks();
     const wait = isLive && state.intermission === 'counting' ? this.#wait() : null;
     if (wait === null) this.#endCountdown();
-    else if (this.#nextAt === null || (wait === 0 && this.nextIn !== 0)) {
+    else if (wait !== this.#countdown?.wait) {
+      const since = this.#countdown?.since ?? clock.now();
       this.#endCountdown();
-      this.#nextAt = clock.now() + wait;
-      this.#stopCountdown = clock.after(wait, this.#advance);
+      this.#countdown = { since, wait };
+      this.#nextAt = Math.min(clock.now() + wait, since + READY_MS);
+      this.#stopCountdown = clock.after(this.nextIn ?? 0, this.#advance);
       this.#room.presence.changed();
     }
   }
@@ -91,7 +97,9 @@ export class MissionTimers {
     const programs = new Set([...state.chairs.values()].flatMap(({ member, program }) => (program ? [member] : [])));
     const players = [...state.members.keys()].filter((one) => sightOf(state, one) !== null && !programs.has(one));
     if (!players.some((one) => state.ready.includes(one))) return state.class !== null && hasPlayer ? READY_MS : null;
-    return players.some((one) => !state.ready.includes(one) && this.#room.presence.tabsOf(one) > 0) ? READY_MS : 0;
+    const awaited = players.filter((one) => !state.ready.includes(one));
+    if (awaited.length === 0) return 0;
+    return awaited.some((one) => this.#room.presence.tabsOf(one) > 0) ? READY_MS : RELOAD_MS;
   }
 
   /** The member has tried a move or reopened the room. That takes their seat back from a bot. */
@@ -187,5 +195,6 @@ export class MissionTimers {
     this.#stopCountdown?.();
     this.#stopCountdown = null;
     this.#nextAt = null;
+    this.#countdown = null;
   }
 }

@@ -157,6 +157,9 @@ test('every command for a room', async () => {
     fill: (i) => host.arrange(i % 2 === 0 ? { type: 'fill' } : { type: 'bot', seat: 'P1', on: false }),
     settle: () => host.arrange({ type: 'settle', settings: LARGE }),
     speed: (i) => host.arrange({ type: 'speed', speed: i % 2 === 0 ? 8 : 0.5 }),
+    ready: (i) => guest.arrange({ type: 'ready', on: i % 2 === 0 }),
+    react: (i) => guest.arrange({ type: 'react', with: i % 2 === 0 ? 'cheer' : 'gasp' }),
+    hunch: () => guest.arrange({ type: 'hunch', yes: true }),
     reply: () => guest.arrange({ type: 'reply', question: 5, answer: ['P1', 'P2', 'P3'] }),
     start: async (i) => {
       if (i === 0) await host.arrange({ type: 'fill' });
