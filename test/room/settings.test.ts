@@ -12,14 +12,26 @@ import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 const textOf = (file: string): string => readFileSync(path.join(import.meta.dirname, '../..', file), 'utf8');
 const names = Object.keys(SETTINGS);
 /** No host chooses these one by one: a lesson or a mission sets them, or the whole valley has a form of its own. */
-const WITHOUT_CHOICE = ['valley', 'wishes', 'pace', 'night', 'letters', 'mission', 'campaign', 'lesson', 'scene', 'stage'];
+const WITHOUT_CHOICE = [
+  'valley',
+  'wishes',
+  'pace',
+  'night',
+  'letters',
+  'mission',
+  'campaign',
+  'lesson',
+  'scene',
+  'stage',
+];
 
 describe.each(names)('the setting %s', (name) => {
   test('is described in docs/protocol.md and docs/lessons.md', () => {
     const section = textOf('docs/protocol.md').split('\n## Settings\n')[1]?.split('\n## ')[0];
     expect(section).toMatch(new RegExp(`["\`]${name}["\`]`));
     const fields = textOf('docs/lessons.md').split('\n## Fields\n')[1]?.split('\n## ')[0];
-    if (!['lesson', 'mission', 'campaign'].includes(name)) expect(fields).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
+    if (!['lesson', 'mission', 'campaign'].includes(name))
+      expect(fields).toMatch(new RegExp(`^\\|.*\`${name}\`.*\\|`, 'm'));
   });
 });
 
