@@ -148,7 +148,7 @@ const SHARED_LAYERS = {
   lessons: ['game', 'questions', 'judge', 'room', 'course'],
   class: ['game', 'questions', 'puzzles', 'judge', 'room', 'lessons'],
   wire: ['game', 'questions', 'puzzles', 'judge', 'room', 'lessons', 'class'],
-  simulation: ['game', 'questions', 'puzzles', 'class', 'wire'],
+  simulation: ['game', 'room', 'questions', 'puzzles', 'class', 'wire'],
   host: ['game', 'questions', 'puzzles', 'judge', 'replay', 'room', 'lessons', 'class', 'wire'],
 };
 

@@ -144,6 +144,7 @@ test('from the home page to a running game: two presses', async ({ page, baseURL
   await page.getByRole('button', { name: 'Skip to missions' }).click();
   await student.enterRoom();
   await student.until(() => student.room?.phase === 'playing', 'the game');
+  expect(student.room?.campaign?.night).toBe(1);
   student.close();
 });
 
