@@ -75,6 +75,7 @@ test('a way through a room: first page, lobby, watching, verdict', async ({ page
 
   await page.getByRole('button', { name: /End now|立即结束/ }).click();
   await page.getByRole('button', { name: /Yes, end it now|确定结束/ }).click();
+  await page.getByRole('heading', { name: /^(Game record|对局记录)$/ }).click();
   await expect(page.getByRole('button', { name: /Download record|下载记录/ })).toBeVisible();
   await lookAround(page, 'verdict');
 });

@@ -55,6 +55,7 @@ test('a newcomer climbs through the first lessons @long', async ({ page }) => {
   for (let confirmations = 0; confirmations < 2; confirmations += 1) await stamp(TELL);
   await answerQuestion();
   await stamp('06:00 进攻');
+  await expect(page.getByRole('region', { name: '天亮了' })).toBeVisible();
   await expect(reached).toBeVisible();
   await look(page, 'lesson-debrief', 'newcomer');
 

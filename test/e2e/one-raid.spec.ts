@@ -51,7 +51,7 @@ test('two-phase commit blocks, Paxos carries on without downloading it, and the 
   await new RuleFollower(player, sameRaid).play();
   await expect(verdictOn(page)).toBeVisible();
   await expect(page.getByRole('heading', { name: 'The majority carried on' })).toBeVisible();
-  await expect(page.locator('.player .board').first()).toBeVisible();
+  await expect(page.locator('.ending .board').first()).toBeVisible();
   expect([scripts.length > 5, await downloaded()]).toEqual([true, []]);
 
   await page.getByRole('link', { name: /side by side/ }).click();

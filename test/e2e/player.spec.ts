@@ -65,7 +65,7 @@ test('the ending and its replay name the players, and a shared link doesn’t', 
   await host.button('Put bots in the 5 empty seats').click();
   await host.button('Start game').click();
   await endNow(page);
-  const camp = (on: Page) => on.locator('.player [data-seat=A1] .name b');
+  const camp = (on: Page) => on.locator(':is(.ending, .player) [data-seat=A1] .name b');
   await expect(camp(page)).toHaveText('ms wu', { useInnerText: true });
 
   await host.button('Guided replay').click();

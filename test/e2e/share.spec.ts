@@ -78,7 +78,8 @@ test('a host shares everything and a player the own view: a stranger sees that, 
 
   await test.step('the own view', async () => {
     const { page: own } = general;
-    await own.getByRole('link', { name: 'Replay my game' }).or(general.button('Replay my game')).click();
+    await own.getByRole('heading', { name: 'Game record' }).click();
+    await own.getByRole('link', { name: 'Replay my game' }).click();
     await shareButton(own).click();
     await expect(own.getByRole('dialog').getByRole('radio', { name: /^What .* saw/ })).toHaveCount(1);
     await expect(own.getByRole('radio', { name: 'Everything' })).toHaveCount(0);

@@ -58,7 +58,6 @@ test('what needs a server says so; after the first visit lessons need no network
       await person.atTable(seat);
       await new RuleFollower(person, lesson).play();
       await expect(tab.getByRole('region', { name: 'All goals reached' })).toBeVisible();
-      await tab.getByRole('heading', { name: 'Game record' }).click();
       const { text, page: verdict } = await judgedTwice(person);
       expect(judgedByCommand(info.outputPath(`${id}.jsonl`), text)).toEqual(verdict);
     }),

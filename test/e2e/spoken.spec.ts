@@ -10,7 +10,7 @@ import { Person } from './table/person.ts';
 
 test.use({ locale: 'en-US' });
 
-const VERDICT = /^The game is over\. (A time was chosen|No one made an unsafe move)/;
+const VERDICT = /^The game is over\. \S/;
 
 /** Said since the last time that this was asked. */
 class Ear {

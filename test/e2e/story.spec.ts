@@ -91,7 +91,6 @@ test('the story’s second scene on six phones, one by keyboard: no typing, no s
 
   await Promise.all(table.people.map((person) => playOut(person, [ann, bo, cem].includes(person))));
   expect((await Promise.all(chores.map((noted) => noted()))).flat()).toEqual([]);
-  await olga.page.getByRole('heading', { name: 'Game record' }).click();
   const { record, page } = await judgedTwice(olga);
   expect(record).toMatchObject({
     ok: true,
@@ -179,13 +178,12 @@ test('O4: the stubborn officer writes freely, is warned, insists, breaks agreeme
     },
   });
   expect(page).toEqual(record.ok ? record.verdict : null);
-  await expect(
-    first.page.getByText('You broke the rule “Use the reported time with the highest number”.'),
-  ).toBeVisible();
+  const cause = /^Had Olga proposed 07:00, as the rules required/;
+  await expect(first.page.getByText(cause)).toBeVisible();
   await first.page.getByRole('heading', { name: 'What you did as officer 1' }).click();
   await expect(first.page.getByText('Agreement was broken, and your moves played a part:')).toBeVisible();
   const { page: third } = table.at('A3');
-  await expect(third.getByText('Olga broke the rule “Use the reported time with the highest number”.')).toBeVisible();
+  await expect(third.getByText(cause)).toBeVisible();
   await third.getByRole('heading', { name: 'Everyone' }).click();
   await expect(third.getByRole('heading', { name: 'What broke agreement' })).toBeVisible();
 });

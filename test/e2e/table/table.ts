@@ -136,6 +136,7 @@ export interface Twice {
 
 /** What the judge says of the record that the host saves, and what the page says as it saves the verdict. */
 export async function judgedTwice(host: Person): Promise<Twice> {
+  await host.page.getByRole('heading', { name: 'Game record' }).click();
   const text = await saved(host, 'Download record');
   await host.page.getByRole('heading', { name: 'Everyone' }).click();
   return { text, record: judge(readRecord(text)), page: JSON.parse(await saved(host, 'Download verdict')) };
