@@ -145,7 +145,7 @@ export class Friend {
   glance(): void {
     const { clock, dice } = this.#world;
     const { view, play } = this;
-    if (view?.game == null || view.phase !== 'playing' || play === null || play.ended || this.idle) return;
+    if (!view?.game || view.phase !== 'playing' || play === null || play.ended || this.idle) return;
     const now = view.game.now + clock.now() - this.#seenAt;
     const move = impatientMove(play, now);
     if (move === null) {

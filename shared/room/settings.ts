@@ -54,8 +54,8 @@ export function defaultSettings(named: Named): RoomSettings {
 export const ROOM_DEFAULTS = defaultSettings({});
 
 /** The record keeps every setting, so a game that is forked from it has the same ones. */
-export function gameHeader(settings: RoomSettings, id: string, seed: string): GameHeader {
-  const { protocol, dawn, night, lesson, campaign: _, ...others } = settings;
+export function gameHeader(settings: Omit<RoomSettings, 'campaign'>, id: string, seed: string): GameHeader {
+  const { protocol, dawn, night, lesson, ...others } = settings;
   const named = protocolField(protocol === undefined ? {} : { protocol });
   return {
     format: named.protocol === undefined ? RECORD_FORMAT : PROTOCOL_RECORD_FORMAT,

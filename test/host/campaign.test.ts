@@ -4,6 +4,7 @@ import { SimulatedHost } from '../../bench/support/simulated-host.ts';
 import { countStars } from '../../shared/game/verdict.ts';
 import { campaignSettings, mayOpenNight, MOST_HUNCHES, READY_MS } from '../../shared/room/campaign.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
+import { sightOf } from '../../shared/room/state.ts';
 
 const HABITS: Habits = { pace: [4000, 12_000], catches: 'majority' };
 
@@ -15,29 +16,29 @@ async function company(count: number, { mission = 1, seed = 'seed', protocol = '
   const wait = (seconds: number, until?: () => boolean) => pass(world, friends, seconds, until);
   const isOn = () => room.state.phase === 'playing';
   const events = async () =>
-    (await world.host.verdicts.record(room.state.session!))
+    (await world.host.verdicts.record(room.state.session))
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line));
   return {
     ...{ world, friends, host, wait, isOn, events },
     room: () => room,
-    at: (seat: string) => friends.find(({ view }) => view?.you.seat === seat)!,
-    async start() {
+    at: (seat: string) => friends.find(({ view }) => view?.you.seat === seat),
+    start: async () => {
       host.arrange({ type: 'start' });
       await wait(1);
     },
-    async untilDawn() {
+    untilDawn: async () => {
       await wait(600, () => !isOn());
       await wait(1);
     },
-    async allReady() {
+    allReady: async () => {
       for (const friend of friends) friend.arrange({ type: 'ready', on: true });
       await wait(1);
     },
-    async restart() {
+    restart: async () => {
       await world.restart();
-      room = (await world.host.rooms.find(room.code))!;
+      room = await world.host.rooms.find(room.code);
       for (const friend of friends) friend.enter(room);
       await world.settle();
     },
@@ -62,12 +63,12 @@ describe('a whole campaign', () => {
         await untilDawn();
         for (const [i, { play, moves }] of friends.entries()) {
           if (play === null) continue;
-          roles[i]?.add(play.seat[0]!);
+          roles[i]?.add(play.seat[0]);
           expect(moves, `${play.seat} in night ${night}`).toBeGreaterThan(0);
         }
-        const { nights } = host.view!.campaign!;
+        const { nights } = host.view.campaign;
         expect(nights.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5].slice(0, night));
-        if (room().state.red === null) expect(countStars(nights.at(-1)!.stars!), `night ${night}`).toBe(3);
+        if (room().state.red === null) expect(countStars(nights.at(-1).stars), `night ${night}`).toBe(3);
         const promised = friends.map(({ view }) => view?.campaign?.next);
         await allReady();
         expect(friends.map(({ view }) => view?.you.seat ?? 'red')).toEqual(promised);
@@ -86,9 +87,9 @@ describe('a whole campaign', () => {
     for (let night = 1; night <= 4; night += 1) {
       room.arrange('m1', world.id(), { type: 'start' }, () => undefined);
       await pass(world, [], 1);
-      await pass(world, [], 300, () => room.state.nights.at(night - 1)?.score != null);
+      await pass(world, [], 300, () => Boolean(room.state.nights.at(night - 1)?.score));
       expect(room.state.nights.at(-1)?.score?.stars).toEqual({ agreed: true, together: true, clean: true });
-      expect((await world.host.verdicts.record(room.state.session!)).includes('"crashed"')).toBe(night % 2 === 0);
+      expect((await world.host.verdicts.record(room.state.session)).includes('"crashed"')).toBe(night % 2 === 0);
     }
     expect(room.viewFor({ member: 'm1', atServer: false }).campaign).toMatchObject({ night: 4, length: 4 });
   });
@@ -98,7 +99,7 @@ describe('a whole campaign', () => {
     for (const seed of ['a', 'b', 'c', 'd']) {
       const { host, room, start } = await company(6, { mission: 4, seed });
       await start();
-      const { valley, wishes, raid } = room().game!.header;
+      const { valley, wishes, raid } = room().game.header;
       plots.add(JSON.stringify([valley.script, wishes, raid]));
       expect(host.view?.settings).toEqual(campaignSettings({}, 3, 4));
       expect(JSON.stringify(host.view)).not.toContain('"raid"');
@@ -121,7 +122,7 @@ describe('a whole campaign', () => {
     await untilDawn();
     host.arrange({ type: 'ready', on: true });
     await wait(1);
-    const { nights, ready } = host.view!.campaign!;
+    const { nights, ready } = host.view.campaign;
     await restart();
     expect(host.view?.campaign).toMatchObject({ nights, ready, sinceDawn: null });
     expect(await wait(100, isOn)).toBeCloseTo(READY_MS / 1000, -1);
@@ -139,7 +140,7 @@ describe('seats', () => {
 
   it('an eleventh person watches, and the game shrinks when people leave', async () => {
     const { friends, room, start, untilDawn, host, wait } = await company(11);
-    expect(codesOf(friends[10]!)).toEqual(['no-free-seat']);
+    expect(codesOf(friends[10])).toEqual(['no-free-seat']);
     await start();
     await untilDawn();
     for (const friend of friends.slice(1, 7)) friend.arrange({ type: 'leave' });
@@ -163,6 +164,32 @@ describe('seats', () => {
     expect(commanders.size).toBe(6);
   });
 });
+
+it.each(['a', 'b', 'c', 'd', 'e', 'f'])(
+  'whatever the friends do between nights, each night is fully seated (%s)',
+  async (seed) => {
+    const { world, friends, host, room, wait } = await company(9, { seed });
+    const seats = ['P1', 'P3', 'A2', 'A5', 'needed', 'needed'];
+    for (let night = 1; night <= 12; night += 1) {
+      for (let turn = 0; turn < 4; turn += 1) {
+        const sit = { type: 'sit', seat: world.dice.pick(seats) };
+        world.dice.pick(friends).arrange(world.dice.pick([sit, sit, { type: 'stand' }, { type: 'command' }]));
+      }
+      await world.settle();
+      const playing = () => [...room().state.members.keys()].filter((member) => sightOf(room().state, member) !== null);
+      const before = playing();
+      host.arrange({ type: 'start' });
+      await wait(1);
+      const { chairs, settings } = room().state;
+      expect(settings.mission).toBe(night);
+      expect(playing()).toEqual(before);
+      expect([...chairs.values()].filter(({ member, bot }) => (member === null) !== bot)).toEqual([]);
+      host.act({ type: 'end' });
+      await wait(1);
+    }
+    expect(world.errors).toEqual([]);
+  },
+);
 
 describe('moving on', () => {
   it('waits for as long as nobody is ready, and then only for a while', async () => {
@@ -251,7 +278,7 @@ describe('during a night', () => {
     await wait(1);
     expect(friends.filter(({ view }, i) => view !== views[i])).toEqual([]);
     expect(codesOf(guesser)).toEqual(['no-question', 'game-on']);
-    const { hunches } = room().viewFor({ member: guesser.member, atServer: false }).campaign!;
+    const { hunches } = room().viewFor({ member: guesser.member, atServer: false }).campaign;
     expect(hunches.map(({ right }) => right)).toEqual([null, null, null]);
     await untilDawn();
     expect(guesser.view?.campaign?.hunches.map(({ right }) => right)).toEqual([false, true, true]);
@@ -260,11 +287,11 @@ describe('during a night', () => {
   it('the red army can only catch, and only a few times', async () => {
     const { friends, room, start, untilDawn, events } = await company(6, { mission: 5 });
     await start();
-    const red = friends.find(({ view }) => view?.you.role === 'red')!;
+    const red = friends.find(({ view }) => view?.you.role === 'red');
     red.act({ type: 'raid', seat: 'A1' });
     await untilDawn();
-    const { catches } = room().game!.header.campaign!;
-    expect((await events()).filter(({ byRed }) => byRed)).toHaveLength(catches!);
+    const { catches } = room().game.header.campaign;
+    expect((await events()).filter(({ byRed }) => byRed)).toHaveLength(catches);
     expect(new Set(codesOf(red))).toEqual(new Set(['not-your-act', 'no-catches']));
   });
 
@@ -275,19 +302,19 @@ describe('during a night', () => {
       const room = await world.host.rooms.open(campaignSettings({}, 3, 4));
       const friends = await gather(world, room, 6, { ...HABITS, pace });
       friends[0]?.arrange({ type: 'start' });
-      await pass(world, friends, 400, () => room.state.nights[0]?.score != null);
+      await pass(world, friends, 400, () => Boolean(room.state.nights[0]?.score));
       friends[0]?.arrange({ type: 'start' });
       await world.settle();
-      clocks.push(room.game!.header.campaign!.ends);
+      clocks.push(room.game.header.campaign.ends);
     }
-    expect(clocks[1]! - clocks[0]!).toBeGreaterThan(30_000);
+    expect(clocks[1] - clocks[0]).toBeGreaterThan(30_000);
   });
 });
 
 it('a night’s record is open to those who were there, also during the next night, and not to a later arrival', async () => {
   const { world, friends, room, start, untilDawn, allReady } = await company(2);
   await start();
-  const first = room().state.session!;
+  const first = room().state.session;
   expect(mayOpenNight(room().state, 'm2', first)).toBe(false);
   await untilDawn();
   room().join('Late', 'late', () => undefined);

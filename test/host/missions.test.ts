@@ -1,53 +1,28 @@
 import { describe, expect, it } from 'vitest';
 import { generalBot, orderAsTold } from '../../shared/paxos/play/bots/general-bot.ts';
-import { sha256 } from '../../shared/game/chance.ts';
 import { adviceForOfficer } from '../../shared/paxos/play/help.ts';
 import type { PlayerEvent } from '../../shared/paxos/play/redact.ts';
 import { newView, viewEvent } from '../../shared/paxos/play/view.ts';
-import { judgeGame } from '../../shared/host/base/judge-game.ts';
-import { memoryStore } from '../../shared/host/base/memory-store.ts';
-import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
 import type { Classroom } from '../../shared/host/class/classroom.ts';
-import { createHost, type Host } from '../../shared/host/host.ts';
 import type { Room } from '../../shared/host/room/room.ts';
 import { eventsIn } from '../../shared/host/room/viewer-stream.ts';
 import { isAcceptor, type Seat } from '../../shared/game/seats.ts';
 import type { RoomCommand } from '../../shared/room/commands.ts';
 import { missionSettings, RESULT_MS } from '../../shared/room/missions.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../../shared/room/settings.ts';
-import { fakeClock } from '../../bench/support/fake-clock.ts';
+import { SimulatedHost } from '../../bench/support/simulated-host.ts';
 import { prngOf } from '../support/prng.ts';
 
 const nothing = (): undefined => undefined;
-const LIMITS = {
-  ...{ members: 80, students: 400, tailEvents: 10_000, idleMinutes: 15 },
-  ...{ roomLog: 1e7, classLog: 1e7, logAtOnce: 1e6, logPerSecond: 1e4 },
-  ...{ unfinishedDays: 7, finishedDays: 30, longestDays: 365 },
-};
 
 /** A host in simulated time. Its people play correctly, at 8 to 25 seconds a move, unless they are listed as idle. */
-class World {
-  readonly clock = fakeClock();
-  readonly errors: unknown[] = [];
+class World extends SimulatedHost {
   readonly idle = new Set<string>();
-  readonly #store = memoryStore(() => 0);
   readonly #movesAt = new Map<string, number>();
   readonly #prng = prngOf(1);
-  #count = 0;
-  host = this.#newHost();
 
-  id(): string {
-    this.#count += 1;
-    return String(this.#count).padStart(6, '0');
-  }
-
-  async restart(): Promise<void> {
-    await this.host.stop();
-    this.host = this.#newHost();
-  }
-
-  async settle(): Promise<void> {
-    for (let turn = 0; turn < 8; turn += 1) await new Promise(setImmediate);
+  constructor() {
+    super('missions');
   }
 
   /** Lets up to this many seconds pass. Returns how many it took for the condition to hold. */
@@ -77,22 +52,6 @@ class World {
         if (move !== null) room.act(member, this.id(), move, nothing);
       }
     }
-  }
-
-  #newHost(): Host {
-    const id = (): string => this.id();
-    return createHost({
-      store: this.#store,
-      clock: this.clock,
-      wallTime: this.clock.now,
-      ids: { code: id, session: id, seed: id, tokenHash: (token) => token, sha256 },
-      chance: () => 0.5,
-      judge: (text) => Promise.resolve(judgeGame(text)),
-      limits: LIMITS,
-      log: { error: (details) => this.errors.push(details), warn: nothing },
-      metrics: NO_METRICS,
-      lan: () => [],
-    });
   }
 }
 
