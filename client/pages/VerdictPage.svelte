@@ -18,6 +18,7 @@
   import { playersOf } from '../room/players-of.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import HostDesk from '../room/HostDesk.svelte';
+  import LeaveButton from '../room/LeaveButton.svelte';
   import LinkedVerdict from '../room/LinkedVerdict.svelte';
   import NextMission from '../room/NextMission.svelte';
   import OwnVerdict from '../room/OwnVerdict.svelte';
@@ -134,7 +135,8 @@
             {#if lesson !== null && view.you.host}{@render next()}{/if}
             {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
             <WatcherList {model} {view} />
-            {#if view.you.host}<SettingsForm {model} />{/if}
+            {#if view.you.host}<SettingsForm {model} />
+            {:else if view.class === null && view.mission !== null}<p><LeaveButton {model} code={view.code} /></p>{/if}
           </div>
         </Fold>
       {/if}

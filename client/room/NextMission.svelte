@@ -6,7 +6,6 @@
   import { provideCast } from '../parts/cast.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import LeaveButton from './LeaveButton.svelte';
 
   /** What follows a night's result. A room that an older client opened plays missions without a campaign. */
   let { model, view, mission }: { model: RoomModel; view: RoomView; mission: MissionView } = $props();
@@ -38,4 +37,3 @@
 {:else}
   <BetweenNights {model} {view} {campaign} {seconds} next={mission.number + 1} />
 {/if}
-{#if view.class === null && !view.you.host}<p><LeaveButton {model} code={view.code} /></p>{/if}

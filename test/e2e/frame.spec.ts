@@ -149,7 +149,7 @@ test('one tap plays with bots; the host ends it, reads the verdict and keeps the
   await page.getByRole('button', { name: 'Resume' }).click();
   await page.getByRole('button', { name: 'Call last orders' }).click();
   await expect(page.getByRole('heading', { name: 'Dawn is near: give your last order' })).toBeVisible();
-  await expect(page.getByText(/^\d+ s$/)).toHaveCount(1);
+  await expect(page.getByRole('timer')).toHaveCount(1);
   await page.getByRole('button', { name: 'End now' }).click();
   await page.getByRole('button', { name: 'Yes, end it now' }).click();
   await expect(page.getByRole('heading', { name: 'What you did as officer 1' })).toBeVisible();

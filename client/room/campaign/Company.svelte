@@ -109,6 +109,8 @@
     top: -0.3rem;
     left: 50%;
     z-index: 1;
+    border-radius: var(--r-round);
+    background: var(--raised);
     font-size: 1.5rem;
     line-height: 1;
   }

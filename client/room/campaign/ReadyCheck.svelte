@@ -55,7 +55,7 @@
     {/if}
   </div>
   {#if !isSolo || seconds !== null}
-    <div class="waiting muted">
+    <div class="waiting muted" class:many={people.length > 3}>
       <p class="breaks" role="status">
         {#if campaign.ready.length === 0}{m.campaign_when_ready()}
         {:else if others.length > 0}
@@ -73,6 +73,14 @@
     display: flex;
     justify-content: space-between;
     gap: var(--s-2);
+  }
+  /* Two lines, so that the reactions below stay in place as the list of names shrinks. */
+  .many {
+    min-height: 2.5em;
+    line-height: 1.25;
+  }
+  .many :is(p, b) {
+    line-height: inherit;
   }
   .main-button {
     flex: 1;
