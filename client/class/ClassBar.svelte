@@ -14,11 +14,14 @@
 
 <CodeAndLine {code} status={model.status} crowded={view !== null} />
 {#if view !== null}
-  <BarSheet icon="person" label={view.roomNumber === null ? m.class_menu() : m.desk_room({ number: view.roomNumber })}>
+  <BarSheet icon="person" label={m.class_menu()}>
     <div class="stack-2">
       <h2 class="heading-4">{m.class_title({ code: formatCode(code) })}</h2>
       <p class="breaks">{m.class_waiting_as()} <b><PersonName name={view.name} /></b></p>
-      <p class="breaks">{m.class_round({ round: view.round })}</p>
+      <p class="breaks">
+        {#if view.roomNumber !== null}<b>{m.desk_room({ number: view.roomNumber })}</b> ·{/if}
+        {m.class_round({ round: view.round })}
+      </p>
       {#if view.partners.length > 0}
         <p class="breaks">
           {m.class_with()}

@@ -7,7 +7,7 @@ import { look } from './table/look.ts';
 
 /** The explanation, the rule, the verdict, the tallies and the names. The key is "Only 06:00". */
 const GIVEAWAYS =
-  /answer is|right answer|highest|reported time|rule|broke|mistake|Verdict|O3|1st vote|Student [2-6]|(?<!playing officer 1 in )room \d/i;
+  /answer is|right answer|highest|reported time|rule|broke|mistake|Verdict|O3|1st vote|Student [2-6]|(?<!playing officer 1 in )room \d(?!\s+·\s+Round)/i;
 
 /** Hidden and screen-reader text counts too. */
 const textOf = async (page: Page) => `${await page.title()} ${await page.locator('body').textContent()}`;
