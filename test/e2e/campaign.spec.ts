@@ -4,7 +4,7 @@ import { campaignSettings } from '../../shared/room/campaign.ts';
 import { LivePlayer } from '../support/live-player.ts';
 import { expect, test } from './fixtures.ts';
 import { promise } from './table/general.ts';
-import { lookAround, PHONE } from './table/look.ts';
+import { check, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
 
 test.use({ viewport: PHONE });
@@ -65,7 +65,7 @@ test('a guest plays two nights through a reload and a dropout, and replays the f
   await expect(panel).toContainText('You’ll be officer 2.');
   await host.arrange({ type: 'react', with: 'laugh' });
   await expect(panel.getByRole('listitem').filter({ hasText: 'Ada' }).getByLabel('Ha ha!')).toBeVisible();
-  await lookAround(page, 'between-nights');
+  await check(page, 'between-nights');
   for (const friend of friends) await friend.arrange({ type: 'ready', on: true });
   await guest.button('Ready').click();
   await expect(panel).toContainText('Waiting for Cy');

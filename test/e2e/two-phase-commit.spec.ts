@@ -149,7 +149,8 @@ test('one person plays it with bots, from the home page and without a network', 
   await officer.button('Play with bots').click();
   await expect(heading(officer, 'Ask every general whether they’re ready')).toBeVisible();
   const { words, controls, text } = await inSight(page);
-  expect(words, text).toBeLessThanOrEqual(45);
+  // A lesson's 45 words, and 25 for the night's briefing, which goes at the first move.
+  expect(words, text).toBeLessThanOrEqual(70);
   expect(controls, text).toBeLessThanOrEqual(8);
 
   // Readiness is dealt at random, and aborting is correct whatever the votes are.
