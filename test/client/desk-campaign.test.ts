@@ -52,7 +52,7 @@ describe('an officer', () => {
   test('waits for their turn behind stamps that count down in their places', async () => {
     const game = await paxos('P2', NIGHT).sit({ names: NAMES });
     await pass(game, 3);
-    expect(prompt()).toBe('Ann goes first. Your turn in 12 s');
+    expect(prompt()).toBe('Ann goes before you. Your turn in 12 s');
     const stamp = screen.getByRole('button', { name: 'Ask with #2, allowed in 12 s' });
     expect(stamps()).toEqual([]);
     await pass(game, 12);

@@ -111,7 +111,8 @@ function betweenSteps(view: PlayerView, now: number, cast: Cast): NextStep {
   if (hasLearnt(view)) return waitFor(m.officer_advice_done());
   const seconds = Math.ceil((nextBallotAt(view) - now) / 1000);
   if (view.sent.length === 0) {
-    return { ...waitFor(m.turn_first({ who: cast.label('P1') })), countdown: m.turn_in({ seconds }) };
+    const who = cast.label(proposerOf(Math.max(1, armyOf(view.seat) - 1)));
+    return { ...waitFor(m.turn_first({ who })), countdown: m.turn_in({ seconds }) };
   }
   if (!isRefused(view)) return waitFor(seconds > 0 ? m.lesson_under_way() : m.lesson_wait_or_retry());
   return seconds > 0
