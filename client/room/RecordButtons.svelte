@@ -9,6 +9,7 @@
   import { showInRoom } from '../browser/navigation.ts';
   import { isAlone } from '../net/alone-room-code.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { openReplay } from './open-replay.ts';
 
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
 
@@ -21,7 +22,9 @@
     if (reply.ok) saveText(fileNameOf(reply.name, await titlePlayed(view.lesson)), reply.text.trimEnd());
   }
 
-  function lead(session: string): void {
+  async function lead(session: string): Promise<void> {
+    // The debrief takes the players' names from the saved game, which a host without a seat doesn't have yet.
+    if (view.class === null) await openReplay(model, view, () => Promise.resolve()).catch(() => null);
     model.debrief.begin(startOf(session));
     void showInRoom(view.code, { debrief: session });
   }
@@ -42,7 +45,7 @@
     {#if view.you.host && !isAlone(view.code)}
       {#if view.game !== null}
         {@const { session } = view.game}
-        <button class="button" onclick={() => lead(session)}><Icon name="host" />{m.debrief_lead()}</button>
+        <button class="button" onclick={() => void lead(session)}><Icon name="host" />{m.debrief_lead()}</button>
       {/if}
       <!-- Any other room shares its record by itself. -->
       {#if view.class !== null}

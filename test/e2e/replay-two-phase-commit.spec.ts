@@ -57,7 +57,9 @@ test('a game in a room is debriefed, replayed from a seat and shared @long', asy
   await host.button('End now').click();
   await host.button('Yes, end it now').click();
 
+  await page.getByRole('heading', { name: 'Game record' }).click();
   await page.getByRole('button', { name: /^Lead/ }).click();
+  await expect(page.getByLabel('View as')).toContainText('Ann');
   await expect(page.getByText(/^Turning point 1 of/)).toBeVisible();
   await page.getByRole('button', { name: 'Next turning point' }).click();
   await expect(general.page.locator('.caption .words:visible')).toHaveText(
@@ -66,7 +68,7 @@ test('a game in a room is debriefed, replayed from a seat and shared @long', asy
 
   await general.page.goto('/replay');
   await general.page.getByRole('link', { name: /^Replay.*general 1/ }).click();
-  await expect(general.page.getByText(/^You’re seeing only what general 1 could see/)).toBeVisible();
+  await expect(general.page.getByText(/^You’re seeing only what Ann could see/)).toBeVisible();
   await general.button('Share').click();
   await general.button('Create link').click();
   const link = await general.page.getByRole('textbox', { name: 'Link' }).inputValue();

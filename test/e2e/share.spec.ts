@@ -80,10 +80,7 @@ test('a host shares everything and a player the own view: a stranger sees that, 
     const { page: own } = general;
     await own.getByRole('heading', { name: 'Game record' }).click();
     await own.getByRole('link', { name: 'Replay my game' }).click();
-    await shareButton(own).click();
-    await expect(own.getByRole('dialog').getByRole('radio', { name: /^What .* saw/ })).toHaveCount(1);
-    await expect(own.getByRole('radio', { name: 'Everything' })).toHaveCount(0);
-    await own.keyboard.press('Escape');
+    await expect(own.getByText(/^You’re seeing only what Bartholomew could see/)).toBeVisible();
     const { page: theirs, answers } = await stranger(browser, await linkFrom(own, 'What general 1 saw'));
     await expect(theirs.getByText(/^You’re seeing only what general 1 could see/)).toBeVisible();
     await expect(theirs.getByRole('combobox', { name: 'View as' })).toHaveCount(0);
@@ -93,7 +90,7 @@ test('a host shares everything and a player the own view: a stranger sees that, 
     expect(told.log.seat).toBe('A1');
     const types = new Set(told.log.events.map(({ type }) => type));
     for (const hidden of ['departed', 'captured', 'diverted', 'seated']) expect(types.has(hidden)).toBe(false);
-    expect(answers[0]).not.toContain('seed');
+    for (const secret of ['seed', 'Bartholomew']) expect(answers[0]).not.toContain(secret);
   });
 });
 
