@@ -53,8 +53,8 @@ export interface NightRules {
 
 /** How long officers must wait, so that they don't drown the generals in letters. */
 export interface BackOff {
-  /** Between one officer's first ballot and the next officer's. */
-  readonly stagger: number;
+  /** When each officer may start its first ballot, army 1 first. */
+  readonly starts: readonly number[];
   /** The time that each officer gets for a later ballot before the next one may outbid it. */
   readonly turn: number;
   /** Before the same letter may be sent again. */

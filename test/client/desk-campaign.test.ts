@@ -12,7 +12,7 @@ import { canTap, control, page, prompt, settled, stamps, tap, warning } from './
 import { roomView } from './support/rooms.ts';
 import { accept, chosen, paxos, prepare, promised, twoPhaseCommit, type SeatedGame } from './support/seated-game.ts';
 
-const RULES = { ends: 300_000, backOff: { stagger: 15_000, turn: 45_000, resend: 25_000 } };
+const RULES = { ends: 300_000, backOff: { starts: [0, 15_000, 30_000], turn: 45_000, resend: 25_000 } };
 const NIGHT = { mission: 2, campaign: RULES };
 const CAMPAIGN = { round: 1, night: 2, length: 5, nights: [], ready: [], reactions: {}, hunches: [] };
 const NAMES = { P1: 'Ann', P2: 'Bo' };

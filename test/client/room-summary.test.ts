@@ -215,7 +215,7 @@ describe('players', () => {
 });
 
 test('in a campaign, an officer has no task before its turn, and is not late for the wait', () => {
-  const campaign = { ends: 300_000, backOff: { stagger: 30_000, turn: 45_000, resend: 25_000 } };
+  const campaign = { ends: 300_000, backOff: { starts: [0, 30_000, 60_000], turn: 45_000, resend: 25_000 } };
   const game = newWatchedGame({ ...SETTINGS, campaign });
   const trace = newTrace();
   follow(trace, game);

@@ -43,9 +43,10 @@ export function notBefore(sender: Sender, command: PlayerCommand): number {
 
 /** The first ballots overlap, which makes the rivalry. If all retry as soon as they may, the later ones take turns. */
 export function nextBallotAt({ header: { armies, campaign }, seat, sendings: { ballots } }: Sender): number {
-  const { stagger = 0, turn = 0 } = campaign?.backOff ?? {};
+  const { starts = [], turn = 0 } = campaign?.backOff ?? {};
   const army = armyOf(seat);
-  if (ballots.size === 0) return stagger * (army - 1);
-  const wait = ballots.size === 1 ? stagger * (armies - army) + turn * army : turn * armies;
+  const start = starts[army - 1] ?? 0;
+  if (ballots.size === 0) return start;
+  const wait = ballots.size === 1 ? (starts.at(-1) ?? 0) - start + turn * army : turn * armies;
   return Math.max(...ballots.values()) + wait;
 }

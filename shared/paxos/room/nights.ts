@@ -13,25 +13,29 @@ interface Stage extends NightTable {
 }
 
 interface Plot {
-  /** Below about 20 s, each officer outbids the previous one before its proposal arrives. */
-  readonly stagger: number;
+  /** The first officer's head start. From about 25 s, its proposal arrives before the second officer's prepare. */
+  readonly lead: number;
   readonly script: readonly ScriptLine[];
   readonly raid?: Seat;
 }
 
+/** An officer who starts this soon after another outbids it. */
+const RIVALRY_MS = 15_000;
+/** However many officers there are, the last one starts this long after the second at the latest. */
+const OPENING_MS = 30_000;
 /** Each officer could finish undisturbed, so it is the red army's catches that start a duel. */
-const RED_STAGGER_MS = 30_000;
+const RED_LEAD_MS = 30_000;
 
 const PLOTS: Readonly<Record<string, (stage: Stage) => Plot>> = {
-  rivals: () => ({ stagger: 15_000, script: [] }),
-  'lost-proposal': (stage) => ({ stagger: 30_000, script: halfLost(stage, 'P1') }),
-  stragglers: (stage) => ({ stagger: 22_000, script: stragglers(stage) }),
+  rivals: () => ({ lead: RIVALRY_MS, script: [] }),
+  'lost-proposal': (stage) => ({ lead: 30_000, script: halfLost(stage, 'P1') }),
+  stragglers: (stage) => ({ lead: 22_000, script: stragglers(stage) }),
   raid: (stage) => ({
-    stagger: 33_000,
+    lead: 33_000,
     script: halfLost(stage, 'P1'),
     raid: stage.people.includes(stage.keeper) ? stage.keeper : (stage.people[0] ?? stage.keeper),
   }),
-  'red-army': (stage) => ({ stagger: RED_STAGGER_MS, script: stage.red ? [] : ambush(stage) }),
+  'red-army': (stage) => ({ lead: RED_LEAD_MS, script: stage.red ? [] : ambush(stage) }),
 } satisfies Record<(typeof outline.nights)[number], (stage: Stage) => Plot>;
 
 /** Two rivalries fit, with time to spare. */
@@ -45,7 +49,7 @@ export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot
   const { id, armies, people, red } = table;
   const generals = people.filter(isAcceptor);
   const stage = { ...table, dice, keeper: dice.pick(generals.length > 0 ? generals : acceptorsOf(armies)) };
-  const { stagger, script, raid } = PLOTS[id]?.(stage) ?? { stagger: 0, script: [] };
+  const { lead, script, raid } = PLOTS[id]?.(stage) ?? { lead: 0, script: [] };
   const isAlone = people.length + Number(red) <= 1;
   return {
     wishes: dice.shuffled(outline.defaults.wishes.slice(0, Math.max(5, armies))),
@@ -58,16 +62,16 @@ export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot
     },
     pace: isAlone && !red ? [800, 1600] : [5000, 9000],
     night: red ? raceFor(stage) : NIGHT_MS + extraFor(armies),
-    backOff: backOffFor(table, red ? RED_STAGGER_MS : stagger),
+    backOff: backOffFor(table, red ? RED_LEAD_MS : lead),
     ...(red && { catches: MAJORITIES_STOPPED * (armies - quorumOf(armies) + 1) }),
     ...(raid && { raid }),
   };
 }
 
 /** How long a quick team's night lasts, a new team's, and how much longer a good red army makes it. */
-const QUICK_MS = 115_000;
+const QUICK_MS = 130_000;
 const UNTRIED_MS = 150_000;
-const SETBACK_MS = 50_000;
+const SETBACK_MS = 45_000;
 
 /**
  * A red army can only delay Paxos, so its night is a race against the clock. The clock follows the team's own earlier
@@ -76,14 +80,19 @@ const SETBACK_MS = 50_000;
 function raceFor({ armies, earlier, dice }: Stage): number {
   const lengths = earlier.map(({ length, red }) => length - (red ? SETBACK_MS : 0)).sort((a, b) => a - b);
   const usual = lengths[lengths.length >> 1] ?? UNTRIED_MS + extraFor(armies);
-  const race = Math.max(usual, QUICK_MS + extraFor(armies)) + 10_000 * (2 + dice.below(3));
+  const race = Math.max(usual, QUICK_MS + extraFor(armies)) + 5000 + 10_000 * dice.below(3);
   return Math.min(NIGHT_MS + extraFor(armies), Math.round(race / 5000) * 5000);
 }
 
 /** The waits protect other people's turns, so they are short where there is nobody to protect. */
-function backOffFor({ people, red }: NightTable, stagger: number): BackOff {
-  if (people.length <= 1 && !red) return { stagger: Math.round(stagger / 4), turn: 4000, resend: 8000 };
-  return { stagger, turn: people.filter(isProposer).length === 1 ? 15_000 : 45_000, resend: 25_000 };
+function backOffFor({ armies, people, red }: NightTable, lead: number): BackOff {
+  const isAlone = people.length <= 1 && !red;
+  const gap = Math.min(red ? RED_LEAD_MS : RIVALRY_MS, OPENING_MS / Math.max(1, armies - 2));
+  const starts = proposersOf(armies).map((_, i) =>
+    Math.round((i === 0 ? 0 : lead + gap * (i - 1)) / (isAlone ? 4 : 1)),
+  );
+  if (isAlone) return { starts, turn: 4000, resend: 8000 };
+  return { starts, turn: people.filter(isProposer).length === 1 ? 15_000 : 45_000, resend: 25_000 };
 }
 
 const caught = (match: LetterMatch): ScriptLine => ({ match: { ...match, nth: 1 }, do: 'capture' });
