@@ -179,7 +179,6 @@
       {#if !own.acted}<p class="quiet">{m.lesson_goals_need_you()}</p>{/if}
     {/if}
   </div>
-  <p class="idea"><Said text={lesson.idea} /></p>
   <div class="actions wrap-2 screen-only">
     {#if shouldRestart}{@render again()}{/if}
     {#if view.class === null}<NextInCourse after={item} primary={!shouldRestart} />
@@ -194,6 +193,7 @@
       </a>
     {/if}
   </div>
+  <p class="idea"><Said text={lesson.idea} /></p>
   {#if erred !== null}
     {#key mended}
       <Later part={() => loadQuestions(lesson)}>

@@ -5,6 +5,7 @@
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import type { CampaignView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
+  import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import { pagePartOf } from '../protocols.ts';
@@ -53,6 +54,7 @@
   const standings = $derived(index && part.standings(index));
   const last = $derived(index?.seqs.at(-1) ?? 0);
   const battle = $derived(part.battle(verdict, index));
+  const own = $derived(stars === null ? undefined : story.credits.find(({ isOwn }) => isOwn));
   const right = $derived(hunches.filter((hunch) => hunch.right === true).length);
 
   $effect(() => onjudge(headline.words));
@@ -67,6 +69,9 @@
       </p>
     {/if}
     {#if stars !== null}<TeamStars {stars} misses={story.misses} />{/if}
+    {#if own !== undefined}
+      <p class="row-2 bold"><Badge seat={own.seat} />{m.dawn_credit_own({ words: own.words })}</p>
+    {/if}
     {#if hunches.length > 0}
       <p class="row-2"><Icon name="ask" />{m.dawn_hunches({ right, count: hunches.length })}</p>
     {/if}

@@ -16,7 +16,10 @@
   const cast = castHere();
 </script>
 
-<ul aria-label={m.dawn_stars({ count: countStars(stars), most: LABELS.length })}>
+<ul
+  class:perfect={countStars(stars) === LABELS.length}
+  aria-label={m.dawn_stars({ count: countStars(stars), most: LABELS.length })}
+>
   {#each LABELS as [star, label], i (star)}
     <li class:earned={stars[star]} style:--order={i}>
       <svg viewBox="0 0 24 24" role="img" aria-label={stars[star] ? m.dawn_star_earned() : m.dawn_star_missed()}>
@@ -59,6 +62,24 @@
     fill: var(--army-3);
     stroke: var(--army-3);
     animation: award var(--t-seal) calc((var(--order) + 1) * var(--t-seal)) backwards;
+  }
+  /* With nothing to explain, the stars stand side by side, and larger. */
+  .perfect {
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    text-align: center;
+  }
+  .perfect li {
+    flex-direction: column;
+    gap: 0;
+  }
+  .perfect b {
+    margin: 0;
+    font-size: var(--text-2);
+  }
+  .perfect svg {
+    width: 3.5rem;
+    height: 3.5rem;
   }
   @keyframes award {
     from {

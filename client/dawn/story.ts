@@ -20,6 +20,12 @@ export interface Beat {
   readonly tone?: 'chosen' | 'known' | 'warning' | 'captured';
 }
 
+interface Credit {
+  readonly seat: Seat;
+  /** A phrase that follows the player's name. */
+  readonly words: string;
+}
+
 export interface Story {
   /** None without the record. */
   readonly beats: readonly Beat[];
@@ -32,7 +38,7 @@ export interface Story {
   readonly misses: { readonly agreed: string; readonly together: string; readonly clean: string };
   /** What the reader could know. */
   readonly insight: string | null;
-  readonly credits: readonly { readonly seat: Seat; readonly words: string }[];
+  readonly credits: readonly (Credit & { readonly isOwn: boolean })[];
   /** The letters that the red army's commander caught. */
   readonly catches: readonly string[];
 }
@@ -56,12 +62,13 @@ export function voiceOf<L extends Letter>(
     one === seat && cast.player(seat) === null ? m.valley_you() : cast.label(one);
   const caught = trails.filter((trail) => trail.caught).map(({ letter }) => letter);
   const about = (letter: L) => ({ from: who(letter.from), to: who(letter.to), letter: label(letter) });
+  const captor = (letter: L): string => (caught.includes(letter) ? red : null) ?? m.dawn_red_army();
   const charged = ({ by, rule }: Violation) => ({ who: who(by), name: m[`rule_${rule as RuleId}_name`]() });
 
   function hitch({ type, letter }: Hitch<L>): string {
     switch (type) {
       case 'captured':
-        return m.dawn_captured({ ...about(letter), red: (caught.includes(letter) ? red : null) ?? m.dawn_red_army() });
+        return m.dawn_captured({ ...about(letter), red: captor(letter) });
       case 'raided':
         return m.dawn_raided({ who: who(letter.to) });
       case 'unanswered':
@@ -94,7 +101,9 @@ export function voiceOf<L extends Letter>(
     slips,
     catches: caught.map((letter) => m.dawn_quoted({ letter: label(letter) })),
     hitchBeat: (one: Hitch<L>): Pick<Beat, 'words' | 'seats' | 'tone'> => ({
-      words: hitch(one),
+      // The board shows what the letter said.
+      words:
+        one.type === 'captured' ? m.dawn_captured_short({ ...about(one.letter), red: captor(one.letter) }) : hitch(one),
       seats: one.type === 'raided' || one.type === 'unanswered' ? [one.letter.to] : [one.letter.from, one.letter.to],
       ...(one.type === 'captured' ? { tone: 'captured' } : one.type === 'raided' ? { tone: 'warning' } : {}),
     }),
@@ -104,11 +113,15 @@ export function voiceOf<L extends Letter>(
 export type Voice<L extends Letter> = ReturnType<typeof voiceOf<L>>;
 
 /** One line for each seat, with people before bots. */
-export function creditsOf(deeds: Story['credits'], { cast, seat: own }: Reader): Story['credits'] {
+export function creditsOf(deeds: readonly Credit[], { cast, seat: own }: Reader): Story['credits'] {
   const rank = (seat: Seat): number => (seat === own ? 0 : cast.player(seat) === null ? 2 : 1);
   return [...new Set(deeds.map(({ seat }) => seat))]
     .sort((a, b) => rank(a) - rank(b))
-    .map((seat) => ({ seat, words: listed(deeds.filter((deed) => deed.seat === seat).map(({ words }) => words)) }));
+    .map((seat) => ({
+      seat,
+      isOwn: seat === own,
+      words: listed(deeds.filter((deed) => deed.seat === seat).map(({ words }) => words)),
+    }));
 }
 
 /** The red army's commander wins whenever the armies don't. */

@@ -18,7 +18,7 @@
     [13, 8],
   ] as const;
   /** A lower valley has room only for the arrows. */
-  const ROOMY = 170;
+  const ROOMY = 200;
   const RAYS = 14;
   /** An arrow's head, and its half width at the camp and at the neck, in pixels. */
   const [HEAD, BROAD, NECK] = [22, 13, 7];

@@ -192,6 +192,10 @@ describe('credits', () => {
     });
   });
 
+  test('begin with the reader’s own', () => {
+    expect(Object.keys(tell(scene(WON), { seat: 'P1' }).credits)).toEqual(['P1', 'A1', 'A2']);
+  });
+
   test('go to the report that carried a time, and to the officer who gave up their own', () => {
     const record = scene(
       `${PROMISED}P1 accept 1 06:00 -> A2
@@ -213,7 +217,7 @@ describe('credits', () => {
       A3: 'gave a promise that counted and joined the deciding majority',
       P2: 'gave up 07:00 for 06:00',
     });
-    expect(points).toContain('Bo reported 06:00, so Pia gave up 07:00 and proposed it.');
+    expect(points).toContain('Bo reported 06:00, so Pia gave up 07:00 for it.');
   });
 });
 

@@ -12,9 +12,7 @@ const PHONE = IPHONE.viewport;
 
 test.use({ locale: 'en-US', viewport: PHONE });
 
-test('an idle player reaches no goal, sees the result and what to do next, and the page is short', async ({
-  page,
-}) => {
+test('an idle player reaches no goal, sees the result and what to do next, and the page is short', async ({ page }) => {
   await startLesson(page, 'crossing');
   await endNow(page);
   await expect(page.getByRole('heading', { name: '0 of 4 goals reached' })).toBeVisible();
@@ -32,7 +30,7 @@ test('an idle player reaches no goal, sees the result and what to do next, and t
 
 test('a lone army falls in full view before the result is given, and the guests get the record', async ({
   browser,
-  baseURL = '',
+  baseURL,
 }) => {
   const host = await new LivePlayer(baseURL, 'Olga').open(settingsWith());
   const guest = await new LivePlayer(baseURL, 'Bo').join(host.code);

@@ -87,8 +87,10 @@ function headlineWords({ verdict, game }: Telling, isFought: boolean): string {
   if (!battle.earned) return m.dawn_head_unproven({ value });
   if (game === null) return m.dawn_head_all({ value });
   if (game.index.events.some(({ type }) => type === 'crashed')) return m.dawn_head_raid({ value });
-  if (game.trails.filter(({ captured }) => captured !== undefined).length > 1) return m.dawn_head_losses({ value });
   const hadRivals = new Set(game.ballots.map(({ officer }) => officer)).size > 1;
+  // Most rivalries lose a letter or two as well.
+  const losses = game.trails.filter(({ captured }) => captured !== undefined).length;
+  if (losses > (hadRivals ? 3 : 1)) return m.dawn_head_losses({ value });
   return (hadRivals ? m.dawn_head_rivals : m.dawn_head_all)({ value });
 }
 
