@@ -52,6 +52,7 @@ class Sound {
 }
 
 /** A browser that doesn't say is asked anyway. One that does would log a warning. */
+// eslint-disable-next-line no-restricted-properties -- It is read only where it exists.
 const hasBeenTapped = (): boolean => (navigator as Partial<Navigator>).userActivation?.hasBeenActive !== false;
 
 function strike(context: AudioContext, hertz: number, at: number, rings: number): void {
