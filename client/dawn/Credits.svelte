@@ -2,7 +2,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
-  import type { Story } from './story.ts';
+  import type { Story } from '../replay/story.ts';
 
   /** Whose letters mattered, and how. */
   let { credits }: { credits: Story['credits'] } = $props();

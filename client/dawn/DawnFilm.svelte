@@ -10,7 +10,7 @@
   import Icon from '../parts/Icon.svelte';
   import { pagePartOf } from '../protocols.ts';
   import GameBoard from '../replay/GameBoard.svelte';
-  import type { Story } from './story.ts';
+  import type { Story } from '../replay/story.ts';
   import { frameAt } from './timeline.ts';
 
   /**

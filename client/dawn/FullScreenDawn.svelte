@@ -17,7 +17,7 @@
   }
 </script>
 
-<svelte:window onkeydown={(event) => keyOf(event) === 'Escape' && film.onend()} onfocusin={reveal} />
+<svelte:window onkeydown={(event: KeyboardEvent) => keyOf(event) === 'Escape' && film.onend()} onfocusin={reveal} />
 
 <div class="cover no-outline screen-only" tabindex="-1" bind:this={cover}>
   <DawnFilm {...film}>

@@ -13,7 +13,7 @@
   import type { Headline } from '../words/protocol-words.ts';
   import Credits from './Credits.svelte';
   import ResultHeader from './ResultHeader.svelte';
-  import type { Story } from './story.ts';
+  import type { Story } from '../replay/story.ts';
   import TeamStars from './TeamStars.svelte';
 
   /** The result of a game: one judgement and its cause, the stars, what to do next, and then who and what decided it. */
@@ -64,9 +64,7 @@
   <div class="stack-3">
     <ResultHeader {headline} />
     {#if cause.length > 0}
-      <p class="cause breaks">
-        {#each cause as words, i (i)}<span>{cast.sentence(words)}</span>{' '}{/each}
-      </p>
+      <p class="cause breaks">{cause.map(cast.sentence).join(' ')}</p>
     {/if}
     {#if stars !== null}<TeamStars {stars} misses={story.misses} />{/if}
     {#if own !== undefined}

@@ -22,7 +22,7 @@
   import type { Headline } from '../words/protocol-words.ts';
   import FullScreenDawn from './FullScreenDawn.svelte';
   import GameEnding from './GameEnding.svelte';
-  import { asRed } from './story.ts';
+  import { asRed } from '../replay/story.ts';
   import { LONGEST_FILM } from './timeline.ts';
 
   /** How every game in a room ends: the film, and only then the result. A different game creates a new component. */

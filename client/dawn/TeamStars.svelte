@@ -2,7 +2,7 @@
   import { countStars, type Stars } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
-  import type { Story } from './story.ts';
+  import type { Story } from '../replay/story.ts';
 
   /** The team's three stars, and why any was missed. */
   let { stars, misses }: { stars: Stars; misses: Story['misses'] } = $props();

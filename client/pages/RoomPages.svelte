@@ -124,7 +124,12 @@
   {@const { view } = model}
   <Later part={() => import('./VerdictPage.svelte')}>
     {#snippet children(VerdictPage)}
-      <VerdictPage {model} {view} {more} onresult={(words) => (result = { session: view.game?.session, words })} />
+      <VerdictPage
+        {model}
+        {view}
+        {more}
+        onresult={(words: string) => (result = { session: view.game?.session, words })}
+      />
     {/snippet}
   </Later>
 {/if}

@@ -6,7 +6,7 @@ import type { Seat } from '../../shared/game/seats.ts';
 import type { Verdict } from '../../shared/game/verdict.ts';
 import type { PlayerLog } from '../../shared/replay/perspective.ts';
 import type { SessionIndex } from '../../shared/replay/session-index.ts';
-import type { Reader, Story } from '../dawn/story.ts';
+import type { Reader, Story } from './story.ts';
 import type { Cast, Face } from '../words/protocol-words.ts';
 import type { FullSession, Session } from './open-session.ts';
 import type { Playhead } from './playhead.svelte.ts';

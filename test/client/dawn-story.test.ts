@@ -1,6 +1,6 @@
 /** What dawn says about a game: its cause, its turning points and its credits. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { asRed } from '../../client/dawn/story.ts';
+import { asRed } from '../../client/replay/story.ts';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { namedCast } from '../../client/parts/cast.ts';
 import { pagePartOf } from '../../client/protocols.ts';

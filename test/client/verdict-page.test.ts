@@ -194,7 +194,7 @@ test('the verdict names the players, and shows no rule id', async () => {
   const seats = room.seats.map((one) => (one.seat === 'P1' ? { ...one, member: 'm3', name: 'bo', bot: false } : one));
   await over({ ...room, seats });
   model.seated = seats;
-  expect(await screen.findByText(/^bo broke the rule/, { selector: '.cause span' })).toBeTruthy();
+  expect(await screen.findByText(/^bo broke the rule/, { selector: '.cause' })).toBeTruthy();
   expect(screen.getByRole('heading', { name: 'bo' })).toBeTruthy();
   expect(document.body.innerHTML).not.toMatch(/\bO4\b|claim/);
 });

@@ -18,7 +18,7 @@ import {
 } from '../../../shared/paxos/story/cause.ts';
 import { deedsIn, type Deed } from '../../../shared/paxos/story/credits.ts';
 import { pointsIn, type Point } from '../../../shared/paxos/story/points.ts';
-import { creditsOf, voiceOf, type Beat, type Reader, type Story, type Voice } from '../../dawn/story.ts';
+import { creditsOf, voiceOf, type Beat, type Reader, type Story, type Voice } from '../../replay/story.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { listed } from '../../words/text.ts';
 import { letterLabel, pairSign } from '../words/letters.ts';

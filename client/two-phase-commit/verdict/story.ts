@@ -6,7 +6,7 @@ import { OFFICER } from '../../../shared/two-phase-commit/outline.ts';
 import type { SessionIndex } from '../../../shared/replay/session-index.ts';
 import { trailsOf } from '../../../shared/replay/letter-trails.ts';
 import { factsOf, fatalSlip, type Deed, type Facts, type Point } from '../../../shared/two-phase-commit/story.ts';
-import { creditsOf, voiceOf, type Beat, type Reader, type Story, type Voice } from '../../dawn/story.ts';
+import { creditsOf, voiceOf, type Beat, type Reader, type Story, type Voice } from '../../replay/story.ts';
 import { m } from '../../i18n/generated/messages.js';
 
 export const seatsIn = ({ decided }: Verdict): readonly Seat[] => Object.keys(decided) as Seat[];
