@@ -22,12 +22,12 @@
     </h1>
     <p class="muted large">{isLate ? m.campaign_latecomer() : m.watch_spectator_words()}</p>
     {#if campaign !== null}<NightTrack {model} {view} {campaign} />{/if}
-    {#if view.class === null}<p><LeaveButton {model} code={view.code} /></p>{/if}
   </div>
   <section class="stack-2" aria-labelledby="players-heading">
     <h2 class="heading-5" id="players-heading">{m.watch_who()}</h2>
     <SeatBoard {model} {view} />
     <WatcherList {model} {view} />
+    {#if view.class === null}<p><LeaveButton {model} code={view.code} /></p>{/if}
   </section>
 </div>
 

@@ -2,7 +2,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { honoursOf, rankOf } from '../../client/room/campaign/score.ts';
-import type { RoomModel } from '../../client/play/room-model.svelte.ts';
 import NextMission from '../../client/room/NextMission.svelte';
 import { nightBriefing, nightTitle } from '../../client/words/missions.ts';
 import { OUTLINES } from '../../shared/protocols.ts';
@@ -29,7 +28,7 @@ function afterNight(number: number, you: string, campaign: Partial<CampaignView>
   const mission = rest.mission ?? { number, finished: true, nextIn: null };
   const view = friendsView(FRIENDS, you, { night: number, nights, ...campaign }, { phase: 'over', ...rest, mission });
   const arrange = vi.fn();
-  render(NextMission, { model: { arrange } as unknown as RoomModel, view, mission });
+  render(NextMission, { model: { arrange }, view, mission });
   return arrange;
 }
 
@@ -60,6 +59,8 @@ describe('between nights', () => {
   test('a host who is ready can take it back, or start without the others', async () => {
     const arrange = afterNight(2, 'Ada', { ready: ['Ada'] });
     expect(screen.getByRole('status').textContent).toBe('Waiting for Bo and Cy');
+    // The second half of a double tap on Ready.
+    for (const button of screen.getAllByRole('button').slice(0, 2)) await fireEvent.click(button, { detail: 2 });
     await press('Ready');
     await press('Start now');
     expect(arrange.mock.calls).toEqual([[{ type: 'ready', on: false }], [{ type: 'start' }]]);

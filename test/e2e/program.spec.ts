@@ -54,7 +54,7 @@ test('a program and five people finish a game', async ({ page, baseURL: origin }
 
     await expect.poll(() => printed).toContain('Verdict: consensus on 06:00. The battle was a victory.');
     expect(printed).toContain('P1 broke no rule.');
-    await expect(page.getByText(/victory/i).first()).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
     await lookAround(page, 'program-verdict');
   } finally {
     command.kill();

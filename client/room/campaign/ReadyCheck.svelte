@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { RoomCommand } from '../../../shared/room/commands.ts';
   import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { isAlone } from '../../net/alone-room-code.ts';
@@ -31,6 +32,11 @@
     return isSolo ? m.campaign_next_night() : m.campaign_ready();
   });
   const leads = $derived(view.you.host && view.class === null);
+
+  /** The second half of a double tap would take Ready back, or land on Start now, which has just appeared. */
+  function send({ detail }: MouseEvent, command: RoomCommand): void {
+    if (detail <= 1) void model.arrange(command);
+  }
 </script>
 
 <div class="stack-1">
@@ -41,7 +47,7 @@
         class:primary={!isReady}
         class:ready={isReady}
         aria-pressed={isSolo ? null : isReady}
-        onclick={() => void model.arrange({ type: 'ready', on: !isReady })}
+        onclick={(event) => send(event, { type: 'ready', on: !isReady })}
       >
         <Icon name={isReady ? 'check' : 'play'} />{label}
       </button>
@@ -51,7 +57,7 @@
       </button>
     {/if}
     {#if leads && (isReady || !plays)}
-      <button class="button" onclick={() => void model.arrange({ type: 'start' })}>{m.mission_start()}</button>
+      <button class="button" onclick={(event) => send(event, { type: 'start' })}>{m.mission_start()}</button>
     {/if}
   </div>
   {#if !isSolo || seconds !== null}
