@@ -50,10 +50,11 @@ function isInItsPanel(cursor: Element): boolean {
 }
 
 for (const lesson of ['crossing', 'one-raid']) {
-  test(`the end of the lesson ${lesson} shows the game without scrolling`, async ({ page }) => {
+  test(`the end of the lesson ${lesson} leads to a replay that needs no scrolling`, async ({ page }) => {
     await startLesson(page, lesson);
     await endNow(page);
-    await page.getByRole('slider', { name: 'Position in the game' }).fill('0');
+    await page.getByRole('button', { name: 'Guided replay' }).click();
+    await page.getByRole('slider', { name: 'Position in the game' }).first().fill('0');
     await stepToTheEnd(page);
   });
 }
