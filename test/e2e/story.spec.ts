@@ -136,7 +136,7 @@ test('the story’s first scene: one officer after the other, to consensus @long
   });
   expect(page).toEqual(record.ok ? record.verdict : null);
   for (const person of table.people)
-    await expect(person.page.getByText('Consensus reached', { exact: true }).first()).toBeVisible();
+    await expect(person.page.getByRole('heading', { name: /^06:00 was chosen, but/ })).toBeVisible();
   await expect(table.at('A3').page.getByText('a general can’t see what the others accept.')).toBeVisible();
 });
 
