@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
-  import NightTrack from '../room/campaign/NightTrack.svelte';
+  import NightTrack from '../room/NightTrack.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { wantsSeat } from '../net/wanted-seat.ts';
   import LeaveButton from '../room/LeaveButton.svelte';

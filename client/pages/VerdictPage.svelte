@@ -20,7 +20,7 @@
   import HostDesk from '../room/HostDesk.svelte';
   import LeaveButton from '../room/LeaveButton.svelte';
   import LinkedVerdict from '../room/LinkedVerdict.svelte';
-  import NextMission from '../room/NextMission.svelte';
+  import NextMission from '../room/campaign/NextMission.svelte';
   import OwnVerdict from '../room/OwnVerdict.svelte';
   import RecordButtons from '../room/RecordButtons.svelte';
   import SeatBoard from '../room/SeatBoard.svelte';

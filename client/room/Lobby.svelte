@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
-  import NightTrack from './campaign/NightTrack.svelte';
+  import NightTrack from './NightTrack.svelte';
   import { m } from '../i18n/generated/messages.js';
   import { isAlone } from '../net/alone-room-code.ts';
   import CodePlate from './CodePlate.svelte';

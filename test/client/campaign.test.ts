@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { honoursOf, rankOf } from '../../client/room/campaign/score.ts';
-import NextMission from '../../client/room/NextMission.svelte';
+import NextMission from '../../client/room/campaign/NextMission.svelte';
 import { nightBriefing, nightTitle } from '../../client/words/missions.ts';
 import { OUTLINES } from '../../shared/protocols.ts';
 import type { Sight } from '../../shared/room/state.ts';

@@ -5,7 +5,7 @@
   import { castOf } from '../../protocols.ts';
   import { nightBriefing, nightTitle } from '../../words/missions.ts';
   import Company from './Company.svelte';
-  import NightTrack from './NightTrack.svelte';
+  import NightTrack from '../NightTrack.svelte';
   import PlaceBadge from './PlaceBadge.svelte';
   import ReadyCheck from './ReadyCheck.svelte';
   import { STARS_A_NIGHT, totalStars } from './score.ts';

@@ -4,7 +4,7 @@
   import type { RoomModel } from '../../play/room-model.svelte.ts';
   import PersonName from '../PersonName.svelte';
   import Company from './Company.svelte';
-  import NightTrack from './NightTrack.svelte';
+  import NightTrack from '../NightTrack.svelte';
   import PlaceBadge from './PlaceBadge.svelte';
   import ReadyCheck from './ReadyCheck.svelte';
   import { honoursOf, rankOf, STARS_A_NIGHT, totalStars } from './score.ts';

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { MissionView, RoomView } from '../../shared/wire/room-view.ts';
-  import BetweenNights from './campaign/BetweenNights.svelte';
-  import Finale from './campaign/Finale.svelte';
-  import { m } from '../i18n/generated/messages.js';
-  import { provideCast } from '../parts/cast.ts';
-  import { Ticking } from '../parts/ticking.svelte.ts';
-  import type { RoomModel } from '../play/room-model.svelte.ts';
+  import type { MissionView, RoomView } from '../../../shared/wire/room-view.ts';
+  import BetweenNights from './BetweenNights.svelte';
+  import Finale from './Finale.svelte';
+  import { m } from '../../i18n/generated/messages.js';
+  import { provideCast } from '../../parts/cast.ts';
+  import { Ticking } from '../../parts/ticking.svelte.ts';
+  import type { RoomModel } from '../../play/room-model.svelte.ts';
 
   /** What follows a night's result. A room that an older client opened plays missions without a campaign. */
   let { model, view, mission }: { model: RoomModel; view: RoomView; mission: MissionView } = $props();

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { CampaignView, NightView, RoomView } from '../../../shared/wire/room-view.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import NightStars from '../../library/NightStars.svelte';
-  import Icon from '../../parts/Icon.svelte';
-  import type { RoomModel } from '../../play/room-model.svelte.ts';
-  import { openNight } from '../open-replay.ts';
-  import { nightName } from '../../words/missions.ts';
+  import type { CampaignView, NightView, RoomView } from '../../shared/wire/room-view.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import NightStars from '../library/NightStars.svelte';
+  import Icon from '../parts/Icon.svelte';
+  import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { openNight } from './open-replay.ts';
+  import { nightName } from '../words/missions.ts';
 
   /** A campaign's nights in a row. A finished night shows its stars, and opens its replay. */
   let { model, view, campaign }: { model: RoomModel; view: RoomView; campaign: CampaignView } = $props();
