@@ -139,7 +139,7 @@ describe('the board', () => {
     ['two-phase-commit/one-veto', 0, 0, 0],
   ])('ends %s with the battle, and shows none of it before', (name, ...drawn) => {
     const { head } = openDesk(exampleSession(name), { at: 1 });
-    const counts = () => ['.rays', '.arrow.attacks', '.arrow.repelled'].map((one) => texts(one).length);
+    const counts = () => ['.rays', '.arrow:not(.repelled)', '.arrow.repelled'].map((one) => texts(one).length);
     expect(counts()).toEqual([0, 0, 0]);
     head.seek(head.last);
     flushSync();
