@@ -53,8 +53,8 @@ export interface NightRules {
 
 /** How long officers must wait, so that they don't drown the generals in letters. */
 export interface BackOff {
-  /** When each officer may start its first ballot, army 1 first. */
-  readonly starts: readonly number[];
+  /** When each officer may start its first ballot, army 1 first. Null for a bot that leaves the night to people. */
+  readonly starts: readonly (number | null)[];
   /** The time that each officer gets for a later ballot before the next one may outbid it. */
   readonly turn: number;
   /** Before the same letter may be sent again. */

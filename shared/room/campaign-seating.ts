@@ -81,17 +81,7 @@ export function nextLineup(room: RoomState): Lineup {
     );
     if (seat !== undefined) places.set(member, seat);
   }
-  if (commander !== null) botsFirst(places, ring.filter(isProposer));
   return { mission, armies, places };
-}
-
-/** Moves people to the last officers' seats. A bot that went after them would outbid them, and do the red army's work. */
-function botsFirst(places: Map<Member, Sight>, officers: readonly Seat[]): void {
-  const people = officers.flatMap((seat) => [...places].find(([, place]) => place === seat)?.[0] ?? []);
-  for (const seat of officers.toReversed()) {
-    const member = people.pop();
-    if (member !== undefined) places.set(member, seat);
-  }
 }
 
 /** A red army that the friends chose plays every night. One that was drafted for its own night goes home afterwards. */

@@ -5,8 +5,10 @@ import type { Member } from './events.ts';
 import { defaultSettings, type RoomSettings } from './settings.ts';
 import type { RoomState, Sight } from './state.ts';
 
-/** The next night starts this long after the first player is ready or, in a class, after dawn. In milliseconds. */
+/** The next night starts this long after half of the players are ready or, in a class, after dawn. In milliseconds. */
 export const READY_MS = 45_000;
+/** Nobody can hold the room for longer than this after the first player is ready. */
+export const FIRST_READY_MS = 120_000;
 
 /** For each player and night. */
 export const MOST_HUNCHES = 3;

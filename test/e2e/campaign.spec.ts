@@ -69,9 +69,10 @@ test('a guest plays two nights through a reload and a dropout, and replays the f
   for (const friend of friends) await friend.arrange({ type: 'ready', on: true });
   await guest.button('Ready').click();
   await expect(panel).toContainText('Waiting for Cy');
-  dropout.close();
+  await dropout.arrange({ type: 'ready', on: true });
 
   await guest.atTable('P2');
+  dropout.close();
   await playUntilDawn(host, friends);
   await expect(panel).toContainText('Night 3: Stragglers');
   await expect(panel.getByRole('listitem').filter({ hasText: 'Cy' })).toContainText('away');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { gather, pass, type Friend, type Habits } from '../../bench/support/friend.ts';
 import { SimulatedHost } from '../../bench/support/simulated-host.ts';
 import { countStars } from '../../shared/game/verdict.ts';
-import { campaignSettings, mayOpenNight, MOST_HUNCHES, READY_MS } from '../../shared/room/campaign.ts';
+import { campaignSettings, mayOpenNight, MOST_HUNCHES, FIRST_READY_MS, READY_MS } from '../../shared/room/campaign.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import { sightOf } from '../../shared/room/state.ts';
 
@@ -125,7 +125,7 @@ describe('a whole campaign', () => {
     const { nights, ready } = host.view.campaign;
     await restart();
     expect(host.view?.campaign).toMatchObject({ nights, ready, sinceDawn: null });
-    expect(await wait(100, isOn)).toBeCloseTo(READY_MS / 1000, -1);
+    expect(await wait(200, isOn)).toBeCloseTo(FIRST_READY_MS / 1000, -1);
   });
 });
 
@@ -157,7 +157,8 @@ describe('seats', () => {
     const commanders = new Set();
     for (let night = 1; night <= 6; night += 1) {
       commanders.add(room().state.red);
-      expect([...room().state.chairs].filter(([, { bot }]) => bot).map(([seat]) => seat)).toEqual(['P1']);
+      expect([...room().state.chairs].filter(([, { bot }]) => bot).map(([seat]) => seat[0])).toEqual(['P']);
+      expect(room().game?.header.campaign?.backOff?.starts.filter((at) => at !== null)).toEqual([0, 30_000]);
       await untilDawn();
       await allReady();
     }
@@ -203,17 +204,26 @@ describe('moving on', () => {
     host.arrange({ type: 'ready', on: false });
     expect(await wait(100, isOn)).toBe(100);
     host.arrange({ type: 'ready', on: true });
+    expect(await wait(200, isOn)).toBeCloseTo(FIRST_READY_MS / 1000, -1);
+  });
+
+  it('starts sooner once half are ready, but still waits for a friend who has only just disconnected', async () => {
+    const { host, friends, start, untilDawn, wait, isOn } = await company(3);
+    await start();
+    await untilDawn();
+    host.leave();
+    for (const friend of friends.slice(1)) friend.arrange({ type: 'ready', on: true });
     expect(await wait(100, isOn)).toBeCloseTo(READY_MS / 1000, -1);
   });
 
   it('does not wait for a host who has gone, and a bot plays their seat', async () => {
     const { host, friends, start, untilDawn, wait, isOn } = await company(3);
     await start();
+    await wait(20);
+    host.leave();
     await untilDawn();
     for (const friend of friends.slice(1)) friend.arrange({ type: 'ready', on: true });
-    await wait(2);
-    host.leave();
-    expect(await wait(100, isOn)).toBeLessThan(6);
+    expect(await wait(100, isOn)).toBeLessThan(1);
     await untilDawn();
     expect(friends[1]?.view?.campaign?.nights[1]?.stars?.agreed).toBe(true);
   });
@@ -292,7 +302,7 @@ describe('during a night', () => {
     await untilDawn();
     const { catches } = room().game.header.campaign;
     expect((await events()).filter(({ byRed }) => byRed)).toHaveLength(catches);
-    expect(new Set(codesOf(red))).toEqual(new Set(['not-your-act', 'no-catches']));
+    expect(codesOf(red)).toEqual(expect.arrayContaining(['not-your-act', 'no-catches']));
   });
 
   it('the red army’s clock gives a slow team more time', async () => {

@@ -3,7 +3,7 @@
  * follows the result. They keep nothing durable, so after a restart both waits begin again.
  */
 import type { Seat } from '../../game/seats.ts';
-import { READY_MS } from '../../room/campaign.ts';
+import { FIRST_READY_MS, READY_MS } from '../../room/campaign.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import type { Member } from '../../room/events.ts';
 import { RESULT_MS } from '../../room/missions.ts';
@@ -17,8 +17,6 @@ import type { PendingOwner, UncommittedRoom } from './uncommitted-room.ts';
 const IDLE_MS = 60_000;
 const ABSENT_MS = 15_000;
 const CHECK_MS = 5000;
-/** A player who isn't connected may only be reloading, so the others wait this long for them, in milliseconds. */
-const RELOAD_MS = 5000;
 /** The longest that a host can pause a campaign among friends, in milliseconds. */
 const PAUSE_MS = 120_000;
 
@@ -38,8 +36,8 @@ export class MissionTimers {
   #nextAt: number | null = null;
   /** The clock's time at which the last game ended. Null if that was before the room was loaded. */
   #dawnAt: number | null = null;
-  /** When the countdown began, and how long it was when it was last set. */
-  #countdown: { readonly since: number; readonly wait: number } | null = null;
+  /** Those who were gone at dawn. Anybody who disconnects later may only be reloading, and is waited for. */
+  #goneAtDawn: readonly Member[] = [];
   #wasPlaying = false;
   #pausedAt: number | null = null;
   #stopChecking: (() => void) | null = null;
@@ -70,7 +68,10 @@ export class MissionTimers {
     const { playing, game, state } = this.#pending;
     const { clock } = this.#room.deps;
     const isLive = !this.#room.waiting;
-    if (this.#wasPlaying && !playing) this.#dawnAt = clock.now();
+    if (this.#wasPlaying && !playing) {
+      this.#dawnAt = clock.now();
+      this.#goneAtDawn = [...state.members.keys()].filter((member) => this.#room.presence.tabsOf(member) === 0);
+    }
     this.#wasPlaying = playing;
     if (isLive && playing && game?.header.campaign !== undefined) this.#raidIfDue();
     if (isLive && playing && game?.header.mission !== undefined)
@@ -78,28 +79,28 @@ export class MissionTimers {
     else this.#endChecks();
     const wait = isLive && state.intermission === 'counting' ? this.#wait() : null;
     if (wait === null) this.#endCountdown();
-    else if (wait !== this.#countdown?.wait) {
-      const since = this.#countdown?.since ?? clock.now();
+    else if (wait < (this.nextIn ?? Infinity)) {
       this.#endCountdown();
-      this.#countdown = { since, wait };
-      this.#nextAt = Math.min(clock.now() + wait, since + READY_MS);
-      this.#stopCountdown = clock.after(this.nextIn ?? 0, this.#advance);
+      this.#nextAt = clock.now() + wait;
+      this.#stopCountdown = clock.after(wait, this.#advance);
       this.#room.presence.changed();
     }
   }
 
-  /** The length of the countdown to the next mission. Null while there is no reason to start it. */
+  /** The longest that the countdown to the next mission may still be. Null while there is no reason to start it. */
   #wait(): number | null {
     const { state } = this.#pending;
     // Bots don't play on by themselves once every player has gone.
     const hasPlayer = [...state.chairs.values()].some(({ member, bot }) => member !== null && !bot);
     if (!state.settings.campaign) return hasPlayer ? RESULT_MS : null;
     const programs = new Set([...state.chairs.values()].flatMap(({ member, program }) => (program ? [member] : [])));
+    const isGone = (one: Member): boolean => this.#goneAtDawn.includes(one) && this.#room.presence.tabsOf(one) === 0;
     const players = [...state.members.keys()].filter((one) => sightOf(state, one) !== null && !programs.has(one));
-    if (!players.some((one) => state.ready.includes(one))) return state.class !== null && hasPlayer ? READY_MS : null;
-    const awaited = players.filter((one) => !state.ready.includes(one));
-    if (awaited.length === 0) return 0;
-    return awaited.some((one) => this.#room.presence.tabsOf(one) > 0) ? READY_MS : RELOAD_MS;
+    const ready = players.filter((one) => state.ready.includes(one)).length;
+    const awaited = players.filter((one) => !state.ready.includes(one) && !isGone(one)).length;
+    if (ready === 0) return state.class !== null && hasPlayer ? READY_MS : null;
+    if (awaited === 0) return 0;
+    return state.class !== null || ready >= awaited ? READY_MS : FIRST_READY_MS;
   }
 
   /** The member has tried a move or reopened the room. That takes their seat back from a bot. */
@@ -195,6 +196,5 @@ export class MissionTimers {
     this.#stopCountdown?.();
     this.#stopCountdown = null;
     this.#nextAt = null;
-    this.#countdown = null;
   }
 }

@@ -51,7 +51,6 @@ export class RoomPresence extends Presence<RoomSubscriber, Sent> {
     this.#room.wake();
     if (this.tabsOf(subscriber.member) === 0) this.#room.missions.noteActivity(subscriber.member);
     super.enter(subscriber);
-    this.#room.missions.update();
   }
 
   /** The others may have been waiting only for this member. */

@@ -42,11 +42,14 @@ export function notBefore(sender: Sender, command: PlayerCommand): number {
 }
 
 /** The first ballots overlap, which makes the rivalry. If all retry as soon as they may, the later ones take turns. */
-export function nextBallotAt({ header: { armies, campaign }, seat, sendings: { ballots } }: Sender): number {
+export function nextBallotAt({ header: { campaign }, seat, sendings: { ballots } }: Sender): number {
   const { starts = [], turn = 0 } = campaign?.backOff ?? {};
-  const army = armyOf(seat);
-  const start = starts[army - 1] ?? 0;
+  const rivals = starts.filter((start) => start !== null);
+  const last = rivals.at(-1) ?? 0;
+  // A latecomer who takes over from a bot without a start goes last.
+  const start = starts[armyOf(seat) - 1] ?? last + turn;
   if (ballots.size === 0) return start;
-  const wait = ballots.size === 1 ? (starts.at(-1) ?? 0) - start + turn * army : turn * armies;
+  const place = rivals.filter((other) => other <= start).length;
+  const wait = ballots.size === 1 ? Math.max(0, last - start) + turn * place : turn * rivals.length;
   return Math.max(...ballots.values()) + wait;
 }

@@ -48,16 +48,12 @@ export function botPolicy(view: PlayerView, table: BotTable<PlayerView>, given: 
 
   if (header.campaign !== undefined) {
     const wait = (): number => (table.people().some(isProposer) ? RESCUE_MS + 20_000 * army : soloTemper().patience);
-    // Where people are rivals already, a bot that opened after them would only spoil the last one's turn.
-    const isSpoiler = (): boolean => {
-      const officers = table.people().filter(isProposer);
-      return officers.length > 1 && officers.every((officer) => armyOf(officer) < army);
-    };
+    const sitsOut = header.campaign.backOff?.starts[army - 1] === null;
     return {
       hasTimeouts: true,
       next(now) {
         const move = dueInCampaign(view, now, wait());
-        return move?.type === 'prepare' && now < wait() && isSpoiler() ? null : move;
+        return sitsOut && move?.type === 'prepare' && now < wait() ? null : move;
       },
     };
   }

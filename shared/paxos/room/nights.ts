@@ -8,6 +8,11 @@ import { outline } from '../outline.ts';
 
 interface Stage extends NightTable {
   readonly dice: Dice;
+  /** One person plays with bots, and nobody commands the red army. */
+  readonly isAlone: boolean;
+  /** The officers who start a ballot, in order, and the first of them. */
+  readonly rivals: readonly Seat[];
+  readonly opener: Seat;
   /** The general who alone gets a proposal that goes astray. It is a person if possible, who then has a vote to report. */
   readonly keeper: Seat;
 }
@@ -28,11 +33,11 @@ const RED_LEAD_MS = 30_000;
 
 const PLOTS: Readonly<Record<string, (stage: Stage) => Plot>> = {
   rivals: () => ({ lead: RIVALRY_MS, script: [] }),
-  'lost-proposal': (stage) => ({ lead: 30_000, script: halfLost(stage, 'P1') }),
+  'lost-proposal': (stage) => ({ lead: 30_000, script: halfLost(stage, stage.opener) }),
   stragglers: (stage) => ({ lead: 22_000, script: stragglers(stage) }),
   raid: (stage) => ({
     lead: 33_000,
-    script: halfLost(stage, 'P1'),
+    script: halfLost(stage, stage.opener),
     raid: stage.people.includes(stage.keeper) ? stage.keeper : (stage.people[0] ?? stage.keeper),
   }),
   'red-army': (stage) => ({ lead: RED_LEAD_MS, script: stage.red ? [] : ambush(stage) }),
@@ -48,9 +53,11 @@ const MAJORITIES_STOPPED = 3;
 export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot, 'raid'> & { wishes: string[] } {
   const { id, armies, people, red } = table;
   const generals = people.filter(isAcceptor);
-  const stage = { ...table, dice, keeper: dice.pick(generals.length > 0 ? generals : acceptorsOf(armies)) };
+  const keeper = dice.pick(generals.length > 0 ? generals : acceptorsOf(armies));
+  const isAlone = people.length <= 1 && !red;
+  const rivals = isAlone ? proposersOf(armies) : rivalsAmong(table);
+  const stage = { ...table, dice, isAlone, keeper, rivals, opener: rivals[0] ?? 'P1' };
   const { lead, script, raid } = PLOTS[id]?.(stage) ?? { lead: 0, script: [] };
-  const isAlone = people.length + Number(red) <= 1;
   return {
     wishes: dice.shuffled(outline.defaults.wishes.slice(0, Math.max(5, armies))),
     valley: {
@@ -60,12 +67,21 @@ export function dealNight(table: NightTable, dice: Dice): DealtNight & Pick<Plot
       walk: red ? [3500, 5000] : isAlone ? [800, 1600] : [1500, 3000],
       script: [...script, ...leaveItToPeople(stage)],
     },
-    pace: isAlone && !red ? [800, 1600] : [5000, 9000],
+    pace: isAlone ? [800, 1600] : [5000, 9000],
     night: red ? raceFor(stage) : NIGHT_MS + extraFor(armies),
-    backOff: backOffFor(table, red ? RED_LEAD_MS : lead),
+    backOff: backOffFor(stage, red ? RED_LEAD_MS : lead),
     ...(red && { catches: MAJORITIES_STOPPED * (armies - quorumOf(armies) + 1) }),
     ...(raid && { raid }),
   };
+}
+
+/** Nobody should wait for a bot's turn, so bots start ballots only if people alone would make no rivalry. */
+function rivalsAmong({ armies, people }: NightTable): readonly Seat[] {
+  const officers = proposersOf(armies);
+  const [person, ...others] = officers.filter((officer) => people.includes(officer));
+  if (person === undefined) return officers;
+  const bot = officers.find((officer) => officer !== person);
+  return officers.filter((officer) => people.includes(officer) || (others.length === 0 && officer === bot));
 }
 
 /** How long a quick team's night lasts, a new team's, and how much longer a good red army makes it. */
@@ -77,20 +93,22 @@ const SETBACK_MS = 45_000;
  * A red army can only delay Paxos, so its night is a race against the clock. The clock follows the team's own earlier
  * nights. Otherwise slow teams would always lose, and quick ones never.
  */
-function raceFor({ armies, earlier, dice }: Stage): number {
+function raceFor({ id, armies, earlier, dice }: Stage): number {
   const lengths = earlier.map(({ length, red }) => length - (red ? SETBACK_MS : 0)).sort((a, b) => a - b);
   const usual = lengths[lengths.length >> 1] ?? UNTRIED_MS + extraFor(armies);
-  const race = Math.max(usual, QUICK_MS + extraFor(armies)) + 5000 + 10_000 * dice.below(3);
+  // On the other nights, the plot costs the team time too.
+  const margin = (id === 'red-army' ? -5000 : 15_000) + 10_000 * dice.below(3);
+  const race = Math.max(usual, QUICK_MS + extraFor(armies)) + margin;
   return Math.min(NIGHT_MS + extraFor(armies), Math.round(race / 5000) * 5000);
 }
 
 /** The waits protect other people's turns, so they are short where there is nobody to protect. */
-function backOffFor({ armies, people, red }: NightTable, lead: number): BackOff {
-  const isAlone = people.length <= 1 && !red;
-  const gap = Math.min(red ? RED_LEAD_MS : RIVALRY_MS, OPENING_MS / Math.max(1, armies - 2));
-  const starts = proposersOf(armies).map((_, i) =>
-    Math.round((i === 0 ? 0 : lead + gap * (i - 1)) / (isAlone ? 4 : 1)),
-  );
+function backOffFor({ armies, people, isAlone, rivals }: Stage, lead: number): BackOff {
+  const gap = Math.min(RIVALRY_MS, OPENING_MS / Math.max(1, rivals.length - 2));
+  const starts = proposersOf(armies).map((officer) => {
+    const place = rivals.indexOf(officer);
+    return place === -1 ? null : Math.round((place === 0 ? 0 : lead + gap * (place - 1)) / (isAlone ? 4 : 1));
+  });
   if (isAlone) return { starts, turn: 4000, resend: 8000 };
   return { starts, turn: people.filter(isProposer).length === 1 ? 15_000 : 45_000, resend: 25_000 };
 }
@@ -103,13 +121,13 @@ function halfLost({ armies, keeper }: Stage, from: Seat): readonly ScriptLine[] 
 }
 
 /** The first proposal arrives after higher promises, and one general's replies arrive twice while another's are late. */
-function stragglers({ armies, people, dice, keeper }: Stage): readonly ScriptLine[] {
-  const late = (by: number): number => (people.length > 1 ? by : by / 3) * (1 + dice.below(3) / 4);
+function stragglers({ armies, isAlone, dice, keeper, opener }: Stage): readonly ScriptLine[] {
+  const late = (by: number): number => (isAlone ? by / 3 : by) * (1 + dice.below(3) / 4);
   const others = dice.shuffled(acceptorsOf(armies).filter((general) => general !== keeper));
   const slow = others.slice(0, armies - quorumOf(armies));
   return [
     ...others.map((to): ScriptLine => ({
-      match: { from: 'P1', to, kind: 'accept', nth: 1 },
+      match: { from: opener, to, kind: 'accept', nth: 1 },
       do: 'delay',
       by: late(24_000),
     })),
@@ -121,8 +139,8 @@ function stragglers({ armies, people, dice, keeper }: Stage): readonly ScriptLin
 }
 
 /** A red army without a commander: it twice catches just enough letters to keep an officer from a majority. */
-function ambush({ armies, people, dice }: Stage): readonly ScriptLine[] {
-  const officer = people.findLast(isProposer) ?? proposersOf(armies).at(-1) ?? 'P1';
+function ambush({ armies, people, dice, rivals, opener }: Stage): readonly ScriptLine[] {
+  const officer = people.findLast(isProposer) ?? rivals.at(-1) ?? opener;
   return [dice.pick(['prepare', 'promise']), dice.pick(['accept', 'accepted'])].flatMap((kind) => {
     const generals = dice.shuffled(acceptorsOf(armies)).slice(0, armies - quorumOf(armies) + 1);
     const isRequest = kind === 'prepare' || kind === 'accept';
@@ -137,10 +155,10 @@ function ambush({ armies, people, dice }: Stage): readonly ScriptLine[] {
  * and a general who plays alone is in every majority.
  */
 function leaveItToPeople(stage: Stage): readonly ScriptLine[] {
-  const { armies, people, red, dice } = stage;
-  const bots = proposersOf(armies).filter((officer) => !people.includes(officer));
+  const { armies, people, isAlone, dice, rivals } = stage;
+  const bots = rivals.filter((officer) => !people.includes(officer));
   if (people.some(isProposer)) return bots.flatMap((officer) => halfLost(stage, officer));
-  if (people.length !== 1 || red) return [];
+  if (!isAlone || people.length === 0) return [];
   return bots.flatMap((from) =>
     dice
       .shuffled(acceptorsOf(armies).filter((general) => !people.includes(general)))
