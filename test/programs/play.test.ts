@@ -12,6 +12,7 @@ import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { settingsOf } from '../../shared/lessons/settings-of.ts';
+import { campaignSettings } from '../../shared/room/campaign.ts';
 import { missionSettings } from '../../shared/room/missions.ts';
 import { eventually } from '../support/eventually.ts';
 import { LiveInstructor } from '../support/live-class.ts';
@@ -173,8 +174,23 @@ describe('a game', () => {
     await program.says('The highest you can use right now is 100.');
   });
 
-  test('a program keeps its seat between missions, and people rotate past it', async () => {
-    const host = await hostOf(missionSettings(1), 'P1');
+  test('a program in a campaign need not wait for its turn', async () => {
+    const host = await hostOf(campaignSettings({}), 'P1');
+    await seated(host, 'P3');
+    const general = await new LivePlayer(server.origin, 'general').join(host.code);
+    cleanups.push(() => general.close());
+    await general.sit('A1');
+    await start(host);
+    await general.enter(true);
+    await general.letter('prepare', 'P3');
+    expect(general.log.find(({ type }) => type === 'delivered').letter.n).toBe(3);
+  });
+
+  test.each([
+    ['missions', missionSettings(1)],
+    ['nights', campaignSettings({})],
+  ])('a program keeps its seat between %s, and people rotate past it', async (_, settings) => {
+    const host = await hostOf(settings, 'P1');
     const program = await seated(host, 'A1');
     await start(host);
     await host.do({ type: 'end' });
