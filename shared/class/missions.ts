@@ -1,5 +1,5 @@
 /** A class's missions: which one each room is seated for, and how seats change from one to the next. */
-import { nightOf } from '../room/campaign.ts';
+import { FEWEST_WITH_RED, nightOf } from '../room/campaign.ts';
 import { rotatedSeat } from '../room/missions.ts';
 import type { ClassEvent, SeatPlace, Student } from './events.ts';
 import type { ClassState } from './state.ts';
@@ -33,8 +33,6 @@ export interface NextMission {
 export const FEWEST_IN_NEW_ROOM = 3;
 /** Once every room has this many more students than seats, latecomers wait for a new room. */
 const MOST_EXTRA = 2;
-/** With fewer students in a room, everybody keeps a seat on the red army's night. */
-const FEWEST_TO_DRAFT = 4;
 
 export function isOnMissions({ plan }: ClassState): boolean {
   return plan.steps[plan.at]?.kind === 'missions';
@@ -83,7 +81,7 @@ export function decideNextMission(state: ClassState, { room, after, present }: N
 
 /** Somebody without a seat of their own, or else an officer. Undefined if the room is small, or has a commander already. */
 function commanderAmong(places: Places, present: readonly Student[]): Student | undefined {
-  if (places.size < FEWEST_TO_DRAFT || [...places.values()].some(({ role }) => role === 'red')) return undefined;
+  if (places.size < FEWEST_WITH_RED || [...places.values()].some(({ role }) => role === 'red')) return undefined;
   const here = [...places].filter(([student]) => present.includes(student));
   const officers = here.filter(([, { seat }]) => seat !== null && isProposer(seat));
   const [student] =

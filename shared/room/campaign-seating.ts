@@ -1,14 +1,13 @@
 /** Who plays where in a campaign among friends. The game grows with the company, seats rotate, and bots fill the rest. */
 import { armyOf, isProposer, type Seat } from '../game/seats.ts';
 import { outlineOf, type Named } from '../protocols.ts';
-import { campaignSettings, nightOf, redIn } from './campaign.ts';
+import { campaignSettings, FEWEST_WITH_RED, nightOf, redIn } from './campaign.ts';
 import type { Member, RoomEvent } from './events.ts';
 import { placeAfter } from './seating.ts';
 import { seatOf, type RoomState, type Sight } from './state.ts';
 
-/** A smaller company stays together on the red army's night, and faces scripted catches. */
-const FEWEST_WITH_RED = 4;
 const USUAL_ARMIES = 3;
+const MOST_ARMIES = 5;
 
 /** A free seat of the role that has fewer people. The first person is an officer, and later ties go to the generals. */
 export function neededSeat(free: readonly Seat[], taken: readonly Seat[]): Seat | undefined {
@@ -25,9 +24,7 @@ function armiesSeating(named: Named, people: number): number {
   return count;
 }
 
-export const MOST_ARMIES = 5;
-
-/** Adds an army for one more person. Null during a night, and if the game is as large as it gets. */
+export /** Adds an army for one more person. Null during a night, and if the game is as large as it gets. */
 export function growCampaign({ settings, chairs, phase }: RoomState, member: Member): readonly RoomEvent[] | null {
   const armies = armiesSeating(settings, chairs.size + 1);
   const added = outlineOf(settings)

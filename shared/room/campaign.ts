@@ -10,6 +10,9 @@ export const READY_MS = 45_000;
 /** Nobody can hold the room for longer than this after the first player is ready. */
 export const FIRST_READY_MS = 120_000;
 
+/** A smaller company stays together on the red army's night, and faces scripted catches. */
+export const FEWEST_WITH_RED = 4;
+
 /** For each player and night. */
 export const MOST_HUNCHES = 3;
 
@@ -63,13 +66,13 @@ export function nightOf(named: Named, mission: number): Night {
 }
 
 /** The finished nights of the campaign that is on, or that has just ended. */
-export function nightsSoFar({ settings, nights, phase, intermission }: RoomState): readonly FinishedNight[] {
+export function nightsSoFar({ settings, nights, intermission }: RoomState): readonly FinishedNight[] {
   const { mission = 1 } = settings;
-  const played = nightOf(settings, mission).number - (phase === 'over' && intermission !== null ? 0 : 1);
-  const first = mission - nightOf(settings, mission).number + 1;
-  return nights
-    .slice(Math.max(0, nights.length - played))
-    .filter((night) => night.mission >= first && night.mission <= mission);
+  const last = intermission === null ? mission - 1 : mission;
+  const count = nightOf(settings, mission).number - (mission - last);
+  // The host may have set up another campaign since these were played.
+  const recent = nights.slice(Math.max(0, nights.length - count));
+  return recent.filter((night, i) => night.mission === last - (recent.length - 1 - i));
 }
 
 /** Whether a member may have the record of a night. Knowing the room's code and joining later is not enough. */
