@@ -7,18 +7,27 @@
   /** Whose letters mattered, and how. */
   let { credits }: { credits: Story['credits'] } = $props();
 
-  const uid = $props.id();
   const cast = castHere();
 </script>
 
-<section class="stack-2" aria-labelledby={uid}>
-  <h3 class="heading-4" id={uid}>{m.dawn_credits()}</h3>
-  <ul class="stack-2">
-    {#each credits as { seat, words } (seat)}
-      <li class="row-2">
-        <Badge {seat} />
-        <p class="breaks"><b>{cast.sentence(cast.label(seat))}</b> {m.dawn_sentence({ words })}</p>
-      </li>
-    {/each}
-  </ul>
-</section>
+<ul class="stack-1" aria-label={m.dawn_credits()}>
+  {#each credits as { seat, words, isOwn } (seat)}
+    <li class="row-2">
+      <Badge {seat} />
+      <p class="breaks small">
+        {#if isOwn}<b>{m.dawn_credit_own({ words })}</b>
+        {:else}<b>{cast.sentence(cast.label(seat))}</b> {m.dawn_sentence({ words })}{/if}
+      </p>
+    </li>
+  {/each}
+</ul>
+
+<style>
+  li :global(.badge) {
+    width: 1.75rem;
+    height: 1.75rem;
+  }
+  p {
+    line-height: 1.2;
+  }
+</style>

@@ -5,7 +5,6 @@
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import type { CampaignView } from '../../shared/wire/room-view.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import { pagePartOf } from '../protocols.ts';
@@ -16,7 +15,7 @@
   import type { Story } from '../replay/story.ts';
   import TeamStars from './TeamStars.svelte';
 
-  /** The result of a game: one judgement and its cause, the stars, what to do next, and then who and what decided it. */
+  /** The result of a game: one judgement and its cause, the stars, the credits, what to do next, and the turning points. */
   interface Props {
     setting: Pick<Setting, 'protocol' | 'armies'>;
     verdict: Verdict;
@@ -54,7 +53,6 @@
   const standings = $derived(index && part.standings(index));
   const last = $derived(index?.seqs.at(-1) ?? 0);
   const battle = $derived(part.battle(verdict, index));
-  const own = $derived(stars === null ? undefined : story.credits.find(({ isOwn }) => isOwn));
   const right = $derived(hunches.filter((hunch) => hunch.right === true).length);
 
   $effect(() => onjudge(headline.words));
@@ -67,9 +65,7 @@
       <p class="cause breaks">{cause.map(cast.sentence).join(' ')}</p>
     {/if}
     {#if stars !== null}<TeamStars {stars} misses={story.misses} />{/if}
-    {#if own !== undefined}
-      <p class="row-2 bold"><Badge seat={own.seat} />{m.dawn_credit_own({ words: own.words })}</p>
-    {/if}
+    {#if stars !== null && story.credits.length > 0}<Credits credits={story.credits} />{/if}
     {#if hunches.length > 0}
       <p class="row-2"><Icon name="ask" />{m.dawn_hunches({ right, count: hunches.length })}</p>
     {/if}
@@ -77,7 +73,6 @@
   </div>
   <div class="stack-4">
     {@render children?.()}
-    {#if stars !== null && story.credits.length > 0}<Credits credits={story.credits} />{/if}
     <div class="screen screen-only">
       <GameBoard {setting} standing={(seat) => standings?.(seat, last) ?? null} {battle} />
     </div>

@@ -1,12 +1,15 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
+  import { castHere } from '../parts/cast.ts';
 
   /** The red army's near edge in a campaign: its goal, the catches that it has left, and a line of advice or news. */
   let { left, budget, line }: { left: number; budget: number; line: string } = $props();
+
+  const cast = castHere();
 </script>
 
 <section class="stack-1" aria-label={m.red_night_bar()}>
-  <p class="goal">{m.red_night_goal()}</p>
+  <p class="goal">{cast.redGoal()}</p>
   <div class="row-2">
     <p class="bold" role="status">{m.red_budget({ left, budget })}</p>
     {#each { length: budget }, i (i)}<i class:spent={i >= left}></i>{/each}

@@ -1,7 +1,8 @@
 /** A finished game as dawn tells it, in the reader's language, and the phrases that every protocol's story shares. */
+import type { Header } from '../../shared/game/header.ts';
 import type { Letter } from '../../shared/game/message-log.ts';
 import type { Seat } from '../../shared/game/seats.ts';
-import type { Violation } from '../../shared/game/verdict.ts';
+import { isClean, type Violation } from '../../shared/game/verdict.ts';
 import type { RuleId } from '../../shared/protocols.ts';
 import type { Hitch, Trail } from '../../shared/replay/letter-trails.ts';
 import { m } from '../i18n/generated/messages.js';
@@ -39,6 +40,8 @@ export interface Story {
   /** What the reader could know. */
   readonly insight: string | null;
   readonly credits: readonly (Credit & { readonly isOwn: boolean })[];
+  /** `broken`: the armies' own agreement failed. `lucky`: they attacked together without one. */
+  readonly upset: 'broken' | 'lucky' | null;
   /** The letters that the red army's commander caught. */
   readonly catches: readonly string[];
 }
@@ -55,6 +58,7 @@ export interface Reader {
 /** Sentences are in the past tense, so that "you" fits wherever a name does. */
 export function voiceOf<L extends Letter>(
   { cast, seat, red }: Reader,
+  header: Header | undefined,
   trails: readonly Trail<L>[],
   label: (letter: L) => string,
 ) {
@@ -62,15 +66,19 @@ export function voiceOf<L extends Letter>(
     one === seat && cast.player(seat) === null ? m.valley_you() : cast.label(one);
   const caught = trails.filter((trail) => trail.caught).map(({ letter }) => letter);
   const about = (letter: L) => ({ from: who(letter.from), to: who(letter.to), letter: label(letter) });
-  const captor = (letter: L): string => (caught.includes(letter) ? red : null) ?? m.dawn_red_army();
+  // A person who commands the red army gets no credit for what the valley did.
+  const isCommanded = red !== null || header?.campaign?.catches !== undefined;
+  const isAstray = (letter: L): boolean => isCommanded && !caught.includes(letter);
+  const captor = red ?? m.dawn_red_army();
+  const raided = (one: Seat): string => (isCommanded ? m.dawn_raid_hit : m.dawn_raided)({ who: who(one) });
   const charged = ({ by, rule }: Violation) => ({ who: who(by), name: m[`rule_${rule as RuleId}_name`]() });
 
   function hitch({ type, letter }: Hitch<L>): string {
     switch (type) {
       case 'captured':
-        return m.dawn_captured({ ...about(letter), red: captor(letter) });
+        return isAstray(letter) ? m.dawn_astray(about(letter)) : m.dawn_captured({ ...about(letter), red: captor });
       case 'raided':
-        return m.dawn_raided({ who: who(letter.to) });
+        return raided(letter.to);
       case 'unanswered':
         return m.dawn_unanswered(about(letter));
       case 'late':
@@ -78,17 +86,24 @@ export function voiceOf<L extends Letter>(
     }
   }
 
-  /** `fatal` are named elsewhere. Of the other slips, the worst is mentioned. */
-  function slips(violations: readonly Violation[], fatal: readonly Violation[], isHarmless: boolean): string {
-    const own = violations.filter(({ severity, world }) => world !== true && severity !== 'odd' && severity !== 'slow');
-    const others = own.filter((one) => one.root && !fatal.some(({ seq }) => seq === one.seq));
-    const slip = others.find(({ severity }) => severity === 'unsafe') ?? others[0];
-    if (slip === undefined) {
-      const first = fatal.find(({ world }) => world !== true) ?? own[0];
-      return first === undefined ? '' : m.reason_broke(charged(first));
-    }
-    if (fatal.length > 0) return m.dawn_slip_besides(charged(slip));
-    return (isHarmless ? m.dawn_slip_lucky : m.reason_broke)(charged(slip));
+  /** The board shows what the letter said. */
+  const lost = (letter: L): string =>
+    isAstray(letter) ? m.dawn_astray_short(about(letter)) : m.dawn_captured_short({ ...about(letter), red: captor });
+
+  /** One sentence for each rule, with everyone who broke it. */
+  function broke(violations: readonly Violation[]): readonly string[] {
+    return [...new Set(violations.map(({ rule }) => rule))].map((rule) => {
+      const seats = new Set(violations.filter((one) => one.rule === rule).map(({ by }) => by));
+      return m.reason_broke({ who: listed([...seats].map(who)), name: m[`rule_${rule as RuleId}_name`]() });
+    });
+  }
+
+  /** Names everyone who made an unsafe or unproven move. What only followed from a player's own slip is left out. */
+  function slips(violations: readonly Violation[], isAgreed: boolean): string {
+    const own = violations.filter((one) => !isClean([one]));
+    const named = own.filter(({ root, by }) => root || !own.some((one) => one.root && one.by === by));
+    const isLucky = isAgreed && own.some(({ severity }) => severity === 'unsafe');
+    return [...broke(named), ...(isLucky ? [m.dawn_slip_lucky()] : [])].map(cast.sentence).join(' ');
   }
 
   return {
@@ -97,13 +112,14 @@ export function voiceOf<L extends Letter>(
     label: cast.label,
     all: (seats: readonly Seat[]): string => listed(seats.map(who)),
     charged,
+    captor,
+    raided,
     hitch,
+    broke,
     slips,
     catches: caught.map((letter) => m.dawn_quoted({ letter: label(letter) })),
     hitchBeat: (one: Hitch<L>): Pick<Beat, 'words' | 'seats' | 'tone'> => ({
-      // The board shows what the letter said.
-      words:
-        one.type === 'captured' ? m.dawn_captured_short({ ...about(one.letter), red: captor(one.letter) }) : hitch(one),
+      words: one.type === 'captured' ? lost(one.letter) : hitch(one),
       seats: one.type === 'raided' || one.type === 'unanswered' ? [one.letter.to] : [one.letter.from, one.letter.to],
       ...(one.type === 'captured' ? { tone: 'captured' } : one.type === 'raided' ? { tone: 'warning' } : {}),
     }),
@@ -126,13 +142,25 @@ export function creditsOf(deeds: readonly Credit[], { cast, seat: own }: Reader)
 
 /** The red army's commander wins whenever the armies don't. */
 export function asRed(story: Story): Story {
-  const { headline, cause, catches } = story;
-  const won = headline.won !== true;
-  const caught = m.dawn_red_caught({ count: catches.length, letters: listed(catches.slice(0, 3)) });
-  const own = catches.length === 0 ? [] : [won ? caught : `${caught} ${m.dawn_red_in_vain()}`];
+  const { headline, cause, upset, catches } = story;
+  const own = catches.length === 0 ? [] : [catchWords(catches)];
+  if (headline.won === true) {
+    const inVain = own.length === 0 ? [] : [m.dawn_red_in_vain()];
+    return { ...story, headline: { words: m.dawn_red_lost(), won: false }, cause: [...own, ...inVain, ...cause] };
+  }
+  if (upset === 'broken') {
+    const why = [...cause, m.dawn_red_not_catches()];
+    return { ...story, headline: { words: m.dawn_red_won_broken(), won: true }, cause: why };
+  }
   return {
     ...story,
-    headline: { words: won ? m.dawn_red_won() : m.dawn_red_lost(), won },
-    cause: [...(won ? [m.dawn_sentence({ words: headline.words })] : []), ...own, ...cause],
+    headline: { words: upset === null && own.length > 0 ? m.dawn_red_won() : m.dawn_red_won_unaided(), won: true },
+    cause: [m.dawn_sentence({ words: headline.words }), ...own, ...cause],
   };
+}
+
+function catchWords(catches: Story['catches']): string {
+  const kinds = [...new Set(catches)];
+  const say = kinds.length > 3 ? m.dawn_red_caught_many : m.dawn_red_caught;
+  return say({ count: catches.length, letters: listed(kinds.slice(0, 3)) });
 }

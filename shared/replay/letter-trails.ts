@@ -19,10 +19,10 @@ export interface Trail<L extends Letter = Letter> {
   caught?: true;
 }
 
-type Game = Pick<SessionIndex, 'down'> & { readonly events: readonly object[] };
+type Game = Pick<SessionIndex, 'header' | 'down'> & { readonly events: readonly object[] };
 
 /** In the order of sending. */
-export function trailsOf<L extends Letter>({ events, down }: Game): readonly Trail<L>[] {
+export function trailsOf<L extends Letter>({ header, events, down }: Game): readonly Trail<L>[] {
   const trails = new Map<string, Trail<L>>();
   const raids = new Map<Seat, number>();
   const dues = new Map<string, number>();
@@ -42,9 +42,10 @@ export function trailsOf<L extends Letter>({ events, down }: Game): readonly Tra
     if (event.type === 'answered') trail.answered ??= seq;
     else if (event.type === 'delivered') trail.arrived ??= seq;
     else {
-      const isEarly = event.at < (dues.get(messengerKey(event)) ?? 0);
-      if (isEarly) trail.caught = true;
-      if (isEarly || !valueAt(down, seq).includes(trail.letter.to)) trail.captured ??= seq;
+      // Only a campaign marks its commander's catches. Elsewhere, a catch is a capture before the messenger was due.
+      const isCatch = header.campaign ? event.byRed === true : event.at < (dues.get(messengerKey(event)) ?? 0);
+      if (isCatch) trail.caught = true;
+      if (isCatch || !valueAt(down, seq).includes(trail.letter.to)) trail.captured ??= seq;
       else trail.raided ??= raids.get(trail.letter.to) ?? seq;
     }
   }
@@ -58,14 +59,17 @@ export interface Hitch<L extends Letter = Letter> {
   readonly type: 'raided' | 'captured' | 'unanswered' | 'late';
   readonly seq: number;
   readonly letter: L;
+  /** The red army's commander caught it. */
+  readonly caught?: true;
 }
 
 /** Null if the letter was in its addressee's hands at the moment `by`. */
 export function hitchOnRoad<L extends Letter>(trail: Trail<L>, by = Infinity): Hitch<L> | null {
-  const { letter, sent, raided, captured } = trail;
+  const { letter, sent, raided, captured, caught } = trail;
   if (arrivedBy(trail, by)) return null;
   if (raided !== undefined && raided <= by) return { type: 'raided', seq: raided, letter };
-  if (captured !== undefined && captured <= by) return { type: 'captured', seq: captured, letter };
+  if (captured !== undefined && captured <= by)
+    return { type: 'captured', seq: captured, letter, ...(caught && { caught }) };
   return { type: 'late', seq: sent, letter };
 }
 
@@ -84,10 +88,16 @@ export function hitchInExchange<L extends Letter>(
     : { type: 'unanswered', seq: arrived, letter };
 }
 
+/** The commander's last catch of a letter that never arrived. */
+export function lastCatch<L extends Letter>(trails: readonly Trail<L>[]): readonly Hitch<L>[] {
+  return trails.flatMap((trail) => (trail.caught ? (hitchOnRoad(trail) ?? []) : [])).slice(-1);
+}
+
 const TELLING: readonly Hitch['type'][] = ['raided', 'captured', 'unanswered', 'late'];
 
 /** One hitch of each kind, the most telling first. That a letter was late is said only if nothing else went wrong. */
 export function mostTelling<L extends Letter>(hitches: readonly (Hitch<L> | null)[]): readonly Hitch<L>[] {
-  const each = TELLING.flatMap((type) => hitches.find((one) => one?.type === type) ?? []);
+  const catchesFirst = [...hitches.filter((one) => one?.caught), ...hitches];
+  const each = TELLING.flatMap((type) => catchesFirst.find((one) => one?.type === type) ?? []);
   return each.filter(({ type }, i) => type !== 'late' || i === 0);
 }

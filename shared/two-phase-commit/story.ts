@@ -4,6 +4,7 @@ import {
   arrivedBy,
   hitchInExchange,
   hitchOnRoad,
+  lastCatch,
   mostTelling,
   trailsOf,
   type Hitch,
@@ -94,7 +95,7 @@ export function factsOf(index: SessionIndex, verdict: Verdict): Facts {
       .flatMap((event) => (event.type === 'crashed' ? [point({ type: 'raid', seat: event.seat }, event.seq, [])] : []))
       .filter(({ seat }, i, all) => all.findLastIndex((one) => one.seat === seat) === i)
       .slice(0, 2),
-    ...hitches
+    ...[...hitches.filter(({ caught }) => caught), ...lastCatch(trails), ...hitches]
       .filter(({ type }) => type === 'captured' || type === 'unanswered')
       .slice(0, 1)
       .map((hitch): Point => ({ type: 'hitch', seq: hitch.seq, letters: [hitch.letter], hitch })),

@@ -56,6 +56,14 @@ describe('between nights', () => {
     expect(arrange).toHaveBeenCalledExactlyOnceWith({ type: 'ready', on: true });
   });
 
+  test('says that the first Ready starts a countdown, until one is running', () => {
+    afterNight(2, 'Bo');
+    expect(screen.getByRole('status').textContent).toBe('The first Ready starts a countdown.');
+    cleanup();
+    afterNight(2, 'Bo', {}, counting(2));
+    expect(screen.getByRole('status').textContent).toBe('Waiting for Ada and Cy');
+  });
+
   test('a host who is ready can take it back, or start without the others', async () => {
     const arrange = afterNight(2, 'Ada', { ready: ['Ada'] });
     expect(screen.getByRole('status').textContent).toBe('Waiting for Bo and Cy');

@@ -48,6 +48,70 @@ const WON = `${PROVED}P1 announce 06:00 -> A2 A3\ndeliver announce\nP1 orders at
 /** Al promises without writing it down. */
 const CARELESS = (moves) =>
   moves.replace('A1 A2 promise', 'A1 answers P1 prepare 1 with [0 | nothing] promise nothing\nA2 promises');
+const ATTACK = (time) => ['A1', 'A2', 'A3'].map((seat) => `${seat} orders attack ${time}`).join('\n');
+/** Al and Bo both hide their votes from Pia, so a second time is chosen. */
+const LIED = `${CHOSEN}P2 prepare 2 -> A1 A2
+  deliver prepare 2
+  A1 answers P2 prepare 2 with [2 | 1 06:00] promise nothing
+  A2 answers P2 prepare 2 with [2 | 1 06:00] promise nothing
+  deliver promise 2
+  P2 accept 2 07:00 -> A2 A3
+  deliver accept 2
+  A2 A3 accept
+`;
+
+describe('a break with several liars', () => {
+  test('has one cause, but names them all, excuses nobody, and shows the last lie', () => {
+    const { cause, misses, points } = tell(scene(LIED));
+    expect(cause).toEqual(['Had Al enclosed #1 06:00, Pia would have proposed 06:00.']);
+    expect(misses.clean).toBe('Al and Bo broke the rule “Report the time you’ve accepted”.');
+    expect(points.slice(1, 3)).toEqual(
+      ['Al', 'Bo'].map((who) => `${who} had accepted a time, but enclosed “nothing”.`),
+    );
+  });
+
+  test('admits that the armies attacked together, and gives the red army no credit for it', () => {
+    const story = tell(scene(LIED + ATTACK('07:00')));
+    const luck = 'armies 1, 2 and 3 happened to attack together at 07:00, but two different times had been chosen.';
+    expect([story.charge, story.cause[0]]).toEqual([luck, luck]);
+    expect(story.misses.together).toBe('Attacking together was luck, not an agreed plan.');
+    expect(story.misses.clean).toContain('Al, Bo and Cy broke the rule “Only attack at a time');
+    const { headline, cause } = asRed({ ...story, catches: ['“prepare #1”'] });
+    expect(headline).toEqual({ words: 'You win: their agreement broke', won: true });
+    expect(cause).toEqual([...story.cause, 'That is why you won: catches alone can’t break an agreement.']);
+  });
+});
+
+describe('a victory’s headline', () => {
+  const round = (officer, n) =>
+    `${officer} prepare ${n} -> A1 A2\ndeliver prepare ${n}\nA1 A2 promise\ndeliver promise ${n}\n`;
+  const finish = (officer, n) => `${officer} accept ${n} 06:00 -> A1 A2\ndeliver accept ${n}\nA1 A2 accept
+    deliver accepted ${n}\n${officer} announce 06:00 -> A1 A2 A3\ndeliver announce\n${ATTACK('06:00')}`;
+  const outbid = (officer, n) => `${officer} accept ${n} 09:00 -> A1\ndeliver accept ${n}\nA1 rejects\n`;
+  const PLAIN = PROMISED + finish('P1', 1);
+  const HALF = `${PROMISED}P1 accept 1 06:00 -> A2\ndeliver accept 1\nA2 accepts\n`;
+  const again = scene(PLAIN).events.find(({ type }) => type === 'delivered');
+  test.each([
+    ['Everyone agreed on 06:00', PLAIN, {}],
+    ['Agreed on 06:00, despite a raid', PLAIN, { more: [{ type: 'crashed', seat: 'A3' }] }],
+    ['Agreed on 06:00, though a letter came twice', PLAIN, { more: [{ ...again, copy: 1 }] }],
+    ['Agreed on 06:00, just in time', PLAIN, { header: { campaign: { ends: 1000 } } }],
+    ['Agreed on 06:00, rescued by Bo’s report', HALF + round('P2', 2) + finish('P2', 2), {}],
+    ['From rival plans to one: 06:00', PROMISED + round('P2', 2) + finish('P2', 2), {}],
+    [
+      'Agreed on 06:00, despite a late letter',
+      `P1 prepare 1 -> A1\n${round('P2', 2)}deliver prepare 1\nA1 rejects\n${finish('P2', 2)}`,
+      {},
+    ],
+    [
+      'Agreed on 06:00, after a duel',
+      PROMISED + round('P2', 2) + outbid('P1', 1) + round('P1', 4) + outbid('P2', 2) + finish('P1', 4),
+      {},
+    ],
+  ])('can be “%s”', (words, moves, options) => {
+    expect(tell(scene(moves, options)).headline).toEqual({ words, won: true });
+  });
+});
 
 describe('the cause', () => {
   test('of a break is the fatal slip, and not the harmless one before it', () => {
@@ -70,7 +134,9 @@ describe('the cause', () => {
       'Pia proposed #2 07:00.',
       'Bo and Cy accepted #2 07:00, but 06:00 was already chosen!',
     ]);
-    expect(misses.clean).toMatch(/^Al also broke the rule “Write the number down.*no harm/);
+    expect(misses.clean).toBe(
+      'Al broke the rule “Write the number down before you promise it”. Bo broke the rule “Report the time you’ve accepted”.',
+    );
     expect(credits).toEqual({});
   });
 
@@ -89,9 +155,9 @@ describe('the cause', () => {
 
   test('of a victory mentions a harmless slip once, as lucky', () => {
     const { headline, cause, points, misses, credits } = tell(scene(`${CARELESS(WON)}A3 orders attack 06:00`));
-    expect(headline).toEqual({ words: 'Everyone agreed on 06:00', won: true });
+    expect(headline).toEqual({ words: 'Agreed on 06:00, with a lucky escape', won: true });
     expect(misses.clean).toBe(
-      'Al broke the rule “Write the number down before you promise it”. Luckily, it did no harm.',
+      'Al broke the rule “Write the number down before you promise it”. Luckily, the agreement held.',
     );
     expect([...cause, ...points].join()).not.toMatch(/rule|luck/i);
     expect(credits.A1).not.toContain('promise');
@@ -228,8 +294,37 @@ describe('the red army', () => {
     for (const { letter, copy } of game.state.messengers.values()) game.act({ type: 'capture', letter, copy }, RED);
     const { headline, cause } = asRed(tell(game, { red: 'you' }));
     expect(headline).toEqual({ words: 'You stopped them', won: true });
-    expect(cause.join(' ')).toMatch(/^No agreement.* You captured “prepare #1”/);
+    expect(cause.join(' ')).toMatch(/^No agreement.* You captured a letter: “prepare #1”\./);
     expect(tell(game, { red: 'Rex' }).cause[0]).toMatch(/^Rex captured “prepare #1”/);
+  });
+
+  const campaign = { ends: 300_000, catches: 6 };
+  /** A night with a commander, who made the captures if `byRed`. It is read back from its text, as a page gets it. */
+  function night(moves, byRed) {
+    const { header, events } = scene(moves, { header: { campaign } });
+    const marked = events.map((event) => (event.type === 'captured' && byRed ? { ...event, byRed } : event));
+    return readRecord([header, ...marked].map((line) => `${JSON.stringify(line)}\n`).join('')).record;
+  }
+
+  test.each(['Rex', null])('under a commander (%s) gets no credit for the valley’s losses', (red) => {
+    const story = tell(night('P1 prepare 1 -> A1 A2\ncapture prepare 1', false), { red });
+    expect(story.cause).toEqual(['“prepare #1” went astray on its way from Ann to Al.']);
+    expect(story.points).toContain('A letter from Ann to Al went astray.');
+    expect(asRed(story).headline).toEqual({ words: 'You win: they fell short', won: true });
+  });
+
+  test('is beaten by name, and its catch is a turning point', () => {
+    const moves = `P1 prepare 1 -> A3\ncapture prepare 1\n${WON}A3 orders attack 06:00`;
+    const { headline, points } = tell(night(moves, true), { red: 'Rex' });
+    expect(headline.words).toBe('Agreed on 06:00, though Rex caught a letter');
+    expect(points).toContain('Rex captured a letter from Ann to Cy.');
+  });
+
+  test.each([
+    [['a', 'b', 'c'], 'You captured 3 letters: a, b and c.'],
+    [['a', 'b', 'c', 'd'], 'You captured 4 letters, including a, b and c.'],
+  ])('says “including” only if it leaves a catch out: %j', (catches, words) => {
+    expect(asRed({ ...tell(scene(WON)), catches }).cause[0]).toBe(words);
   });
 
   test('never reads its defeat as a victory', () => {
@@ -253,6 +348,14 @@ describe('two-phase commit', () => {
     expect(points).toContain('The red army raided Ann.');
   });
 
+  test('says why an officer who was raided called the attack off', () => {
+    const game = new AnyGame(headerOf('two-phase-commit', 'raid'));
+    expect(game.act({ type: 'send', kind: 'prepare', to: ['A1', 'A2', 'A3'] }, player('P1'))).toBeNull();
+    game.act({ type: 'raid', seat: 'P1' }, RED);
+    game.play(120_000, [{ at: 30_000, type: 'recover', seat: 'P1' }]);
+    expect(tell(game).cause[0]).toBe('A raid kept Ann from counting every vote.');
+  });
+
   test('credits the general who ended another’s doubt', () => {
     expect(told('ask-a-neighbour').credits.A1).toContain('ended another general’s doubt');
   });
@@ -268,7 +371,7 @@ describe('two-phase commit', () => {
     const events = record.events.map((event) => (isYes(event) ? { ...event, notebook: { state: 'working' } } : event));
     const { cause, misses } = tell({ ...record, events });
     expect(cause.at(-1)).toContain('Bo broke the rule “After saying yes, wait for the decision”');
-    expect(misses.clean).toMatch(/^Al also broke/);
+    expect(misses.clean).toMatch(/^Al broke.* Bo broke the rule “After saying yes, wait for the decision”\.$/);
   });
 });
 

@@ -215,5 +215,5 @@ test('the guided replay is one press away', async () => {
 
 test('the red army reads its own result', async () => {
   await over(roomView({ seat: null, role: 'red', phase: 'over' }));
-  expect(screen.getByRole('heading', { name: 'You stopped them' })).toBeTruthy();
+  expect(screen.getByRole('heading', { name: 'You win: their agreement broke' })).toBeTruthy();
 });

@@ -17,6 +17,7 @@ import {
   type Stall,
 } from '../../../shared/paxos/story/cause.ts';
 import { deedsIn, type Deed } from '../../../shared/paxos/story/credits.ts';
+import { highlightOf, type Highlight } from '../../../shared/paxos/story/highlight.ts';
 import { pointsIn, type Point } from '../../../shared/paxos/story/points.ts';
 import { creditsOf, voiceOf, type Beat, type Reader, type Story, type Voice } from '../../replay/story.ts';
 import { m } from '../../i18n/generated/messages.js';
@@ -33,37 +34,45 @@ interface Telling extends Voice<Letter> {
 
 export function storyOf(verdict: Verdict, index: SessionIndex | null, reader: Reader): Story {
   const game = index && gameOf(index, verdict);
-  const telling = { ...voiceOf(reader, game?.trails ?? [], letterLabel), verdict, game, reader };
+  const telling = { ...voiceOf(reader, index?.header, game?.trails ?? [], letterLabel), verdict, game, reader };
   const { battle, outcome, violations, blame } = verdict;
   const { seat, cast, plain = false } = reader;
   const isFought = index === null || !endsOnChoice(index);
   const won = plain ? battle.outcome === 'victory' : hasWon(verdict) || (outcome === 'consensus' && !isFought);
   const insight = seat === null || plain ? null : insightOf(index, verdict, seat);
-  const lie = game && falseNews(game);
-  // An order without proof has its place under the second star.
-  const slips = violations.filter(({ rule }) => rule !== 'X1');
-  const isOnlyGuess = !slips.some(({ severity }) => severity === 'unsafe' || severity === 'belief');
+  const isLucky = battle.outcome === 'victory' && !hasWon(verdict);
   const deeds = (game === null ? [] : deedsIn(game)).map((deed) => ({ seat: deed.seat, words: deedWords(deed) }));
   const orders = ordersWords(battle).map(cast.sentence).join(' ');
   return {
     beats: (game === null ? [] : pointsIn(game)).map((point) => ({ ...point, ...beatOf(point, telling) })),
-    charge: isFought ? orders || m.dawn_no_charge() : null,
+    charge: isFought ? (luckWords(verdict) ?? orders) || m.dawn_no_charge() : null,
     headline: { words: plain ? plainHeadline(verdict) : headlineWords(telling, isFought), won },
     cause: plain ? plainCause(telling) : causeWords(telling, isFought),
     misses: {
       agreed: { broken: m.dawn_miss_broken, undecided: m.reason_undecided, consensus: m.dawn_miss_battle }[outcome](),
-      together: shortfalls(telling).slice(0, 2).map(cast.sentence).join(' ') || m.dawn_miss_no_plan(),
-      clean: isOnlyGuess ? m.dawn_miss_guess() : telling.slips(slips, lie ? [...blame, lie.slip] : blame, won),
+      together:
+        isLucky && outcome !== 'consensus'
+          ? m.dawn_miss_luck()
+          : shortfalls(telling).slice(0, 2).map(cast.sentence).join(' ') || m.dawn_miss_no_plan(),
+      clean: telling.slips(index === null ? violations : violations.map((one) => byPlayer(one, index)), won),
     },
     insight: insight && insightWords(insight, cast),
     credits: creditsOf(deeds, reader),
+    upset: outcome === 'broken' ? 'broken' : isLucky ? 'lucky' : null,
     catches: telling.catches,
   };
 }
 
+/** The referee charges an army with an unproven order. Dawn names the player who gave it. */
+function byPlayer(violation: Violation, { events }: SessionIndex): Violation {
+  const event = events.find(({ seq }) => seq === violation.seq);
+  return violation.rule === 'X1' && event?.type === 'ordered' ? { ...violation, by: event.by } : violation;
+}
+
 const hasWon = (verdict: Verdict): boolean => starsOf(verdict).agreed;
 
-function headlineWords({ verdict, game }: Telling, isFought: boolean): string {
+function headlineWords(telling: Telling, isFought: boolean): string {
+  const { verdict, game } = telling;
   const { battle, outcome, chosen, knows } = verdict;
   const [first] = chosen;
   if (outcome === 'broken') {
@@ -85,19 +94,40 @@ function headlineWords({ verdict, game }: Telling, isFought: boolean): string {
   }
   if (battle.armies.some((army) => army.value !== value)) return m.dawn_head_most({ value });
   if (!battle.earned) return m.dawn_head_unproven({ value });
-  if (game === null) return m.dawn_head_all({ value });
-  if (game.index.events.some(({ type }) => type === 'crashed')) return m.dawn_head_raid({ value });
-  const hadRivals = new Set(game.ballots.map(({ officer }) => officer)).size > 1;
-  // Most rivalries lose a letter or two as well.
-  const losses = game.trails.filter(({ captured }) => captured !== undefined).length;
-  if (losses > (hadRivals ? 3 : 1)) return m.dawn_head_losses({ value });
-  return (hadRivals ? m.dawn_head_rivals : m.dawn_head_all)({ value });
+  const highlight = game && highlightOf(game);
+  return highlight === null ? m.dawn_head_all({ value }) : highlightWords(highlight, value, telling);
+}
+
+const HIGHLIGHTS = {
+  slip: m.dawn_head_slip,
+  raid: m.dawn_head_raid,
+  copy: m.dawn_head_copy,
+  close: m.dawn_head_close,
+  duel: m.dawn_head_duel_won,
+  late: m.dawn_head_late,
+  losses: m.dawn_head_losses,
+  rivals: m.dawn_head_rivals,
+} as const;
+
+function highlightWords(highlight: Highlight, value: string, { captor, label }: Telling): string {
+  if (highlight.type === 'catches') return m.dawn_head_catches({ value, red: captor, count: highlight.count });
+  if (highlight.type === 'rescue') return m.dawn_head_rescue({ value, who: label(highlight.by) });
+  return HIGHLIGHTS[highlight.type]({ value });
+}
+
+/** Null unless the armies won their battle although agreement broke. */
+function luckWords({ outcome, battle: { value, armies }, chosen }: Verdict): string | null {
+  if (outcome !== 'broken' || value === null) return null;
+  const together = armies.filter((one) => one.value === value).map(({ army }) => army);
+  const count = new Set(chosen.map((pair) => pair.value)).size;
+  return m.dawn_lucky_charge({ armies: armiesWords(together), value, count });
 }
 
 function causeWords(telling: Telling, isFought: boolean): readonly string[] {
   const { verdict, game, who } = telling;
   const [first] = verdict.chosen;
-  if (verdict.outcome === 'broken') return blameWords(telling);
+  const luck = luckWords(verdict);
+  if (verdict.outcome === 'broken') return [...(luck === null ? [] : [luck]), ...blameWords(telling)];
   const lie = game && falseNews(game);
   const misled = lie === null ? [] : [m.dawn_false_news({ who: who(lie.slip.by), value: lie.value })];
   const told = (stalls: readonly Stall[]) => stalls.map((stall) => stallWords(stall, telling));
@@ -126,9 +156,12 @@ function blameWords(telling: Telling): readonly string[] {
   const { blame } = verdict;
   const [blamed] = blame;
   if (blamed === undefined) return [];
-  const charge = (one: Violation) => (one.world === true ? rainWords(one, telling) : m.reason_broke(charged(one)));
-  if (blame.length > 1) return [...blame.slice(0, 2).map(charge), m.dawn_blame_many({ count: blame.length })];
-  if (game === null || blamed.world === true) return [charge(blamed)];
+  const charges = [
+    ...blame.filter(({ world }) => world === true).map((one) => rainWords(one, telling)),
+    ...telling.broke(blame.filter(({ world }) => world !== true)),
+  ];
+  if (blame.length > 1) return [...charges, m.dawn_blame_many({ count: blame.length })];
+  if (game === null || blamed.world === true) return charges;
   const { instead, effect } = whatIf(game, blamed);
   const params = {
     who: who(blamed.by),
@@ -156,7 +189,7 @@ function blameWords(telling: Telling): readonly string[] {
 const rainWords = ({ by }: Violation, { reader }: Telling): string =>
   by === reader.seat ? m.reason_rain_own() : m.reason_rain({ who: reader.cast.label(by) });
 
-function stallWords(stall: Stall, { who, all, hitch }: Telling): string {
+function stallWords(stall: Stall, { who, all, hitch, raided }: Telling): string {
   switch (stall.type) {
     case 'unasked':
       return m.dawn_unasked();
@@ -171,7 +204,7 @@ function stallWords(stall: Stall, { who, all, hitch }: Telling): string {
     case 'unannounced':
       return m.dawn_unannounced({ who: who(stall.officer), value: stall.value });
     case 'cut-off':
-      return m.dawn_raided({ who: who(stall.officer) });
+      return raided(stall.officer);
     default:
       return hitch(stall);
   }

@@ -21,10 +21,17 @@
   let { model, view, campaign, seconds, next }: Props = $props();
 
   const place = $derived(campaign.next);
+
+  let barHeight = $state(0);
+  $effect(() => {
+    const { style } = document.documentElement;
+    style.setProperty('--ready-bar', `${barHeight}px`);
+    return () => style.removeProperty('--ready-bar');
+  });
 </script>
 
 <section class="card stack-2" aria-label={m.campaign_between()}>
-  <ReadyCheck {model} {view} {campaign} {seconds} />
+  <div class="ready-bar" bind:offsetHeight={barHeight}><ReadyCheck {model} {view} {campaign} {seconds} /></div>
   <Company {model} {view} {campaign} />
   <div class="next ruled">
     {#if place !== null}<PlaceBadge {place} />{/if}
@@ -56,5 +63,23 @@
     align-items: start;
     gap: var(--s-3);
     padding: var(--s-3) 0 var(--s-1);
+  }
+  @media screen and (min-height: 501px) {
+    .ready-bar {
+      position: fixed;
+      z-index: 5;
+      inset: auto 0 0;
+      margin: 0;
+      padding: var(--s-2) max(var(--s-4), 50% - 17rem);
+      border-top: 1px solid var(--line);
+      background: var(--raised);
+    }
+    /* The bar must cover neither the focus nor the end of the page. */
+    :global(html:has(.ready-bar)) {
+      scroll-padding-bottom: calc(var(--ready-bar) + var(--s-3));
+    }
+    :global(body:has(.ready-bar)) {
+      padding-bottom: var(--ready-bar);
+    }
   }
 </style>

@@ -23,9 +23,8 @@
   const isSolo = $derived(isAlone(view.code) || people.length === 1);
   const plays = $derived(people.some(({ member, place }) => member === view.you.member && place !== null));
   const isReady = $derived(campaign.ready.includes(view.you.member));
-  const awaited = $derived(
-    people.filter(({ member, place, here }) => place !== null && here && !campaign.ready.includes(member)),
-  );
+  const players = $derived(people.filter(({ place, here }) => place !== null && here));
+  const awaited = $derived(players.filter(({ member }) => !campaign.ready.includes(member)));
   const others = $derived(awaited.filter(({ member }) => member !== view.you.member));
   const label = $derived.by(() => {
     if (campaign.night === campaign.length) return m.host_start_again();
@@ -50,6 +49,11 @@
         onclick={(event) => send(event, { type: 'ready', on: !isReady })}
       >
         <Icon name={isReady ? 'check' : 'play'} />{label}
+        {#if !isSolo}
+          <span class="pips" aria-hidden="true">
+            {#each players as { member }, i (member)}<i class:lit={i < players.length - awaited.length}></i>{/each}
+          </span>
+        {/if}
       </button>
     {:else if mayTakeSeat(view)}
       <button class="button primary main-button" onclick={() => void model.arrange({ type: 'sit', seat: 'needed' })}>
@@ -63,12 +67,12 @@
   {#if !isSolo || seconds !== null}
     <div class="waiting muted" class:many={people.length > 3}>
       <p class="breaks" role="status">
-        {#if campaign.ready.length === 0}{m.campaign_when_ready()}
+        {#if campaign.ready.length === 0 && seconds === null}{m.campaign_when_ready()}
         {:else if others.length > 0}
           {m.campaign_waiting({ names: listed(others.map(({ name }) => name ?? m.room_nameless())) })}
         {:else if awaited.length > 0}{m.campaign_waiting_you()}{/if}
       </p>
-      {#if seconds !== null}<b role="timer">{m.mission_next_in({ seconds })}</b>{/if}
+      {#if seconds !== null}<b class="heading-4" role="timer">{m.mission_next_in({ seconds })}</b>{/if}
     </div>
   {/if}
 </div>
@@ -80,13 +84,31 @@
     justify-content: space-between;
     gap: var(--s-2);
   }
-  /* Two lines, so that the reactions below stay in place as the list of names shrinks. */
+  .waiting {
+    align-items: center;
+    min-height: 1.75rem;
+  }
+  /* Two lines, so that the button stays in place as the list of names shrinks. */
   .many {
     min-height: 2.5em;
     line-height: 1.25;
   }
-  .many :is(p, b) {
+  .many p {
     line-height: inherit;
+  }
+  .pips {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px;
+  }
+  .pips i {
+    width: 0.6rem;
+    height: 0.6rem;
+    border: 1px solid;
+    border-radius: var(--r-round);
+  }
+  .pips .lit {
+    background: currentcolor;
   }
   .main-button {
     flex: 1;
@@ -100,5 +122,6 @@
   b {
     flex: none;
     color: var(--ink);
+    font-variant-numeric: lining-nums tabular-nums;
   }
 </style>

@@ -34,10 +34,9 @@ const DEEDS: Readonly<Record<Deed['type'], () => string>> = {
 export function storyOf(verdict: Verdict, index: SessionIndex | null, reader: Reader): Story {
   const { outcome, violations } = verdict;
   const facts = index && factsOf(index, verdict);
-  const voice = voiceOf(reader, index === null ? [] : trailsOf<Letter>(index), ({ kind }) => kind);
+  const voice = voiceOf(reader, index?.header, index === null ? [] : trailsOf<Letter>(index), ({ kind }) => kind);
   const won = starsOf(verdict).agreed;
   const isPartial = won && (outcome === 'undecided' || outcome === 'blocked');
-  const fatal = fatalSlip(verdict);
   const waiting = generalsWho(verdict, undefined);
   return {
     beats: (facts?.points ?? []).map((point) => ({ ...point, ...beatOf(point, voice) })),
@@ -47,13 +46,14 @@ export function storyOf(verdict: Verdict, index: SessionIndex | null, reader: Re
     misses: {
       agreed: outcome === 'broken' ? m.tpc_dawn_miss_split() : m.tpc_dawn_miss_undecided(),
       together: waiting.length === 0 ? m.dawn_miss_no_plan() : m.tpc_dawn_miss_waiting({ who: voice.all(waiting) }),
-      clean: voice.slips(violations, fatal === null ? [] : [fatal], won),
+      clean: voice.slips(violations, won),
     },
     insight: null,
     credits: creditsOf(
       (facts?.deeds ?? []).map(({ seat, type }) => ({ seat, words: DEEDS[type]() })),
       reader,
     ),
+    upset: outcome === 'broken' ? 'broken' : null,
     catches: voice.catches,
   };
 }
@@ -77,7 +77,10 @@ function causeWords(verdict: Verdict, facts: Facts | null, voice: Voice<Letter>)
       const [first = OFFICER] = seatsIn(verdict).toSorted(
         (a, b) => (decided[a]?.seq ?? Infinity) - (decided[b]?.seq ?? Infinity),
       );
-      const why = facts?.veto ? [m.tpc_dawn_veto({ who: who(facts.veto) })] : hitches;
+      const [hitch] = facts?.hitches ?? [];
+      const isCutOff = hitch?.type === 'raided' && hitch.letter.to === OFFICER;
+      const missing = isCutOff ? [m.tpc_dawn_votes_lost({ who: who(OFFICER) })] : hitches;
+      const why = facts?.veto ? [m.tpc_dawn_veto({ who: who(facts.veto) })] : missing;
       return [...(why.length > 0 ? why : [m.tpc_story_first_abort({ who: who(first) })]), m.tpc_story_aborted()];
     }
     case 'blocked':
@@ -116,7 +119,7 @@ function beatOf(point: Point, voice: Voice<Letter>): Pick<Beat, 'words' | 'seats
     case 'veto':
       return { words: m.tpc_dawn_veto({ who: who(point.seat) }), seats: [point.seat] };
     case 'raid':
-      return { words: m.dawn_raided({ who: who(point.seat) }), seats: [point.seat], tone: 'warning' };
+      return { words: voice.raided(point.seat), seats: [point.seat], tone: 'warning' };
     case 'decided': {
       const say = point.value === 'commit' ? m.tpc_dawn_commit : m.tpc_dawn_abort;
       return { words: say({ who: who(OFFICER) }), seats: [OFFICER], tone: 'chosen' };

@@ -61,6 +61,23 @@ function insteadOf({ rule }: Violation, was: ProtocolEvent | undefined, now: Pro
     : { type: 'keep-rule' };
 }
 
+/** The last unsafe move that a pair's round relied on. If that round was fair, the one whose time it adopted is searched. */
+export function lastSlipBehind(game: Game, pair: Pair): Violation | undefined {
+  const ballot = ballotFor(game, pair);
+  if (ballot === undefined) return undefined;
+  const { trails, promises, proposal, report } = ballot;
+  const moves = [
+    ...trails.filter(({ letter }) => promises.some(({ id }) => id === letter.id)).map(({ sent }) => sent),
+    proposal?.seq,
+    ...votesFor(game, pair).map(({ seq }) => seq),
+  ];
+  const slip = game.verdict.violations.findLast(
+    ({ seq, severity, world }) => severity === 'unsafe' && world !== true && moves.includes(seq),
+  );
+  const origin = report?.accepted;
+  return slip ?? (origin && origin.n < pair.n ? lastSlipBehind(game, origin) : undefined);
+}
+
 export type Stall =
   | Hitch<Letter>
   | ({ readonly seq: number } & (

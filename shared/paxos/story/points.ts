@@ -1,12 +1,13 @@
 /** The few moments of a game of Paxos that dawn shows. The page has the words. */
 import { armyOf, type Acceptor } from '../../game/seats.ts';
+import { lastCatch } from '../../replay/letter-trails.ts';
 import { turningPoints } from '../../replay/turning-points.ts';
 import type { Violation } from '../finding.ts';
 import type { ChosenPair } from '../judge/verdict.ts';
 import type { Letter, Pair } from '../letters.ts';
 import { firstOfEachValue } from '../replay/causes.ts';
 import { ballotFor, firstProof, votesFor, type Ballot, type Game, type Proof } from './ballots.ts';
-import { falseNews, outbidIn, whyUndecided, whyUnheard, type Outbid, type Stall } from './cause.ts';
+import { falseNews, lastSlipBehind, outbidIn, whyUndecided, whyUnheard, type Outbid, type Stall } from './cause.ts';
 
 /** `letters` are those that the moment is about. */
 export type Point = { readonly seq: number; readonly letters: readonly Letter[]; readonly result?: true } & (
@@ -28,8 +29,10 @@ export function pointsIn(game: Game): readonly Point[] {
   const choices = firstOfEachValue(verdict.chosen).slice(0, 2);
   const chosen = choices.map((pair) => choice(game, pair));
   const proposals = choices.flatMap((pair) => proposal(ballotFor(game, pair)));
+  const catches = lastCatch(game.trails).flatMap(stall);
   if (verdict.outcome === 'broken') {
-    return turningPoints([...chosen, ...verdict.blame.map((one) => slip(game, one)), ...proposals.toReversed()]);
+    const slips = [...verdict.blame, ...choices.slice(1).flatMap((pair) => lastSlipBehind(game, pair) ?? [])];
+    return turningPoints([...chosen, ...slips.map((one) => slip(game, one)), ...proposals.toReversed(), ...catches]);
   }
   const lie = falseNews(game);
   const stalls = (verdict.outcome === 'undecided' ? whyUndecided(game) : whyUnheard(game))
@@ -44,9 +47,10 @@ export function pointsIn(game: Game): readonly Point[] {
     ...chosen,
     ...(lie === null ? [] : [slip(game, lie.slip)]),
     ...stalls,
+    ...catches,
     ...(proof === null ? [] : [proved(game, proof)]),
     ...carried.filter(({ seq }) => seq < (proof?.seq ?? Infinity)).flatMap(proposal),
-    ...setbacks(game, choices[0]?.seq ?? 0).slice(0, 1),
+    ...setbacks(game, choices[0]?.seq ?? 0),
     ...upsets.slice(-1),
     ...proposals,
     ...upsets.slice(0, 1),
@@ -108,7 +112,7 @@ function stall(one: Stall): readonly Point[] {
   return [{ type: 'stall', seq: one.seq, letters, stall: one }];
 }
 
-/** What the red army did before this moment: raids first, then the latest captures. */
+/** The first raid before this moment, or else the last lost letter. */
 function setbacks({ trails }: Game, before: number): readonly Point[] {
   const hitches = trails.flatMap(({ letter, raided, captured, arrived }): Stall[] => {
     if (raided !== undefined) return [{ type: 'raided', seq: raided, letter }];
