@@ -1,5 +1,5 @@
 /** A finished game as dawn tells it, in the reader's language, and the phrases that every protocol's story shares. */
-import type { Header } from '../../shared/game/header.ts';
+import type { GameHeader, Header } from '../../shared/game/header.ts';
 import type { Letter } from '../../shared/game/message-log.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import { isClean, type Violation } from '../../shared/game/verdict.ts';
@@ -67,7 +67,7 @@ export function voiceOf<L extends Letter>(
   const caught = trails.filter((trail) => trail.caught).map(({ letter }) => letter);
   const about = (letter: L) => ({ from: who(letter.from), to: who(letter.to), letter: label(letter) });
   // A person who commands the red army gets no credit for what the valley did.
-  const isCommanded = red !== null || header?.campaign?.catches !== undefined;
+  const isCommanded = red !== null || (header as Partial<GameHeader> | undefined)?.campaign?.catches !== undefined;
   const isAstray = (letter: L): boolean => isCommanded && !caught.includes(letter);
   const captor = red ?? m.dawn_red_army();
   const raided = (one: Seat): string => (isCommanded ? m.dawn_raid_hit : m.dawn_raided)({ who: who(one) });

@@ -35,7 +35,7 @@ interface Telling extends Voice<Letter> {
 export function storyOf(verdict: Verdict, index: SessionIndex | null, reader: Reader): Story {
   const game = index && gameOf(index, verdict);
   const telling = { ...voiceOf(reader, index?.header, game?.trails ?? [], letterLabel), verdict, game, reader };
-  const { battle, outcome, violations, blame } = verdict;
+  const { battle, outcome, violations } = verdict;
   const { seat, cast, plain = false } = reader;
   const isFought = index === null || !endsOnChoice(index);
   const won = plain ? battle.outcome === 'victory' : hasWon(verdict) || (outcome === 'consensus' && !isFought);

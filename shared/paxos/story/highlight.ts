@@ -1,6 +1,7 @@
 /** What set a won game of Paxos apart from others. The page has the words. */
 import type { Seat } from '../../game/seats.ts';
 import { isRequest } from '../letters.ts';
+import type { GameHeader } from '../play/header.ts';
 import { ballotFor, type Game } from './ballots.ts';
 import { outbidIn } from './cause.ts';
 
@@ -25,7 +26,7 @@ export function highlightOf(game: Game): Highlight | null {
   const count = trails.filter(({ caught }) => caught).length;
   if (count > 0) return { type: 'catches', count };
   const finish = events.findLast(({ type }: { type: string }) => type === 'ordered')?.at ?? 0;
-  if (finish > (header.campaign?.ends ?? Infinity) - CLOSE_MS) return { type: 'close' };
+  if (finish > ((header as Partial<GameHeader>).campaign?.ends ?? Infinity) - CLOSE_MS) return { type: 'close' };
   const report = chosen && ballotFor(game, chosen)?.report;
   if (report) return { type: 'rescue', by: report.from };
   // Most rivalries lose a letter or two as well.
