@@ -7,7 +7,7 @@ import { placeAfter } from './seating.ts';
 import { seatOf, type RoomState, type Sight } from './state.ts';
 
 const USUAL_ARMIES = 3;
-const MOST_ARMIES = 5;
+export const MOST_ARMIES = 5;
 
 /** A free seat of the role that has fewer people. The first person is an officer, and later ties go to the generals. */
 export function neededSeat(free: readonly Seat[], taken: readonly Seat[]): Seat | undefined {
@@ -24,7 +24,7 @@ function armiesSeating(named: Named, people: number): number {
   return count;
 }
 
-export /** Adds an army for one more person. Null during a night, and if the game is as large as it gets. */
+/** Adds an army for one more person. Null during a night, and if the game is as large as it gets. */
 export function growCampaign({ settings, chairs, phase }: RoomState, member: Member): readonly RoomEvent[] | null {
   const armies = armiesSeating(settings, chairs.size + 1);
   const added = outlineOf(settings)
