@@ -78,7 +78,7 @@ describe('a break with several liars', () => {
     expect(story.misses.clean).toContain('Al, Bo and Cy broke the rule “Only attack at a time');
     const { headline, cause } = asRed({ ...story, catches: ['“prepare #1”'] });
     expect(headline).toEqual({ words: 'You win: their agreement broke', won: true });
-    expect(cause).toEqual([...story.cause, 'That is why you won: catches alone can’t break an agreement.']);
+    expect(cause).toEqual([...story.cause, 'You won because it broke, not because of your catches.']);
   });
 });
 

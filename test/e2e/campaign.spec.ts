@@ -66,6 +66,12 @@ test('a guest plays two nights through a reload and a dropout, and replays the f
   await host.arrange({ type: 'react', with: 'laugh' });
   await expect(panel.getByRole('listitem').filter({ hasText: 'Ada' }).getByLabel('Ha ha!')).toBeVisible();
   await check(page, 'between-nights');
+  // Ready stays in reach at the end of the page, and doesn't cover the focus.
+  const last = page.getByRole('link', { name: 'Licences' });
+  await last.focus();
+  await expect(guest.button('Ready')).toBeInViewport({ ratio: 1 });
+  const [link, bar] = [await last.boundingBox(), await page.locator('.ready-bar').boundingBox()];
+  expect((link?.y ?? Infinity) + (link?.height ?? 0)).toBeLessThanOrEqual(bar?.y ?? 0);
   for (const friend of friends) await friend.arrange({ type: 'ready', on: true });
   await guest.button('Ready').click();
   await expect(panel).toContainText('Waiting for Cy');
