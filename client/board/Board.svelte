@@ -4,7 +4,9 @@
   import { m } from '../i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
+  import Icon from '../parts/Icon.svelte';
   import Term from '../parts/Term.svelte';
+  import { absenceHere } from './absence.ts';
   import Landscape from './Landscape.svelte';
   import { keepApart, pointOn, ridgeOf, roadOf, type Flight, type Layout } from './layout.ts';
 
@@ -66,6 +68,7 @@
 
   const uid = $props.id();
   const cast = castHere();
+  const absenceOf = absenceHere();
 
   let width = $state(0);
   const layout = $derived({ far, near, width: width || 390, height: height || 240 });
@@ -79,12 +82,19 @@
   <ul class="row camps" class:many class:named={seats.some((seat) => cast.player(seat) !== null)}>
     {#each seats as seat (seat)}
       {@const name = cast.player(seat)}
+      {@const absence = name === null ? null : absenceOf(seat)}
       <li class:down={down.includes(seat)} data-seat={seat}>
         <p class="name" data-cuts>
           <Badge {seat} />
           <span class:hidden={(many || compact) && name === null}>
-            <b class:capital={name === null}>{cast.label(seat)}</b>
-            {#if name !== null}<small>{cast.seat(seat)}</small>{/if}
+            <b class:capital={name === null}>
+              {#if absence !== null}<Icon name={absence === 'bot' ? 'bot' : 'offline'} />{/if}{cast.label(seat)}
+            </b>
+            {#if absence !== null}
+              <small class="absence" class:hidden={many}>
+                {absence === 'bot' ? m.lobby_bot_keeps() : m.lobby_away()}
+              </small>
+            {:else if name !== null}<small>{cast.seat(seat)}</small>{/if}
           </span>
           {#if name === null && !compact && room >= WIDE}<Term of={cast.term(seat)} />{/if}
           {#if down.includes(seat)}<span class="hidden">{m.raid_down()}</span>{/if}
@@ -204,6 +214,18 @@
     color: var(--ink-2);
     font-size: var(--text-1);
   }
+  .absence,
+  b :global(.icon) {
+    color: var(--away);
+    font-weight: 700;
+  }
+  b :global(.icon) {
+    display: inline-block;
+    width: 1em;
+    height: 1em;
+    margin-right: 0.15em;
+    vertical-align: top;
+  }
   .down b {
     color: var(--violation);
     text-decoration: line-through;
@@ -228,7 +250,7 @@
   .many .name > span {
     max-width: 100%;
   }
-  .many small {
+  .many small:not(.absence) {
     display: none;
   }
   /* In a container without a height of its own, the valley grows with what lies over it. */

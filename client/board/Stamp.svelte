@@ -10,7 +10,7 @@
     /** Set for a stamp that stays down once it is pressed. */
     pressed?: boolean | undefined;
     hinted?: boolean | undefined;
-    /** Seconds until the move is allowed. Until then the stamp counts down, and can't be pressed. */
+    /** Seconds until the move is allowed. Until then the stamp counts down, and can't be pressed. It may be infinite. */
     wait?: number | undefined;
     /** Names the move in the page, as `data-move`. */
     move?: string | undefined;
@@ -28,6 +28,12 @@
     children,
     ...rest
   }: Props = $props();
+
+  const waiting = $derived.by(() => {
+    const named = { move: label ?? title, seconds: wait };
+    if (wait === Infinity) return { label: m.desk_too_late_label(named), detail: m.desk_too_late() };
+    return wait > 0 ? { label: m.desk_allowed_in(named), detail: m.order_left(named) } : null;
+  });
 </script>
 
 <button
@@ -36,13 +42,13 @@
   type="button"
   disabled={rest.disabled === true || wait > 0}
   data-move={move}
-  aria-label={wait > 0 ? m.desk_allowed_in({ move: label ?? title, seconds: wait }) : label}
+  aria-label={waiting?.label ?? label}
   aria-pressed={pressed}
   aria-current={hinted ? 'step' : undefined}
   onclick={onpress}
 >
   {#if title !== ''}<b>{title}</b>{/if}
-  {#if wait > 0}<small>{m.order_left({ seconds: wait })}</small>{:else if detail !== ''}<small>{detail}</small>{/if}
+  {#if waiting !== null}<small>{waiting.detail}</small>{:else if detail !== ''}<small>{detail}</small>{/if}
   {@render children?.()}
 </button>
 

@@ -10,7 +10,7 @@
     charge: RepeatedViolation;
     /** The rain caused it, so there is no move to describe or correct. */
     rain?: boolean;
-    /** A player's own verdict names the rule only in words. */
+    /** A player's own verdict has no rule ids or event numbers. */
     showsId?: boolean;
   }
   let { charge, rain = false, showsId = true }: Props = $props();
@@ -22,7 +22,8 @@
   {#if showsId}<RuleMark rule={charge.rule} severity={charge.severity} />{:else}<Icon name="warn" />{/if}
   <div class="stack-1">
     <p class="line">
-      <b>{m.rule_broken({ name: m[`rule_${charge.rule}_name` as const]() })}</b><EventLinks seqs={charge.seqs} />
+      <b>{m.rule_broken({ name: m[`rule_${charge.rule}_name` as const]() })}</b>
+      {#if showsId}<EventLinks seqs={charge.seqs} />{/if}
     </p>
     <p class="line small">
       <b class:unsafe={charge.severity === 'unsafe'}>{severity.word()}</b>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RoomView } from '../../shared/wire/room-view.ts';
+  import { providePresence } from '../board/absence.ts';
   import { keepAwake } from '../browser/wake-lock.ts';
   import Later from '../parts/Later.svelte';
   import { isAlone, lessonAt } from '../lessons/lesson-at.ts';
@@ -22,6 +23,7 @@
     () => view.game?.header ?? view,
     () => namesAt(view),
   );
+  providePresence(() => view.seats);
 
   /** The longest wait for dawn after the player's last move, in milliseconds of game time. */
   const SOON = 8000;

@@ -98,38 +98,46 @@
   {/if}
 </p>
 <RoomNotices {model} bind:height children={notices} />
-{#if model.view === null || !isReady}
-  <p class="muted waiting-note" role="status">{m.room_entering()}</p>
-{:else if model.view.phase === 'lobby'}
-  {@const { view } = model}
-  <Later part={() => import('../room/Lobby.svelte')}>
-    {#snippet children(Lobby)}
-      <Lobby {model} {view} {number} />
-    {/snippet}
-  </Later>
-{:else if model.view.phase === 'playing' || asking}
-  {#if model.play === null}<LessonBar view={model.view} />{/if}
-  <div style:--notices="{height}px"><PlayPage {model} view={model.view} /></div>
-  {@const { play } = model}
-  {#if play !== null && model.view.you.role === 'player' && (hasScene || asking || play.view.cue?.task === 'ask')}
-    {#key play}
-      <Later part={() => sceneQuestion(play.header)}>
-        {#snippet children(SceneQuestion)}
-          <SceneQuestion {model} {play} isPrologue={isPlain} bind:open={asking} />
-        {/snippet}
-      </Later>
-    {/key}
-  {/if}
-{:else}
-  {@const { view } = model}
-  <Later part={() => import('./VerdictPage.svelte')}>
-    {#snippet children(VerdictPage)}
-      <VerdictPage
-        {model}
-        {view}
-        {more}
-        onresult={(words: string) => (result = { session: view.game?.session, words })}
-      />
-    {/snippet}
+{#if model.replay !== null}
+  {@const { id, seq } = model.replay}
+  <Later part={() => import('../room/RoomReplay.svelte')}>
+    {#snippet children(RoomReplay)}<RoomReplay {model} {id} {seq} />{/snippet}
   </Later>
 {/if}
+<div hidden={model.replay !== null}>
+  {#if model.view === null || !isReady}
+    <p class="muted waiting-note" role="status">{m.room_entering()}</p>
+  {:else if model.view.phase === 'lobby'}
+    {@const { view } = model}
+    <Later part={() => import('../room/Lobby.svelte')}>
+      {#snippet children(Lobby)}
+        <Lobby {model} {view} {number} />
+      {/snippet}
+    </Later>
+  {:else if model.view.phase === 'playing' || asking}
+    {#if model.play === null}<LessonBar view={model.view} />{/if}
+    <div style:--notices="{height}px"><PlayPage {model} view={model.view} /></div>
+    {@const { play } = model}
+    {#if play !== null && model.view.you.role === 'player' && (hasScene || asking || play.view.cue?.task === 'ask')}
+      {#key play}
+        <Later part={() => sceneQuestion(play.header)}>
+          {#snippet children(SceneQuestion)}
+            <SceneQuestion {model} {play} isPrologue={isPlain} bind:open={asking} />
+          {/snippet}
+        </Later>
+      {/key}
+    {/if}
+  {:else}
+    {@const { view } = model}
+    <Later part={() => import('./VerdictPage.svelte')}>
+      {#snippet children(VerdictPage)}
+        <VerdictPage
+          {model}
+          {view}
+          {more}
+          onresult={(words: string) => (result = { session: view.game?.session, words })}
+        />
+      {/snippet}
+    </Later>
+  {/if}
+</div>

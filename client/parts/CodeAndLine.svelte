@@ -44,8 +44,12 @@
       clip-path: inset(50%);
     }
   }
-  /* The content below also shows the code. */
   @media (max-width: 420px) {
+    .code {
+      font-size: var(--text-3);
+      letter-spacing: 0;
+    }
+    /* The content below also shows the code. */
     .crowded {
       display: none;
     }

@@ -189,6 +189,16 @@
       white-space: nowrap;
     }
   }
+  /* A room's code must fit beside “English”, which is wider than “中文”. */
+  @media (max-width: 420px) {
+    .filled .bar {
+      gap: var(--s-1);
+      margin-left: var(--s-1);
+    }
+    header.filled:not(.seated) .button {
+      padding: 0 var(--s-1);
+    }
+  }
   /* With large text, or on the narrowest screens, the switches take a second row. */
   header:not(.seated, .filled) {
     flex-wrap: wrap;

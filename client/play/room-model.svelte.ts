@@ -33,6 +33,12 @@ type RoomOrder =
   | { readonly kind: 'arrange'; readonly command: RoomCommand };
 type RoomParcel = RoomOrder & QueuedCommand;
 
+/** Between the two views, no game has begun or ended, and the member has not been given a seat in a running one. */
+export function isSameStage(a: RoomView | null, b: RoomView | null): boolean {
+  if (a?.game?.session !== b?.game?.session || a?.phase !== b?.phase) return false;
+  return a?.phase !== 'playing' || a.you.role === b?.you.role;
+}
+
 export class RoomModel {
   view = $state.raw<RoomView | null>(null);
   verdict = $state.raw<VerdictFrame | null>(null);
@@ -45,6 +51,8 @@ export class RoomModel {
   ownSession = $state.raw<string | null>(null);
   /** The seats as they were while the last game was on, if this page saw it. They can change once it is over. */
   seated = $state.raw<RoomView['seats']>([]);
+  /** The stored game whose replay covers the room's page, and the event at which it opened. */
+  replay = $state.raw<{ readonly id: string; readonly seq: number } | null>(null);
   /** The debrief of this room. */
   readonly debrief: DebriefFollow;
   /** Saves this room's games in the library. */
@@ -172,6 +180,12 @@ export class RoomModel {
     return game.running ? game.now + (performance.now() - this.#seenAt) * game.speed : game.now;
   };
 
+  /** When the next mission starts, on the clock of `performance.now()`. Null without a countdown. */
+  get nextAt(): number | null {
+    const left = this.view?.mission?.nextIn ?? null;
+    return left === null ? null : this.#seenAt + left;
+  }
+
   close(): void {
     this.#rejoin.close();
     this.#outbox.close();
@@ -240,6 +254,7 @@ export class RoomModel {
   #show(room: RoomView): boolean {
     if (room.phase === 'playing') this.seated = room.seats;
     else if (room.game?.session !== this.view?.game?.session) this.seated = [];
+    if (!isSameStage(room, this.view)) this.replay = null;
     this.view = room;
     this.#seenAt = performance.now();
     this.#list(room);

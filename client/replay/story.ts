@@ -42,6 +42,8 @@ export interface Story {
   readonly credits: readonly (Credit & { readonly isOwn: boolean })[];
   /** `broken`: the armies' own agreement failed. `lucky`: they attacked together without one. */
   readonly upset: 'broken' | 'lucky' | null;
+  /** What the credits are for, by the protocol's names for its deeds. */
+  readonly deeds: readonly { readonly seat: Seat; readonly type: string }[];
   /** The letters that the red army's commander caught. */
   readonly catches: readonly string[];
 }

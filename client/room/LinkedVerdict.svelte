@@ -4,7 +4,7 @@
   import { goToReplay } from '../browser/navigation.ts';
   import { offerGoTo } from '../parts/event-target.ts';
   import { lessonPlayed } from '../lessons/lesson-at.ts';
-  import { openReplay } from './open-replay.ts';
+  import { openReplay, replayOpener } from './open-replay.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import Part from '../parts/Part.svelte';
 
@@ -21,7 +21,8 @@
   // svelte-ignore state_referenced_locally (once it is released, this is another component)
   if (view.record) {
     offerGoTo((seq) => {
-      void openReplay(model, view, (id) => goToReplay(id, seq)).then((why) => (error = why));
+      const go = replayOpener(model, (id) => goToReplay(id, seq), seq);
+      void openReplay(model, view, go).then((why) => (error = why));
     });
   }
 </script>

@@ -4,7 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import type { RoomModel } from '../play/room-model.svelte.ts';
-  import { openReplay } from './open-replay.ts';
+  import { openReplay, replayOpener } from './open-replay.ts';
 
   /** Opens the guided replay of the whole game. A player who may not have the record gets their own view instead. */
   let { model, view }: { model: RoomModel; view: RoomView } = $props();
@@ -12,9 +12,10 @@
   let error = $state<string | null>(null);
 
   async function open(): Promise<void> {
+    const go = replayOpener(model, goToTour);
     // The next mission shouldn't start while its host is watching the last one.
     if (view.you.host && view.class === null && view.mission !== null) await model.arrange({ type: 'linger' });
-    error = await openReplay(model, view, goToTour);
+    error = await openReplay(model, view, go);
   }
 </script>
 
@@ -23,6 +24,11 @@
     <Icon name="play" />{m.verdict_tour()}
   </button>
   {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
+{:else if model.ownSession !== null && view.campaign !== null}
+  {@const id = model.ownSession}
+  <button class="button" onclick={() => (model.replay = { id, seq: 0 })}>
+    <Icon name="play" />{m.library_replay_mine()}
+  </button>
 {:else if model.ownSession !== null}
   <a class="button" href="/replay/{encodeURIComponent(model.ownSession)}">
     <Icon name="play" />{m.library_replay_mine()}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onDestroy } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
   import type { Introduction } from '../../shared/class/identify.ts';
   import { m } from '../i18n/generated/messages.js';
   import { claimPlace, comeIn } from '../net/join-requests.ts';
@@ -37,6 +37,12 @@
   onDestroy(() => {
     closed = true;
     if (waiting) onwaiting(false);
+  });
+
+  // Somebody who has pressed Join has nothing else to decide, so the host is asked at once.
+  const question = $derived(door.question);
+  $effect(() => {
+    if (question?.code === 'ask-host') untrack(() => waiting || void claim(door.said.name));
   });
 
   function wait(now: boolean): void {

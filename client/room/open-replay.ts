@@ -7,14 +7,31 @@ import { titlePlayed } from '../library/lesson-title.ts';
 import { library } from '../library/library.ts';
 import { among, sourceOf } from '../library/room-games.ts';
 import { refusalWords } from '../words/refusals.ts';
-import type { RoomModel } from '../play/room-model.svelte.ts';
+import { isSameStage, type RoomModel } from '../play/room-model.svelte.ts';
 import { playersOf } from './players-of.ts';
 
 /** Navigates to a stored record. */
 type Go = (id: string) => Promise<unknown>;
 
+/**
+ * A campaign goes on without those who leave its page, so its replays open inside the room. Other replays open with
+ * `elsewhere`. A replay that is ready only after the next night has begun stays closed.
+ */
+export function replayOpener(model: RoomModel, elsewhere: Go, seq = 0): Go {
+  const asked = model.view;
+  if (asked === null || asked.campaign === null) return elsewhere;
+  return (id) => {
+    if (isSameStage(asked, model.view)) model.replay = { id, seq };
+    return Promise.resolve();
+  };
+}
+
 /** Opens the whole replay of one of the campaign's finished nights. Returns an error message, or null. */
-export async function openNight(model: RoomModel, night: NightView, go: Go = goToReplay): Promise<string | null> {
+export async function openNight(
+  model: RoomModel,
+  night: NightView,
+  go: Go = replayOpener(model, goToReplay),
+): Promise<string | null> {
   if (model.view === null) return null;
   const saved = await model.games.keepNight(model.view, night).catch(() => null);
   if (saved === null) return m.replay_failed();

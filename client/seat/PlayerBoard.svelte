@@ -15,6 +15,7 @@
   import type { Letter } from '../../shared/game/message-log.ts';
   import type { Seat } from '../../shared/game/seats.ts';
   import type { PlayerView } from '../../shared/game/view.ts';
+  import { absenceHere } from '../board/absence.ts';
   import FogBoard, { type Pin } from '../board/FogBoard.svelte';
   import Note from '../board/Note.svelte';
   import { m } from '../i18n/generated/messages.js';
@@ -113,6 +114,12 @@
     });
   });
 
+  /** Friends on the player's own side have no camp on this board to be marked. */
+  const absenceOf = absenceHere();
+  const away = $derived(
+    [...cast.names].filter(([seat]) => seat !== play.seat && !far.includes(seat) && absenceOf(seat) === 'away'),
+  );
+
   const mishap = $derived.by(() => {
     if (play.view.mishap !== 'raid') return play.view.mishap && m.table_rain();
     return play.view.down ? m.table_raided() : m.table_recovered();
@@ -202,6 +209,7 @@
             {/if}
             {#if mishap !== null}<Note tone="warning">{mishap}</Note>{/if}
             {#if play.view.narration !== null && isLive}<Note><Said text={play.view.narration} /></Note>{/if}
+            {#each away as [seat, name] (seat)}<Note>{m.board_away({ name })}</Note>{/each}
             {@render notes?.()}
           {/if}
           {#if submission.pending && !desk.connected}<Note>{m.letter_kept()}</Note>{/if}

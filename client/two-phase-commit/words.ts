@@ -4,6 +4,7 @@ import type { Seat } from '../../shared/game/seats.ts';
 import type { Verdict } from '../../shared/two-phase-commit/judge.ts';
 import type { LetterKind, Notebook, NotebookState } from '../../shared/two-phase-commit/letters.ts';
 import type { Outcome } from '../../shared/two-phase-commit/referee.ts';
+import { fatalSlip } from '../../shared/two-phase-commit/story.ts';
 import { m } from '../i18n/generated/messages.js';
 import type { Words } from '../words/protocol-words.ts';
 import { cast } from './parts.ts';
@@ -65,7 +66,7 @@ function meaningWords({ quadrant }: Verdict): string {
 function knewWords({ decided, inDoubt }: Verdict, seat: Seat): string {
   const own = decided[seat] ?? null;
   if (own === null) return inDoubt.includes(seat) ? m.tpc_you_doubted() : m.tpc_you_undecided();
-  return (own.value === 'commit' ? m.tpc_you_committed : m.tpc_you_aborted)({ seq: own.seq });
+  return own.value === 'commit' ? m.tpc_you_committed() : m.tpc_you_aborted();
 }
 
 const kindOf = ({ kind }: AnyLetter): string => kind;
@@ -79,4 +80,5 @@ export default {
   outcome: (outcome) => OUTCOMES[outcome as Outcome](),
   meaning: (verdict) => meaningWords(verdict as Verdict),
   knew: (verdict, seat) => knewWords(verdict as Verdict, seat),
+  blames: (verdict, seat) => fatalSlip(verdict as Verdict)?.by === seat,
 } satisfies Words;

@@ -1,12 +1,15 @@
 /** The panel between nights, the finale and its honours. */
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { honoursOf, rankOf } from '../../client/room/campaign/score.ts';
+import { conductIn, type Conduct } from '../../client/room/campaign/conduct.ts';
+import { honoursOf } from '../../client/room/campaign/honours.ts';
+import { rankOf } from '../../client/room/campaign/score.ts';
 import NextMission from '../../client/room/campaign/NextMission.svelte';
 import { nightBriefing, nightTitle } from '../../client/words/missions.ts';
 import { OUTLINES } from '../../shared/protocols.ts';
 import type { Sight } from '../../shared/room/state.ts';
 import type { CampaignView, NightView, RoomView } from '../../shared/wire/room-view.ts';
+import { exampleText } from '../support/example-text.ts';
 import { friendsView } from './support/friends.ts';
 
 afterEach(cleanup);
@@ -118,7 +121,7 @@ describe('between nights', () => {
 });
 
 describe('the finale', () => {
-  test('gives the total, a rank, an honour for each friend and another go', async () => {
+  test('gives the total, a rank, another go, and honours that need no record if none can be read', async () => {
     const nights = [WON, WON, LOST, WON, WON].map((stars, i) =>
       night(i + 1, stars, { Ada: 'P1', Bo: 'A1', Cy: 'red' }),
     );
@@ -126,10 +129,12 @@ describe('the finale', () => {
     screen.getByRole('img', { name: '13 of 15 stars' });
     screen.getByText('Masters of consensus');
     screen.getByText('2 more stars would earn the next rank.');
+    expect(screen.queryByText('Comrade in arms')).toBeNull();
+    await screen.findByText('Terror of the night');
     const honours = within(screen.getByRole('list', { name: 'Honours' })).getAllByRole('listitem');
     expect(honours.map(({ textContent }) => textContent.replaceAll(/\s+/g, ' ').trim())).toEqual([
-      'Ada · Master planner Won 13 stars as an officer',
-      'Bo · Steady hand Won 13 stars as a general',
+      'Ada · Comrade in arms Shared in 4 victories',
+      'Bo · Comrade in arms Shared in 4 victories',
       'Cy · Terror of the night Won a night as the red army',
     ]);
     await press('Play again');
@@ -151,19 +156,79 @@ describe('the finale', () => {
   ])('%i of %i stars: %s', (stars, most, title, next) => {
     expect(rankOf(stars, most)).toEqual({ title, next });
   });
+});
 
-  test('honours hunches only if they beat guessing', () => {
-    const titleWith = (right: number) => {
-      const one = night(1, WON, { Ada: 'P1' });
-      return honoursOf([{ ...one, players: one.players.map((p) => ({ ...p, hunches: { right, of: 4 } })) }])[0]?.title;
-    };
-    expect([titleWith(3), titleWith(2)]).toEqual(['Sixth sense', 'Master planner']);
+describe('honours', () => {
+  const seat = (rest: Partial<Conduct> = {}): Conduct => ({ deeds: [], moved: true, slip: null, ...rest });
+  const record = (seats: Record<string, Conduct>, catches = 0) => ({ seats: new Map(Object.entries(seats)), catches });
+  const lines = (...of: Parameters<typeof honoursOf>) =>
+    honoursOf(...of).map(({ title, reason }) => `${title}: ${reason}`);
+  const read = (text: string) => conductIn({ kind: 'record', text });
+
+  test('follow each person from seat to seat, and differ', () => {
+    const nights = [
+      night(1, WON, { Ada: 'P1', Bo: 'A1', Cy: 'red' }),
+      night(2, WON, { Ada: 'A1', Bo: 'P1', Cy: 'P2' }),
+    ];
+    const records = [
+      record({ P1: seat({ deeds: ['proposed'] }), A1: seat({ deeds: ['accepted'] }) }, 4),
+      record({ P1: seat({ deeds: ['gave-up'] }), A1: seat({ deeds: ['accepted'] }), P2: seat({ slip: 'other' }) }),
+    ];
+    expect(lines(nights, records)).toEqual([
+      'Master planner: Proposed the time that was chosen on one night',
+      'Team player: Gave up their own time for the winning one on one night',
+      'Worthy foe: Caught 4 messengers as the red army',
+    ]);
   });
 
-  test('leaves nobody out of ten, even after a campaign without a star', () => {
+  test('By the book needs every record, a move, and no slip', () => {
+    const nights = [1, 2].map((number) => night(number, WON, { Ada: 'P1' }));
+    const clean = record({ P1: seat() });
+    expect(lines(nights, [clean, clean])).toEqual(['By the book: Played 2 nights without breaking a rule']);
+    const idle = record({ P1: seat({ moved: false }) });
+    for (const records of [
+      [clean, null],
+      [clean, record({ P1: seat({ slip: 'other' }) })],
+      [idle, idle],
+    ]) {
+      expect(lines(nights, records)).toEqual(['Comrade in arms: Shared in 2 victories']);
+    }
+  });
+
+  test('a record tells who broke agreement, who got away with a slip, and what a bot did for somebody', async () => {
+    const slips = async (name: string) =>
+      [...((await read(exampleText(name)))?.seats.values() ?? [])].map(({ slip }) => slip);
+    expect((await slips('two-to-blame')).filter((slip) => slip === 'broke')).toHaveLength(2);
+    expect(await slips('lucky-report')).toContain('lucky');
+    const text = exampleText('story-sequential');
+    expect((await read(text))?.seats.get('P1')).toMatchObject({
+      deeds: expect.arrayContaining(['proposed']),
+      moved: true,
+    });
+    const [header, ...events] = text
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    const covered = [{ at: 0, type: 'seated', seat: 'P1', player: null, bot: true }, ...events];
+    const renumbered = [header, ...covered.map((event, i) => ({ ...event, seq: i + 1 }))];
+    expect((await read(renumbered.map((line) => JSON.stringify(line)).join('\n')))?.seats.get('P1')).toEqual(
+      seat({ moved: false }),
+    );
+  });
+
+  test('hunches count only if they beat guessing', () => {
+    const titleWith = (right: number) => {
+      const one = night(1, WON, { Ada: 'P1' });
+      return honoursOf([{ ...one, players: one.players.map((p) => ({ ...p, hunches: { right, of: 4 } })) }], [])[0]
+        ?.title;
+    };
+    expect([titleWith(3), titleWith(2)]).toEqual(['Sixth sense', 'Comrade in arms']);
+  });
+
+  test('leave nobody out of ten, even after a campaign without a star', () => {
     const places = Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`Friend ${i}`, 'A1' as const]));
-    const reasons = (stars: NightView['stars']) => honoursOf([night(1, stars, places)]).map(({ reason }) => reason);
-    expect(reasons({ ...LOST, clean: false })).toEqual(Array.from({ length: 10 }, () => 'Held out for a night'));
-    expect(reasons(WON)).not.toContain('Held out for a night');
+    expect(lines([night(1, LOST, places)], [])).toEqual(
+      Array.from({ length: 10 }, () => 'Night owl: Was there for one night'),
+    );
   });
 });

@@ -72,10 +72,35 @@ describe('an officer', () => {
     expect(game.play.view.sent.at(-1)).toMatchObject({ kind: 'prepare', n: 4 });
   });
 
+  test('is told who goes first when an officer sits the night out', async () => {
+    const campaign = { ...RULES, backOff: { ...RULES.backOff, starts: [0, null, 30_000] } };
+    await paxos('P3', { ...NIGHT, campaign }).sit({ names: NAMES });
+    expect(prompt()).toBe('Ann goes before you. Your turn in 30 s');
+  });
+
+  test('gets no countdown that outlasts the night, and is told when Resend opens', async () => {
+    const game = paxos('P1', { ...NIGHT, campaign: { ...RULES, ends: 80_000 } }).wait(15_000);
+    await game.by('P2', prepare(2)).answer('A1', 'A2', 'A3').by('P1', prepare(1)).answer('A1', 'A2').sit();
+    expect(prompt()).toBe(m.turn_too_late());
+    expect(screen.getByRole('button', { name: 'Ask with #4, too late for tonight' })).toHaveProperty('disabled', true);
+    await pass(game, 25);
+    expect([prompt(), canTap(/^Resend/)]).toEqual([m.turn_outbid_resend(), true]);
+  });
+
+  test('loses the praise for a proposal when the next letter arrives', async () => {
+    const game = await promised(paxos('P1', { ...NIGHT, level: 'guided' })).sit();
+    await tap(ok(1), ok(2), 'Propose 06:00');
+    expect(document.body.textContent).toContain('Correct');
+    game.answer('A1');
+    await settled();
+    expect(document.body.textContent).not.toContain('Correct');
+  });
+
   test('can resend after a wait, and only while a general is silent', async () => {
     const game = await paxos('P1', NIGHT).by('P1', prepare(1)).answer('A1').sit();
     expect(screen.getByRole('button', { name: /^Resend.*allowed in 25 s/ })).toHaveProperty('disabled', true);
     await pass(game, 25);
+    expect(prompt()).toBe(m.turn_resend());
     await tap(/^Resend/);
     expect(game.moves).toEqual([prepare(1, ['A2', 'A3'])]);
     game.answer('A2', 'A3');
@@ -95,7 +120,7 @@ describe('an officer', () => {
     expect([prompt(), stamps()]).toEqual([m.order_heading(), ['Attack at 06:00', 'Hold']]);
     await tap('Attack at 06:00');
     await pass(game, 25);
-    expect(stamps()).toEqual(['Announce 06:00']);
+    expect([prompt(), stamps()]).toEqual([m.turn_announce_again(), ['Announce 06:00']]);
     await tap('Announce 06:00');
     expect(game.play.view.sent.filter(({ kind }) => kind === 'announce')).toHaveLength(10);
     expect(game.broken()).toEqual([]);

@@ -121,7 +121,7 @@ test('where many join at once it waits, and joins by itself', async () => {
   expect(goToRoom).toHaveBeenCalledWith(CODE);
 });
 
-test('where the host opens the door, it says so, asks with one press, and goes in by itself', async () => {
+test('where the host opens the door, it asks at once, says so, and goes in by itself', async () => {
   await submit();
   const looking = await nextLine();
   looking.take('look').answer({ ok: true, home: 'K7Q4MX', room: { ...ROOM, phase: 'playing' } });
@@ -129,14 +129,13 @@ test('where the host opens the door, it says so, asks with one press, and goes i
   const joining = await nextLine();
   joining.take('join').answer(refused('ask-host'));
   await letDown(joining);
-  expect(screen.getByText('You’ll need the host to let you in.')).toBeTruthy();
+  expect(screen.queryByRole('button', { name: 'Ask to join' })).toBeNull();
   expect(screen.queryByRole('alert')).toBeNull();
-  await fireEvent.click(screen.getByRole('button', { name: 'Ask to join' }));
   for (const isIn of [false, true]) {
     const asking = await nextLine();
     asking.take('claim').answer({ ok: true, in: isIn });
     await letDown(asking);
-    if (!isIn) expect(screen.getByText('Your request has been sent to the host.')).toBeTruthy();
+    if (!isIn) expect(screen.getByText('Waiting for the host to let you in…')).toBeTruthy();
     await vi.advanceTimersByTimeAsync(4000);
   }
   expect(goToRoom).toHaveBeenCalledWith(CODE);

@@ -13,7 +13,8 @@ import { rememberPlace } from '../../client/net/credentials.ts';
 import LibraryPage from '../../client/pages/LibraryPage.svelte';
 import ReplayPage from '../../client/pages/ReplayPage.svelte';
 import { RoomModel } from '../../client/play/room-model.svelte.ts';
-import { openNight } from '../../client/room/open-replay.ts';
+import { openNight, replayOpener } from '../../client/room/open-replay.ts';
+import RoomReplay from '../../client/room/RoomReplay.svelte';
 import { exampleText } from '../support/example-text.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { roomView } from './support/rooms.ts';
@@ -147,11 +148,27 @@ describe('saving', () => {
   test('a night opens from the room without a second request, and is fetched again if it was deleted', async () => {
     const room = await enter(viewOf([night(1)]));
     expect(await openNight(room, night(1))).toBeNull();
-    expect(ways.goToReplay).toHaveBeenCalledWith('g1');
+    expect([room.replay, ways.goToReplay.mock.calls]).toEqual([{ id: 'g1', seq: 0 }, []]);
     expect(fetched).toEqual(['g1']);
     await library.remove('g1');
     await openNight(room, night(1));
     expect(await games()).toMatchObject([{ id: 'g1' }]);
+  });
+
+  test('a replay inside the room counts down to the next night, which closes it', async () => {
+    vi.spyOn(history, 'back').mockReturnValue();
+    const between = { phase: 'over', mission: { number: 1, finished: true, nextIn: 30_000 } } as const;
+    const room = await enter(viewOf([night(1)], between, 'g1'));
+    await openNight(room, night(1));
+    render(RoomReplay, { model: room, id: 'g1', seq: 0 });
+    expect(screen.getByRole('timer').textContent).toBe('Next night in 30 s');
+    expect((await screen.findByLabelText('View as')).textContent).toContain('Bo');
+    await show(viewOf([night(1)], between, 'g1'));
+    expect(room.replay).not.toBeNull();
+    const late = replayOpener(room, ways.goToReplay);
+    await show(viewOf([night(1)]));
+    await late('g1');
+    expect(room.replay).toBeNull();
   });
 
   test('names outlast a friend’s leaving the room, and importing the same record', async () => {

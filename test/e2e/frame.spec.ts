@@ -101,8 +101,7 @@ test('whoever is removed is told, and comes again once the host agrees @long', a
   await expect(guest.page.getByRole('heading', { name: 'You’re no longer in this room' })).toBeVisible();
   await guest.button('Join again').click();
   await guest.button('Join room').click();
-  await expect(guest.page.getByText('You’ll need the host to let you in.')).toBeVisible();
-  await guest.button('Ask to join').click();
+  await expect(guest.page.getByText('Waiting for the host to let you in…')).toBeVisible();
   await expect(page.getByText('Bob is asking to join.')).toBeVisible();
   await page.getByRole('button', { name: 'Let them in' }).click();
   await expect(guest.page.getByRole('region', { name: 'Seats' })).toBeVisible();

@@ -70,8 +70,8 @@
   const clock =
     header.mission !== undefined || (!isGeneral && header.level === 'guided') ? new Ticking(() => desk.now()) : null;
 
-  /** Why the last decision was right. */
-  let praise = $state('');
+  /** Why the last decision was right, and the moment just after it. */
+  let praised = $state.raw<{ words: string; type: PlayerCommand['type']; moment: string } | null>(null);
   /** The situation in which the player asked to be shown the move. */
   let shownIn = $state<string | null>(null);
 
@@ -104,13 +104,18 @@
     [letter?.id, writes, orders, play.view.sent.length, isGeneral ? '' : numbersFor(play.view), times].join(' '),
   );
   const shown = $derived(shownIn === situation ? step.move : null);
+  /** Changes when a letter arrives, and when the desk asks for something else. */
+  const moment = $derived([play.view.received.size, play.view.sent.length, step.waits ? '' : step.words].join(' '));
+  const praise = $derived(praised?.moment === moment ? praised.words : '');
 
   function onsent(command: PlayerCommand): void {
     practice.done(command);
     const isPraised = header.level !== 'exam' && isChosenWell(here.decisions, header.id, play.view, command);
-    if (isPraised || command.type !== 'announce') praise = isPraised ? rightWords(command, play.view) : '';
     picks.clear();
     if (command.type === 'answer') inbox.putAside(command.re);
+    // One tap sends both a proof and its announcement.
+    const kept = command.type === 'announce' && praised?.type === 'claim' ? praised.words : '';
+    praised = { words: isPraised ? rightWords(command, play.view) : kept, type: command.type, moment };
   }
 
   function show(move: PlayerCommand): void {

@@ -6,9 +6,10 @@
   import Stamp from '../../board/Stamp.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import Row from '../../seat/Row.svelte';
+  import { resendTo, secondsUntil, silentOf } from '../lessons/waits.ts';
   import type { PlayerGame, Submission } from '../player-game.ts';
   import { ballotLabel, letterLabel } from '../words/letters.ts';
-  import { isUnpicked, lettersOf, numberOf, numbersFor, pairOf, timesIn, voteIn } from './pins.ts';
+  import { isUnpicked, numberOf, numbersFor, pairOf, timesIn, voteIn } from './pins.ts';
 
   /** An officer's stamps. Rows are added at the top as the round goes on, so no stamp ever moves. */
   interface Props {
@@ -50,7 +51,7 @@
   const isOpen = (...types: readonly PlayerCommand['type'][]): boolean | undefined =>
     pace === null ? undefined : pace.open !== null && types.includes(pace.open);
   const waitFor = (move: PlayerCommand): number =>
-    pace === null ? 0 : Math.ceil((notBefore(play.view, move) - pace.now) / 1000);
+    pace === null ? 0 : secondsUntil(play.view, notBefore(play.view, move), pace.now);
 
   /** Where a campaign's mistakes play out, relying on too few letters is one of them. Picking none is a step left out. */
   function needsPicks(supports: (letter: Letter) => boolean): boolean {
@@ -75,13 +76,9 @@
   /** The last request again, to the generals who haven't answered it. If all have, it goes to all, except in a campaign. */
   const resending = $derived.by((): PlayerCommand | null => {
     if (last === undefined) return null;
-    const asks = play.view.sent.filter((letter) => letter.kind === last.kind && letter.n === last.n);
-    const replies = lettersOf(play.view).filter((letter) => 're' in letter && asks.some(({ id }) => id === letter.re));
     const all = generalsFor(last.kind);
-    const silent = all.filter((general) => !replies.some(({ from }) => from === general));
-    if (silent.length === 0 && pace !== null) return null;
-    const [to, n] = [silent.length === 0 || asked?.type === last.kind ? all : silent, last.n];
-    return last.kind === 'prepare' ? { type: 'prepare', to, n } : { type: 'accept', to, n, value: last.value };
+    const silent = silentOf(play.view, all);
+    return resendTo(play.view, pace === null && (silent.length === 0 || asked?.type === last.kind) ? all : silent);
   });
 
   function announcing(value: string): PlayerCommand {

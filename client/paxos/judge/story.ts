@@ -41,7 +41,7 @@ export function storyOf(verdict: Verdict, index: SessionIndex | null, reader: Re
   const won = plain ? battle.outcome === 'victory' : hasWon(verdict) || (outcome === 'consensus' && !isFought);
   const insight = seat === null || plain ? null : insightOf(index, verdict, seat);
   const isLucky = battle.outcome === 'victory' && !hasWon(verdict);
-  const deeds = (game === null ? [] : deedsIn(game)).map((deed) => ({ seat: deed.seat, words: deedWords(deed) }));
+  const deeds = (game === null ? [] : deedsIn(game)).map((deed) => ({ ...deed, words: deedWords(deed) }));
   const orders = ordersWords(battle).map(cast.sentence).join(' ');
   return {
     beats: (game === null ? [] : pointsIn(game)).map((point) => ({ ...point, ...beatOf(point, telling) })),
@@ -59,6 +59,7 @@ export function storyOf(verdict: Verdict, index: SessionIndex | null, reader: Re
     insight: insight && insightWords(insight, cast),
     credits: creditsOf(deeds, reader),
     upset: outcome === 'broken' ? 'broken' : isLucky ? 'lucky' : null,
+    deeds,
     catches: telling.catches,
   };
 }

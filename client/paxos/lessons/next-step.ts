@@ -1,10 +1,10 @@
 /** What a player's desk asks of them now. Each call reads the current language, so the calling page updates. */
-import { armyOf, isAcceptor, proposerOf } from '../../../shared/game/seats.ts';
+import { acceptorsOf, armyOf, isAcceptor, proposerOf, proposersOf, type Seat } from '../../../shared/game/seats.ts';
 import { firstKnownAt } from '../../../shared/paxos/knowledge.ts';
 import { actIn } from '../../../shared/paxos/lessons/decisions.ts';
 import { isRequest, type Request } from '../../../shared/paxos/letters.ts';
 import { firstOwnNumbers } from '../../../shared/paxos/own-numbers.ts';
-import { nextBallotAt } from '../../../shared/paxos/play/back-off.ts';
+import { nextBallotAt, notBefore } from '../../../shared/paxos/play/back-off.ts';
 import { dutifully } from '../../../shared/paxos/play/bots/general-bot.ts';
 import { roundInHand } from '../../../shared/paxos/play/bots/officer-bot.ts';
 import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
@@ -22,6 +22,7 @@ import { decisionWords, helpWords } from './decision-words.ts';
 import type { LessonContext } from './lesson-context.svelte.ts';
 import { cueOf } from './part.ts';
 import { cueActionWords } from './script-words.ts';
+import { resendTo, secondsUntil, silentOf } from './waits.ts';
 
 export interface NextStep {
   readonly words: string;
@@ -106,18 +107,34 @@ function inCampaign(view: PlayerView, now: number, cast: Cast): NextStep {
   }
 }
 
-/** Why an officer in a campaign has to wait, and for how long. */
+/** What an officer in a campaign can do while no step is due. Failing that, why they wait, and for how long. */
 function betweenSteps(view: PlayerView, now: number, cast: Cast): NextStep {
-  if (hasLearnt(view)) return waitFor(m.officer_advice_done());
-  const seconds = Math.ceil((nextBallotAt(view) - now) / 1000);
-  if (view.sent.length === 0) {
-    const who = cast.label(proposerOf(Math.max(1, armyOf(view.seat) - 1)));
-    return { ...waitFor(m.turn_first({ who })), countdown: m.turn_in({ seconds }) };
+  const isOpen = (move: PlayerCommand | null): boolean => move !== null && notBefore(view, move) <= now;
+  if (hasLearnt(view)) {
+    const last = view.sent.findLast((letter) => letter.kind === 'announce');
+    const canRepeat = last !== undefined && isOpen({ type: 'announce', to: [last.to], value: last.value });
+    return waitFor(canRepeat ? m.turn_announce_again() : m.officer_advice_done());
   }
-  if (!isRefused(view)) return waitFor(seconds > 0 ? m.lesson_under_way() : m.lesson_wait_or_retry());
-  return seconds > 0
-    ? { ...waitFor(m.turn_outbid()), countdown: m.turn_again_in({ seconds }) }
-    : waitFor(m.turn_retry());
+  const seconds = secondsUntil(view, nextBallotAt(view), now);
+  const canResend = isOpen(resendTo(view, silentOf(view, acceptorsOf(view.header.armies))));
+  if (view.sent.length > 0 && !isRefused(view)) {
+    if (canResend) return waitFor(m.turn_resend());
+    return waitFor(seconds > 0 ? m.lesson_under_way() : m.lesson_wait_or_retry());
+  }
+  if (seconds === 0) return waitFor(m.turn_retry());
+  if (canResend) return waitFor(m.turn_outbid_resend());
+  if (seconds === Infinity) return waitFor(m.turn_too_late());
+  if (view.sent.length > 0) return { ...waitFor(m.turn_outbid()), countdown: m.turn_again_in({ seconds }) };
+  const before = officerBefore(view);
+  const words = before === undefined ? m.lesson_turn_later() : m.turn_first({ who: cast.label(before) });
+  return { ...waitFor(words), countdown: m.turn_in({ seconds }) };
+}
+
+/** The last officer to start before this one's first ballot. Some officers sit the night out. */
+function officerBefore(view: PlayerView): Seat | undefined {
+  const starts: readonly (number | null)[] = view.header.campaign?.backOff?.starts ?? [];
+  const earlier = starts.filter((start) => start !== null).filter((start) => start < nextBallotAt(view));
+  return proposersOf(view.header.armies)[starts.indexOf(Math.max(...earlier))];
 }
 
 function answering(here: LessonContext, view: PlayerView, letter: Request, cast: Cast): NextStep {

@@ -24,8 +24,8 @@ function outcomeWords(outcome: string): string {
 
 function knewWords({ knows, told }: Verdict, seat: Seat): string {
   const [known, heard] = [knows[seat], told[seat]];
-  if (known) return m.verdict_you_knew({ value: known.value, seq: known.seq });
-  return heard ? m.verdict_you_were_told({ value: heard.value, seq: heard.seq }) : m.verdict_you_never_knew();
+  if (known) return m.verdict_you_knew({ value: known.value });
+  return heard ? m.verdict_you_were_told({ value: heard.value }) : m.verdict_you_never_knew();
 }
 
 export default {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { CampaignView, RoomView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import type { RoomModel } from '../../play/room-model.svelte.ts';
@@ -7,7 +8,9 @@
   import NightTrack from '../NightTrack.svelte';
   import PlaceBadge from './PlaceBadge.svelte';
   import ReadyCheck from './ReadyCheck.svelte';
-  import { honoursOf, rankOf, STARS_A_NIGHT, totalStars } from './score.ts';
+  import { conductOf, type NightConduct } from './conduct.ts';
+  import { honoursOf } from './honours.ts';
+  import { rankOf, STARS_A_NIGHT, totalStars } from './score.ts';
 
   /** The end of a campaign: the team's score and rank, and an honour for each player. */
   interface Props {
@@ -24,6 +27,18 @@
   const most = $derived(STARS_A_NIGHT * campaign.length);
   const rank = $derived(rankOf(stars, most));
   const isJudged = $derived(campaign.nights.every((night) => night.stars !== null));
+
+  /** Null while the records are read. They are read again if a class releases them. */
+  let records = $state.raw<readonly (NightConduct | null)[] | null>(null);
+  const available = $derived(campaign.nights.map(({ session, open }) => `${session} ${open}`).join());
+  $effect(() => {
+    void available;
+    let current = true;
+    void untrack(() => Promise.all(campaign.nights.map((night) => conductOf(model, view, night)))).then((read) => {
+      if (current) records = read;
+    });
+    return () => (current = false);
+  });
 </script>
 
 <section class="card" aria-labelledby={uid}>
@@ -45,13 +60,15 @@
   <div class="body stack-3">
     <NightTrack {model} {view} {campaign} />
     {#if isJudged}
-      <ul aria-label={m.campaign_honours()}>
-        {#each honoursOf(campaign.nights) as { member, name, place, title, reason }, i (member)}
+      <ul aria-label={m.campaign_honours()} aria-busy={records === null}>
+        {#each honoursOf(campaign.nights, records ?? []) as { member, name, place, title, reason }, i (member)}
           <li class="ruled" style:--turn={i + 2}>
             <PlaceBadge {place} />
             <div>
-              <p class="heading-3"><PersonName {name} /> · <span class="honour">{title}</span></p>
-              <p class="muted small">{reason}</p>
+              <p class="heading-3">
+                <PersonName {name} />{#if records !== null}&nbsp;· <span class="honour">{title}</span>{/if}
+              </p>
+              <p class="muted small">{records === null ? m.judging_short() : reason}</p>
             </div>
           </li>
         {/each}

@@ -54,6 +54,7 @@ export function storyOf(verdict: Verdict, index: SessionIndex | null, reader: Re
       reader,
     ),
     upset: outcome === 'broken' ? 'broken' : null,
+    deeds: facts?.deeds ?? [],
     catches: voice.catches,
   };
 }

@@ -1,0 +1,81 @@
+<script lang="ts">
+  import { onMount, tick } from 'svelte';
+  import { m } from '../i18n/generated/messages.js';
+  import { library } from '../library/library.ts';
+  import { namesOn } from '../library/stored-names.ts';
+  import { titleOf } from '../library/words.ts';
+  import Icon from '../parts/Icon.svelte';
+  import { Ticking } from '../parts/ticking.svelte.ts';
+  import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { ReplayedGame } from '../replay/game.svelte.ts';
+  import { openBody, stampsOf } from '../replay/open-session.ts';
+  import { Playhead } from '../replay/playhead.svelte.ts';
+  import ReplayDesk from '../replay/ReplayDesk.svelte';
+
+  /** A night's replay inside the room, so that the player stays present. The model closes it when a night begins. */
+  let { model, id, seq }: { model: Pick<RoomModel, 'replay' | 'nextAt'>; id: string; seq: number } = $props();
+
+  const clock = new Ticking(() => performance.now());
+  const seconds = $derived(model.nextAt === null ? null : Math.max(0, Math.round((model.nextAt - clock.now) / 1000)));
+
+  async function open() {
+    const kept = await library.find(id);
+    const opened = kept && (await openBody(kept.body));
+    if (kept === null || opened?.ok !== true) throw new Error(`${id} can't be replayed`);
+    const head = new Playhead(stampsOf(opened.session));
+    head.go(seq);
+    return { game: new ReplayedGame(opened.session), head, name: titleOf(kept.card), names: namesOn(kept.card) };
+  }
+  const opening = open();
+
+  let heading: HTMLElement;
+
+  // With a history entry of its own, the browser's Back button closes the replay and doesn't leave the room.
+  onMount(() => {
+    const [{ href }, opened] = [location, id];
+    history.pushState({ ...history.state, replay: opened }, '');
+    scrollTo({ top: 0 });
+    heading.focus({ preventScroll: true });
+    return () => {
+      if (location.href === href && (history.state as { replay?: string } | null)?.replay === opened) history.back();
+      void tick().then(() => document.getElementById('content')?.focus({ preventScroll: true }));
+    };
+  });
+
+  function close(): void {
+    model.replay = null;
+  }
+</script>
+
+<svelte:window onpopstate={close} />
+
+<h1 class="hidden" tabindex="-1" bind:this={heading}>{m.replay_title()}</h1>
+<div class="way row-2 screen-only">
+  <button class="button plain" onclick={close}><Icon name="back" />{m.campaign_replay_back()}</button>
+  {#if seconds !== null}<b role="timer">{m.campaign_replay_next({ seconds })}</b>{/if}
+</div>
+{#await opening}
+  <p class="muted waiting-note" role="status">{m.replay_opening()}</p>
+{:then replay}
+  <ReplayDesk {...replay} entire />
+{:catch}
+  <p class="fault-text waiting-note" role="alert">{m.replay_failed()}</p>
+{/await}
+
+<style>
+  .way {
+    position: sticky;
+    z-index: 1;
+    top: 0;
+    justify-content: space-between;
+    padding: 0 var(--s-3) 0 var(--s-1);
+    border-bottom: 1px solid var(--edge);
+    background: var(--paper);
+  }
+  .button {
+    padding: 0 var(--s-2);
+  }
+  b {
+    font-variant-numeric: lining-nums tabular-nums;
+  }
+</style>

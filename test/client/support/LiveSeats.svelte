@@ -1,0 +1,17 @@
+<script lang="ts">
+  import { providePresence } from '../../../client/board/absence.ts';
+  import Board from '../../../client/board/Board.svelte';
+  import { namesAt, provideCast } from '../../../client/parts/cast.ts';
+  import type { RoomView } from '../../../shared/wire/room-view.ts';
+
+  /** The board with the context that a room's page gives it. */
+  let { view }: { view: RoomView } = $props();
+
+  provideCast(
+    () => view,
+    () => namesAt(view),
+  );
+  providePresence(() => view.seats);
+</script>
+
+<Board far={['A1', 'A2', 'A3']} near={['P1']} />
