@@ -87,15 +87,6 @@ describe('an officer', () => {
     expect([prompt(), canTap(/^Resend/)]).toEqual([m.turn_outbid_resend(), true]);
   });
 
-  test('loses the praise for a proposal when the next letter arrives', async () => {
-    const game = await promised(paxos('P1', { ...NIGHT, level: 'guided' })).sit();
-    await tap(ok(1), ok(2), 'Propose 06:00');
-    expect(document.body.textContent).toContain('Correct');
-    game.answer('A1');
-    await settled();
-    expect(document.body.textContent).not.toContain('Correct');
-  });
-
   test('can resend after a wait, and only while a general is silent', async () => {
     const game = await paxos('P1', NIGHT).by('P1', prepare(1)).answer('A1').sit();
     expect(screen.getByRole('button', { name: /^Resend.*allowed in 25 s/ })).toHaveProperty('disabled', true);

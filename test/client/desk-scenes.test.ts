@@ -106,12 +106,14 @@ describe('a lesson’s decision', () => {
     return { game, slips: () => slipsIn(header, builtIn('crossing').decisions, header.id).length };
   }
 
-  test('is asked without its answer, and praised if it is right at the first try', async () => {
-    const { slips } = await atDecision();
+  test('is asked without its answer, and praised until the next letter if it is right at the first try', async () => {
+    const { game, slips } = await atDecision();
     expect(prompt()).toBe(m.decide_accept({ n: 3 }));
     await tap(...PROMISES, 'Propose 07:00');
     await quiet();
     expect([slips(), page()]).toEqual([0, expect.stringContaining(m.right_accept({ n: 2, value: '07:00' }))]);
+    await game.wait();
+    expect(page()).not.toContain('Correct:');
   });
 
   test('counts as wrong after a blocked try', async () => {
