@@ -22,7 +22,6 @@ const ELSEWHERE = {
   ],
   editor: ['lesson_fault_goal_needs_saboteur', 'lesson_cites', 'own_step_claim'],
   replay: ['rule_label', 'diagram_mark_violation'],
-  pastGames: ['library_search_hint'],
 };
 
 const narrationOf = ({ scene }: Lesson): readonly Text[] =>
