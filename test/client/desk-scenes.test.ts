@@ -153,6 +153,7 @@ describe('a question', () => {
     expect(within(screen.getByRole('dialog')).getByRole('status').textContent).toMatch(/^Correct/);
     expect(screen.queryByRole('button', { name: 'Play again' })).toBeNull();
     await tap('Continue');
+    await tap(await screen.findByRole('button', { name: /^Skip/ }));
     expect(await screen.findByRole('button', { name: 'Play again' })).toBeTruthy();
   });
 });

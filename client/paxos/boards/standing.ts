@@ -59,6 +59,7 @@ function officerAt({ header, officers }: SessionIndex, seat: Proposer, seq: numb
   const { n, value, promises } = at(officers.get(seat), seq, BLANK_OFFICER);
   if (n === 0) return { title: m.replay_no_number(), look: 'blank' };
   if (value !== null) return { title: m.replay_proposes(), detail: pairSign({ n, value }) };
-  const detail = m.replay_promises({ count: promises.length, quorum: quorumOf(header.armies) });
+  const quorum = quorumOf(header.armies);
+  const detail = m.replay_promises({ count: Math.min(promises.length, quorum), quorum });
   return { title: m.replay_asks({ n }), detail };
 }
