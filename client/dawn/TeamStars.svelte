@@ -26,7 +26,7 @@
         <path d="M12 1.8l3 6.7 7.3.8-5.4 4.9 1.5 7.2L12 17.7l-6.4 3.7 1.5-7.2-5.4-4.9L9 8.5z" />
       </svg>
       <p class="breaks">
-        <b>{label()}</b>
+        <b class:missed={!stars[star]}>{label()}</b>
         {#if !stars[star]}<span class="muted">{cast.sentence(misses[star])}</span>{/if}
       </p>
     </li>
@@ -37,6 +37,8 @@
   ul {
     display: grid;
     gap: var(--s-1);
+    /* A star that flies in must not widen the page. */
+    overflow-x: clip;
   }
   li {
     display: flex;
@@ -47,6 +49,10 @@
   b {
     margin-right: var(--s-1);
     font: 700 var(--text-3) / 1.2 var(--font-display);
+  }
+  .missed {
+    color: var(--ink-2);
+    text-decoration: line-through;
   }
   svg {
     flex: none;

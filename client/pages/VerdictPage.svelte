@@ -130,9 +130,10 @@
         </div>
       </Fold>
       {#if lesson === null || !solo}
-        <Fold heading={more ? m.verdict_next() : m.lobby_seats()}>
+        <Fold heading={more && view.campaign === null ? m.verdict_next() : m.lobby_seats()}>
           <div class="stack-3">
             {#if lesson !== null && view.you.host}{@render next()}{/if}
+            {#if view.campaign !== null && more}<p class="muted">{m.campaign_seats_rotate()}</p>{/if}
             {#if view.attempt === null}<SeatBoard {model} {view} />{/if}
             <WatcherList {model} {view} />
             {#if view.you.host}<SettingsForm {model} />

@@ -163,6 +163,6 @@ export function asRed(story: Story): Story {
 
 function catchWords(catches: Story['catches']): string {
   const kinds = [...new Set(catches)];
-  const say = kinds.length > 3 ? m.dawn_red_caught_many : m.dawn_red_caught;
+  const say = catches.length > Math.min(3, kinds.length) ? m.dawn_red_caught_many : m.dawn_red_caught;
   return say({ count: catches.length, letters: listed(kinds.slice(0, 3)) });
 }

@@ -51,7 +51,7 @@ describe('between nights', () => {
   test('Ready comes first, with who is awaited, the countdown, the next seat and the score', async () => {
     const arrange = afterNight(2, 'Bo', { ready: ['Ada'], next: 'P2' }, counting(2));
     expect(screen.getAllByRole('button')[0]?.textContent.trim()).toBe('Ready');
-    expect(screen.getByRole('status').textContent).toBe('Waiting for Cy');
+    expect(screen.getByRole('status').textContent).toBe('Waiting for you and Cy');
     expect(screen.getByRole('timer').textContent).toBe('Starts in 30 s');
     for (const text of ['Night 3: Stragglers', 'You’ll be officer 2.', '6 of 6 stars so far']) screen.getByText(text);
     expect(screen.getAllByRole('button', { name: /^Replay night/ })).toHaveLength(2);
@@ -64,7 +64,7 @@ describe('between nights', () => {
     expect(screen.getByRole('status').textContent).toBe('The first Ready starts a countdown.');
     cleanup();
     afterNight(2, 'Bo', {}, counting(2));
-    expect(screen.getByRole('status').textContent).toBe('Waiting for Ada and Cy');
+    expect(screen.getByRole('status').textContent).toBe('Waiting for you, Ada and Cy');
   });
 
   test('a host who is ready can take it back, or start without the others', async () => {

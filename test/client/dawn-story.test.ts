@@ -144,7 +144,7 @@ describe('the cause', () => {
     ['break-g2', 'Had Bo written down #2, agreement would have held.'],
     ['break-g3', 'Had Bo rejected #1, agreement would have held.'],
     ['break-g8', 'Had Bo written down #1 06:00, Pia would have proposed 06:00.'],
-    ['break-o1', 'Had Pia waited for a majority of promises, agreement would have held.'],
+    ['break-o1', 'Without that proposal, agreement would have held.'],
     ['break-o3', 'Had Pia proposed 06:00, as the rules required, agreement would have held.'],
     ['two-to-blame', 'It would have taken 2 corrections to save the agreement.'],
   ])('of %s is told as what would have saved it, and the slip is on the board', (name, words) => {
@@ -153,14 +153,21 @@ describe('the cause', () => {
     expect(beats.filter(({ type }) => type === 'slip')).not.toEqual([]);
   });
 
-  test('of a victory mentions a harmless slip once, as lucky', () => {
+  test('of a victory shows a harmless slip on the board, and calls it lucky', () => {
     const { headline, cause, points, misses, credits } = tell(scene(`${CARELESS(WON)}A3 orders attack 06:00`));
     expect(headline).toEqual({ words: 'Agreed on 06:00, with a lucky escape', won: true });
     expect(misses.clean).toBe(
       'Al broke the rule “Write the number down before you promise it”. Luckily, the agreement held.',
     );
-    expect([...cause, ...points].join()).not.toMatch(/rule|luck/i);
+    expect(cause.join()).not.toMatch(/rule|luck/i);
+    expect(points.filter((words) => words.startsWith('Al broke the rule'))).toHaveLength(1);
     expect(credits.A1).not.toContain('promise');
+  });
+
+  test('of a proposal on one promise that arrived twice names the copy', () => {
+    const moves = 'P1 prepare 1 -> A1 A2\ndeliver prepare 1\nA1 promises\ndeliver promise 1\ndeliver again promise 1\n';
+    const { points } = tell(scene(`${moves}P1 accept 1 06:00 -> A1 A2`));
+    expect(points).toContain('Ann proposed 06:00 without enough promises: Al’s arrived twice, but counts only once.');
   });
 
   const raid = (seat) => ({ more: [{ type: 'crashed', seat }] });

@@ -75,6 +75,7 @@ describe('a whole campaign', () => {
       }
       expect(roles.map(({ size }) => size)).toEqual(friends.map(() => 2));
       expect(host.view?.campaign).toMatchObject({ round: 2, night: 1, nights: [] });
+      expect(room().game?.header.level).toBe('exam');
       expect(room().state.red).toBeNull();
       expect(world.errors).toEqual([]);
     },

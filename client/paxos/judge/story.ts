@@ -6,7 +6,14 @@ import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { Letter } from '../../../shared/paxos/letters.ts';
 import { endsOnChoice, insightOf } from '../../../shared/paxos/replay/reasons.ts';
 import type { SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
-import { ballotFor, gameOf, votesFor, type Ballot, type Game } from '../../../shared/paxos/story/ballots.ts';
+import {
+  ballotFor,
+  copiedPromise,
+  gameOf,
+  votesFor,
+  type Ballot,
+  type Game,
+} from '../../../shared/paxos/story/ballots.ts';
 import {
   falseNews,
   outbidIn,
@@ -181,7 +188,10 @@ function blameWords(telling: Telling): readonly string[] {
     case 'propose':
       return [m.dawn_if_proposed({ ...params, value: instead.value })];
     case 'wait':
-      return [m.dawn_if_waited(params)];
+      return [
+        slipWords(blamed, game.trails.find(({ sent }) => sent === blamed.seq)?.letter, telling),
+        m.dawn_if_waited(params),
+      ];
     case 'keep-rule':
       return [m.dawn_if_kept({ ...params, name: charged(blamed).name })];
   }
@@ -303,13 +313,15 @@ function beatOf(point: Point, telling: Telling): Pick<Beat, 'words' | 'seats' | 
 }
 
 /** The commonest slips are told as what happened. The others go by their rule's name. */
-function slipWords(slip: Violation, letter: Letter | undefined, { who, charged }: Telling): string {
+function slipWords(slip: Violation, letter: Letter | undefined, { game, who, label, charged }: Telling): string {
   const by = who(slip.by);
   if (slip.rule === 'G4') return m.dawn_slip_hid({ who: by });
   if (letter !== undefined && 'value' in letter) {
     const { value } = letter;
     if (letter.kind === 'announce') return m.dawn_false_news({ who: by, value });
     if (slip.rule === 'O3') return m.dawn_slip_own({ who: by, value });
+    const copied = slip.rule === 'O1' && game !== null ? copiedPromise(game, letter, slip.seq) : undefined;
+    if (copied !== undefined) return m.dawn_slip_copy({ who: by, value, general: label(copied.from) });
     if (slip.rule === 'O1') return m.dawn_slip_early({ who: by, value });
     if (slip.rule === 'G3') return m.dawn_slip_lower({ who: by, n: letter.n });
   }

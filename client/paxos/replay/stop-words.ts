@@ -99,6 +99,7 @@ const BATTLES = {
   victory: m.tour_battle_victory,
   luck: m.tour_battle_luck,
   risky: m.tour_battle_risky,
+  broken: m.tour_battle_broken,
   defeat: m.tour_battle_defeat,
   stalemate: m.tour_battle_stalemate,
 } as const;

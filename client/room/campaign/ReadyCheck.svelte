@@ -26,6 +26,10 @@
   const players = $derived(people.filter(({ place, here }) => place !== null && here));
   const awaited = $derived(players.filter(({ member }) => !campaign.ready.includes(member)));
   const others = $derived(awaited.filter(({ member }) => member !== view.you.member));
+  const names = $derived([
+    ...(others.length < awaited.length ? [m.valley_you()] : []),
+    ...others.map(({ name }) => name ?? m.room_nameless()),
+  ]);
   const label = $derived.by(() => {
     if (campaign.night === campaign.length) return m.host_start_again();
     return isSolo ? m.campaign_next_night() : m.campaign_ready();
@@ -69,7 +73,7 @@
       <p class="breaks" role="status">
         {#if campaign.ready.length === 0 && seconds === null}{m.campaign_when_ready()}
         {:else if others.length > 0}
-          {m.campaign_waiting({ names: listed(others.map(({ name }) => name ?? m.room_nameless())) })}
+          {m.campaign_waiting({ names: listed(names) })}
         {:else if awaited.length > 0}{m.campaign_waiting_you()}{/if}
       </p>
       {#if seconds !== null}<b class="heading-4" role="timer">{m.mission_next_in({ seconds })}</b>{/if}

@@ -175,14 +175,15 @@ const LAST_ORDERS_MS = 20_000;
 
 /** The plot follows from the game's secret seed, so not even the host can know it. */
 function nightHeader({ settings, chairs, red, nights }: RoomState, session: string, seed: string): GameHeader {
-  const { id, number, length } = nightOf(settings, settings.mission ?? 1);
+  const { id, length } = nightOf(settings, settings.mission ?? 1);
   const people = [...chairs].flatMap(([seat, { member, bot }]) => (member === null || bot ? [] : [seat]));
   const earlier = nights
     .slice(-length)
     .flatMap((night) => (night.score === null ? [] : [{ length: night.score.length, red: redIn(night) !== null }]));
   const table = { id, armies: settings.armies, people, red: red !== null, earlier };
   const { catches, backOff, ...dealt } = partOf(settings, 'hosting').dealNight(table, new Dice(`${seed} plot`));
-  const level = number === 1 ? 'guided' : 'exam';
+  // Only the room's very first night is guided. Those who play again know the rules.
+  const level = (settings.mission ?? 1) === 1 ? 'guided' : 'exam';
   return {
     ...gameHeader({ ...settings, ...dealt, level, dawn: LAST_ORDERS_MS }, session, seed),
     campaign: { ends: dealt.night, ...(catches !== undefined && { catches }), ...(backOff && { backOff }) },

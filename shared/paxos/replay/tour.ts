@@ -56,8 +56,8 @@ export type Stop = { readonly seq: number } & (
   | { readonly type: 'letter'; readonly seat: Seat; readonly to: Seat; readonly arrived: boolean }
   /** Something is chosen, and these generals neither knew it nor were told. */
   | { readonly type: 'unknowing'; readonly generals: readonly Acceptor[] }
-  /** `luck`: a victory by guessing. `risky`: a victory after a player broke a rule that protects agreement. */
-  | { readonly type: 'battle'; readonly outcome: Verdict['battle']['outcome'] | 'luck' | 'risky' }
+  /** `luck`: a victory by guessing. `risky`: after a move that endangered agreement. `broken`: after agreement broke. */
+  | { readonly type: 'battle'; readonly outcome: Verdict['battle']['outcome'] | 'luck' | 'risky' | 'broken' }
 );
 
 /** A viewer cannot follow more stops. The least important ones are dropped first. */
@@ -102,8 +102,9 @@ function stopsOf(index: SessionIndex, verdict: Verdict): readonly Stop[] {
   return stops.sort((a, b) => a.seq - b.seq);
 }
 
-function battleOutcome({ battle, violations }: Verdict): Extract<Stop, { type: 'battle' }>['outcome'] {
+function battleOutcome({ battle, outcome, violations }: Verdict): Extract<Stop, { type: 'battle' }>['outcome'] {
   if (battle.outcome !== 'victory') return battle.outcome;
+  if (outcome === 'broken') return 'broken';
   if (!battle.earned) return 'luck';
   return violations.some(({ severity, world }) => severity === 'unsafe' && world !== true) ? 'risky' : 'victory';
 }

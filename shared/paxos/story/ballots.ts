@@ -73,6 +73,13 @@ export function ballotFor({ ballots }: Game, pair: Pair): Ballot | undefined {
   return ballots.find(({ trails }) => trails.some(({ letter }) => letter.kind === 'accept' && samePair(letter, pair)));
 }
 
+/** A promise for this pair's number that had reached the officer twice before this event. */
+export function copiedPromise(game: Game, pair: Pair, before: number): PromiseLetter | undefined {
+  const arrivals = (id: string): number =>
+    game.index.events.filter((event) => event.type === 'delivered' && event.letter === id && event.seq < before).length;
+  return ballotFor(game, pair)?.promises.find(({ id }) => arrivals(id) > 1);
+}
+
 /** The generals who accepted a pair, in order, up to the one who made it chosen. */
 export function votesFor({ index, quorum }: Game, pair: Pair): readonly { by: Acceptor; seq: number }[] {
   return index.seen

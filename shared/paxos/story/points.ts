@@ -47,6 +47,10 @@ export function pointsIn(game: Game): readonly Point[] {
     ...chosen,
     ...(lie === null ? [] : [slip(game, lie.slip)]),
     ...stalls,
+    ...verdict.violations
+      .filter(({ severity, root }) => severity === 'unsafe' && root)
+      .slice(0, 1)
+      .map((one) => slip(game, one)),
     ...catches,
     ...(proof === null ? [] : [proved(game, proof)]),
     ...carried.filter(({ seq }) => seq < (proof?.seq ?? Infinity)).flatMap(proposal),
