@@ -203,6 +203,9 @@
     margin-inline: -1.5rem;
     white-space: nowrap;
   }
+  .wide .camps {
+    overflow-x: clip;
+  }
   .name :is(b, small) {
     display: block;
     overflow: hidden;

@@ -118,7 +118,7 @@ async function play(phone: Page): Promise<number> {
   await optionsOn(phone).first().tap();
   const result = await phone
     .getByRole('dialog')
-    .getByText(/^(答对了|不对)。/)
+    .getByText(/^(答对了。|不对，)/)
     .innerText();
   await phone.getByRole('button', { name: '继续' }).tap();
   await expect(verdictOn(phone)).toBeVisible();
