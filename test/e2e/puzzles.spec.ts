@@ -32,7 +32,7 @@ function misplacedMoves(page: Page): Promise<readonly unknown[]> {
 
 // The site has an origin of its own, which the usual fixture would report.
 unwatched(
-  'offline, every puzzle is solved on par and repaired, and an attack opens in the replay',
+  'offline, every puzzle is solved on par and repaired, and an attack opens in the replay @long',
   async ({ page }, info) => {
     const { server, home } = await serveSite(info.outputPath('site'));
     await page.goto(home);

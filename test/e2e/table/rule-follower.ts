@@ -36,7 +36,7 @@ export class RuleFollower {
   async play(): Promise<void> {
     const page = this.#page;
     const moves: readonly (readonly [prompt: RegExp, move: () => Promise<void>])[] = [
-      [/asks for your promise$|proposes a time$/, () => this.#reply()],
+      [/asks for your promise\s*$|proposes a time\s*$/, () => this.#reply()],
       [/^Order your army|Give your army its order|give your last order/, () => this.#order()],
       [/^(Tell the other army|Send the time back)/, () => this.#tell()],
       [/^(Ask the generals|Which number|No majority yet)/, () => this.#ask()],
