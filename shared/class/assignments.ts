@@ -5,6 +5,9 @@ import type { Result } from '../lessons/result.ts';
 import { askingSteps } from '../lessons/scene-questions.ts';
 import type { PuzzleId } from '../puzzles/puzzles.ts';
 import { conceptsOf, type Concept } from '../questions/concepts.ts';
+import type { ClassEvent } from './events.ts';
+import { withEntry } from './persistent-map.ts';
+import type { ClassState } from './state.ts';
 
 /** Each keeps a lesson of up to 12 KiB, and the class is held in memory. */
 export const MOST_ASSIGNMENTS = 20;
@@ -64,13 +67,7 @@ export interface Attempt {
   readonly result: Result | null;
 }
 
-interface Assigning {
-  /** The first one is number 1. */
-  readonly assignments: readonly Assignment[];
-  /** By the code of the room that each is played in. */
-  readonly attempts: ReadonlyMap<string, Attempt>;
-  readonly worksheets: readonly Pick<Attempt, 'assignment' | 'person'>[];
-}
+type Assigning = Pick<ClassState, 'assignments' | 'attempts' | 'worksheets'>;
 
 /** Null if the assignment does not exist or was removed. */
 export function assignmentIn({ assignments }: Assigning, number: number): Assignment | null {
@@ -86,12 +83,28 @@ export function attemptsAt({ attempts }: Assigning, assignment: number): readonl
   return [...attempts.values()].filter((attempt) => attempt.assignment === assignment);
 }
 
+export function evolveAttempts(state: ClassState, event: Extract<ClassEvent, { type: 'attempted' }>): ClassState {
+  const { assignment, person, token, room, role, at } = event;
+  const byPerson = state.attemptRooms.get(assignment);
+  const rooms = byPerson?.get(person) ?? [];
+  const number = Math.max(0, ...rooms.map((one) => state.attempts.get(one)?.number ?? 0)) + 1;
+  const attempt: Attempt = { assignment, person, number, token, room, role, at, session: null, result: null };
+  return {
+    ...state,
+    attempts: withEntry(state.attempts, room, attempt),
+    attemptRooms: withEntry(state.attemptRooms, assignment, withEntry(byPerson, person, [...rooms, room])),
+    people: Math.max(state.people, Number(person.slice(1))),
+  };
+}
+
 /** The people with attempts or worksheets at assignments that were not removed. */
 export function peopleIn(state: Assigning): ReadonlySet<Person> {
-  const seen = [...state.attempts.values(), ...state.worksheets].filter(
-    ({ assignment }) => assignmentIn(state, assignment) !== null,
-  );
-  return new Set(seen.map(({ person }) => person));
+  const seen = new Set<Person>();
+  for (const [assignment, sheets] of state.worksheets) {
+    if (assignmentIn(state, assignment) !== null) for (const person of sheets.keys()) seen.add(person);
+  }
+  for (const { assignment, person } of state.attempts.values()) if (assignmentIn(state, assignment)) seen.add(person);
+  return seen;
 }
 
 /** The attempt whose token has this hash. */

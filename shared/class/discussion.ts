@@ -6,6 +6,7 @@ import type { ClassCommand } from './commands.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import type { Evidence } from './evidence.ts';
+import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
 
 export const STAGES = ['first-vote', 'talk', 'second-vote', 'revealed'] as const;
@@ -202,7 +203,7 @@ export function evolveDiscussions({ discussions, meeting }: ClassState, event: D
   if (last === undefined) return discussions;
   if (event.type === 'discussion-advanced') return discussions.with(-1, { ...last, stage: event.stage });
   const round = roundOf(last.stage) ?? 'first';
-  return discussions.with(-1, { ...last, [round]: new Map(last[round]).set(event.student, event.option) });
+  return discussions.with(-1, { ...last, [round]: withEntry(last[round], event.student, event.option) });
 }
 
 function viewOf({ number, stage, question, origin, first, second }: Discussion): DiscussionView {

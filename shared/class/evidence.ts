@@ -8,6 +8,7 @@ import type { Seat } from '../game/seats.ts';
 import type { RuleId } from '../protocols.ts';
 import type { Concept, Misconception, Topic } from '../questions/concepts.ts';
 import type { Question } from '../questions/question.ts';
+import { withEntry } from './persistent-map.ts';
 
 /** A decision in a game. It holds enough to describe the move after the game has been deleted. */
 export interface MoveSource {
@@ -110,16 +111,18 @@ export function isUnanswered({ source }: Evidence): boolean {
 }
 
 export function evolvePortfolio(portfolio: Portfolio, event: EvidenceEvent): Portfolio {
-  const all = new Map(workIn(portfolio, event.scope));
+  let all = workIn(portfolio, event.scope);
   for (const who of [event.who].flat()) {
-    const { evidence, activities } = all.get(who) ?? NO_WORK;
-    if (event.type === 'observed') all.set(who, { activities, evidence: firstAttempts(evidence, event.evidence) });
+    const work = all.get(who) ?? NO_WORK;
+    const { evidence, activities } = work;
+    if (event.type === 'observed')
+      all = withEntry(all, who, { ...work, evidence: firstAttempts(evidence, event.evidence) });
     else {
       const done = event.done || activities[event.activity] === true;
-      all.set(who, { evidence, activities: { ...activities, [event.activity]: done } });
+      all = withEntry(all, who, { ...work, activities: { ...activities, [event.activity]: done } });
     }
   }
-  return new Map(portfolio).set(scopeKey(event.scope), all);
+  return withEntry(portfolio, scopeKey(event.scope), all);
 }
 
 function firstAttempts(known: readonly Evidence[], added: readonly Evidence[]): readonly Evidence[] {

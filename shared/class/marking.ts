@@ -1,6 +1,7 @@
 /** Tracks which games still have to be marked, and which mark the instructor has picked as the grade. */
 import { scopeKey, type EvidenceEvent, type Scope } from './evidence.ts';
 import type { MarkKind } from './marks.ts';
+import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
 
 export interface Marking {
@@ -42,11 +43,11 @@ export function decideMarking(
 export function evolveMarking(marking: Marking, event: MarkingEvent): Marking {
   if (event.type === 'graded-by') return { ...marking, gradeBy: event.mark };
   const game = marking.games.get(event.session);
-  return game ? { ...marking, games: new Map(marking.games).set(event.session, { ...game, marked: true }) } : marking;
+  return game ? { ...marking, games: withEntry(marking.games, event.session, { ...game, marked: true }) } : marking;
 }
 
 export function withGameToMark(marking: Marking, session: string, scope: Scope | undefined): Marking {
-  return scope ? { ...marking, games: new Map(marking.games).set(session, { scope, marked: false }) } : marking;
+  return scope ? { ...marking, games: withEntry(marking.games, session, { scope, marked: false }) } : marking;
 }
 
 /** What a game that begins in this room counts towards. */

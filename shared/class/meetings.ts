@@ -154,6 +154,7 @@ function minutesOf(steps: readonly PlanStep[]): number {
 }
 
 function withAbsent(state: ClassState, who: readonly Student[]): ClassState {
-  const students = new Map([...state.students].filter(([student]) => !who.includes(student)));
+  const gone = new Set(who);
+  const students = new Map([...state.students].filter(([student]) => !gone.has(student)));
   return { ...state, students, absent: new Map([...everyStudent(state)].filter(([one]) => !students.has(one))) };
 }

@@ -10,6 +10,7 @@ import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from './evidence.ts';
 import { nextConcept } from './next-concept.ts';
+import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
 
 /** An exit ticket has two more questions than its step has minutes, within these bounds. */
@@ -106,7 +107,7 @@ export function decideQuiz(state: ClassState, quiz: Quiz | null, command: QuizCo
 }
 
 export function evolveQuizzes(quizzes: Quizzes, { quiz, concept, seed }: QuizEvent): Quizzes {
-  return new Map(quizzes).set(quiz, [...(quizzes.get(quiz) ?? []), { concept, seed }]);
+  return withEntry(quizzes, quiz, [...(quizzes.get(quiz) ?? []), { concept, seed }]);
 }
 
 /**

@@ -2,12 +2,13 @@
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Member } from '../room/events.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../room/settings.ts';
-import { attemptsAt, type Assignment, type AssignmentTerms, type Attempt } from './assignments.ts';
+import { evolveAttempts, type Assignment, type AssignmentTerms, type Attempt, type Person } from './assignments.ts';
 import { evolveDiscussions, type Discussion } from './discussion.ts';
 import { evolvePortfolio, type Portfolio } from './evidence.ts';
 import { legacyGrades } from './legacy-grades.ts';
 import { evolveMarking, NO_MARKING, withGameToMark, type Marking } from './marking.ts';
 import { evolveMeetings, NO_TERM, type Term } from './meetings.ts';
+import { withEntry, withoutEntry } from './persistent-map.ts';
 import { FIRST_PLAN, SLIDES, type Plan } from './plan.ts';
 import type { MissionSet } from './missions.ts';
 import { evolveSheets, NO_SHEETS, type Sheets } from './progress-sheets.ts';
@@ -88,7 +89,10 @@ export interface ClassState {
   readonly assignments: readonly Assignment[];
   /** By the code of the room that each is played in. */
   readonly attempts: ReadonlyMap<string, Attempt>;
-  readonly worksheets: readonly Worksheet[];
+  /** The rooms of the attempts, by assignment and person. Those of deleted attempts stay listed. */
+  readonly attemptRooms: ReadonlyMap<number, ReadonlyMap<Person, readonly string[]>>;
+  /** By assignment and person. */
+  readonly worksheets: ReadonlyMap<number, ReadonlyMap<Person, Worksheet>>;
   readonly quizzes: Quizzes;
   readonly warmUp: WarmUp;
   /** The number of people who ever began an attempt or a worksheet. It determines the next pseudonym. */
@@ -125,7 +129,8 @@ export const NO_CLASS: ClassState = {
   lessons: new Map(),
   assignments: [],
   attempts: new Map(),
-  worksheets: [],
+  attemptRooms: new Map(),
+  worksheets: new Map(),
   quizzes: new Map(),
   warmUp: NO_WARM_UP,
   people: 0,
@@ -177,23 +182,20 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'listed':
       return { ...state, listedOnly: event.only };
     case 'arrived': {
-      const students = new Map(state.students).set(event.student, { token: event.token, place: null });
-      const absent = new Map(state.absent);
-      const hasReturned = absent.delete(event.student);
-      return { ...state, students, absent, arrived: state.arrived + (hasReturned ? 0 : 1) };
+      const students = withEntry(state.students, event.student, { token: event.token, place: null });
+      const arrived = state.arrived + (state.absent.has(event.student) ? 0 : 1);
+      return { ...state, students, absent: withoutEntry(state.absent, event.student), arrived };
     }
     case 'rekeyed': {
       if (state.absent.has(event.student))
-        return { ...state, absent: new Map(state.absent).set(event.student, event.token) };
+        return { ...state, absent: withEntry(state.absent, event.student, event.token) };
       const enrolled = state.students.get(event.student);
       if (!enrolled) return state;
-      return { ...state, students: new Map(state.students).set(event.student, { ...enrolled, token: event.token }) };
+      return { ...state, students: withEntry(state.students, event.student, { ...enrolled, token: event.token }) };
     }
     case 'left': {
-      const students = new Map(state.students);
-      const absent = new Map(state.absent);
-      students.delete(event.student);
-      absent.delete(event.student);
+      const students = withoutEntry(state.students, event.student);
+      const absent = withoutEntry(state.absent, event.student);
       return { ...state, students, absent };
     }
     case 'went-home':
@@ -216,14 +218,14 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'placed': {
       const enrolled = state.students.get(event.student);
       if (!enrolled) return state;
-      return { ...state, students: new Map(state.students).set(event.student, { ...enrolled, place: event.place }) };
+      return { ...state, students: withEntry(state.students, event.student, { ...enrolled, place: event.place }) };
     }
     case 'enrolled': {
       const members = new Map([...(state.members.get(event.room) ?? []), ...Object.entries(event.members)]);
-      return { ...state, members: new Map(state.members).set(event.room, members) };
+      return { ...state, members: withEntry(state.members, event.room, members) };
     }
     case 'mission-set':
-      return { ...state, missions: new Map(state.missions).set(event.room, event) };
+      return { ...state, missions: withEntry(state.missions, event.room, event) };
     case 'round':
       return { ...state, round: event.round };
     case 'played': {
@@ -232,7 +234,7 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       const of = assignment === undefined ? {} : { assignment };
       const game: Played = { round: state.round, room, session, at, lesson, gone: false, ...of };
       const marking = withGameToMark(state.marking, session, event.scope);
-      return { ...state, marking, played: [...state.played, game], attempts: withAttempt(state, room, { session }) };
+      return { ...state, marking, played: state.played.concat(game), attempts: withAttempt(state, room, { session }) };
     }
     case 'erased': {
       const { session, due = false } = event;
@@ -249,7 +251,7 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       return { ...state, played, attempts, members };
     }
     case 'lesson-kept':
-      return { ...state, lessons: new Map(state.lessons).set(event.lesson.id, event.lesson) };
+      return { ...state, lessons: withEntry(state.lessons, event.lesson.id, event.lesson) };
     case 'lesson-dropped':
       return { ...state, lessons: new Map([...state.lessons].filter(([id]) => id !== event.lesson)) };
     case 'assigned': {
@@ -261,14 +263,8 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       return withAssignment(state, event.assignment, { open: event.open, until: event.until });
     case 'assignment-dropped':
       return withAssignment(state, event.assignment, { open: false, gone: true });
-    case 'attempted': {
-      const { assignment, person, token, room, role, at } = event;
-      const before = attemptsAt(state, assignment).filter((one) => one.person === person);
-      const number = Math.max(0, ...before.map((one) => one.number)) + 1;
-      const attempt: Attempt = { assignment, person, number, token, room, role, at, session: null, result: null };
-      const people = Math.max(state.people, Number(person.slice(1)));
-      return { ...state, attempts: new Map(state.attempts).set(room, attempt), people };
-    }
+    case 'attempted':
+      return evolveAttempts(state, event);
     case 'worksheet-begun':
     case 'solved':
       return evolveWorksheets(state, event);
@@ -308,7 +304,7 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
         const truth = truths[place?.room ?? ''];
         if (place === null || truth === undefined) return {};
         const grades = event.grades ?? legacyGrades(guess, truth, place.seat);
-        return { guesses: new Map(guesses).set(student, { guess, grades }), asked: new Map(asked).set(student, place) };
+        return { guesses: withEntry(guesses, student, { guess, grades }), asked: withEntry(asked, student, place) };
       });
     case 'closed':
       return withAsk(state, event.ask, () => ({ closed: true }));
@@ -356,7 +352,7 @@ function withAssignment(state: ClassState, number: number, change: Partial<Assig
 
 function withAttempt({ attempts }: ClassState, room: string, change: Partial<Attempt>): ClassState['attempts'] {
   const attempt = attempts.get(room);
-  return attempt === undefined ? attempts : new Map(attempts).set(room, { ...attempt, ...change });
+  return attempt === undefined ? attempts : withEntry(attempts, room, { ...attempt, ...change });
 }
 
 function askOf({ students }: ClassState, event: Extract<ClassEvent, { type: 'frozen' }>): Ask {

@@ -3,6 +3,7 @@ import { protocolIdOf } from '../protocols.ts';
 import { solvableOf, solves, type PuzzleId } from '../puzzles/puzzles.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
+import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
 
 export const MOST_MOVES = 200;
@@ -68,7 +69,7 @@ export function closeWarmUp(state: ClassState): readonly ClassEvent[] {
 }
 
 export function evolveWarmUp({ solutions, shown }: WarmUp, event: WarmUpEvent): WarmUp {
-  if (event.type === 'warmed-up') return { solutions: new Map(solutions).set(event.student, event.moves), shown };
+  if (event.type === 'warmed-up') return { solutions: withEntry(solutions, event.student, event.moves), shown };
   const { student } = event;
   return { solutions, shown: student === null ? null : { student, moves: solutions.get(student) ?? [] } };
 }

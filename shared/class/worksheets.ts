@@ -8,6 +8,7 @@ import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import { NO_WORK, workIn, type Scope, type Work } from './evidence.ts';
 import { marksOf, type Marks } from './marks.ts';
+import { withEntry } from './persistent-map.ts';
 import { decideQuiz, quizView, type Quiz, type QuizCommand, type QuizView } from './quiz.ts';
 import type { ClassState } from './state.ts';
 import type { Solve } from './warm-up.ts';
@@ -58,7 +59,7 @@ export interface WorksheetScore {
 }
 
 export function worksheetsAt({ worksheets }: ClassState, assignment: number): readonly Worksheet[] {
-  return worksheets.filter((sheet) => sheet.assignment === assignment);
+  return [...(worksheets.get(assignment)?.values() ?? [])];
 }
 
 /** The worksheet that the token with this hash opens. */
@@ -85,7 +86,7 @@ export function decideWorksheet(
   { student, now }: { readonly student: Student | null; readonly now: number },
 ): ClassDecision {
   const assignment = assignmentIn(state, number);
-  const sheet = worksheetsAt(state, number).find((one) => one.person === person);
+  const sheet = state.worksheets.get(number)?.get(person);
   if (assignment === null || !('task' in assignment) || !sheet) return { ok: false, code: 'unknown-assignment' };
   if (!isTaking(assignment, now)) return { ok: false, code: 'assignment-closed' };
   const { task } = assignment;
@@ -113,19 +114,16 @@ function decideSolve(task: Task, { assignment, person, solved }: Worksheet, { pu
 
 export function evolveWorksheets(state: ClassState, event: WorksheetEvent): ClassState {
   const { assignment, person } = event;
-  const isOwn = (sheet: Worksheet): boolean => sheet.assignment === assignment && sheet.person === person;
-  const change = (update: (sheet: Worksheet) => Partial<Worksheet>): ClassState => ({
+  const sheets = state.worksheets.get(assignment);
+  const known = sheets?.get(person);
+  const withSheet = (sheet: Worksheet): ClassState => ({
     ...state,
-    worksheets: state.worksheets.map((sheet) => (isOwn(sheet) ? { ...sheet, ...update(sheet) } : sheet)),
-  });
-  if (event.type === 'solved') return change(({ solved }) => ({ solved: [...solved, event.puzzle] }));
-  const { token, at } = event;
-  if (state.worksheets.some(isOwn)) return change(({ tokens }) => ({ tokens: [...tokens, token].slice(-MOST_TOKENS) }));
-  return {
-    ...state,
-    worksheets: [...state.worksheets, { assignment, person, at, tokens: [token], solved: [] }],
+    worksheets: withEntry(state.worksheets, assignment, withEntry(sheets, person, sheet)),
     people: Math.max(state.people, Number(person.slice(1))),
-  };
+  });
+  if (event.type === 'solved') return known ? withSheet({ ...known, solved: [...known.solved, event.puzzle] }) : state;
+  const sheet = known ?? { assignment, person, at: event.at, tokens: [], solved: [] };
+  return withSheet({ ...sheet, tokens: [...sheet.tokens, event.token].slice(-MOST_TOKENS) });
 }
 
 export function worksheetView(state: ClassState, task: Task, sheet: Worksheet): WorksheetView {
