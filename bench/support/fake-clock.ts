@@ -8,26 +8,25 @@ export interface FakeClock extends Clock {
 
 export function fakeClock(): FakeClock {
   let now = 1000;
-  let last = 0;
-  const timers = new Map<number, { readonly at: number; readonly ring: () => void }>();
+  /** The next one to ring is the last. */
+  const timers: { readonly at: number; readonly ring: () => void }[] = [];
   return {
     now: () => now,
     soon: setImmediate,
     after: (milliseconds, ring) => {
-      last += 1;
-      const id = last;
-      timers.set(id, { at: now + Math.max(0, milliseconds), ring });
-      return () => timers.delete(id);
+      const timer = { at: now + Math.max(0, milliseconds), ring };
+      timers.splice(timers.findLastIndex(({ at }) => at > timer.at) + 1, 0, timer);
+      return () => {
+        const index = timers.lastIndexOf(timer);
+        if (index >= 0) timers.splice(index, 1);
+      };
     },
     advance: (milliseconds) => {
       const end = now + milliseconds;
-      for (;;) {
-        const [next] = [...timers].filter(([, { at }]) => at <= end).sort(([a, x], [b, y]) => x.at - y.at || a - b);
-        if (!next) break;
-        const [id, { at, ring }] = next;
-        timers.delete(id);
-        now = Math.max(now, at);
-        ring();
+      for (let next = timers.at(-1); next !== undefined && next.at <= end; next = timers.at(-1)) {
+        timers.pop();
+        now = Math.max(now, next.at);
+        next.ring();
       }
       now = end;
     },

@@ -86,6 +86,8 @@ export class SimulatedStudent {
   readonly #homework = new Map<number, QuizView | null>();
   /** The last game in which the student has raided. */
   #raided: string | null = null;
+  /** The game of each hunch. A hunch brings no new view of the room, so the student counts them. */
+  readonly #hunches: (string | undefined)[] = [];
   #commands = 0;
   #isBusy = false;
 
@@ -217,16 +219,15 @@ export class SimulatedStudent {
     if (valley === null || room?.game?.session !== valley.session) return null;
     if (room.phase !== 'playing' || !room.game.running) return null;
     const { session, messengers, catches } = valley;
-    const act = (command: Requests['act']['command']) => this.#ask('act', { id: this.#newId(), command });
     const { campaign } = room.game.header;
     if (campaign !== undefined) {
       if (catches >= Math.min(CATCHES, campaign.catches ?? 0)) return null;
-      const run = () => act({ type: 'capture', ...this.#dice.pick([...messengers.values()]) });
+      const run = () => this.#act({ type: 'capture', ...this.#dice.pick([...messengers.values()]) });
       return { kind: 'move', key: `catch ${session} ${catches}`, waits: messengers.size === 0, run };
     }
     const run = (): Promise<unknown> => {
       this.#raided = session;
-      return act({ type: 'raid', seat: this.#dice.pick(room.seats).seat });
+      return this.#act({ type: 'raid', seat: this.#dice.pick(room.seats).seat });
     };
     return session === this.#raided ? null : { kind: 'move', key: `raid ${session}`, run };
   }
@@ -241,13 +242,15 @@ export class SimulatedStudent {
   #hunch(): Task | null {
     const room = this.#room;
     if (room?.phase !== 'playing' || room.campaign === null || room.you.seat === null) return null;
-    const { length } = room.campaign.hunches;
+    const session = room.game?.session;
+    const length = this.#hunches.filter((one) => one === session).length;
     if (length >= MOST_HUNCHES || this.#now - this.#waitingSince < HUNCH_AFTER_MS) return null;
     const run = (): Promise<unknown> => {
       this.#waitingSince = this.#now;
+      this.#hunches.push(session);
       return this.#arrange({ type: 'hunch', yes: this.#dice.pick([true, false]) });
     };
-    return { kind: 'other', key: `hunch ${room.game?.session} ${length}`, run };
+    return { kind: 'other', key: `hunch ${session} ${length}`, run };
   }
 
   /** Like the page, reports help and objections. One warning in four is ignored, where the level allows that. */
@@ -262,7 +265,11 @@ export class SimulatedStudent {
       await this.#arrange({ type: 'stopped', command });
       if (level === 'guided' || this.#dice.below(4) > 0) return;
     }
-    await this.#ask('act', { id: this.#newId(), command }, (answer) => {
+    await this.#act(command);
+  }
+
+  #act(command: Requests['act']['command']): Promise<unknown> {
+    return this.#ask('act', { id: this.#newId(), command }, (answer) => {
       if (answer.ok && answer.log !== null) this.#seeLog(answer.log);
     });
   }

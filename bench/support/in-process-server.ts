@@ -1,0 +1,155 @@
+/**
+ * The server's sessions, handlers and default limits, in simulated time and without a network. Every request and frame
+ * is still encoded as JSON and decoded again.
+ */
+import { EventEmitter } from 'node:events';
+import { setImmediate as turn } from 'node:timers/promises';
+import { pino } from 'pino';
+import { DiskBudget } from '../../server/limits/disk-budget.ts';
+import { LIMITS } from '../../server/limits/limits.ts';
+import { newRateLimits } from '../../server/limits/rate-limiters.ts';
+import { HANDLERS } from '../../server/socket/handlers/all.ts';
+import { Session, type SessionDeps } from '../../server/socket/session.ts';
+import type { Socket } from '../../server/socket/subscriber.ts';
+import { newMetrics } from '../../server/system/metrics.ts';
+import { randomIds } from '../../server/system/random-ids.ts';
+import { Dice } from '../../shared/game/dice.ts';
+import { jsonOf } from '../../shared/host/base/json-text.ts';
+import { judgeGame } from '../../shared/host/base/judge-game.ts';
+import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import { roomStream } from '../../shared/host/base/stream-names.ts';
+import { createHost, type Host } from '../../shared/host/host.ts';
+import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
+import { WIRE_VERSION, type Answer, type Answered, type ServerToClient } from '../../shared/wire/wire.ts';
+import { fakeClock } from './fake-clock.ts';
+
+const TERM_BEGINS = Date.UTC(2027, 0, 11, 9);
+/** A whole campus shares one address, which is the hardest case for the limits. */
+const ADDRESS = '192.0.2.1';
+/** Bytes around a frame's JSON: the WebSocket's header, and Socket.IO's type, brackets and quotes or request number. */
+const ENVELOPE = 10;
+
+/** A client's end of one connection. */
+export class Line {
+  /** Bytes received, by the name of the frame or of the request that was answered. Null: they are not counted. */
+  received: Map<string, number> | null = null;
+  readonly #events = new EventEmitter();
+  readonly #refusals: Map<string, number>;
+  readonly #server = new EventEmitter();
+  #connected = true;
+
+  constructor(deps: SessionDeps, refusals: Map<string, number>) {
+    this.#refusals = refusals;
+    const socket = {
+      handshake: { address: ADDRESS, headers: {}, query: {}, auth: { version: WIRE_VERSION } },
+      conn: { transport: {}, writeBuffer: [], close: this.close },
+      onAny: (listener: () => void) => this.#server.on('request', listener),
+      on: (event: string, listener: () => void) => this.#server.on(event, listener),
+      emit: (name: string, ...args: unknown[]) => this.#events.emit(name, ...this.#carry(name, args)),
+      disconnect: () => {
+        count(refusals, 'disconnected', 1);
+        this.close();
+      },
+    };
+    Object.defineProperty(socket, 'connected', { get: () => this.#connected });
+    void new Session(socket as unknown as Socket, deps);
+  }
+
+  on<Name extends keyof ServerToClient>(event: Name, listener: ServerToClient[Name]): void {
+    this.#events.on(event, listener);
+  }
+
+  emit<Name extends RequestName>(name: Name, request: Requests[Name], take: Answered<Name>): void {
+    const acknowledge = (reply: unknown): void => {
+      const answer = this.#carry(name, [reply])[0] as Answer<Name>;
+      if (!answer.ok) count(this.#refusals, `${name} ${answer.code}`, 1);
+      take(answer);
+    };
+    const text = JSON.stringify(request);
+    queueMicrotask(() => this.#connected && this.#server.emit('request', name, JSON.parse(text), acknowledge));
+  }
+
+  ask<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<Answer<Name>> {
+    return new Promise((resolve) => this.emit(name, request, resolve));
+  }
+
+  readonly close = (): void => {
+    if (!this.#connected) return;
+    this.#connected = false;
+    this.#server.emit('disconnect');
+  };
+
+  #carry(name: string, args: readonly unknown[]): readonly unknown[] {
+    const text = `[${args.map(jsonOf).join(',')}]`;
+    if (this.received !== null) count(this.received, name, Buffer.byteLength(text) + name.length + ENVELOPE);
+    return JSON.parse(text) as unknown[];
+  }
+}
+
+function count(counts: Map<string, number>, key: string, more: number): void {
+  counts.set(key, (counts.get(key) ?? 0) + more);
+}
+
+export class InProcessServer {
+  readonly clock = fakeClock();
+  readonly wallTime = (): number => TERM_BEGINS + this.clock.now();
+  readonly store = memoryStore(this.wallTime);
+  /** How often each request was refused with each code, as in `act no-game`. */
+  readonly refusals = new Map<string, number>();
+  readonly #dice: Dice;
+  #lines: Line[] = [];
+  #running: { readonly host: Host; readonly deps: SessionDeps };
+
+  constructor(seed: string) {
+    this.#dice = new Dice(`${seed} server`);
+    this.#running = this.#start();
+  }
+
+  get host(): Host {
+    return this.#running.host;
+  }
+
+  connect(): Line {
+    const line = new Line(this.#running.deps, this.refusals);
+    this.#lines.push(line);
+    return line;
+  }
+
+  /** Lets commits and frames go through while the clock stands still. */
+  async settle(): Promise<void> {
+    for (let turns = 0; turns < 6; turns += 1) await turn();
+  }
+
+  /** Closes every connection, and starts a server with nothing in memory on the same store. */
+  async restart(): Promise<void> {
+    await this.settle();
+    await this.host.stop();
+    for (const line of this.#lines.splice(0)) line.close();
+    this.#running = this.#start();
+  }
+
+  #start(): { readonly host: Host; readonly deps: SessionDeps } {
+    const { store, clock, wallTime } = this;
+    const log = pino({ level: 'error', serializers: { error: pino.stdSerializers.err } }, process.stderr);
+    const both = { clock, limits: LIMITS, log, metrics: newMetrics() };
+    const host = createHost({
+      ...{ ...both, store, wallTime },
+      ids: { ...randomIds, seed: () => `game ${this.#dice.below(1e9)}` },
+      chance: () => this.#dice.below(1000) / 1000,
+      judge: (text) => Promise.resolve(judgeGame(text)),
+      lan: () => [],
+    });
+    const deps: SessionDeps = {
+      ...{ ...both, rooms: host.rooms, classes: host.classes, verdicts: host.verdicts },
+      handlers: HANDLERS,
+      classPassword: null,
+      rateLimits: newRateLimits(LIMITS, clock),
+      disk: new DiskBudget(LIMITS.diskBytes, undefined, log),
+      clientOf: () => ADDRESS,
+      elsewhere: new Set(),
+      tokenHash: randomIds.tokenHash,
+      keepName: (code, member, name) => store.setName(roomStream(code), member, name),
+    };
+    return { host, deps };
+  }
+}

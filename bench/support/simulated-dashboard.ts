@@ -1,0 +1,79 @@
+/** Makes the requests of an instructor's dashboard that stays on its Now tab: it enters the class and every room. */
+import { roundOf } from '../../shared/class/discussion.ts';
+import { SESSIONS_AT_ONCE } from '../../shared/class/violations-by-person.ts';
+import type { DeskView } from '../../shared/wire/class-view.ts';
+import type { RoomView } from '../../shared/wire/room-view.ts';
+import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
+import type { Answer } from '../../shared/wire/wire.ts';
+import type { Line } from './in-process-server.ts';
+
+/** As in DiscussNow.svelte. */
+const NOTES_MS = 2000;
+
+export class SimulatedDashboard {
+  /** Bytes, by frame or request. */
+  readonly received = new Map<string, number>();
+  readonly #line: Line;
+  readonly #place: { readonly code: string; readonly token: string };
+  /** The game whose log is followed in each room that was entered. */
+  readonly #sessions = new Map<string, string | null>();
+  #view: DeskView | null = null;
+  #notesAt = 0;
+  #marksSeen = -1;
+  readonly #gamesSeen = new Set<string>();
+
+  constructor(line: Line, place: { readonly code: string; readonly token: string }) {
+    this.#line = line;
+    this.#place = place;
+    line.received = this.received;
+    line.on('class', (view) => this.#show(view as DeskView));
+    line.on('room', (room) => this.#showRoom(room));
+  }
+
+  get view(): DeskView {
+    if (this.#view === null) throw new Error('The dashboard has not entered its class.');
+    return this.#view;
+  }
+
+  async enter(): Promise<void> {
+    this.#show((await this.ask('enterClass', this.#place)).class as DeskView);
+  }
+
+  /** The term cannot go on after the instructor has been refused. */
+  async ask<Name extends RequestName>(name: Name, request: Requests[Name]) {
+    const answer = await this.#line.ask(name, request);
+    if (!answer.ok) throw new Error(`${name} ${JSON.stringify(request).slice(0, 200)} was refused: ${answer.code}`);
+    return answer as Extract<Answer<Name>, { ok: true }>;
+  }
+
+  /** Fetches what is in no view: the votes by name during a discussion, and the marks at the last step. */
+  async refetch(now: number): Promise<void> {
+    const { discussion, plan, marking, meeting } = this.view;
+    if (discussion !== null && roundOf(discussion.stage) !== null && now - this.#notesAt >= NOTES_MS) {
+      this.#notesAt = now;
+      await this.ask('discussion', {});
+    }
+    if (plan.steps[plan.at]?.kind !== 'end' || marking.changes === this.#marksSeen) return;
+    this.#marksSeen = marking.changes;
+    const { sessions } = await this.ask('marks', { scope: { meeting } });
+    const unseen = sessions.filter((session) => !this.#gamesSeen.has(session));
+    for (const session of unseen) this.#gamesSeen.add(session);
+    while (unseen.length > 0) await this.ask('deeds', { sessions: unseen.splice(0, SESSIONS_AT_ONCE) });
+  }
+
+  #show(view: DeskView): void {
+    this.#view = view;
+    for (const code of view.rooms) if (!this.#sessions.has(code)) this.#enterRoom(code, null);
+  }
+
+  #showRoom({ code, game }: RoomView): void {
+    if (game !== null && game.session !== this.#sessions.get(code)) this.#enterRoom(code, game.session);
+  }
+
+  #enterRoom(code: string, session: string | null): void {
+    this.#sessions.set(code, session);
+    this.#line.emit('enter', { code, token: this.#place.token, session, have: 0, beside: true }, (answer) => {
+      if (answer.ok) this.#showRoom(answer.room);
+    });
+  }
+}

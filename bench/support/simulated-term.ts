@@ -1,0 +1,231 @@
+/** One class of simulated students, week after week: a 50-minute meeting, a homework, and a restart of the server. */
+import { createHash } from 'node:crypto';
+import { questionSet } from '../../shared/class/assignments.ts';
+import { STAGES } from '../../shared/class/discussion.ts';
+import { PLANS } from '../../shared/class/plan.ts';
+import { Dice } from '../../shared/game/dice.ts';
+import type { PlayerEvent } from '../../shared/game/redact.ts';
+import { classStream } from '../../shared/host/base/stream-names.ts';
+import { questionAt } from '../../shared/lessons/scene-questions.ts';
+import { moveAsked } from '../../shared/paxos/play/scene/moves.ts';
+import type { PlayerView } from '../../shared/paxos/play/view.ts';
+import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
+import { protocolOf } from '../../shared/protocols.ts';
+import type { Habit } from '../../shared/simulation/habits.ts';
+import { SimulatedStudent, type StudentSocket } from '../../shared/simulation/student.ts';
+import type { Requests } from '../../shared/wire/schemas.ts';
+import type { LogFrame } from '../../shared/wire/wire.ts';
+import { InProcessServer } from './in-process-server.ts';
+import { SimulatedDashboard } from './simulated-dashboard.ts';
+
+/** The time that a student takes for a move or an answer, in milliseconds. */
+const PACE = [8000, 25_000] as const;
+/** Half of the students understand, and the others have one misconception each. Nobody is idle. */
+const HABITS: readonly Habit[] = CONCEPTS.flatMap((concept) => ['correct', concept] as const);
+const QUESTIONS_PER_DISCUSSION = 2;
+/** Every fifth homework is a lesson, which opens a room for each student. */
+const LESSON = { every: 5, id: 'one-officer', role: 'P1' } as const;
+const DAY_MS = 24 * 60 * 60_000;
+/** Work that isn't finished after this many simulated seconds is stuck. */
+const HOMEWORK_SECONDS = 3600;
+const OPENINGS = 9;
+
+/** A student's page. */
+interface Page {
+  readonly tick: (now: number) => Promise<void>;
+}
+
+export class SimulatedTerm {
+  readonly server: InProcessServer;
+  readonly #seed: string;
+  readonly #names: readonly string[];
+  readonly #slices: number;
+  #code = '';
+  #desk: SimulatedDashboard | null = null;
+  #pages: Page[] = [];
+  #commands = 0;
+
+  /** Each second is cut into `slices`, and the students' requests are spread over them. */
+  constructor(students: number, slices = 1) {
+    this.#seed = `term of ${students}`;
+    this.#slices = slices;
+    this.#names = Array.from({ length: students }, (_, i) => `Simulated Student ${i + 1}`);
+    this.server = new InProcessServer(this.#seed);
+  }
+
+  get desk(): SimulatedDashboard {
+    if (this.#desk === null) throw new Error('The dashboard is closed.');
+    return this.#desk;
+  }
+
+  /** Opens the class and uploads its roster. */
+  async open(): Promise<void> {
+    const opened = await this.server.connect().ask('openClass', { token: this.#place.token, plan: [...PLANS[50]] });
+    if (!opened.ok) throw new Error(`The class could not be opened: ${opened.code}`);
+    this.#code = opened.code;
+    await this.openDashboard();
+    const students = this.#names.map((name, i) => ({
+      name,
+      id: `2027${String(i).padStart(5, '0')}`,
+      email: `student${i}@students.example.edu`,
+      username: `student${i}`,
+    }));
+    await this.desk.ask('roster', { students, only: true });
+  }
+
+  async openDashboard(): Promise<void> {
+    this.#desk = new SimulatedDashboard(this.server.connect(), this.#place);
+    await this.#desk.enter();
+  }
+
+  /** Takes every step of the plan. The students arrive one by one during the first. */
+  async meet(): Promise<void> {
+    await this.openDashboard();
+    const { plan, meeting } = this.desk.view;
+    for (const [index, { kind, minutes }] of plan.steps.entries()) {
+      const seconds = 60 * (minutes ?? 0);
+      if (index === 0) this.#attend(`meeting ${meeting}`, seconds - 10);
+      else
+        await this.#teach({ type: 'step', from: index - 1, to: index, ...(kind === 'missions' && { campaign: true }) });
+      await (kind === 'discuss' ? this.#discuss(seconds) : this.#pass(seconds));
+    }
+  }
+
+  /** Sets the week's homework, which everybody does within the same hour. */
+  async doHomework(): Promise<void> {
+    await this.openDashboard();
+    const assignment = this.desk.view.assignments.length + 1;
+    const terms = { type: 'assign', title: `Week ${assignment}`, until: this.server.wallTime() + DAY_MS } as const;
+    const isLesson = assignment % LESSON.every === 0;
+    await this.#teach(isLesson ? { ...terms, lesson: LESSON.id, own: false } : { ...terms, task: questionSet() });
+    if (isLesson) this.#pages = this.#names.map((name) => this.#lessonPage(name, assignment));
+    else this.#attend(`homework ${assignment}`, 60);
+    const isDone = () => this.desk.view.assignments.at(-1)?.scored === this.#names.length;
+    for (let seconds = 0; seconds < HOMEWORK_SECONDS && !isDone(); seconds += 10) await this.#pass(10);
+  }
+
+  /** A week passes, in which the server restarts and deletes what has expired. Then the next meeting is prepared. */
+  async nextWeek(): Promise<void> {
+    await this.#restart();
+    this.server.clock.advance(7 * DAY_MS);
+    await this.server.host.deleteOld();
+    await this.openDashboard();
+    await this.#teach({ type: 'next-meeting', from: this.desk.view.meeting });
+  }
+
+  /** The CPU time from a dashboard's request to a server with nothing in memory until its first view, in milliseconds. */
+  async timeOpening(): Promise<number> {
+    const times: number[] = [];
+    for (let i = 0; i < OPENINGS; i += 1) {
+      await this.#restart();
+      const line = this.server.connect();
+      const before = process.cpuUsage();
+      const { user, system } = await new Promise<NodeJS.CpuUsage>((resolve, reject) => {
+        line.emit('enterClass', this.#place, ({ ok }) =>
+          ok ? resolve(process.cpuUsage(before)) : reject(new Error('The class did not open.')),
+        );
+      });
+      times.push((user + system) / 1000);
+    }
+    await this.#restart();
+    // The others include compilation, or the collection of an earlier run's garbage.
+    return Math.min(...times);
+  }
+
+  /** Characters in the class's log. */
+  async logSize(): Promise<number> {
+    const stretches = await this.server.store.read(classStream(this.#code));
+    return stretches.flatMap(({ lines }) => lines).reduce((sum, { length }) => sum + length, 0);
+  }
+
+  get #place(): { readonly code: string; readonly token: string } {
+    return { code: this.#code, token: this.#tokenOf('instructor') };
+  }
+
+  #tokenOf(who: string): string {
+    return createHash('sha256').update(`${this.#seed} ${who}`).digest('hex').slice(0, 32);
+  }
+
+  async #restart(): Promise<void> {
+    [this.#pages, this.#desk] = [[], null];
+    await this.server.restart();
+  }
+
+  async #teach(command: Requests['teach']['command']): Promise<void> {
+    this.#commands += 1;
+    await this.desk.ask('teach', { id: `command-${this.#commands}`, command });
+    await this.server.settle();
+    await this.#pass(1);
+  }
+
+  /** Each student opens the class at some time within these seconds. */
+  #attend(occasion: string, seconds: number): void {
+    const dice = new Dice(`${this.#seed} ${occasion}`);
+    this.#pages = this.#names.map((name, i) => {
+      const from = this.server.clock.now() + dice.below(1000 * seconds);
+      const student = new SimulatedStudent(this.server.connect() as StudentSocket, {
+        ...{ code: this.#code, name, token: this.#tokenOf(name), habit: HABITS[i % HABITS.length] ?? 'correct' },
+        ...{ seed: `${this.#seed} ${occasion} ${name}`, pace: () => PACE },
+      });
+      return { tick: async (now) => (now < from ? undefined : student.tick(now)) };
+    });
+  }
+
+  /** Plays the lesson without a mistake. */
+  #lessonPage(name: string, assignment: number): Page {
+    const line = this.server.connect();
+    const token = this.#tokenOf(`${name} ${assignment}`);
+    const dice = new Dice(token);
+    let view: PlayerView | null = null;
+    let due = this.server.clock.now() + dice.below(60_000);
+    const see = (frame: LogFrame | null): void => {
+      for (const event of frame?.events ?? []) if (view) protocolOf(view.header).viewEvent(view, event as PlayerEvent);
+    };
+    line.on('log', see);
+    const begin = async (): Promise<void> => {
+      const begun = await line.ask('attempt', { code: this.#code, assignment, name, role: LESSON.role, token });
+      if (!begun.ok) return;
+      line.emit('enter', { code: begun.code, token, session: null, have: 0 }, (answer) => {
+        const header = answer.ok ? answer.room.game?.header : undefined;
+        if (!answer.ok || header === undefined) return;
+        view = protocolOf(header).newView(header, LESSON.role) as PlayerView;
+        see(answer.log);
+      });
+    };
+    const tick = async (now: number): Promise<void> => {
+      if (now < due || view?.ended === true) return;
+      due = now + PACE[0] + dice.below(PACE[1] - PACE[0]);
+      if (view === null) return begin();
+      const { cue } = view;
+      const option = questionAt(view)?.key;
+      const command = cue && option ? ({ type: 'choose', step: cue.step, option } as const) : moveAsked(view);
+      if (command !== null)
+        line.emit('act', { id: `move-at-${now}`, command }, (answer) => answer.ok && see(answer.log));
+    };
+    return { tick };
+  }
+
+  async #discuss(seconds: number): Promise<void> {
+    const number = (): number => this.desk.view.discussion?.number ?? 0;
+    for (let question = 0; question < QUESTIONS_PER_DISCUSSION; question += 1) {
+      if (question > 0) await this.#teach({ type: 'discuss', after: number() });
+      for (const stage of STAGES) {
+        await this.#teach({ type: 'advance-discussion', discussion: number(), stage });
+        await this.#pass(seconds / QUESTIONS_PER_DISCUSSION / STAGES.length);
+      }
+    }
+  }
+
+  async #pass(seconds: number): Promise<void> {
+    const { clock } = this.server;
+    for (let slice = 0; slice < seconds * this.#slices; slice += 1) {
+      clock.advance(1000 / this.#slices);
+      await this.server.settle();
+      // A request that a rate limit has queued is answered only after more time has passed, so none is awaited.
+      for (let i = slice % this.#slices; i < this.#pages.length; i += this.#slices)
+        void this.#pages[i]?.tick(clock.now());
+      await this.server.settle();
+      await this.desk.refetch(clock.now());
+    }
+  }
+}
