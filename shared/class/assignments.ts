@@ -24,9 +24,9 @@ export type Task =
 
 export const MOST_SET_QUESTIONS = 40;
 
-/** A generated set that is long enough to visit each concept once, and then to return to those in doubt. */
+/** A generated set that is long enough to tell a misconception from a slip: about two questions on each lesser concept. */
 export function questionSet(concepts: readonly Concept[] = conceptsOf({})): Task {
-  return { kind: 'questions', concepts, count: Math.max(6, 2 * concepts.length) };
+  return { kind: 'questions', concepts, count: Math.min(25, Math.max(6, 3 * concepts.length)) };
 }
 
 /** What is assigned. */
@@ -37,7 +37,11 @@ export type Homework =
       /** The lesson is the class's own, not a built-in one. */
       readonly own: boolean;
     }
-  | { readonly task: Task };
+  | {
+      readonly task: Task;
+      /** Everybody's questions follow one blueprint. Earlier releases chose and weighed them for each student. */
+      readonly uniform?: true;
+    };
 
 export type Assignment = Homework & AssignmentTerms;
 

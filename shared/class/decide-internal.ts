@@ -4,7 +4,7 @@ import type { ClassEvent, Student } from './events.ts';
 import { againstAttempt, attemptWith } from './assignments.ts';
 import { decideMarking, scopeOfRoom } from './marking.ts';
 import { decideNextMission } from './missions.ts';
-import { everyStudent } from './meetings.ts';
+import { adoptTickets, everyStudent } from './meetings.ts';
 import { findGame, studentWith, type ClassState } from './state.ts';
 import { decideBeginWorksheet } from './worksheets.ts';
 import { arrive } from './decide-seats.ts';
@@ -20,7 +20,8 @@ export function decideClassInternal(
     case 'open': {
       const { code, link, passphrase, settings, plan } = command;
       const opened: ClassEvent = { type: 'opened', code, link, passphrase, settings };
-      return plan === undefined ? done(opened) : done(opened, { type: 'planned', steps: plan });
+      const planned: readonly ClassEvent[] = plan === undefined ? [] : [{ type: 'planned', steps: plan }];
+      return done(opened, ...planned, ...adoptTickets(state));
     }
     case 'relink':
       return done({ type: 'relinked', link: command.link });
@@ -59,7 +60,7 @@ export function decideClassInternal(
     case 'play':
       if (state.played.some(({ session }) => session === command.session)) return done();
       return state.rooms.includes(command.room) || state.attempts.has(command.room)
-        ? done({ ...command, type: 'played', scope: scopeOfRoom(state, command.room) })
+        ? done(...adoptTickets(state), { ...command, type: 'played', scope: scopeOfRoom(state, command.room) })
         : refuse('not-in-class');
     case 'attempt': {
       // A retry after a lost response refers to the same attempt.

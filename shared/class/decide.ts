@@ -5,7 +5,7 @@ import type { ClassEvent, Student, ClassSettings } from './events.ts';
 import { assignmentIn, MOST_ASSIGNMENTS, type Homework } from './assignments.ts';
 import { decideDiscussion, decideVote, opening } from './discussion.ts';
 import { decideMarking, sessionsIn } from './marking.ts';
-import { endMeeting, isStudent } from './meetings.ts';
+import { adoptTickets, endMeeting, isStudent } from './meetings.ts';
 import { SLIDES } from './plan.ts';
 import { commandsFor } from './plan-step-commands.ts';
 import { decideHandIn, decideSheets, sheetKey } from './progress-sheets.ts';
@@ -118,11 +118,12 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
   }
 }
 
-export function decideStudent(state: ClassState, command: StudentCommand, by: Student): ClassDecision {
+/** `now`: milliseconds since 1970. */
+export function decideStudent(state: ClassState, command: StudentCommand, by: Student, now: number): ClassDecision {
   const enrolled = state.students.get(by);
   if (!enrolled) return refuse('unknown-student');
   if (command.type === 'leave') return done(...leaving(state, by));
-  if (command.type === 'pose' || command.type === 'pick') return decideQuiz(state, quizAtStep(state, by), command);
+  if (command.type === 'pose' || command.type === 'pick') return decideQuiz(state, quizAtStep(state, by, now), command);
   if (command.type === 'solve') return decideWarmUp(state, command, by);
   if (command.type === 'vote') return decideVote(state, command, by);
   if (command.type === 'hand-in')
@@ -155,7 +156,7 @@ function plan(
 function nextMeeting(state: ClassState, from: number): ClassDecision {
   if (from !== state.meeting) return done();
   const closing = [...closeWarmUp(state), ...closeTicket(state)];
-  return done(...closing, endMeeting(closing.reduce(evolveClass, state)));
+  return done(...closing, ...adoptTickets(state, from + 1), endMeeting(closing.reduce(evolveClass, state)));
 }
 
 function takeStep(
@@ -169,6 +170,7 @@ function takeStep(
   const step = state.plan.steps[to]?.kind === 'ask' && !asked && to + 1 in state.plan.steps ? to + 1 : to;
   // Emit only one `stepped` event, even if the commands ended an open question and emitted their own.
   return done(
+    ...adoptTickets(state),
     ...closeWarmUp(state),
     ...closeTicket(state),
     ...events.filter(({ type }) => type !== 'stepped'),
@@ -191,7 +193,10 @@ function carriedOut(state: ClassState, commands: readonly ClassCommand[], contex
 }
 
 function assign(state: ClassState, command: Extract<ClassCommand, { type: 'assign' }>): ClassDecision {
-  const homework = 'task' in command ? { task: command.task } : lessonToAssign(state, command.lesson, command.own);
+  const homework =
+    'task' in command
+      ? ({ task: command.task, uniform: true } as const)
+      : lessonToAssign(state, command.lesson, command.own);
   if (homework === null) return refuse('unknown-lesson');
   const assignment = state.assignments.length + 1;
   const kept = state.assignments.filter(({ gone }) => !gone).length;

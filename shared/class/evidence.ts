@@ -56,6 +56,8 @@ export interface Evidence {
   /** The student used a hint or a help button first. */
   readonly helped: boolean;
   readonly misconception?: Misconception;
+  /** It belongs to an exit ticket. Missing in older logs. */
+  readonly ticket?: true;
   readonly source: MoveSource | QuestionSource | VoteSource;
 }
 

@@ -6,6 +6,9 @@ import { isUnanswered, NO_WORK, type Evidence, type Work } from './evidence.ts';
 export const MARK_KINDS = ['understanding', 'participation'] as const;
 export type MarkKind = (typeof MARK_KINDS)[number];
 
+/** A ticket with fewer answers is incomplete. */
+export const FEWEST_ANSWERS = 4;
+
 /** What a wrong attempt costs. With four options, random guesses then add up to nothing. */
 const PENALTY = 1 / 3;
 
@@ -22,6 +25,13 @@ export interface Marks {
   readonly participation: number;
   /** From 0 to 100. It is 0 if the student was asked nothing. */
   readonly understanding: number;
+  /** The student gave too few answers in the exit ticket. Their understanding is then 0. */
+  readonly incomplete?: true;
+  /**
+   * The graded questions, from which alone the understanding mark comes. `size` is 0 in a meeting without a ticket.
+   * Missing where every attempt counts: in a lesson, and in the meetings and homework of earlier releases.
+   */
+  readonly graded?: { readonly size: number; readonly answered: number; readonly right: number };
   readonly activities: { readonly done: number; readonly offered: number };
   /** Only the concepts that the student was asked about. */
   readonly byConcept: Readonly<Partial<Record<Concept, ConceptCount>>>;
@@ -37,7 +47,31 @@ export function outcomeOf(evidence: Evidence): AttemptOutcome {
   return isUnanswered(evidence) ? 'unanswered' : 'wrong';
 }
 
-/** Every concept weighs the same, so that many routine moves on one concept cannot outweigh the others. */
+/** The marks for a meeting whose exit ticket has `size` questions. Everything else only informs the diagnosis. */
+export function ticketMarks(work: Work, size: number): Marks {
+  const marks = gradedMarks(work, size, ({ ticket }) => ticket === true);
+  return size > 0 && marks.graded.answered < FEWEST_ANSWERS ? { ...marks, understanding: 0, incomplete: true } : marks;
+}
+
+/**
+ * The marks for a set of `size` questions. A missing answer counts as a wrong one. Students see each result at once, so
+ * otherwise it could pay to stop after a lucky start.
+ */
+export function gradedMarks(
+  work: Work,
+  size: number,
+  isGraded: (evidence: Evidence) => boolean = () => true,
+): Marks & Required<Pick<Marks, 'graded'>> {
+  const answers = work.evidence.filter((one) => isGraded(one) && !isUnanswered(one));
+  const right = answers.filter((one) => one.right).length;
+  const understanding = percent(right - PENALTY * (size - right), size);
+  return { ...marksOf(work), understanding, graded: { size, answered: answers.length, right } };
+}
+
+/**
+ * The marks where every attempt counts. Every concept weighs the same, so that many routine moves on one concept cannot
+ * outweigh the others.
+ */
 export function marksOf({ evidence, activities }: Work = NO_WORK): Marks {
   const counts = ALL_CONCEPTS.map((concept) => [concept, countOf(evidence, concept)] as const).filter(
     ([, { asked }]) => asked > 0,

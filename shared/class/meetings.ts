@@ -4,21 +4,27 @@
  */
 import { ALL_CONCEPTS, type Concept } from '../questions/concepts.ts';
 import type { Student } from './events.ts';
-import { workIn } from './evidence.ts';
+import { NO_WORK, workIn, type Work } from './evidence.ts';
 import type { Grade } from './grade.ts';
-import { joinWork, marksOf, type MarkKind } from './marks.ts';
+import { hasLegacyGrades, sessionsIn } from './marking.ts';
+import { joinWork, marksOf, ticketMarks, type Marks } from './marks.ts';
 import { FIRST_PLAN, MOST_MINUTES, PLANS, type PlanStep } from './plan.ts';
 import type { ClassState } from './state.ts';
 import { NO_WARM_UP } from './warm-up.ts';
 import { protocolField, type Named } from '../protocols.ts';
 
-export type MarkPair = Readonly<Record<MarkKind, number>>;
+export type MarkPair = Pick<Marks, 'participation' | 'understanding' | 'incomplete'>;
 
 export interface Meeting extends Named {
   /** When its first step was taken, in milliseconds since 1970. Null if none was. */
   readonly began: number | null;
   /** Only the students who were offered something to do. */
   readonly marks: Readonly<Record<Student, MarkPair>>;
+  /**
+   * `none`: nobody has answered an exit ticket, so the meeting gives no understanding marks. `open`: the class is at that
+   * step. Missing if the meeting began under an earlier release, whose marks also count moves and votes.
+   */
+  readonly ticket?: 'none' | 'open' | 'closed';
 }
 
 /** The grades that an earlier release gave for the first meeting, by student. */
@@ -30,9 +36,13 @@ export interface Term {
   readonly began: Meeting['began'];
   /** Null until they are stored: when that meeting ends, or before one of the class's games is deleted. */
   readonly legacyGrades: LegacyGrades | null;
+  /** The first meeting that is graded by its exit ticket. Null while the class is still under an earlier release's rule. */
+  readonly ticketsFrom: number | null;
+  /** The number of questions in each meeting's ticket. The first answer fixes it, whatever happens to the plan. */
+  readonly ticketSizes: Readonly<Record<number, number>>;
 }
 
-export const NO_TERM: Term = { ended: [], began: null, legacyGrades: null };
+export const NO_TERM: Term = { ended: [], began: null, legacyGrades: null, ticketsFrom: null, ticketSizes: {} };
 
 /** Ends meeting `from` and begins the next. Does nothing if that meeting has already ended. */
 export interface NextMeeting {
@@ -52,6 +62,8 @@ export type TermRecord =
 
 export type MeetingEvent =
   | TermRecord
+  | { readonly type: 'tickets-graded'; readonly from: number }
+  | { readonly type: 'ticket-begun'; readonly size: number }
   /** The next meeting begins with nobody present, and with `steps` as its plan. */
   | {
       readonly type: 'meeting-ended';
@@ -59,6 +71,25 @@ export type MeetingEvent =
       readonly marks: Meeting['marks'];
       readonly steps: readonly PlanStep[];
     };
+
+/** A meeting keeps the rule under which it began, so an older class changes rules with the first one that hasn't. */
+export function adoptTickets(state: ClassState, from = state.meeting): readonly MeetingEvent[] {
+  const { term, meeting, portfolio } = state;
+  if (term.ticketsFrom !== null) return [];
+  const scope = { meeting };
+  const hasGames = hasLegacyGrades(state, scope) || sessionsIn(state, scope).length > 0;
+  const hasBegun = term.began !== null || hasGames || workIn(portfolio, scope).size > 0;
+  return from === meeting && hasBegun ? [] : [{ type: 'tickets-graded', from }];
+}
+
+export function isGradedByTicket({ term: { ticketsFrom } }: ClassState, meeting: number): boolean {
+  return ticketsFrom !== null && meeting >= ticketsFrom;
+}
+
+/** One student's marks in a meeting, under that meeting's rule. */
+export function meetingMarks(state: ClassState, meeting: number, work: Work = NO_WORK): Marks {
+  return isGradedByTicket(state, meeting) ? ticketMarks(work, state.term.ticketSizes[meeting] ?? 0) : marksOf(work);
+}
 
 export function endMeeting(state: ClassState): MeetingEvent {
   const { meeting, plan } = state;
@@ -76,6 +107,10 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
       return { ...state, passphrase: event.passphrase };
     case 'visited':
       return state;
+    case 'tickets-graded':
+      return { ...state, term: { ...term, ticketsFrom: event.from } };
+    case 'ticket-begun':
+      return { ...state, term: { ...term, ticketSizes: { ...term.ticketSizes, [state.meeting]: event.size } } };
     case 'meeting-ended': {
       const round = state.round + 1;
       // State that belongs to a single meeting is reset here.
@@ -108,7 +143,13 @@ export function isStudent({ students, absent }: ClassState, who: string): boolea
 
 /** The ended meetings and the current one, in order. */
 export function meetingsOf(state: ClassState): readonly Meeting[] {
-  return [...state.term.ended, { began: state.term.began, marks: currentMarks(state) }];
+  const { term, plan } = state;
+  return [...term.ended, { began: term.began, marks: currentMarks(state) }].map((meeting, i): Meeting => {
+    if (!isGradedByTicket(state, i + 1)) return meeting;
+    if (term.ticketSizes[i + 1] === undefined) return { ...meeting, ticket: 'none' };
+    const isOpen = i + 1 === state.meeting && plan.steps[plan.at]?.kind === 'ticket';
+    return { ...meeting, ticket: isOpen ? 'open' : 'closed' };
+  });
 }
 
 /** The concepts on which the class missed at least a quarter of its attempts in the previous meeting, worst first. */
@@ -123,11 +164,12 @@ export function conceptsToRevisit({ portfolio, meeting }: ClassState): readonly 
     .slice(0, 3);
 }
 
-function currentMarks({ portfolio, meeting }: ClassState): Meeting['marks'] {
+function currentMarks(state: ClassState): Meeting['marks'] {
+  const { portfolio, meeting } = state;
   return Object.fromEntries(
     [...workIn(portfolio, { meeting })].map(([student, work]) => {
-      const { participation, understanding } = marksOf(work);
-      return [student, { participation, understanding }];
+      const { participation, understanding, incomplete } = meetingMarks(state, meeting, work);
+      return [student, { participation, understanding, ...(incomplete && { incomplete }) }];
     }),
   );
 }

@@ -1,4 +1,4 @@
-/** Chooses the concept of a student's next question from the evidence so far. */
+/** Chooses a student's next concept from the evidence so far: for predictions, and in the sets of earlier releases. */
 import type { Concept } from '../questions/concepts.ts';
 import { Dice } from '../game/dice.ts';
 import { isUnanswered, type Evidence } from './evidence.ts';

@@ -6,15 +6,21 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { conceptsOf, type Concept, type Misconception } from '../questions/concepts.ts';
 import { generateQuestion, type PosedQuestion, type Question } from '../questions/question.ts';
+import { blueprint } from './blueprint.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from './evidence.ts';
+import { isGradedByTicket } from './meetings.ts';
 import { nextConcept } from './next-concept.ts';
 import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
 
 /** An exit ticket has two more questions than its step has minutes, within these bounds. */
 const TICKET = { least: 5, most: 8 };
+/** Whoever has begun a ticket and runs out of time can finish it during this much of the wrap-up, in milliseconds. */
+const EXTRA_TIME_MS = 10 * 60_000;
+/** How many seeds are tried for a question about a new situation, and how many for one that is new at all. */
+const TRIES = { situation: 12, question: 100 };
 /** Per student and meeting. It bounds the log, and lasts for half an hour of waiting. */
 const MOST_PREDICTIONS = 120;
 
@@ -28,6 +34,8 @@ export interface Quiz {
   readonly student: Student | null;
   readonly concepts: readonly Concept[];
   readonly size: number;
+  /** The concept of each question. Null: it is chosen by what is least certain about the student. */
+  readonly blueprint: (() => readonly Concept[]) | null;
 }
 
 interface Posed {
@@ -75,12 +83,17 @@ export interface TicketView {
   }[];
 }
 
-/** The questions that the plan's current step offers this student. */
-export function quizAtStep(state: ClassState, student: Student): Quiz | null {
+/** The questions that the plan's current step offers this student. `now`: milliseconds since 1970. */
+export function quizAtStep(state: ClassState, student: Student, now: number): Quiz | null {
   const kind = state.plan.steps[state.plan.at]?.kind;
   if (kind === 'missions' && !state.plan.campaign)
-    return { ...ticketOf(state, student), purpose: 'prediction', size: MOST_PREDICTIONS };
-  return kind === 'ticket' ? ticketOf(state, student) : null;
+    return { ...ticketOf(state, student), purpose: 'prediction', size: MOST_PREDICTIONS, blueprint: null };
+  if (kind === 'ticket') return ticketOf(state, student);
+  const isExtraTime = kind === 'end' && now < (state.plan.since ?? 0) + EXTRA_TIME_MS;
+  if (!isExtraTime || !isGradedByTicket(state, state.meeting)) return null;
+  const ticket = ticketOf(state, student);
+  const { length } = answersTo(state, ticket);
+  return length > 0 && length < ticket.size ? ticket : null;
 }
 
 export function decideQuiz(state: ClassState, quiz: Quiz | null, command: QuizCommand): ClassDecision {
@@ -98,11 +111,14 @@ export function decideQuiz(state: ClassState, quiz: Quiz | null, command: QuizCo
   const question = generateQuestion(asked.concept, asked.seed);
   if (!question.options.some(({ id }) => id === command.option)) return { ok: false, code: 'not-offered' };
   const { purpose, scope, who } = quiz;
+  const answer = answerEvidence(question, asked.concept, asked.seed, command.option);
+  const isTicket = purpose === 'ticket';
   const events: ClassEvent[] = [
-    { type: 'observed', scope, who, evidence: [answerEvidence(question, asked.concept, asked.seed, command.option)] },
+    { type: 'observed', scope, who, evidence: [isTicket ? { ...answer, ticket: true } : answer] },
   ];
-  if (index === 0 && purpose === 'ticket')
-    events.push({ type: 'participated', scope, who: [who], activity: purpose, done: true });
+  if (isTicket && index === 0) events.push({ type: 'participated', scope, who: [who], activity: purpose, done: true });
+  if (isTicket && state.term.ticketSizes[state.meeting] === undefined)
+    events.push({ type: 'ticket-begun', size: quiz.size });
   return { ok: true, events };
 }
 
@@ -112,7 +128,7 @@ export function evolveQuizzes(quizzes: Quizzes, { quiz, concept, seed }: QuizEve
 
 /**
  * When the class leaves the ticket step, a student who answered nothing has missed the question that they were shown.
- * One who ran out of time is marked on their answers alone. A ticket that nobody answered was skipped, and does not count.
+ * A ticket that nobody answered was skipped, and does not count.
  */
 export function closeTicket(state: ClassState): readonly ClassEvent[] {
   if (state.plan.steps[state.plan.at]?.kind !== 'ticket') return [];
@@ -128,6 +144,7 @@ export function closeTicket(state: ClassState): readonly ClassEvent[] {
           concept,
           right: false,
           helped: false,
+          ticket: true,
           source: { kind: 'question', topic: concept, seed, option: null },
         };
       });
@@ -174,20 +191,22 @@ export function ticketView(state: ClassState): TicketView {
 }
 
 function ticketOf(state: ClassState, student: Student): Quiz {
-  const scope = { meeting: state.meeting };
+  const { meeting } = state;
+  const [concepts, size] = [conceptsOf(state.settings.room), ticketSize(state)];
   return {
     purpose: 'ticket',
-    scope,
+    scope: { meeting },
     who: student,
     student,
-    concepts: conceptsOf(state.settings.room),
-    size: ticketSize(state),
+    concepts,
+    size,
+    blueprint: isGradedByTicket(state, meeting) ? () => blueprint(concepts, size, meeting - 1) : null,
   };
 }
 
-function ticketSize({ plan: { steps } }: ClassState): number {
+function ticketSize({ plan: { steps }, term, meeting }: ClassState): number {
   const minutes = steps.find(({ kind }) => kind === 'ticket')?.minutes ?? Infinity;
-  return Math.min(TICKET.most, Math.max(TICKET.least, minutes + 2));
+  return term.ticketSizes[meeting] ?? Math.min(TICKET.most, Math.max(TICKET.least, minutes + 2));
 }
 
 function quizId({ purpose, scope, who }: Quiz): string {
@@ -220,12 +239,45 @@ function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
 
 /** The question after `posed`. Its seed is derived from the hash of the instructor's token, which no view contains. */
 function draw(state: ClassState, quiz: Quiz, posed: readonly Posed[]): Posed {
-  const seed = bytesToHex(sha256(utf8ToBytes(`${state.link} ${questionId(quiz, posed.length)}`))).slice(0, 20);
+  const seed = hashOf(`${state.link} ${questionId(quiz, posed.length)}`);
+  const concept = quiz.blueprint?.()[posed.length] ?? conceptInDoubt(state, quiz, posed.at(-1)?.concept, seed);
+  const seen = new Set(posed.flatMap((one) => Object.values(likenessOf(one))));
+  for (let tries = 0; ; tries += 1) {
+    const next = { concept, seed: tries === 0 ? seed : `${seed}-${tries}` };
+    const { situation, question } = likenessOf(next);
+    const isRepeat = seen.has(question) || (tries < TRIES.situation && seen.has(situation));
+    if (!isRepeat || tries >= TRIES.question) return next;
+  }
+}
+
+/** Hashes that two questions share if they differ only in the order of their options, or only in seats and letters. */
+type Likeness = Readonly<Record<keyof typeof TRIES, string>>;
+
+/** Each new question is compared with all before it, which would otherwise be generated again and again. */
+const LIKENESSES = new WeakMap<Posed, Likeness>();
+
+function likenessOf(posed: Posed): Likeness {
+  const known = LIKENESSES.get(posed);
+  if (known !== undefined) return known;
+  const { prompt, position, key, explanation } = generateQuestion(posed.concept, posed.seed);
+  const likeness = {
+    situation: hashOf(`${prompt.form} ${explanation.reason.code} ${key}`),
+    question: hashOf(JSON.stringify([prompt, position])),
+  };
+  LIKENESSES.set(posed, likeness);
+  return likeness;
+}
+
+function hashOf(text: string): string {
+  return bytesToHex(sha256(utf8ToBytes(text))).slice(0, 20);
+}
+
+function conceptInDoubt(state: ClassState, quiz: Quiz, last: Concept | undefined, seed: string): Concept {
   const meeting = (number: number) => evidenceIn(state, { meeting: number }, quiz.student);
   // Homework may be done after the next meeting has been started, so it looks one meeting further back.
   const evidence =
     'meeting' in quiz.scope
       ? meeting(state.meeting)
       : [...meeting(state.meeting - 1), ...meeting(state.meeting), ...evidenceIn(state, quiz.scope, quiz.who)];
-  return { concept: nextConcept(quiz.concepts, evidence, posed.at(-1)?.concept, seed), seed };
+  return nextConcept(quiz.concepts, evidence, last, seed);
 }

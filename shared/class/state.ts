@@ -202,6 +202,8 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'legacy-graded':
     case 'passphrase-set':
     case 'visited':
+    case 'tickets-graded':
+    case 'ticket-begun':
     case 'meeting-ended':
       return evolveMeetings(state, event);
     case 'roomed':
@@ -256,7 +258,10 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       return { ...state, lessons: new Map([...state.lessons].filter(([id]) => id !== event.lesson)) };
     case 'assigned': {
       const { title, until } = event;
-      const homework = 'task' in event ? { task: event.task } : { lesson: event.lesson, own: event.own };
+      const homework =
+        'task' in event
+          ? { task: event.task, ...(event.uniform && { uniform: event.uniform }) }
+          : { lesson: event.lesson, own: event.own };
       return { ...state, assignments: [...state.assignments, { ...homework, title, until, open: true, gone: false }] };
     }
     case 'assignment-set':

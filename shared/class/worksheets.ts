@@ -4,10 +4,12 @@
  */
 import { solves, type PuzzleId } from '../puzzles/puzzles.ts';
 import { assignmentIn, isTaking, MOST_ATTEMPTS, type Person, type Task } from './assignments.ts';
+import { coveringBlueprint } from './blueprint.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import { NO_WORK, workIn, type Scope, type Work } from './evidence.ts';
-import { marksOf, type Marks } from './marks.ts';
+import { gradedMarks, marksOf, type Marks } from './marks.ts';
+import { meetingMarks } from './meetings.ts';
 import { withEntry } from './persistent-map.ts';
 import { decideQuiz, quizView, type Quiz, type QuizCommand, type QuizView } from './quiz.ts';
 import type { ClassState } from './state.ts';
@@ -54,7 +56,7 @@ export interface WorksheetScore {
   readonly size: number;
   readonly done: number;
   readonly right: number;
-  /** From 0 to 100: the share of the puzzles solved, or the understanding mark times the share answered. */
+  /** From 0 to 100: the share of the puzzles solved, or the understanding mark for the questions. */
   readonly grade: number;
 }
 
@@ -93,7 +95,7 @@ export function decideWorksheet(
   const decision =
     command.type === 'solve'
       ? decideSolve(task, sheet, command)
-      : decideQuiz(state, quizOf(task, sheet, student), command);
+      : decideQuiz(state, quizOf(state, task, sheet, student), command);
   if (!decision.ok || decision.events.length === 0 || command.type === 'pose') return decision;
   // As with a lesson, starting and finishing each earn half of the participation mark.
   const { done, size } = worksheetScore(state, task, sheet);
@@ -127,50 +129,59 @@ export function evolveWorksheets(state: ClassState, event: WorksheetEvent): Clas
 }
 
 export function worksheetView(state: ClassState, task: Task, sheet: Worksheet): WorksheetView {
-  const quiz = quizOf(task, sheet, null);
+  const quiz = quizOf(state, task, sheet, null);
   return { quiz: quiz && quizView(state, quiz), solved: sheet.solved };
 }
 
-/** Questions that are left unanswered earn nothing, so stopping after a right answer doesn't pay. */
-export function worksheetScore({ portfolio }: ClassState, task: Task, sheet: Worksheet): WorksheetScore {
+export function worksheetScore(state: ClassState, task: Task, sheet: Worksheet): WorksheetScore {
   if (task.kind === 'puzzles') {
     const [size, done] = [task.puzzles.length, sheet.solved.length];
     return { size, done, right: done, grade: Math.round((100 * done) / size) };
   }
-  const work = workIn(portfolio, { assignment: sheet.assignment }).get(sheet.person);
-  const answers = work?.evidence ?? [];
-  return {
-    size: task.count,
-    done: answers.length,
-    right: answers.filter(({ right }) => right).length,
-    grade: Math.round((marksOf(work).understanding * answers.length) / task.count),
-  };
+  const work = workIn(state.portfolio, { assignment: sheet.assignment }).get(sheet.person) ?? NO_WORK;
+  const { understanding, graded } = gradedMarks(work, task.count);
+  const { size, answered: done, right } = graded;
+  // Earlier releases took the mean of the concepts, times the share of the set that was answered.
+  const grade = isUniform(state, sheet.assignment)
+    ? understanding
+    : Math.round((marksOf(work).understanding * done) / size);
+  return { size, done, right, grade };
 }
 
-/** Everyone's marks in a scope. On a worksheet, the understanding mark is the worksheet's grade. */
+/** Everyone's marks in a scope. */
 export function marksIn(
   state: ClassState,
   scope: Scope,
   studentOf: (person: Person) => Student | null = () => null,
 ): Readonly<Record<string, Marks>> {
-  const work = workIn(state.portfolio, scope);
-  const assignment = 'assignment' in scope ? assignmentIn(state, scope.assignment) : null;
-  if ('meeting' in scope || assignment === null || !('task' in assignment)) {
-    return Object.fromEntries([...work].map(([who, own]) => [who, marksOf(own)]));
-  }
-  return Object.fromEntries(
-    worksheetsAt(state, scope.assignment).map((sheet) => {
-      const own = work.get(sheet.person) ?? NO_WORK;
-      const understanding = worksheetScore(state, assignment.task, sheet).grade;
-      return [
-        sheet.person,
-        { ...marksOf(own), understanding, weakest: weakestSince(state, assignment.task, own, studentOf(sheet.person)) },
-      ];
-    }),
-  );
+  const sheets = 'assignment' in scope ? worksheetsAt(state, scope.assignment) : [];
+  const everyone = new Set([...sheets.map(({ person }) => person), ...workIn(state.portfolio, scope).keys()]);
+  return Object.fromEntries([...everyone].map((who) => [who, marksFor(state, scope, who, studentOf)]));
 }
 
-/** Homework asks most about what the last meetings left in doubt, so its diagnosis rests on their evidence too. */
+/** One student's or person's marks, under the scope's rule. On a worksheet, the understanding mark is its grade. */
+export function marksFor(
+  state: ClassState,
+  scope: Scope,
+  who: string,
+  studentOf: (person: Person) => Student | null = () => null,
+): Marks {
+  const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
+  if ('meeting' in scope) return meetingMarks(state, scope.meeting, work);
+  const assignment = assignmentIn(state, scope.assignment);
+  const sheet = state.worksheets.get(scope.assignment)?.get(who);
+  if (assignment === null || !('task' in assignment) || !sheet) return marksOf(work);
+  const { task, uniform } = assignment;
+  const { size, done: answered, right, grade } = worksheetScore(state, task, sheet);
+  return {
+    ...marksOf(work),
+    understanding: grade,
+    ...(uniform && task.kind === 'questions' && { graded: { size, answered, right } }),
+    weakest: weakestSince(state, task, work, studentOf(who)),
+  };
+}
+
+/** Homework has few questions on each concept, so its diagnosis also rests on the last two meetings. */
 function weakestSince(
   { portfolio, meeting }: ClassState,
   task: Task,
@@ -183,7 +194,17 @@ function weakestSince(
   return marksOf({ ...homework, evidence: [...earlier, ...homework.evidence] }).weakest;
 }
 
-function quizOf(task: Task, { assignment, person }: Worksheet, student: Student | null): Quiz | null {
+function isUniform(state: ClassState, number: number): boolean {
+  const assignment = assignmentIn(state, number);
+  return assignment !== null && 'uniform' in assignment;
+}
+
+function quizOf(
+  state: ClassState,
+  task: Task,
+  { assignment, person }: Worksheet,
+  student: Student | null,
+): Quiz | null {
   if (task.kind !== 'questions') return null;
   return {
     purpose: 'homework',
@@ -192,5 +213,6 @@ function quizOf(task: Task, { assignment, person }: Worksheet, student: Student 
     student,
     concepts: task.concepts,
     size: task.count,
+    blueprint: isUniform(state, assignment) ? () => coveringBlueprint(task.concepts, task.count, assignment) : null,
   };
 }

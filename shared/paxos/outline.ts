@@ -22,6 +22,7 @@ export const outline = {
   rules: RULES,
   classLengths: [20, 50, 90],
   concepts: CONCEPTS,
+  core: ['promising', 'accepting', 'choosing'],
   topics: TOPICS,
   ownGameTopics: OWN_GAME_TOPICS,
   misconceptions: MISCONCEPTIONS,

@@ -19,6 +19,10 @@ export function conceptsOf(named: Named): readonly Concept[] {
   return OUTLINES.find(({ id }) => id === protocolIdOf(named))?.concepts ?? [];
 }
 
+export function isCore(concept: Concept): boolean {
+  return SYLLABUSES.some(({ core }) => core.includes(concept));
+}
+
 /** The protocol that a concept or another topic belongs to. */
 export function protocolOfTopic(topic: Topic): { readonly protocol: ProtocolId } {
   const owner = SYLLABUSES.find(({ topics }) => topics.includes(topic));

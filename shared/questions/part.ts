@@ -6,6 +6,8 @@ import type { PlayerView } from '../game/view.ts';
 export interface Syllabus {
   /** In the order in which they are taught. */
   readonly concepts: readonly string[];
+  /** The concepts that graded questions give most weight to. */
+  readonly core: readonly string[];
   /** What a scene can ask about: every concept, and perhaps narrower topics. */
   readonly topics: readonly string[];
   /** The topics whose questions are about the player's own position in a running game. */

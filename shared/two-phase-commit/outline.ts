@@ -42,6 +42,7 @@ export const outline = {
   rules: RULES,
   classLengths: [20],
   concepts: CONCEPTS,
+  core: ['unanimity', 'doubt'],
   topics: CONCEPTS,
   ownGameTopics: [],
   misconceptions: MISCONCEPTIONS,

@@ -1,7 +1,9 @@
 /** Marks and their evidence as pages see them. No view contains the seed of a question. */
-import { outcomeOf, marksOf, type AttemptOutcome, type Marks } from '../class/marks.ts';
-import { NO_WORK, type Evidence, type MoveSource, type Work } from '../class/evidence.ts';
+import { outcomeOf, type AttemptOutcome, type Marks } from '../class/marks.ts';
+import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/evidence.ts';
 import type { Grade } from '../class/grade.ts';
+import type { ClassState } from '../class/state.ts';
+import { marksFor } from '../class/worksheets.ts';
 import type { Subject } from '../class/discussion.ts';
 import { isAboutOwnGame, type Concept, type Misconception } from '../questions/concepts.ts';
 import { generateQuestion, type Question } from '../questions/question.ts';
@@ -21,6 +23,8 @@ export interface MarksView {
 export interface EvidenceView {
   readonly concept: Concept;
   readonly outcome: AttemptOutcome;
+  /** It counts towards the understanding mark. The rest only informs the diagnosis. */
+  readonly graded: boolean;
   readonly misconception: Misconception | null;
   readonly source:
     | MoveSource
@@ -37,15 +41,18 @@ export interface WorkView {
   readonly evidence: readonly EvidenceView[];
 }
 
-/** `discussions`: those of the class, in order. */
-export function workView(work: Work = NO_WORK, discussions: readonly Subject[] = []): WorkView {
+export function workView(state: ClassState, scope: Scope, who: string): WorkView {
+  const work = workIn(state.portfolio, scope).get(who) ?? NO_WORK;
+  const marks = marksFor(state, scope, who);
+  const isTicketOnly = 'meeting' in scope && marks.graded !== undefined;
   const evidence = work.evidence.map((one) => ({
     concept: one.concept,
     outcome: outcomeOf(one),
+    graded: !isTicketOnly || one.ticket === true,
     misconception: one.misconception ?? null,
-    source: sourceView(one, discussions),
+    source: sourceView(one, state.discussions),
   }));
-  return { marks: marksOf(work), evidence };
+  return { marks, evidence };
 }
 
 function sourceView({ source }: Evidence, discussions: readonly Subject[]): EvidenceView['source'] {

@@ -6,6 +6,7 @@ import {
   type Evidence,
   type EvidenceEvent,
 } from '../../shared/class/evidence.ts';
+import { NO_CLASS } from '../../shared/class/state.ts';
 import { marksOf } from '../../shared/class/marks.ts';
 import { CONCEPTS, type Concept } from '../../shared/paxos/questions/concepts.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
@@ -18,6 +19,8 @@ const many = (concept: Concept, count: number, right: boolean, helped = false): 
     source: { kind: 'question', topic: concept, seed: `${right} ${i}`, option: 'a' },
   }));
 const marksFor = (...evidence: (readonly Evidence[])[]) => marksOf({ evidence: evidence.flat(), activities: {} });
+const viewAfter = (...events: EvidenceEvent[]) =>
+  workView({ ...NO_CLASS, portfolio: events.reduce(evolvePortfolio, new Map()) }, scope, 's1');
 const stored = (...events: EvidenceEvent[]) => workIn(events.reduce(evolvePortfolio, new Map()), scope).get('s1');
 
 describe('understanding', () => {
@@ -59,11 +62,17 @@ test('an answer replaces its open question, which shows neither seed nor key, an
     ...{ type: 'observed', scope, who: 's1' },
     evidence: [answerEvidence(question, 'choosing', 'secret', option)],
   });
-  expect(workView(stored(observed(null))).evidence).toEqual([
-    { concept: 'choosing', outcome: 'unanswered', misconception: null, source: { kind: 'question', answered: null } },
+  expect(viewAfter(observed(null)).evidence).toEqual([
+    {
+      concept: 'choosing',
+      outcome: 'unanswered',
+      graded: true,
+      misconception: null,
+      source: { kind: 'question', answered: null },
+    },
   ]);
   const [wrong = null] = Object.keys(question.explanation.misconceptions);
-  const { evidence } = workView(stored(observed(null), observed(wrong), observed(question.key)));
+  const { evidence } = viewAfter(observed(null), observed(wrong), observed(question.key));
   expect(evidence).toMatchObject([{ outcome: 'wrong', source: { answered: { question, option: wrong } } }]);
 });
 

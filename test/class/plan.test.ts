@@ -83,13 +83,13 @@ describe('a step', () => {
     const state = given(...HERE);
     expect(newRoomsFor(state, go(0), around())).toBe(1);
     const events = taken(state, go(0), around(['R1']));
-    expect(types(events)).toEqual(['settled', 'roomed', 'placed', 'placed', 'placed', 'stepped']);
+    expect(types(events)).toEqual(['tickets-graded', 'settled', 'roomed', 'placed', 'placed', 'placed', 'stepped']);
     expect(after(state, events).settings.room).toMatchObject({ level: 'guided' });
     expect(after(state, events).plan).toMatchObject({ at: 1, since: 5000, round: 1 });
   });
 
   test('is taken where nobody has come, too', () => {
-    expect(types(taken(given(), go(0)))).toEqual(['settled', 'stepped']);
+    expect(types(taken(given(), go(0)))).toEqual(['tickets-graded', 'settled', 'stepped']);
   });
 
   test('pressed twice, or on two pages, is one step', () => {

@@ -22,8 +22,37 @@ const RANDOM_SHEET_KEY: KnownDifference = {
   reason: "A sheet's key is derived from the class code, which is random. Stored sheets keep their keys.",
 };
 
+/** These concern only meetings and homework that begin today. Stored ones must not differ at all. */
+const GRADED_BY_QUESTIONS: readonly KnownDifference[] = [
+  {
+    checks: ['wire'],
+    at: /(views\.\w+\.\w+\.marks|class\.marks|answer\.marks(\.s\d)?|rows\.\d\.marks\.[01])\.understanding$/,
+    reason: "A meeting's understanding mark comes from its exit ticket alone.",
+  },
+  {
+    checks: ['wire'],
+    at: /^professor \w+: answer\.(worksheets\.0\.grade|(marks\.p1|gradebook\.rows\.0\.marks\.2)\.understanding)$/,
+    reason: 'A question of the homework that has no answer counts as wrong.',
+  },
+  {
+    checks: ['wire'],
+    at: /^(uma|vic|professor) .*\.(quiz\.(right$|current\.(question\.|answer$))|ticket\.revisit\.|evidence\.[23]\.)/,
+    reason: "Everybody's ticket asks about the same concepts, so its second and third questions are others.",
+  },
+  {
+    checks: ['wire'],
+    at: /^(uma|vic|professor) .*\.marks\.([sp]\d\.)?(weakest\.|byConcept\.(accepting|reporting|choosing))/,
+    reason: 'The diagnosis follows from the answers to those other questions.',
+  },
+  {
+    checks: ['wire'],
+    at: /^professor teach step: views\.(uma|vic)\.\w+\.quiz$/,
+    reason: 'An unfinished ticket can be finished during the wrap-up.',
+  },
+];
+
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '6bffcfcf': [RANDOM_SHEET_KEY],
+  '6bffcfcf': [RANDOM_SHEET_KEY, ...GRADED_BY_QUESTIONS],
   '50e81d61': [LONGER_CLASSES],
   '56be35dc': [
     LONGER_CLASSES,

@@ -2,9 +2,10 @@
 import { onTestFinished } from 'vitest';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import type { Store } from '../../shared/host/base/store.ts';
+import type { StudentView } from '../../shared/wire/class-view.ts';
 import { startServer } from '../support/live-server.ts';
 import { Driver, SEED } from './driver.ts';
-import { kindOf, parseLines, type Step } from './transcript.ts';
+import { kindOf, parseLines, type Action, type Step } from './transcript.ts';
 
 export interface Difference {
   /** The client, its request and the path of the field, as in `host enter: answer.room.seats.0.name`. */
@@ -52,6 +53,18 @@ export function differences(expected: unknown, actual: unknown, at: string, ids 
   return [{ at, expected, actual }];
 }
 
+/** A ticket may ask other questions today. An answer then picks the option in the same place as the recorded one did. */
+function withTodaysOption<T extends Action>(action: T, recorded: Step['views'], actual: Step['views'] = {}): T {
+  if (kindOf(action) !== 'study pick') return action;
+  const optionsIn = (views: Step['views']) =>
+    Object.values(views[action.who] ?? {})
+      .flatMap((view) => (view as Partial<StudentView>).quiz?.current?.question.options ?? [])
+      .map(({ id }) => id);
+  const { command, ...rest } = action.payload as { command: { option: string } };
+  const option = optionsIn(actual)[optionsIn(recorded).indexOf(command.option)];
+  return { ...action, payload: { ...rest, command: { ...command, option } } };
+}
+
 export interface Replayed {
   readonly steps: readonly Step[];
   readonly differences: readonly Difference[];
@@ -82,7 +95,8 @@ export async function replay(
   const found: Difference[] = [];
   for (const [i, recorded] of transcript.entries()) {
     const { answer, frames = {}, views: changes = {}, ids: newIds, ...action } = recorded;
-    const step = await driver.perform(JSON.parse(ids.translate(JSON.stringify(action))) as typeof action);
+    const todays = JSON.parse(ids.translate(JSON.stringify(action))) as typeof action;
+    const step = await driver.perform(withTodaysOption(todays, views, steps.at(-1)?.views));
     steps.push(step);
     ids.announce(newIds);
     // Each view that changed is compared in full.

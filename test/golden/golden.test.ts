@@ -93,6 +93,8 @@ const CLASS: Readonly<Record<ClassEvent['type'], true>> = {
   rekeyed: true,
   left: true,
   'meeting-ended': true,
+  'tickets-graded': true,
+  'ticket-begun': true,
   'went-home': true,
   'legacy-graded': true,
   'passphrase-set': true,

@@ -34,8 +34,7 @@ export const MARKS = {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
     if (subscriber.who !== INSTRUCTOR && subscriber.who !== who) return refused('not-instructor');
-    const { portfolio, discussions } = classroom.state;
-    return { ok: true, ...workView(workIn(portfolio, scope).get(who), discussions) };
+    return { ok: true, ...workView(classroom.state, scope, who) };
   },
 
   attemptEvidence: withClassCode(async (classroom, { token }) => {
@@ -48,6 +47,6 @@ export const MARKS = {
     const isOwn = work.evidence.every(({ source }) =>
       source.kind === 'move' ? source.session === session : 'seed' in source && source.seed.startsWith(`${session} `),
     );
-    return { ok: true, work: isOwn ? workView(work) : null };
+    return { ok: true, work: isOwn ? workView(classroom.state, { assignment }, person) : null };
   }),
 } satisfies Partial<Handlers>;

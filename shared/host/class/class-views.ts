@@ -1,9 +1,8 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
 import { workIn } from '../../class/evidence.ts';
-import { marksOf } from '../../class/marks.ts';
 import { deskDiscussion, isAnswerSecret, studentDiscussion } from '../../class/discussion.ts';
 import type { Student } from '../../class/events.ts';
-import { conceptsToRevisit } from '../../class/meetings.ts';
+import { conceptsToRevisit, meetingMarks } from '../../class/meetings.ts';
 import { isPlayStep, sceneOf } from '../../class/plan.ts';
 import { handedIn } from '../../class/progress-sheets.ts';
 import type { Ask, ClassState } from '../../class/state.ts';
@@ -115,7 +114,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
       theirs?.room === place.room &&
       theirs.seat === place.seat,
   );
-  const quiz = quizAtStep(state, student);
+  const quiz = quizAtStep(state, student, classroom.now());
   return {
     role: 'student',
     code,
@@ -132,7 +131,10 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     warmUp: ownWarmUp(state, student),
     quiz: quiz && quizView(state, quiz),
     homework: openHomework(state, classroom.now()),
-    marks: { meeting: state.meeting, ...marksOf(workIn(state.portfolio, { meeting: state.meeting }).get(student)) },
+    marks: {
+      meeting: state.meeting,
+      ...meetingMarks(state, state.meeting, workIn(state.portfolio, { meeting: state.meeting }).get(student)),
+    },
     collecting: state.sheets.collecting,
     handedIn: handedIn(state.sheets, code, enrolled.token),
     ask: askOf(state, student),

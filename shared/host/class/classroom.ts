@@ -167,7 +167,7 @@ export class Classroom implements Running {
 
   study(student: Student, id: string, command: StudentCommand, answer: Answer): void {
     const own = `${student}:${id}`;
-    const decide = (): Decision => decideStudent(this.decided, command, student);
+    const decide = (): Decision => decideStudent(this.decided, command, student, this.now());
     this.#log.run(own, payerOf(command, { who: student }), decide, answer);
   }
 

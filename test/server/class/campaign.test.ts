@@ -59,13 +59,13 @@ test('a student commands the red army on the last night, and makes catches', () 
   expect(nights[4].record.events.some(({ byRed }) => byRed)).toBe(true);
 });
 
-test('moves are marked on every night, and random hunches cost nothing', async () => {
+test('moves are recorded on every night, and random hunches cost nothing', async () => {
   const hunches = nights.flatMap(({ players }) => players.map((player) => player.hunches));
   expect(hunches.some(({ right, of }) => right < of)).toBe(true);
   const { marks } = await live.ask('marks', { scope: { meeting: 1 } });
   const guesser = studentOf('guesser');
-  for (const [who, { understanding, participation }] of Object.entries(marks)) {
-    if (who !== guesser) expect([who, understanding, participation]).toEqual([who, 100, 100]);
+  for (const [who, { weakest, participation }] of Object.entries(marks)) {
+    if (who !== guesser) expect([who, weakest, participation]).toEqual([who, [], 100]);
   }
   const { evidence } = await live.ask('evidence', { scope: { meeting: 1 }, who: guesser });
   expect(new Set(evidence.map(({ source }) => source.kind))).toEqual(new Set(['move']));
