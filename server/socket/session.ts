@@ -25,6 +25,8 @@ const SCHEMAS: { readonly [Name in RequestName]: v.GenericSchema<unknown, Reques
 const COSTS: Readonly<Record<string, number>> = {
   attend: 4,
   claim: 4,
+  signIn: 4,
+  ownTerm: 10,
   enter: 4,
   record: 10,
   debrief: 10,
@@ -89,6 +91,11 @@ export class Session implements RoomReader {
 
   get connected(): boolean {
     return this.#socket.connected;
+  }
+
+  /** The client's wire version. */
+  get version(): number {
+    return Number(this.#socket.handshake.auth['version']);
   }
 
   isTooOldFor(room: Pick<Room, 'state' | 'game'>): boolean {

@@ -117,9 +117,13 @@ export function attemptWith({ attempts }: Assigning, tokenHash: string): Attempt
   return null;
 }
 
-/** Whether somebody may begin another attempt. */
-export function isTaking({ open, until }: Pick<AssignmentTerms, 'open' | 'until'>, now: number): boolean {
-  return open && (until === null || now < until);
+/** Whether somebody may still work on it. A student's extension holds even after it was closed by hand. */
+export function isTaking(
+  { open, until }: Pick<AssignmentTerms, 'open' | 'until'>,
+  now: number,
+  extension = 0,
+): boolean {
+  return now < extension || (open && (until === null || now < until));
 }
 
 export interface Attempting {
@@ -127,16 +131,17 @@ export interface Attempting {
   readonly person: Person;
   readonly role: Role;
   readonly at: number;
+  readonly extension?: number | undefined;
 }
 
 /** The reason to refuse this attempt, or null. */
 export function againstAttempt(
   state: Assigning,
-  { assignment: number, role, at }: Attempting,
+  { assignment: number, role, at, extension }: Attempting,
 ): 'unknown-assignment' | 'assignment-closed' | 'attempts-used' | 'no-such-seat' | null {
   const assignment = assignmentIn(state, number);
   if (assignment === null || 'task' in assignment) return 'unknown-assignment';
-  if (!isTaking(assignment, at)) return 'assignment-closed';
+  if (!isTaking(assignment, at, extension)) return 'assignment-closed';
   if (!assignment.lesson.seats.includes(role)) return 'no-such-seat';
   return attemptsAt(state, number).length >= MOST_ATTEMPTS ? 'attempts-used' : null;
 }

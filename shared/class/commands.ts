@@ -5,7 +5,8 @@ import type { Result } from '../lessons/result.ts';
 import type { Attempting, Task } from './assignments.ts';
 import type { DiscussionCommand, Vote } from './discussion.ts';
 import type { ClassSettings, Guess, SeatPlace, Student } from './events.ts';
-import type { GradeBy, MarkGame } from './marking.ts';
+import type { DepartureEvent } from './departures.ts';
+import type { CountColumn, GradeBy, MarkGame } from './marking.ts';
 import type { NextMission } from './missions.ts';
 import type { NextMeeting, TermRecord } from './meetings.ts';
 import type { PlanStep, WallScene } from './plan.ts';
@@ -25,13 +26,16 @@ export type ClassCommand =
   | { readonly type: 'seat'; readonly all: boolean }
   | { readonly type: 'move'; readonly student: Student; readonly place: SeatPlace | null }
   | { readonly type: 'swap'; readonly students: readonly [Student, Student] }
-  | { readonly type: 'remove'; readonly student: Student }
+  /** Both put the student out of the class. `remove` also deletes their work, and `dismiss` keeps it. */
+  | { readonly type: 'remove' | 'dismiss'; readonly student: Student }
   | { readonly type: 'close'; readonly room: string }
   /** The next round; with `rotate` everyone changes seats within their room. */
   | { readonly type: 'next-round'; readonly rotate: boolean }
   /** Pauses the games of these rooms, and asks everyone in them. */
   | { readonly type: 'freeze'; readonly rooms: readonly string[] }
   | GradeBy
+  | CountColumn
+  | { readonly type: 'require-links'; readonly on: boolean }
   /** Saves this lesson in the class. It replaces any lesson with the same id. */
   | { readonly type: 'keep-lesson'; readonly lesson: Lesson }
   | { readonly type: 'drop-lesson'; readonly lesson: string }
@@ -74,7 +78,8 @@ export type ClassCommand =
 /** Commands from a student. */
 export type StudentCommand =
   | { readonly type: 'guess'; readonly guess: Guess }
-  | { readonly type: 'leave' }
+  /** Without `keep`, the student also asks to be deleted. */
+  | { readonly type: 'leave'; readonly keep?: true }
   | QuizCommand
   | Solve
   | Vote
@@ -91,7 +96,9 @@ export type InternalClassCommand =
       readonly plan?: readonly PlanStep[] | undefined;
     }
   | { readonly type: 'relink'; readonly link: string }
-  | { readonly type: 'arrive'; readonly token: string }
+  /** `student` has left earlier and comes back. A personal link is an invitation, even to a locked class. */
+  | { readonly type: 'arrive'; readonly token: string; readonly student: Student | null; readonly isInvited: boolean }
+  | Extract<DepartureEvent, { type: 'deletion-declined' | 'deleted' | 'signed-out' }>
   /** An absent student has opened the class. */
   | { readonly type: 'return'; readonly student: Student }
   | TermRecord

@@ -7,7 +7,7 @@ import { decideNextMission } from './missions.ts';
 import { adoptTickets, everyStudent } from './meetings.ts';
 import { findGame, studentWith, type ClassState } from './state.ts';
 import { decideBeginWorksheet } from './worksheets.ts';
-import { arrive } from './decide-seats.ts';
+import { arrive, deleting } from './decide-seats.ts';
 import { done, refuse, type ClassDecision } from './decision.ts';
 
 /** `mostStudents` is a limit of the server. */
@@ -26,9 +26,9 @@ export function decideClassInternal(
     case 'relink':
       return done({ type: 'relinked', link: command.link });
     case 'arrive':
-      if (state.locked) return refuse('class-locked');
-      if (state.students.size + state.absent.size >= mostStudents) return refuse('class-full');
-      return arrive(state, command.token);
+      return admit(state, command, mostStudents);
+    case 'deleted':
+      return done(...deleting(state, command.who));
     case 'return': {
       const token = state.absent.get(command.student);
       return token === undefined ? done() : arrive(state, token, command.student);
@@ -37,6 +37,8 @@ export function decideClassInternal(
     case 'legacy-graded':
     case 'passphrase-set':
     case 'visited':
+    case 'deletion-declined':
+    case 'signed-out':
       return done(command);
     case 'rekey':
       return rekey(state, command.student, command.token);
@@ -66,7 +68,8 @@ export function decideClassInternal(
       // A retry after a lost response refers to the same attempt.
       if (attemptWith(state, command.token) !== null) return done();
       const reason = againstAttempt(state, command);
-      return reason === null ? done({ ...command, type: 'attempted' }) : refuse(reason);
+      const { assignment, person, token, room, role, at } = command;
+      return reason === null ? done({ type: 'attempted', assignment, person, token, room, role, at }) : refuse(reason);
     }
     case 'begin-worksheet':
       return decideBeginWorksheet(state, command);
@@ -83,6 +86,17 @@ export function decideClassInternal(
       return done(...(isOpen ? [{ type: 'scored', room, result } as const] : []));
     }
   }
+}
+
+/** Students who have left free their places, but their records remain, so those are limited too. */
+function admit(
+  state: ClassState,
+  { token, student, isInvited }: Extract<InternalClassCommand, { type: 'arrive' }>,
+  most: number,
+): ClassDecision {
+  if (state.locked && !isInvited) return refuse('class-locked');
+  const isFull = state.students.size + state.absent.size >= most || (student === null && state.left.size >= 2 * most);
+  return isFull ? refuse('class-full') : arrive(state, token, student ?? undefined);
 }
 
 /** Replaces a student's token. Refuses a token that already belongs to another student or to the instructor. */

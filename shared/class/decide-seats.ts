@@ -136,8 +136,12 @@ export function swap({ students }: ClassState, [one, other]: readonly [Student, 
   return done({ type: 'placed', student: one, place: b.place }, { type: 'placed', student: other, place: a.place });
 }
 
-export function leaving(state: ClassState, student: Student): readonly ClassEvent[] {
-  return [...promoted(state, student, null), { type: 'left', student }];
+export function leaving(state: ClassState, student: Student, asks: boolean): readonly ClassEvent[] {
+  return [...promoted(state, student, null), { type: 'withdrew', student, asks }];
+}
+
+export function deleting(state: ClassState, who: readonly string[]): readonly ClassEvent[] {
+  return [...who.flatMap((one) => promoted(state, one, null)), { type: 'deleted', who }];
 }
 
 /** When the player of a pair leaves the seat, the partner becomes the player. */

@@ -13,7 +13,7 @@ import { closeTicket, decideQuiz, quizAtStep } from './quiz.ts';
 import { evolveClass, type ClassState } from './state.ts';
 import { closeWarmUp, decideShowSolution, decideWarmUp } from './warm-up.ts';
 import { decideGuess, freeze, show, thaw } from './decide-pause.ts';
-import { leaving, move, nextRound, roomsToSeat, seat, swap } from './decide-seats.ts';
+import { deleting, leaving, move, nextRound, roomsToSeat, seat, swap } from './decide-seats.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from './decision.ts';
 import { protocolIdOf } from '../protocols.ts';
 import { defaultSettings } from '../room/settings.ts';
@@ -52,8 +52,11 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
       return move(state, command.student, command.place);
     case 'swap':
       return swap(state, command.students);
+    case 'dismiss':
     case 'remove':
-      return isStudent(state, command.student) ? done(...leaving(state, command.student)) : refuse('unknown-student');
+      return putOut(state, command, context);
+    case 'require-links':
+      return requireLinks(state, command.on);
     case 'close':
       if (playing.has(command.room)) return refuse('game-on');
       return state.rooms.includes(command.room)
@@ -64,6 +67,7 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
     case 'freeze':
       return freeze(state, command.rooms, context);
     case 'grade-by':
+    case 'count-column':
       return done(...decideMarking(state.marking, command));
     case 'keep-lesson': {
       const { lesson } = command;
@@ -122,13 +126,28 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
 export function decideStudent(state: ClassState, command: StudentCommand, by: Student, now: number): ClassDecision {
   const enrolled = state.students.get(by);
   if (!enrolled) return refuse('unknown-student');
-  if (command.type === 'leave') return done(...leaving(state, by));
+  if (command.type === 'leave') return done(...leaving(state, by, command.keep !== true));
   if (command.type === 'pose' || command.type === 'pick') return decideQuiz(state, quizAtStep(state, by, now), command);
   if (command.type === 'solve') return decideWarmUp(state, command, by);
   if (command.type === 'vote') return decideVote(state, command, by);
   if (command.type === 'hand-in')
     return done(...decideHandIn(state.sheets, command, by, sheetKey(state.code, enrolled.token)));
   return decideGuess(state, command.guess, by);
+}
+
+function putOut(
+  state: ClassState,
+  { type, student }: Extract<ClassCommand, { type: 'remove' | 'dismiss' }>,
+  { people = [] }: DecisionContext,
+): ClassDecision {
+  if (!isStudent(state, student)) return refuse('unknown-student');
+  return done(...(type === 'dismiss' ? leaving(state, student, false) : deleting(state, [student, ...people])));
+}
+
+/** Anybody may have opened a worksheet under a classmate's name until now. */
+function requireLinks({ linksOnly }: ClassState, on: boolean): ClassDecision {
+  if (linksOnly === on) return done();
+  return done({ type: 'links-required', on }, ...(on ? [{ type: 'signed-out', people: null } as const] : []));
 }
 
 /** A meeting is about one protocol, so that can change only before it begins. The rooms then close, because seats differ. */

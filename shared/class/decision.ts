@@ -22,6 +22,8 @@ export interface DecisionContext {
   readonly moments: Readonly<Record<string, Moment>>;
   /** The subject of the next discussion, for a command that opens one. */
   readonly subject?: Subject;
+  /** For `remove`: the student's pseudonyms in homework. */
+  readonly people?: readonly string[];
   /** Milliseconds since 1970. */
   readonly now: number;
 }

@@ -8,6 +8,7 @@ import type { Result } from '../lessons/result.ts';
 import type { Homework, Person } from './assignments.ts';
 import type { EvidenceEvent, Scope } from './evidence.ts';
 import type { MarkingEvent } from './marking.ts';
+import type { DepartureEvent } from './departures.ts';
 import type { DiscussionEvent } from './discussion.ts';
 import type { MeetingEvent } from './meetings.ts';
 import type { MissionSet } from './missions.ts';
@@ -105,13 +106,14 @@ export type ClassEvent =
   | { readonly type: 'settled'; readonly settings: ClassSettings }
   /** Whether only students on the roster are admitted. The roster is stored with the names. */
   | { readonly type: 'listed'; readonly only: boolean }
+  | { readonly type: 'links-required'; readonly on: boolean }
   /** A locked class admits no new students. */
   | { readonly type: 'locked'; readonly on: boolean }
   /** `token` is the SHA-256 of the token that the student's browser holds. */
   | { readonly type: 'arrived'; readonly student: Student; readonly token: string }
   /** The student's token is replaced. The old token stops working. */
   | { readonly type: 'rekeyed'; readonly student: Student; readonly token: string }
-  | { readonly type: 'left'; readonly student: Student }
+  | DepartureEvent
   | MeetingEvent
   | { readonly type: 'roomed'; readonly room: string }
   | { readonly type: 'unroomed'; readonly room: string }

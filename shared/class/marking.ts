@@ -2,21 +2,30 @@
 import { scopeKey, type EvidenceEvent, type Scope } from './evidence.ts';
 import type { MarkKind } from './marks.ts';
 import { withEntry } from './persistent-map.ts';
+import type { ColumnId } from './records.ts';
 import type { ClassState } from './state.ts';
 
 export interface Marking {
   /** The games that count, by session. Games that an earlier release began are missing, and keep their old grades. */
   readonly games: ReadonlyMap<string, { readonly scope: Scope; readonly marked: boolean }>;
   readonly gradeBy: MarkKind;
+  /** The columns that don't count towards the average. */
+  readonly leftOut: readonly ColumnId[];
   /** Increases whenever evidence is stored, so that a page can tell when to fetch the marks again. */
   readonly changes: number;
 }
 
-export const NO_MARKING: Marking = { games: new Map(), gradeBy: 'understanding', changes: 0 };
+export const NO_MARKING: Marking = { games: new Map(), gradeBy: 'understanding', leftOut: [], changes: 0 };
 
 export interface GradeBy {
   readonly type: 'grade-by';
   readonly mark: MarkKind;
+}
+
+export interface CountColumn {
+  readonly type: 'count-column';
+  readonly column: ColumnId;
+  readonly on: boolean;
 }
 
 /** Stores what a finished game has shown. A game is marked only once. */
@@ -28,20 +37,27 @@ export interface MarkGame {
 
 export type MarkingEvent =
   | { readonly type: 'graded-by'; readonly mark: MarkKind }
+  | { readonly type: 'column-counted'; readonly column: ColumnId; readonly on: boolean }
   | { readonly type: 'marked'; readonly session: string };
 
 export function decideMarking(
   marking: Marking,
-  command: GradeBy | MarkGame,
+  command: GradeBy | CountColumn | MarkGame,
 ): readonly (MarkingEvent | EvidenceEvent)[] {
   if (command.type === 'grade-by')
     return marking.gradeBy === command.mark ? [] : [{ type: 'graded-by', mark: command.mark }];
+  if (command.type === 'count-column')
+    return marking.leftOut.includes(command.column) === command.on ? [{ ...command, type: 'column-counted' }] : [];
   const { session, found } = command;
   return marking.games.get(session)?.marked === false ? [...found, { type: 'marked', session }] : [];
 }
 
 export function evolveMarking(marking: Marking, event: MarkingEvent): Marking {
   if (event.type === 'graded-by') return { ...marking, gradeBy: event.mark };
+  if (event.type === 'column-counted') {
+    const others = marking.leftOut.filter((column) => column !== event.column);
+    return { ...marking, leftOut: event.on ? others : [...others, event.column], changes: marking.changes + 1 };
+  }
   const game = marking.games.get(event.session);
   return game ? { ...marking, games: withEntry(marking.games, event.session, { ...game, marked: true }) } : marking;
 }

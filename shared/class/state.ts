@@ -3,6 +3,7 @@ import type { Lesson } from '../lessons/lesson.ts';
 import type { Member } from '../room/events.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../room/settings.ts';
 import { evolveAttempts, type Assignment, type AssignmentTerms, type Attempt, type Person } from './assignments.ts';
+import { evolveDepartures } from './departures.ts';
 import { evolveDiscussions, type Discussion } from './discussion.ts';
 import { evolvePortfolio, type Portfolio } from './evidence.ts';
 import { legacyGrades } from './legacy-grades.ts';
@@ -65,6 +66,8 @@ export interface ClassState {
   readonly locked: boolean;
   /** Only students on the roster are admitted. */
   readonly listedOnly: boolean;
+  /** Homework and a student's own marks need a personal link. */
+  readonly linksOnly: boolean;
   /** The current meeting, counted from 1. */
   readonly meeting: number;
   readonly term: Term;
@@ -72,6 +75,10 @@ export interface ClassState {
   readonly students: ReadonlyMap<Student, Enrolled>;
   /** The students of earlier meetings who have not come to this one, with the hashes of their tokens. */
   readonly absent: ReadonlyMap<Student, string>;
+  /** The students who have left, and whether each has asked to be deleted. */
+  readonly left: ReadonlyMap<Student, { readonly asks: boolean }>;
+  /** The pseudonyms that the instructor has deleted. */
+  readonly deleted: ReadonlySet<string>;
   /** The number of students who ever arrived. It determines the next pseudonym. */
   readonly arrived: number;
   /** Codes, in order of opening. */
@@ -116,10 +123,13 @@ export const NO_CLASS: ClassState = {
   settings: CLASS_DEFAULTS,
   locked: false,
   listedOnly: false,
+  linksOnly: false,
   meeting: 1,
   term: NO_TERM,
   students: new Map(),
   absent: new Map(),
+  left: new Map(),
+  deleted: new Set(),
   arrived: 0,
   rooms: [],
   members: new Map(),
@@ -181,10 +191,13 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       return { ...state, locked: event.on };
     case 'listed':
       return { ...state, listedOnly: event.only };
+    case 'links-required':
+      return { ...state, linksOnly: event.on };
     case 'arrived': {
       const students = withEntry(state.students, event.student, { token: event.token, place: null });
-      const arrived = state.arrived + (state.absent.has(event.student) ? 0 : 1);
-      return { ...state, students, absent: withoutEntry(state.absent, event.student), arrived };
+      const arrived = state.arrived + (state.absent.has(event.student) || state.left.has(event.student) ? 0 : 1);
+      const [absent, left] = [withoutEntry(state.absent, event.student), withoutEntry(state.left, event.student)];
+      return { ...state, students, absent, left, arrived };
     }
     case 'rekeyed': {
       if (state.absent.has(event.student))
@@ -193,11 +206,12 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       if (!enrolled) return state;
       return { ...state, students: withEntry(state.students, event.student, { ...enrolled, token: event.token }) };
     }
-    case 'left': {
-      const students = withoutEntry(state.students, event.student);
-      const absent = withoutEntry(state.absent, event.student);
-      return { ...state, students, absent };
-    }
+    case 'left':
+    case 'withdrew':
+    case 'deletion-declined':
+    case 'deleted':
+    case 'signed-out':
+      return evolveDepartures(state, event);
     case 'went-home':
     case 'legacy-graded':
     case 'passphrase-set':
@@ -282,12 +296,15 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       return { ...state, attempts: withAttempt(state, event.room, { result: event.result }) };
     case 'observed':
     case 'participated':
+      // A game may end after one of its players was deleted.
+      if ([event.who].flat().every((who) => state.deleted.has(who))) return state;
       return {
         ...state,
         portfolio: evolvePortfolio(state.portfolio, event),
         marking: { ...state.marking, changes: state.marking.changes + 1 },
       };
     case 'graded-by':
+    case 'column-counted':
     case 'marked':
       return { ...state, marking: evolveMarking(state.marking, event) };
     case 'collecting':

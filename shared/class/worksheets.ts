@@ -36,7 +36,7 @@ interface Beginning {
 }
 
 /** Begins a person's worksheet, or opens it in another browser. */
-export type BeginWorksheet = Beginning & { readonly type: 'begin-worksheet' };
+export type BeginWorksheet = Beginning & { readonly type: 'begin-worksheet'; readonly extension?: number | undefined };
 
 export type WorksheetCommand = QuizCommand | Solve;
 
@@ -70,14 +70,14 @@ export function worksheetWith(state: ClassState, assignment: number, tokenHash: 
 }
 
 export function decideBeginWorksheet(state: ClassState, command: BeginWorksheet): ClassDecision {
-  const { assignment: number, person, token, at } = command;
+  const { assignment: number, person, token, at, extension } = command;
   const assignment = assignmentIn(state, number);
   if (assignment === null || !('task' in assignment)) return { ok: false, code: 'unknown-assignment' };
   if (worksheetWith(state, number, token) !== null) return { ok: true, events: [] };
-  if (!isTaking(assignment, at)) return { ok: false, code: 'assignment-closed' };
+  if (!isTaking(assignment, at, extension)) return { ok: false, code: 'assignment-closed' };
   const others = worksheetsAt(state, number).filter((sheet) => sheet.person !== person);
   if (others.length >= MOST_ATTEMPTS) return { ok: false, code: 'attempts-used' };
-  return { ok: true, events: [{ ...command, type: 'worksheet-begun' }] };
+  return { ok: true, events: [{ type: 'worksheet-begun', assignment: number, person, token, at }] };
 }
 
 /** `student`: the student of the class who is this person, if there is one. `now`: milliseconds since 1970. */
@@ -85,12 +85,16 @@ export function decideWorksheet(
   state: ClassState,
   { assignment: number, person }: Worksheet,
   command: WorksheetCommand,
-  { student, now }: { readonly student: Student | null; readonly now: number },
+  {
+    student,
+    now,
+    extension,
+  }: { readonly student: Student | null; readonly now: number; readonly extension?: number | undefined },
 ): ClassDecision {
   const assignment = assignmentIn(state, number);
   const sheet = state.worksheets.get(number)?.get(person);
   if (assignment === null || !('task' in assignment) || !sheet) return { ok: false, code: 'unknown-assignment' };
-  if (!isTaking(assignment, now)) return { ok: false, code: 'assignment-closed' };
+  if (!isTaking(assignment, now, extension)) return { ok: false, code: 'assignment-closed' };
   const { task } = assignment;
   const decision =
     command.type === 'solve'

@@ -4,9 +4,9 @@ import type { QuizView, TicketView } from '../class/quiz.ts';
 import type { OwnWarmUp, WarmUpView } from '../class/warm-up.ts';
 import type { WorksheetScore } from '../class/worksheets.ts';
 import type { DeskDiscussion, StudentDiscussion } from '../class/discussion.ts';
-import type { StudentKey } from '../class/identify.ts';
+import type { RecordId } from '../class/records.ts';
 import type { MarkKind, Marks } from '../class/marks.ts';
-import type { RosterEntry } from '../class/roster.ts';
+import type { RosterEntry, StudentKey } from '../class/roster.ts';
 import type { LessonForPlayers } from '../lessons/for-players.ts';
 import type { Role } from '../lessons/goals.ts';
 import type { Lesson } from '../lessons/lesson.ts';
@@ -38,7 +38,8 @@ export interface StudentOfClass {
   readonly student: Student;
   /** Null once the name is deleted. */
   readonly name: string | null;
-  /** The key of their roster entry. Without one, they are matched by name. */
+  readonly record: RecordId;
+  /** The key of their roster entry, or `none`. Missing if there is no roster. */
   readonly key?: StudentKey;
   readonly place: SeatPlace | null;
   readonly is: Whereabouts;
@@ -72,7 +73,14 @@ interface AssignmentHeading {
 }
 
 /** An assignment as its link shows it. */
-export type AssignmentCard = AssignmentHeading & { readonly open: boolean } & (
+export type AssignmentCard = AssignmentHeading & {
+  readonly open: boolean;
+  /** The student whose token came with the request. `open` and `until` are then their own. */
+  readonly name?: string;
+  readonly linksOnly?: true;
+  /** It is closed, except to students with an extension. */
+  readonly extended?: true;
+} & (
     | {
         readonly lesson: LessonForPlayers;
         /** The roles that a player may choose. */
@@ -106,14 +114,15 @@ export interface TaskAssignmentView extends AssignmentStatus {
 export type AssignmentView = LessonAssignmentView | TaskAssignmentView;
 
 /** One worksheet, for the instructor. */
-export type WorksheetResult = Pick<AttemptView, 'person' | 'name' | 'key' | 'begun'> & WorksheetScore;
+export type WorksheetResult = Pick<AttemptView, 'person' | 'name' | 'record' | 'key' | 'begun'> & WorksheetScore;
 
 /** One attempt, for the instructor. */
 export interface AttemptView {
   readonly person: Person;
   /** Null once the name is deleted. */
   readonly name: string | null;
-  /** The key of the person's roster entry. Without one, they are matched by name. */
+  readonly record: RecordId;
+  /** The key of the person's roster entry, or `none`. Missing if there is no roster. */
   readonly key?: StudentKey;
   /** The number of this attempt among the person's attempts. */
   readonly number: number;
@@ -195,7 +204,7 @@ export interface DeskView {
   /** The current meeting, counted from 1. */
   readonly meeting: number;
   /** The students of earlier meetings who have not come to this one. They are not in `students`. */
-  readonly absent: readonly Pick<StudentOfClass, 'student' | 'name' | 'key'>[];
+  readonly absent: readonly Pick<StudentOfClass, 'student' | 'name' | 'record' | 'key'>[];
   /** Until the meeting begins: the concepts that the class found hardest last time. */
   readonly revisit: readonly Concept[];
   readonly round: number;
@@ -225,6 +234,13 @@ export interface DeskView {
   readonly plan: PlanView;
   /** The roster as submitted. Empty if there is none. */
   readonly roster: readonly RosterEntry[];
+  /**
+   * The `records` request returns the records, and `changes` differs whenever they may have changed. The counts are of
+   * requests for deletion, and of students who are not on the roster.
+   */
+  readonly records: { readonly changes: number; readonly requests: number; readonly unlisted: number };
+  /** Homework needs a personal link. */
+  readonly linksOnly: boolean;
   /** Only students on the roster are admitted. */
   readonly rosterOnly: boolean;
   /** A passphrase was set, so a lost link can be recovered. */

@@ -12,6 +12,8 @@ import { generateQuestion, type Question } from '../questions/question.ts';
 export interface MarksView {
   /** By student or person. Those who were offered nothing are missing. */
   readonly marks: Readonly<Record<string, Marks>>;
+  /** By record: the pseudonym whose marks count. */
+  readonly counted: Readonly<Record<string, string>>;
   /** An earlier release has graded this meeting or assignment, and the `grade` column keeps those grades. */
   readonly legacy: boolean;
   /** Those grades by student, if this is a meeting. They outlive its games. */

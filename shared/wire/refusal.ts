@@ -67,6 +67,14 @@ export type WireRefusal =
   | 'which-student'
   /** The identifier belongs to no student of this name. */
   | 'wrong-identifier'
+  /** The roster would have more than `most` students. */
+  | 'roster-full'
+  /** Two students on the roster can't be merged. */
+  | 'both-listed'
+  /** The personal link is incomplete, or was replaced or deleted. */
+  | 'bad-personal-link'
+  /** The instructor requires personal links. */
+  | 'link-required'
   /** No such game was played in this class. */
   | 'unknown-session'
   /** Nobody is presenting a debrief here. */

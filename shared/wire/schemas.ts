@@ -11,7 +11,7 @@ import type { Lesson } from '../lessons/lesson.ts';
 import { lessonId, LONGEST_TITLE, MOST_QUESTIONS } from '../lessons/schema.ts';
 import { ALL_SOLVABLE } from '../puzzles/puzzles.ts';
 import { MAX_ARMIES } from '../game/seats.ts';
-import { MOST_NAMES, tidyText } from '../room/names.ts';
+import { tidyText } from '../room/names.ts';
 import { CODE, plainCode } from '../room/typed-text.ts';
 import type { RoomCommand } from '../room/commands.ts';
 import { SPEEDS, type RoomSettings } from '../room/settings.ts';
@@ -25,10 +25,21 @@ import { STAGES } from '../class/discussion.ts';
 import { MOST_MINUTES, MOST_STEPS, STEP_KINDS, WALL_SCENES, type PlanStep } from '../class/plan.ts';
 import { SESSIONS_AT_ONCE } from '../class/violations-by-person.ts';
 import type { ClassSettings, Guess, SeatPlace } from '../class/events.ts';
-import type { RosterEntry } from '../class/roster.ts';
 import { KEEP_DAYS } from '../class/retention-days.ts';
 import { STANCES, type DebriefCursor } from './debrief.ts';
 import { HAND_IN, SHEET_COMMANDS } from './legacy-schemas.ts';
+import {
+  column,
+  identifier,
+  moment,
+  namesake,
+  person,
+  rawName,
+  record,
+  recordCommand,
+  roster,
+  student,
+} from './student-schemas.ts';
 
 const member = v.pipe(v.string(), v.regex(/^m[1-9]\d{0,8}$/));
 
@@ -38,7 +49,6 @@ export const token = v.pipe(v.string(), v.regex(/^[\w-]{32}$/));
 export const session = v.pipe(v.string(), v.maxLength(40));
 /** Chosen by the client and unique among its commands. A command that is sent twice has one effect. */
 const commandId = v.pipe(v.string(), v.regex(/^[\w-]{8,40}$/));
-export const rawName = v.pipe(v.string(), v.maxLength(200));
 
 const messenger = { letter: letterId, copy: number };
 
@@ -94,11 +104,6 @@ const roomCommand: v.GenericSchema<unknown, RoomCommand> = v.variant('type', [
   }),
 ]);
 
-const student = v.pipe(v.string(), v.regex(/^s[1-9]\d{0,8}$/));
-/** The pseudonym of a person who plays assignments. */
-const person = v.pipe(v.string(), v.regex(/^p[1-9]\d{0,8}$/));
-/** Milliseconds since 1970. */
-const moment = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8.64e15));
 const scope = v.union([v.strictObject({ meeting: number }), v.strictObject({ assignment: number })]);
 const seatOrNone = v.nullable(seat);
 const classSettings: v.GenericSchema<unknown, ClassSettings> = v.strictObject({
@@ -167,12 +172,13 @@ const WORK_COMMANDS = [
 const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('settle'), settings: classSettings }),
   v.strictObject({ type: v.literal('next-meeting'), from: number }),
-  v.strictObject({ type: v.literal('lock'), on: v.boolean() }),
+  v.strictObject({ type: v.literal('count-column'), column, on: v.boolean() }),
+  v.strictObject({ type: v.picklist(['lock', 'require-links']), on: v.boolean() }),
   v.strictObject({ type: v.literal('keep'), days: v.nullable(v.picklist(KEEP_DAYS)) }),
   v.strictObject({ type: v.literal('seat'), all: v.boolean() }),
   v.strictObject({ type: v.literal('move'), student, place: v.nullable(place) }),
   v.strictObject({ type: v.literal('swap'), students: v.strictTuple([student, student]) }),
-  v.strictObject({ type: v.literal('remove'), student }),
+  v.strictObject({ type: v.picklist(['remove', 'dismiss']), student }),
   v.strictObject({ type: v.literal('close'), room: code }),
   v.strictObject({ type: v.literal('next-round'), rotate: v.boolean() }),
   v.strictObject({ type: v.literal('freeze'), rooms: v.pipe(v.array(code), v.minLength(1), v.maxLength(200)) }),
@@ -216,7 +222,7 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
 
 const studentCommand: v.GenericSchema<unknown, StudentCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('guess'), guess }),
-  v.strictObject({ type: v.literal('leave') }),
+  v.strictObject({ type: v.literal('leave'), keep: v.exactOptional(v.literal(true)) }),
   ...WORK_COMMANDS,
   v.strictObject({ type: v.literal('vote'), discussion: number, option: v.pipe(v.string(), v.maxLength(200)) }),
   HAND_IN,
@@ -234,27 +240,18 @@ const secretWords = v.pipe(v.string(), v.minLength(1), v.maxLength(200));
 
 const sessions = v.pipe(v.array(session), v.minLength(1), v.maxLength(SESSIONS_AT_ONCE));
 
-const rosterEntry: v.GenericSchema<unknown, RosterEntry> = v.strictObject({
-  name: rawName,
-  id: v.nullable(rawName),
-  email: v.nullable(rawName),
-  username: v.optional(v.nullable(rawName), null),
-});
-
-/** True: the sender is not the person who already has this name, and joins under a numbered name. */
-const namesake = v.exactOptional(v.boolean());
-/** Says which of the roster's namesakes the sender is: an id, e-mail address or username. Null: the sender has none. */
-const identifier = v.exactOptional(v.nullable(rawName));
-
-/** Has either `students` or `names`, the form that wire version 1 introduced. */
-const roster = v.pipe(
-  v.strictObject({
-    students: v.exactOptional(v.pipe(v.array(rosterEntry), v.maxLength(MOST_NAMES))),
-    names: v.exactOptional(v.pipe(v.array(rawName), v.maxLength(MOST_NAMES))),
-    only: v.boolean(),
-  }),
-  v.check(({ students, names }) => (students === undefined) !== (names === undefined)),
-);
+/** Says who does homework: a name, or in `as` a personal link or a student's token. */
+const WORKER = {
+  code,
+  assignment: number,
+  token,
+  name: v.exactOptional(rawName),
+  as: v.exactOptional(token),
+  identifier,
+  namesake,
+  /** False: a name that has done homework already is refused, so that the sender can be asked whether it is theirs. */
+  returning: v.exactOptional(v.boolean()),
+};
 
 /** The request to fork a game: its record up to the moment from which the new game continues. */
 export const FORK = v.strictObject({
@@ -332,6 +329,11 @@ export const REQUESTS = {
     key: v.exactOptional(v.pipe(v.string(), v.maxLength(2000))),
   }),
   roster,
+  /** Carries out the command, if there is one, and returns every student's record. */
+  records: v.strictObject({ command: v.exactOptional(recordCommand) }),
+  /** Every student's personal link. */
+  links: v.strictObject({}),
+  signIn: v.strictObject({ code, link: token }),
   nudge: v.strictObject({ student }),
   /** A game that was played in this class: its record and, once it is over, its verdict. */
   session: v.strictObject({ session }),
@@ -342,37 +344,21 @@ export const REQUESTS = {
   /** Everyone's marks in a meeting or an assignment. */
   marks: v.strictObject({ scope }),
   /** The attempts behind one student's marks. Students may ask only for their own. */
-  evidence: v.strictObject({ scope, who: v.union([student, person]) }),
+  evidence: v.strictObject({ scope, who: v.union([student, person, record]) }),
   /** The same for a finished attempt at an assigned lesson. `code` is the class's, and `token` the attempt's. */
   attemptEvidence: v.strictObject({ code, token }),
   /** Every student's marks in every meeting and assignment. */
   gradebook: v.strictObject({}),
+  /** The sender's own row of the gradebook. */
+  ownTerm: v.strictObject({}),
   /** Fetches one of the class's own lessons in full. */
   lesson: v.strictObject({ lesson: lessonId }),
   /** Describes an assignment to anyone who has its link. */
-  assignment: v.strictObject({ code, assignment: number }),
+  assignment: v.strictObject({ code, assignment: number, as: v.exactOptional(token) }),
   /** Begins an attempt at an assignment and joins its room. */
-  attempt: v.strictObject({
-    code,
-    assignment: number,
-    name: rawName,
-    role: v.union([v.literal('red'), seat]),
-    token,
-    identifier,
-    namesake,
-    /** False: a name that has attempts already is refused, so that the sender can be asked whether they are theirs. */
-    returning: v.exactOptional(v.boolean()),
-  }),
+  attempt: v.strictObject({ ...WORKER, role: v.union([v.literal('red'), seat]) }),
   /** Begins this person's worksheet at an assignment of questions or puzzles, or continues it. The token then opens it. */
-  beginWorksheet: v.strictObject({
-    code,
-    assignment: number,
-    name: rawName,
-    token,
-    identifier,
-    namesake,
-    returning: v.exactOptional(v.boolean()),
-  }),
+  beginWorksheet: v.strictObject(WORKER),
   /** Carries out the command, if there is one, and returns the worksheet. A command that is sent twice has one effect. */
   worksheet: v.strictObject({
     code,

@@ -5,6 +5,7 @@
 import type { ViewEvent } from '../game/redact.ts';
 import type { Verdict } from '../game/verdict.ts';
 import type { Gradebook } from '../class/gradebook.ts';
+import type { RecordId, RecordView } from '../class/records.ts';
 import type { RuleBreak } from '../class/violations-by-person.ts';
 import type { StudentActivity } from '../class/activity-by-person.ts';
 import type { Student } from '../class/events.ts';
@@ -29,6 +30,8 @@ export const WIRE_VERSION = 4;
 export const OLDEST_WIRE_VERSION = 1;
 /** The first version whose clients know that a room names its protocol. */
 export const PROTOCOLS_SINCE = 3;
+/** The first version whose clients can say which of the roster's namesakes they are. */
+export const IDENTIFIERS_SINCE = 3;
 
 /**
  * The next events of this viewer's own log. `from` is how many events came before them. A client with another count
@@ -89,6 +92,9 @@ interface Data {
   readonly recover: object;
   readonly nameStudent: object;
   readonly roster: object;
+  readonly records: { readonly records: readonly RecordView[] };
+  readonly links: { readonly links: readonly { readonly record: RecordId; readonly link: string }[] };
+  readonly signIn: Joined;
   readonly nudge: object;
   readonly session: {
     readonly text: string;
@@ -107,6 +113,7 @@ interface Data {
   /** Null if an earlier attempt earned the marks. */
   readonly attemptEvidence: { readonly work: WorkView | null };
   readonly gradebook: { readonly gradebook: Gradebook };
+  readonly ownTerm: { readonly gradebook: Gradebook };
   readonly lesson: { readonly lesson: Lesson };
   readonly assignment: { readonly assignment: AssignmentCard };
   /** `code` and `token` are for the attempt's room. */

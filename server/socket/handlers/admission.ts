@@ -2,7 +2,7 @@
  * Handlers for admission that another person grants: to recover a membership after a lost token, or to enter a room.
  * Before admission, they reveal only whether a name is in use. `join` and `attend` reveal that too.
  */
-import { likeliest, type Introduction } from '../../../shared/class/identify.ts';
+import type { Introduction } from '../../../shared/class/identify.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import { Classroom } from '../../../shared/host/class/classroom.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
@@ -53,9 +53,12 @@ function claimInClass(classroom: Classroom, { token, again, ...introduction }: C
   const known = classroom.whoHas(token);
   if (known === INSTRUCTOR) return refused('not-student');
   if (known !== null) return { ok: true, in: true };
-  const identity = classroom.names.identify('s', introduction);
-  const student = identity.is === 'settled' ? likeliest(identity.known, introduction.name) : null;
-  return student === null ? refused('unknown-student') : answerTo(classroom.claims.ask(student.who, token, again));
+  const identity = classroom.names.identify(introduction);
+  const [student] = classroom.enrolment.studentsAmong(
+    identity.is === 'settled' ? identity.fits : [],
+    introduction.name,
+  );
+  return student === undefined ? refused('unknown-student') : answerTo(classroom.claims.ask(student, token, again));
 }
 
 function knock(room: Room, { name: raw, token, again }: Claiming): Answer<'claim'> {

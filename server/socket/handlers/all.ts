@@ -7,6 +7,7 @@ import { DEBRIEF } from './debrief.ts';
 import { INSTRUCTOR_ONLY } from './instructor.ts';
 import { JOIN } from './join.ts';
 import { MARKS } from './marks.ts';
+import { RECORDS } from './records.ts';
 import { ROOM } from '../../../shared/host/requests/room-requests.ts';
 
 export const HANDLERS: Handlers = {
@@ -17,5 +18,6 @@ export const HANDLERS: Handlers = {
   ...INSTRUCTOR_ONLY,
   ...ASSIGNMENT,
   ...MARKS,
+  ...RECORDS,
   ...DEBRIEF,
 };

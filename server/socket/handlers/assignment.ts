@@ -1,28 +1,47 @@
 /** Handlers for assignments: for anyone with an assignment's link, and for its instructor. */
 import { assignmentIn, attemptWith } from '../../../shared/class/assignments.ts';
+import { recordsIn, type StudentRecord } from '../../../shared/class/records.ts';
+import { extensionOf } from '../../../shared/class/term-marks.ts';
+import { labelOf, type Caller } from '../../../shared/host/class/attempts.ts';
+import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { worksheetView, worksheetWith } from '../../../shared/class/worksheets.ts';
 import { assignmentCard, attemptViews, worksheetResults } from '../../../shared/host/class/assignment-views.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import type { Requests } from '../../../shared/wire/schemas.ts';
 import type { Answer } from '../../../shared/wire/wire.ts';
-import type { Handlers } from '../session.ts';
+import type { Handlers, Session } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
 
 export const ASSIGNMENT = {
-  assignment: withClassCode((classroom, { assignment: number }) => {
-    const assignment = assignmentIn(classroom.state, number);
+  assignment: withClassCode((classroom, { assignment: number, as }) => {
+    const { state, names } = classroom;
+    const assignment = assignmentIn(state, number);
     if (assignment === null) return refused('unknown-assignment');
-    return { ok: true, assignment: assignmentCard(number, assignment, classroom.now()) };
+    const holder = as === undefined ? null : classroom.enrolment.holderOf(as);
+    const record = holder === null || 'ok' in holder ? null : holder;
+    const now = classroom.now();
+    const card = assignmentCard(number, assignment, now, extensionOf(record, number));
+    const isExtended = (one: StudentRecord): boolean => now < (extensionOf(one, number) ?? 0);
+    return {
+      ok: true,
+      assignment: {
+        ...card,
+        ...(record && { name: labelOf(record, names) }),
+        ...(state.linksOnly && { linksOnly: true }),
+        ...(!card.open && recordsIn(names.register).some(isExtended) && { extended: true }),
+      },
+    };
   }),
 
   attempt: withClassCode(async (classroom, { assignment, role, token, ...said }, session) => {
-    const introduction = await introduce(classroom, said, session);
-    if ('ok' in introduction) return introduction;
+    const caller = await callerOf(classroom, said, session);
+    if ('ok' in caller) return caller;
     const tokenHash = hashOf(token);
     const begin = async (): Promise<Answer<'attempt'>> => {
-      const begun = await classroom.attempts.begin({ assignment, introduction, role, tokenHash });
+      const begun = await classroom.attempts.begin({ assignment, caller, role, tokenHash });
       if ('ok' in begun) return begun;
-      const label = numberedAs(classroom.names.of(begun.person), introduction.name);
+      const label = numberedAs(classroom.names.of(begun.person), 'name' in caller ? caller.name : '');
       return { ok: true, code: begun.room, token, number: begun.number, ...label };
     };
     // A retry after a lost response does not count as a new attempt.
@@ -30,13 +49,18 @@ export const ASSIGNMENT = {
   }),
 
   beginWorksheet: withClassCode(async (classroom, { code, assignment, token, ...said }, session) => {
-    const introduction = await introduce(classroom, said, session);
-    if ('ok' in introduction) return introduction;
+    const caller = await callerOf(classroom, said, session);
+    if ('ok' in caller) return caller;
     const tokenHash = hashOf(token);
     const begin = async (): Promise<Answer<'beginWorksheet'>> => {
-      const sheet = await classroom.attempts.beginWorksheet({ assignment, introduction, tokenHash });
+      const sheet = await classroom.attempts.beginWorksheet({ assignment, caller, tokenHash });
       if ('ok' in sheet) return sheet;
-      return { ok: true, code, token, ...numberedAs(classroom.names.of(sheet.person), introduction.name) };
+      return {
+        ok: true,
+        code,
+        token,
+        ...numberedAs(classroom.names.of(sheet.person), 'name' in caller ? caller.name : ''),
+      };
     };
     return worksheetWith(classroom.state, assignment, tokenHash) ? begin() : session.guest.open('attempt', begin);
   }),
@@ -46,8 +70,11 @@ export const ASSIGNMENT = {
     if (assignment === null || !('task' in assignment)) return refused('unknown-assignment');
     const find = () => worksheetWith(classroom.state, number, hashOf(token));
     const sheet = find();
+    const record = sheet && classroom.names.recordOf(sheet.person);
     // After the instructor has deleted a person's name, that person begins again.
-    if (sheet === null || classroom.names.of(sheet.person) === null) return refused('bad-token');
+    if (sheet === null || record === null || classroom.names.of(sheet.person) === null) return refused('bad-token');
+    // After a merge, a student continues the worksheet that counts.
+    if (classroom.attempts.personIn(record, number) !== sheet.person) return refused('bad-token');
     if (command !== undefined) {
       const refusal = await new Promise<Refused | null>((resolve) => {
         classroom.work(sheet, command, resolve);
@@ -66,3 +93,17 @@ export const ASSIGNMENT = {
       : { ok: true, attempts, ...(worksheets && { worksheets }) };
   }),
 } satisfies Partial<Handlers>;
+
+async function callerOf(
+  classroom: Classroom,
+  { as, name, ...said }: Omit<Requests['beginWorksheet'], 'code' | 'assignment' | 'token'>,
+  session: Session,
+): Promise<Caller | Refused> {
+  if (as !== undefined) {
+    const holder = classroom.enrolment.holderOf(as);
+    return 'ok' in holder ? holder : { record: holder.id };
+  }
+  return classroom.state.linksOnly
+    ? refused('link-required')
+    : introduce(classroom, { ...said, name: name ?? '' }, session);
+}

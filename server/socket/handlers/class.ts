@@ -2,11 +2,10 @@
 import { timingSafeEqual } from 'node:crypto';
 import { isLongPassphrase, LEAST_PASSPHRASE } from '../../../shared/class/passphrase-rules.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
-import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
-import { UNLISTED, type Introduction, type StudentKey } from '../../../shared/class/identify.ts';
-import { nameTaken, refused, type Refused } from '../../../shared/wire/refusal.ts';
+import { refused } from '../../../shared/wire/refusal.ts';
+import { IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
 import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
@@ -33,22 +32,20 @@ export const CLASS = {
     const introduction = await introduce(classroom, said, session);
     if ('ok' in introduction) return introduction;
     const { name } = introduction;
+    const { enrolment } = classroom;
     const hash = hashOf(token);
     const { arrivals } = deps.rateLimits;
     const wait = await arrivals.waitFor(code, guest.address);
     if (classroom.whoHas(hash) === INSTRUCTOR) return refused('not-student');
     const isNew = !classroom.expects(hash);
-    const admitted = isNew ? admit(classroom, introduction) : { key: null };
-    if ('ok' in admitted) return admitted;
+    const admitted = enrolment.admit(introduction, session.version < IDENTIFIERS_SINCE);
+    if (isNew && 'ok' in admitted) return admitted;
     if (isNew && wait > 0) return refused('too-many', { seconds: wait });
-    const student = await new Promise<string | Refused>((resolve) => {
-      classroom.arrive(name, admitted.key, hash, resolve);
-    });
+    const student = await enrolment.arrive('ok' in admitted ? { name, record: null } : admitted, hash);
     if (typeof student !== 'string') return student;
     // Only admitted students count, so refused requests cannot lock others out.
     if (isNew) await arrivals.count(code, guest.address);
     classroom.claims.withdraw(hash);
-    await classroom.rename(student, classroom.names.of(student) ?? name);
     return { ok: true, code, token, ...numberedAs(classroom.names.of(student), name) };
   }),
 
@@ -114,28 +111,6 @@ export const CLASS = {
     return { ok: true };
   },
 } satisfies Partial<Handlers>;
-
-/** A newcomer's key, or the reason why they may not join. */
-function admit({ names, state }: Classroom, introduction: Introduction): { readonly key: StudentKey | null } | Refused {
-  const { name } = introduction;
-  const identity = names.identify('s', introduction);
-  if (identity.is === 'ambiguous') return refused('which-student', { name });
-  if (identity.is === 'mistaken') return refused('wrong-identifier');
-  const { known, key } = identity;
-  const isBarred = state.listedOnly && (key === null || key === UNLISTED);
-  // Checked first, so that a student who lost their token can claim their membership even in a locked class.
-  if (known.length > 0) {
-    const isOnly = isBarred || state.locked || (key === UNLISTED && typeof introduction.identifier === 'string');
-    return nameTaken(
-      name,
-      known.map((one) => one.name),
-      isOnly,
-    );
-  }
-  if (state.locked) return refused('class-locked');
-  if (!isBarred) return { key };
-  return refused(introduction.identifier === null ? 'which-student' : 'not-on-roster', { name });
-}
 
 /** Compares in constant time. */
 function isSame(given: string, secret: string): boolean {

@@ -1,7 +1,10 @@
 /** Handlers for marks: everyone's for the instructor, and their own for a student. */
 import { attemptWith } from '../../../shared/class/assignments.ts';
 import { NO_WORK, workIn } from '../../../shared/class/evidence.ts';
-import { gradebookOf } from '../../../shared/class/gradebook.ts';
+import type { Gradebook } from '../../../shared/class/gradebook.ts';
+import { recordsIn, type RecordId } from '../../../shared/class/records.ts';
+import { countedIn, gradebookOf } from '../../../shared/class/term-marks.ts';
+import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '../../../shared/class/marking.ts';
 import { marksIn } from '../../../shared/class/worksheets.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
@@ -19,21 +22,42 @@ export const MARKS = {
     const legacy = hasLegacyGrades(state, scope);
     const grades = legacy && 'meeting' in scope && { grades: await classroom.term.legacyGrades() };
     const marks = marksIn(state, scope, (person) => classroom.names.studentOf(person));
-    return { ok: true, marks, legacy, ...grades, sessions };
+    const counted = recordsIn(classroom.names.register).flatMap((record) => {
+      const who = countedIn(marks, record);
+      return who === null ? [] : [[record.id, who] as const];
+    });
+    return { ok: true, marks, counted: Object.fromEntries(counted), legacy, ...grades, sessions };
   }),
 
-  gradebook: asInstructor(async (classroom) => {
-    const { marker, attempts, term, names } = classroom;
-    await marker.catchUp();
-    for (const i of classroom.state.assignments.keys()) await attempts.completeOldResults(i + 1);
-    const legacy = await term.legacyGrades();
-    return { ok: true, gradebook: gradebookOf(classroom.state, legacy, names, classroom.now()) };
-  }),
+  gradebook: asInstructor(async (classroom) => ({ ok: true, gradebook: await gradebookIn(classroom) })),
 
-  evidence: ({ class: place }, { scope, who }) => {
+  ownTerm: async ({ class: place }) => {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
-    if (subscriber.who !== INSTRUCTOR && subscriber.who !== who) return refused('not-instructor');
+    const { who } = subscriber;
+    const record = classroom.names.recordOf(who);
+    if (record === null) return refused('not-student');
+    if (!classroom.enrolment.isTrusted(who)) return refused('link-required');
+    const book = await gradebookIn(classroom, record.id);
+    // A name may be all that this person has shown, so the roster's details stay with the instructor.
+    const identity = { name: classroom.names.of(who), id: null, email: null, username: null, aliases: [], merged: [] };
+    const rows = book.rows.map(({ marks, adjusted = {}, pending = [] }) => ({
+      record: record.id,
+      ...identity,
+      marks,
+      adjusted,
+      pending,
+    }));
+    return { ok: true, gradebook: { ...book, rows } };
+  },
+
+  evidence: ({ class: place }, { scope, who: handle }) => {
+    if (place === null) return refused('not-entered');
+    const { classroom, subscriber } = place;
+    const record = classroom.names.recordOf(handle);
+    const isOwn = record?.pseudonyms.includes(subscriber.who) === true && classroom.enrolment.isTrusted(subscriber.who);
+    if (subscriber.who !== INSTRUCTOR && subscriber.who !== handle && !isOwn) return refused('not-instructor');
+    const who = record && handle.startsWith('r') ? (countedIn(marksIn(classroom.state, scope), record) ?? '') : handle;
     return { ok: true, ...workView(classroom.state, scope, who) };
   },
 
@@ -50,3 +74,11 @@ export const MARKS = {
     return { ok: true, work: isOwn ? workView(classroom.state, { assignment }, person) : null };
   }),
 } satisfies Partial<Handlers>;
+
+async function gradebookIn(classroom: Classroom, only?: RecordId): Promise<Gradebook> {
+  const { marker, attempts, term, names } = classroom;
+  await marker.catchUp();
+  for (const i of classroom.state.assignments.keys()) await attempts.completeOldResults(i + 1);
+  const legacy = await term.legacyGrades();
+  return gradebookOf(classroom.state, legacy, names, classroom.now(), only);
+}

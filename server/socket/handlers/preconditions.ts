@@ -1,9 +1,10 @@
 /** Preconditions that many handlers share: the sender is the instructor, the class code exists, or a name is valid. */
-import { identify, type Introduction } from '../../../shared/class/identify.ts';
+import type { Introduction } from '../../../shared/class/identify.ts';
 import { INSTRUCTOR } from '../../../shared/host/class/class-presence.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { isNamesake, sameName, tidyName } from '../../../shared/room/names.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import { IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
 import type { Session } from '../session.ts';
 
 type Serve<Subject, Payload, Given> = (subject: Subject, payload: Payload, session: Session) => Given;
@@ -33,13 +34,14 @@ export function withClassCode<Payload extends { readonly code: string }, Given>(
 export async function introduce<Said extends Introduction>(
   { code, names }: Classroom,
   said: Said,
-  { guest }: Session,
+  { guest, version }: Session,
 ): Promise<Said | Refused> {
   const name = tidyName(said.name);
   if (name === null) return refused('bad-name');
-  const introduction = { ...said, name };
+  // An older client can't be asked which namesake it is, so the instructor matches its student later.
+  const introduction = { ...(version < IDENTIFIERS_SINCE && { identifier: null }), ...said, name };
   if (typeof said.identifier !== 'string') return introduction;
-  const isRight = () => Promise.resolve(identify(names.index, [], introduction).is !== 'mistaken');
+  const isRight = () => Promise.resolve(names.identify(introduction).is !== 'mistaken');
   return (await guest.unlock(`${code} roster`, isRight, refused('wrong-identifier'))) ?? introduction;
 }
 

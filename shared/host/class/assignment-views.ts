@@ -45,19 +45,37 @@ export function assignmentViews(state: ClassState): readonly AssignmentView[] {
   });
 }
 
-export function assignmentCard(number: number, assignment: Assignment, now: number): AssignmentCard {
-  const { title, until } = assignment;
-  const terms = { assignment: number, title, until, open: isTaking(assignment, now) };
+export function assignmentCard(
+  number: number,
+  assignment: Assignment,
+  now: number,
+  extension?: number,
+): AssignmentCard {
+  const { title } = assignment;
+  const until = deadlineOf(assignment, extension);
+  const terms = { assignment: number, title, until, open: isTaking(assignment, now, extension) };
   if ('task' in assignment) return { ...terms, task: assignment.task };
   const { lesson } = assignment;
   return { ...terms, lesson: forPlayers(examOf(lesson, null)), seats: lesson.seats };
 }
 
-export function openHomework({ assignments }: ClassState, now: number): readonly OpenHomework[] {
+/** An extension never shortens a student's time. */
+function deadlineOf({ open, until }: Assignment, extension: number | undefined): number | null {
+  if (extension === undefined) return until;
+  return open ? until && Math.max(until, extension) : extension;
+}
+
+export function openHomework(
+  { assignments }: ClassState,
+  now: number,
+  extensionAt: (assignment: number) => number | undefined,
+): readonly OpenHomework[] {
   return assignments.flatMap((assignment, i) => {
-    const { title, until } = assignment;
+    const { title, gone } = assignment;
+    const extension = extensionAt(i + 1);
+    const until = deadlineOf(assignment, extension);
     const what = 'task' in assignment ? { task: assignment.task } : { lesson: { title: assignment.lesson.title } };
-    return isTaking(assignment, now) ? [{ assignment: i + 1, title, until, ...what }] : [];
+    return !gone && isTaking(assignment, now, extension) ? [{ assignment: i + 1, title, until, ...what }] : [];
   });
 }
 

@@ -13,28 +13,38 @@ import {
 } from '../../class/assignments.ts';
 import { readRecord } from '../../judge/judge.ts';
 import { partOf } from '../../protocols.ts';
-import { likeliest, UNLISTED, type Introduction, type StudentKey } from '../../class/identify.ts';
+import type { Introduction } from '../../class/identify.ts';
+import { nameIn, type RecordId, type StudentRecord } from '../../class/records.ts';
+import { countedIn, extensionOf } from '../../class/term-marks.ts';
 import { findGame } from '../../class/state.ts';
-import { worksheetWith, type Worksheet } from '../../class/worksheets.ts';
+import { marksIn, worksheetWith, type Worksheet } from '../../class/worksheets.ts';
 import { hasActed } from '../../lessons/decisions.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import type { Role } from '../../lessons/goals.ts';
 import { resultOf } from '../../lessons/result.ts';
 import { markScene } from '../../lessons/scene-questions.ts';
 import { settingsOf } from '../../lessons/settings-of.ts';
+import { isNamesake } from '../../room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
 import { roomStream, sessionStream } from '../base/stream-names.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassRooms } from './class-rooms.ts';
 import type { ClassLog } from './class-log.ts';
-import type { ClassNames } from './class-names.ts';
+import type { ClassNames, Newcomer } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
 import type { InternalClassCommand } from '../../class/commands.ts';
 
+/** Unless `returning` is false, a known name continues that student's work. A token has already named a record. */
+export type Caller = (Introduction & { readonly returning?: boolean }) | { readonly record: RecordId };
+
+interface Worker extends Newcomer {
+  readonly person: Person;
+  readonly extension: number | undefined;
+}
+
 export interface AttemptRequest {
   readonly assignment: number;
-  /** Unless `returning` is false, a known name continues that person's attempts. */
-  readonly introduction: Introduction & { readonly returning?: boolean };
+  readonly caller: Caller;
   readonly role: Role;
   readonly tokenHash: string;
 }
@@ -55,17 +65,12 @@ export class Attempts {
   }
 
   /** A retry with the same token, after a lost response, returns the same attempt. */
-  async begin({
-    assignment: number,
-    introduction,
-    role,
-    tokenHash: token,
-  }: AttemptRequest): Promise<Attempt | Refused> {
+  async begin({ assignment: number, caller, role, tokenHash: token }: AttemptRequest): Promise<Attempt | Refused> {
     const { rooms, wallTime } = this.#deps;
     if (attemptWith(this.#log.state, token) === null) {
-      const expected = this.#whoIs(introduction);
+      const expected = this.#whoIs(caller, number);
       if ('ok' in expected) return expected;
-      const wish = { assignment: number, person: expected.person, role, at: wallTime() };
+      const wish = { assignment: number, person: expected.person, role, at: wallTime(), extension: expected.extension };
       if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Checks in advance, so that a refused request creates no room.
       const reason = againstAttempt(this.#log.decided, wish);
@@ -78,10 +83,10 @@ export class Attempts {
       // Somebody else may have taken the last free attempt meanwhile.
       if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
       // Somebody else may also have taken the name or the next pseudonym.
-      const found = this.#whoIs(introduction);
+      const found = this.#whoIs(caller, number);
       if ('ok' in found) return found;
-      const { person, key } = found;
-      const refusal = await this.#start(introduction.name, key, {
+      const { person } = found;
+      const refusal = await this.#start(found, {
         type: 'attempt',
         ...wish,
         person,
@@ -99,11 +104,11 @@ export class Attempts {
   /** Begins or continues a worksheet. A retry with the same token returns the same one. */
   async beginWorksheet({
     assignment,
-    introduction,
+    caller,
     tokenHash: token,
   }: Omit<AttemptRequest, 'role'>): Promise<Worksheet | Refused> {
     if (worksheetWith(this.#log.state, assignment, token) === null) {
-      const found = this.#whoIs(introduction);
+      const found = this.#whoIs(caller, assignment);
       if ('ok' in found) return found;
       const command = {
         type: 'begin-worksheet',
@@ -111,52 +116,66 @@ export class Attempts {
         person: found.person,
         token,
         at: this.#deps.wallTime(),
+        extension: found.extension,
       } as const;
-      const refusal = await this.#start(introduction.name, found.key, command);
+      const refusal = await this.#start(found, command);
       if (refusal !== null) return refusal;
     }
     return worksheetWith(this.#log.state, assignment, token) ?? refused('moved');
   }
 
-  /** Starts an attempt or a worksheet. A new person gets this name, and the key replaces any earlier one. */
+  /** The pseudonym under which this student does an assignment. Null if they have done no homework yet. */
+  personIn({ pseudonyms }: StudentRecord, assignment: number): Person | null {
+    const people = pseudonyms.filter((who) => who.startsWith('p') && this.#names.of(who) !== null);
+    const [first = null] = people;
+    if (people.length < 2) return first;
+    return countedIn(marksIn(this.#log.decided, { assignment }), { pseudonyms: people }) ?? first;
+  }
+
+  /** Starts an attempt or a worksheet, and names the person if they are new. */
   async #start(
-    name: string,
-    key: StudentKey | null,
+    worker: Worker,
     command: Extract<InternalClassCommand, { type: 'attempt' | 'begin-worksheet' }>,
   ): Promise<Refused | null> {
-    const { person } = command;
+    const { person } = worker;
     const before = this.#log.decided;
-    const isNew = this.#names.of(person) === null;
-    const refusal = await new Promise<Refused | null>((resolve) => {
-      this.#log.runInternal(command, resolve);
-      if (this.#log.decided === before) return;
-      if (isNew) this.#names.reserve(person, name, key);
-      else if (key !== null) this.#names.link(person, key);
-    });
+    const starting = this.#log.record(command);
+    const isNew = this.#log.decided !== before && this.#names.recordOf(person) === null;
+    if (isNew) this.#names.reserve(person, worker);
+    const refusal = await starting;
     if (refusal !== null && isNew) this.#names.release(person);
-    if (refusal === null && (isNew || key !== null)) await this.#names.set(person, this.#names.of(person) ?? name);
+    if (refusal === null && isNew) await this.#names.set(person, this.#names.of(person) ?? worker.name);
     return refusal;
   }
 
-  /** The person who makes an attempt, and the key to link them to, if that is news. */
-  #whoIs(
-    introduction: AttemptRequest['introduction'],
-  ): { readonly person: Person; readonly key: StudentKey | null } | Refused {
-    const { decided } = this.#log;
-    const { name, identifier, returning = true } = introduction;
-    const identity = this.#names.identify('p', introduction);
+  #whoIs(caller: Caller, assignment: number): Worker | Refused {
+    const found = 'record' in caller ? this.#holder(caller.record) : this.#introduced(caller);
+    if ('ok' in found) return found;
+    const { record } = found;
+    const person = (record && this.personIn(record, assignment)) ?? `p${this.#log.decided.people + 1}`;
+    return { ...found, person, extension: extensionOf(record, assignment) };
+  }
+
+  #holder(id: RecordId): Newcomer | Refused {
+    const record = this.#names.recordOf(id);
+    return record === null ? refused('bad-token') : { name: labelOf(record, this.#names), record };
+  }
+
+  #introduced(introduction: Exclude<Caller, { record: RecordId }>): Newcomer | Refused {
+    const { name, returning = true, namesake = false } = introduction;
+    const identity = this.#names.identify(introduction);
     if (identity.is === 'ambiguous') return refused('which-student', { name });
     if (identity.is === 'mistaken') return refused('wrong-identifier');
-    const { known, key } = identity;
-    const one = likeliest(known, name);
-    if (one === null) return { person: `p${decided.people + 1}`, key };
-    const isProven = typeof identifier === 'string';
-    if (!returning && !(isProven && key === UNLISTED))
-      return nameTaken(
-        name,
-        known.map((other) => other.name),
-      );
-    return { person: one.who, key: isProven && key !== UNLISTED ? key : null };
+    const { isListed, isProven, identified } = identity;
+    const fits = identified === null ? identity.fits : [identified];
+    const hasWorked = ({ pseudonyms }: StudentRecord): boolean => pseudonyms.some((who) => who.startsWith('p'));
+    const apart = isListed || undefined;
+    if (isProven) return { name, record: fits[0] ?? null };
+    if (namesake) return { name, record: fits.find((one) => one.listed !== null && !hasWorked(one)) ?? null, apart };
+    const labels = fits.flatMap(({ pseudonyms }) => pseudonyms.flatMap((who) => this.#names.of(who) ?? []));
+    const namesakes = [...new Set(labels.filter((label) => isNamesake(label, name)))];
+    const isInDoubt = fits.some(hasWorked) || fits.filter(({ pseudonyms }) => pseudonyms.length > 0).length > 1;
+    return isInDoubt && !returning ? nameTaken(name, namesakes) : { name, record: fits[0] ?? null, apart };
   }
 
   /** Deletes one abandoned attempt, if there is one. */
@@ -167,18 +186,19 @@ export class Attempts {
     const { room, session } = spare;
     this.#log.runInternal({ type: 'erase', session, due: false }, (refusal) => {
       if (refusal !== null) return;
-      this.#delete(room, session).catch((error: unknown) => {
+      this.delete({ room, session }).catch((error: unknown) => {
         log.error({ error, room }, 'failed to delete an abandoned attempt');
       });
     });
   }
 
-  async #delete(code: string, session: string): Promise<void> {
+  /** Deletes the room and the game of an attempt that is no longer in the log. */
+  async delete({ room: code, session }: Pick<Attempt, 'room' | 'session'>): Promise<void> {
     const { rooms, store } = this.#deps;
     const room = rooms.running(code);
     if (room !== null) await rooms.handOver(room);
     await store.remove(roomStream(code));
-    await store.remove(sessionStream(session));
+    if (session !== null) await store.remove(sessionStream(session));
   }
 
   /** Revokes the old link in all attempt rooms. Rooms that are not in memory are updated when they are loaded. */
@@ -256,4 +276,9 @@ export class Attempts {
       });
     }
   }
+}
+
+/** What the student has called themselves. The roster's name is a last resort, because an id may have led here. */
+export function labelOf(record: StudentRecord, { of }: ClassNames): string {
+  return nameIn({ ...record, listed: null }, of) ?? record.id;
 }

@@ -1,209 +1,171 @@
-/**
- * The names in a class: those that people entered, the instructor's roster, and the keys that link the two. No log
- * contains them, so they can be deleted.
- */
-import type { Student } from '../../class/events.ts';
+/** The personal data of a class: the names that people typed, and the register. No log contains them, so they can be deleted. */
+import { peopleIn } from '../../class/assignments.ts';
+import { identify, type Identity, type Introduction } from '../../class/identify.ts';
 import {
-  identify,
-  indexRoster,
-  keysAfterUpload,
-  matchRoster,
-  whichStudent,
-  type Identity,
-  type Introduction,
-  type Participant,
-  type RosterIndex,
-  type StudentKey,
-} from '../../class/identify.ts';
-import { isStudent } from '../../class/meetings.ts';
-import { rosterIn, rosterRows, type RosterEntry } from '../../class/roster.ts';
-import { numbered, sameName } from '../../room/names.ts';
+  recordOf,
+  rosterOf,
+  withoutPseudonyms,
+  withPseudonym,
+  type NameOf,
+  type RecordId,
+  type Register,
+  type StudentRecord,
+} from '../../class/records.ts';
+import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/roster.ts';
+import type { ClassState } from '../../class/state.ts';
+import { registerIn, rowsOf } from '../../class/stored-records.ts';
+import { isNamesake, numbered } from '../../room/names.ts';
 import { oneAtATime } from '../base/one-at-a-time.ts';
 import { classStream, rosterStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 
-/** Students of the class and people who play assignments have separate pseudonyms. These are their first letters. */
-export type Group = 's' | 'p';
-
-export interface Named extends Participant {
-  readonly who: Student;
-  readonly name: string;
-}
-
-/** Keys are stored with the roster, in rows named after pseudonyms, so that one write replaces both. */
-const PSEUDONYM = /^[sp]\d+$/;
-
 export interface StoredNames {
-  readonly names: ReadonlyMap<Student, string>;
-  /** The stored rows of the roster. */
+  /** By pseudonym. */
+  readonly names: ReadonlyMap<string, string>;
+  /** The rows of the register. */
   readonly roster: ReadonlyMap<string, string>;
 }
 
+/** Who a new pseudonym is. Without a record, it gets one of its own. */
+export interface Newcomer {
+  readonly name: string;
+  readonly record: StudentRecord | null;
+  readonly apart?: true | undefined;
+}
+
 export class ClassNames {
-  /** By student, or by person of an assignment. A name is added as soon as its owner's arrival is decided, before it is stored. */
-  readonly #given: Map<Student, string>;
-  readonly #log: ClassLog;
+  /** A name is added as soon as its owner's arrival is decided, before it is stored. */
+  readonly #given: Map<string, string>;
+  readonly #code: string;
   readonly #presence: ClassPresence;
   readonly #deps: ClassDeps;
-  /** Serialises writes to the roster's rows, so that an upload cannot overwrite a newer key. */
+  /** Serialises the writes, so that an upload cannot overwrite a newer record. */
   readonly #inTurn = oneAtATime();
-  #keys: Map<Student, StudentKey>;
-  #roster: readonly RosterEntry[];
-  #index: RosterIndex;
+  #register: Register;
+  /** What the store holds. */
+  #rows: ReadonlyMap<string, string>;
+  #changes: number;
 
-  constructor(log: ClassLog, presence: ClassPresence, deps: ClassDeps, { names, roster }: StoredNames) {
+  constructor({ code, state }: ClassLog, presence: ClassPresence, deps: ClassDeps, { names, roster }: StoredNames) {
     this.#given = new Map(names);
-    this.#log = log;
+    this.#code = code;
     this.#presence = presence;
     this.#deps = deps;
-    this.#keys = new Map([...roster].filter(([row]) => PSEUDONYM.test(row)));
-    this.#roster = rosterIn(roster);
-    this.#index = indexRoster(this.#roster);
+    this.#rows = roster;
+    this.#register = registerIn(roster, pseudonymsIn(state), this.of);
+    this.#changes = deps.wallTime();
+  }
+
+  get register(): Register {
+    return this.#register;
   }
 
   get roster(): readonly RosterEntry[] {
-    return this.#roster;
+    return rosterOf(this.#register);
   }
 
-  get index(): RosterIndex {
-    return this.#index;
+  /** Differs whenever a name or a record may have changed, even across a restart. */
+  get changes(): number {
+    return this.#changes;
   }
 
-  /** Null if the name was deleted. */
-  of(who: Student): string | null {
-    return this.#given.get(who) ?? null;
+  readonly of: NameOf = (who) => this.#given.get(who) ?? null;
+
+  recordOf(handle: string): StudentRecord | null {
+    return recordOf(this.#register, handle);
   }
 
-  participant(who: Student): Participant {
-    const key = this.#keys.get(who);
-    return { name: this.of(who), ...(key !== undefined && { key }) };
+  /** Older pages match names themselves unless they are given a key. */
+  participant(who: string): { readonly name: string | null; readonly record: RecordId; readonly key?: StudentKey } {
+    const record = this.recordOf(who);
+    const key = record?.listed?.key ?? UNLISTED;
+    return { name: this.of(who), record: record?.id ?? `r${who}`, ...(this.roster.length > 0 && { key }) };
   }
 
-  /** The current and pending members of a group who have a name. */
-  everyone(group: Group): readonly Named[] {
-    const { decided } = this.#log;
-    return [...this.#given]
-      .filter(([who]) => (group === 's' ? isStudent(decided, who) : who.startsWith(group)))
-      .map(([who, name]) => ({ ...this.participant(who), who, name }));
+  identify(introduction: Introduction): Identity {
+    return identify(this.#register, this.of, introduction);
   }
 
-  identify(group: Group, introduction: Introduction): Identity<Named> {
-    return identify(this.#index, this.everyone(group), introduction);
+  /** The meeting pseudonym of the student who does homework as `person`. */
+  studentOf(person: string): string | null {
+    return this.recordOf(person)?.pseudonyms.find((who) => who.startsWith('s')) ?? null;
   }
 
-  /** The student who is this person of an assignment: the one with the same roster entry, or else the same name. */
-  studentOf(person: string): Student | null {
-    const own = this.participant(person);
-    const entry = whichStudent(this.#index, own);
-    const isSame = (other: Participant): boolean =>
-      entry === null ? sameName(other.name ?? '', own.name ?? '') : whichStudent(this.#index, other) === entry;
-    return [...this.#given.keys()].find((who) => who.startsWith('s') && isSame(this.participant(who))) ?? null;
+  /** The name, with a number if another student has it. */
+  labelFor(who: string, name: string): string {
+    const own = this.recordOf(who)?.pseudonyms ?? [who];
+    const earlier = own.flatMap((one) => this.of(one) ?? []).find((label) => isNamesake(label, name));
+    const others = [...this.#given].filter(([one]) => !own.includes(one)).map(([, label]) => label);
+    return numbered(name, others) === name ? name : (earlier ?? numbered(name, others));
   }
 
-  /** The name, with a number if somebody else in the group of `who` has it. */
-  labelFor(who: Student, name: string): string {
-    const others = this.everyone(who.startsWith('s') ? 's' : 'p').filter((one) => one.who !== who);
-    return numbered(
-      name,
-      others.map((one) => one.name),
-    );
-  }
-
-  /** Reserves a newcomer's name and key in memory. `set` stores them. */
-  reserve(who: Student, name: string, key: StudentKey | null): void {
+  /** Gives a pseudonym its record and its name in memory. `set` stores them. */
+  reserve(who: string, { name, record, apart }: Newcomer): void {
+    this.#register = withPseudonym(this.#register, who, record?.id ?? null, apart);
     this.#given.set(who, this.labelFor(who, name));
-    if (key !== null) this.link(who, key);
   }
 
   /** Undoes `reserve`. */
-  release(who: Student): void {
+  release(who: string): void {
     this.#given.delete(who);
-    this.#keys.delete(who);
+    this.#register = withoutPseudonyms(this.#register, [who]);
   }
 
-  /** Sets the key in memory. `set` stores it. */
-  link(who: Student, key: StudentKey): void {
-    this.#keys.set(who, key);
-  }
-
-  /** Stores the name and the key, and then changes the name in memory. Null deletes both, and the roster entry. */
-  async set(who: Student, name: string | null): Promise<void> {
+  /** Stores the pseudonym's record and name. Null deletes the name. */
+  async set(who: string, name: string | null): Promise<void> {
     const { store } = this.#deps;
-    const stream = classStream(this.#log.code);
-    if (name === null) {
-      await this.removeFromRoster(who);
-      await store.forgetName(stream, who);
-      await this.#dropKey(who);
-      this.#given.delete(who);
-    } else {
-      if (this.#keys.has(who)) await this.#storeKey(who);
-      await store.setName(stream, who, name);
-      this.#given.set(who, name);
-    }
+    await this.change((register) => register);
+    await (name === null
+      ? store.forgetName(classStream(this.#code), who)
+      : store.setName(classStream(this.#code), who, name));
+    if (name === null) this.#given.delete(who);
+    else this.#given.set(who, name);
+    this.#changed();
   }
 
-  /** Deletes the name and the key from memory at once. A failure of the store is logged. */
-  forget(who: Student): void {
-    const { store, log } = this.#deps;
-    const { code } = this.#log;
-    this.#given.delete(who);
-    Promise.all([store.forgetName(classStream(code), who), this.#dropKey(who)]).catch((error: unknown) => {
-      log.error({ error, class: code }, 'failed to delete a name');
-    });
+  /** Deletes these pseudonyms' names, and takes them out of their records. Memory changes at once. */
+  async forget(who: readonly string[]): Promise<void> {
+    for (const one of who) this.#given.delete(one);
+    this.#register = withoutPseudonyms(this.#register, who);
+    for (const one of who) await this.set(one, null);
   }
 
-  /** Everyone who is matched to an entry stays with it, even if its name, position or one identifier changes. */
-  setRoster(roster: readonly RosterEntry[]): Promise<void> {
+  /** Stores an edit of the register, and then applies it in memory. */
+  change(edit: (register: Register) => Register): Promise<void> {
     return this.#inTurn(async () => {
-      const index = indexRoster(roster);
-      const rows = new Map([...rosterRows(roster), ...this.#keysFor(index)]);
-      await this.#deps.store.setNames(rosterStream(this.#log.code), rows);
+      const before = this.#register;
+      const next = edit(before);
+      await this.#write(next);
       // Somebody may have arrived during the write.
-      this.#keys = this.#keysFor(index);
-      this.#roster = roster;
-      this.#index = index;
-      this.#presence.changed();
+      this.#register = this.#register === before ? next : edit(this.#register);
+      await this.#write(this.#register);
+      this.#changed();
     });
   }
 
-  async removeFromRoster(who: Student): Promise<void> {
-    const own = this.participant(who);
-    const entry = whichStudent(this.#index, own);
-    if (entry === null) return;
-    // An entry that only resembles the name may be another student's.
-    const isCertain = own.key !== undefined || sameName(entry.name, own.name ?? '');
-    const holder = matchRoster(this.#index, this.everyone('s')).get(entry)?.who ?? who;
-    if (isCertain || holder === who) await this.setRoster(this.#roster.filter((other) => other !== entry));
-  }
-
-  /** Everyone's keys under a new roster. Those who were matched only by name get a key now. */
-  #keysFor(next: RosterIndex): Map<Student, StudentKey> {
-    const index = this.#index;
-    const translate = keysAfterUpload(index, next);
-    const students = this.everyone('s');
-    const matched = new Set(matchRoster(index, students).values());
-    const keys = new Map<Student, StudentKey>();
-    for (const one of [...students.filter((own) => matched.has(own) || own.key !== undefined), ...this.everyone('p')]) {
-      const entry = whichStudent(index, one);
-      const before = one.key ?? (entry === null ? undefined : index.keys.get(entry));
-      const key = before === undefined ? null : translate(before);
-      if (key !== null) keys.set(one.who, key);
-    }
-    return keys;
-  }
-
-  async #dropKey(who: Student): Promise<void> {
-    if (this.#keys.delete(who)) await this.#storeKey(who);
-  }
-
-  #storeKey(who: Student): Promise<void> {
+  /** An arrival changes a single row. Anything more replaces all rows at once, so that no reader sees half of it. */
+  async #write(register: Register): Promise<void> {
     const { store } = this.#deps;
-    const stream = rosterStream(this.#log.code);
-    return this.#inTurn(() => {
-      const key = this.#keys.get(who);
-      return key === undefined ? store.forgetName(stream, who) : store.setName(stream, who, key);
-    });
+    const stream = rosterStream(this.#code);
+    const rows = rowsOf(register);
+    const changed = [...new Set([...rows.keys(), ...this.#rows.keys()])].filter(
+      (row) => rows.get(row) !== this.#rows.get(row),
+    );
+    const [row] = changed;
+    if (row === undefined) return;
+    const text = changed.length === 1 ? rows.get(row) : undefined;
+    await (text === undefined ? store.setNames(stream, rows) : store.setName(stream, row, text));
+    this.#rows = rows;
   }
+
+  #changed(): void {
+    this.#changes += 1;
+    this.#presence.changed();
+  }
+}
+
+function pseudonymsIn(state: ClassState): readonly string[] {
+  return [...state.students.keys(), ...state.absent.keys(), ...state.left.keys(), ...peopleIn(state)];
 }

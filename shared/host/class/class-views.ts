@@ -7,7 +7,9 @@ import { isPlayStep, sceneOf } from '../../class/plan.ts';
 import { handedIn } from '../../class/progress-sheets.ts';
 import type { Ask, ClassState } from '../../class/state.ts';
 import type { AskView, DeskView, PlanView, StudentAsk, StudentView, Tally } from '../../wire/class-view.ts';
-import { matchRoster } from '../../class/identify.ts';
+import { askingIn } from '../../class/departures.ts';
+import { recordsIn } from '../../class/records.ts';
+import { extensionOf } from '../../class/term-marks.ts';
 import { quizAtStep, quizView, ticketView } from '../../class/quiz.ts';
 import { ownWarmUp, warmUpView } from '../../class/warm-up.ts';
 import { assignmentViews, openHomework } from './assignment-views.ts';
@@ -34,7 +36,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     ...names.participant(student),
     place,
   }));
-  const listed = new Set(matchRoster(names.index, students).values());
+  const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
   return {
     role: 'instructor',
     code,
@@ -46,7 +48,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     settings: state.settings,
     students: students.map((one) => ({
       ...one,
-      listed: listed.has(one),
+      listed: Boolean(names.recordOf(one.student)?.listed),
       ...presence.whereabouts(one.student),
       ...presence.stuckOn(one.student),
     })),
@@ -75,6 +77,8 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     discussion: deskDiscussion(state),
     plan: planView(state, classroom.now()),
     roster: names.roster,
+    records: { changes: names.changes, requests: askingIn(state).size, unlisted },
+    linksOnly: state.linksOnly,
     rosterOnly: state.listedOnly,
     recoverable: state.passphrase !== '',
     lan: atServer ? classroom.lan : [],
@@ -130,7 +134,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     partners: partners.flatMap(([other]) => names.of(other) ?? []),
     warmUp: ownWarmUp(state, student),
     quiz: quiz && quizView(state, quiz),
-    homework: openHomework(state, classroom.now()),
+    homework: openHomework(state, classroom.now(), (number) => extensionOf(names.recordOf(student), number)),
     marks: {
       meeting: state.meeting,
       ...meetingMarks(state, state.meeting, workIn(state.portfolio, { meeting: state.meeting }).get(student)),

@@ -5,8 +5,8 @@
  */
 import { sessionStream } from '../base/stream-names.ts';
 import type { ClassCommand, InternalClassCommand, StudentCommand } from '../../class/commands.ts';
-import { peopleIn, type Person } from '../../class/assignments.ts';
-import type { StudentKey } from '../../class/identify.ts';
+import { peopleIn } from '../../class/assignments.ts';
+import { extensionOf } from '../../class/term-marks.ts';
 import { decideStudent } from '../../class/decide.ts';
 import type { Student } from '../../class/events.ts';
 import { everyStudent } from '../../class/meetings.ts';
@@ -25,6 +25,7 @@ import { ClassNames, type StoredNames } from './class-names.ts';
 import { ClassRooms } from './class-rooms.ts';
 import { retentionOf } from './retention-policy.ts';
 import type { ClassDeps } from './deps.ts';
+import { Enrolment } from './enrolment.ts';
 import { GameMarker } from './game-marker.ts';
 import { activityByGame } from './student-activity.ts';
 import { TermKeeper } from './term-keeper.ts';
@@ -41,6 +42,7 @@ export class Classroom implements Running {
   readonly attempts: Attempts;
   readonly marker: GameMarker;
   readonly names: ClassNames;
+  readonly enrolment: Enrolment;
   readonly term: TermKeeper;
   readonly claims: AdmissionRequests<Student>;
   readonly #deps: ClassDeps;
@@ -70,9 +72,13 @@ export class Classroom implements Running {
     this.names = new ClassNames(log, presence, deps, past);
     this.#rooms = new ClassRooms(log, this.names, presence, deps);
     this.attempts = new Attempts(log, this.names, this.#rooms, deps);
+    this.enrolment = new Enrolment(log, this.names, this.#rooms, deps);
     this.marker = new GameMarker(log, deps);
-    this.term = new TermKeeper(log, presence, this.marker, deps);
-    this.#teaching = new Teaching({ log, rooms: this.#rooms, presence, term: this.term, marker: this.marker }, deps);
+    this.term = new TermKeeper(log, presence, this.marker, this.names, deps);
+    this.#teaching = new Teaching(
+      { log, rooms: this.#rooms, presence, term: this.term, marker: this.marker, names: this.names },
+      deps,
+    );
     this.claims = new AdmissionRequests(deps.clock, () => presence.changed());
   }
 
@@ -144,23 +150,6 @@ export class Classroom implements Running {
     }
   }
 
-  /** Adds a student, and numbers the name if it is taken. A retry after a lost response returns the same student. */
-  arrive(name: string, key: StudentKey | null, tokenHash: string, answer: (student: Student | Refused) => void): void {
-    const known = studentWith(this.decided, tokenHash);
-    if (known === null) {
-      const student = `s${this.decided.arrived + 1}`;
-      this.runInternal({ type: 'arrive', token: tokenHash }, (refusal) => {
-        if (refusal !== null) this.names.release(student);
-        answer(refusal ?? student);
-      });
-      if (this.decided.students.has(student)) this.names.reserve(student, name, key);
-      return;
-    }
-    this.#log.writer.wait((refusal) => {
-      answer(refusal ?? known);
-    });
-  }
-
   teach(id: string, command: ClassCommand, answer: Answer): Promise<void> {
     return this.#teaching.run(id, command, answer);
   }
@@ -173,22 +162,9 @@ export class Classroom implements Running {
 
   /** Runs a command on a worksheet. Repeating one changes nothing, so it needs no id. */
   work(sheet: Worksheet, command: WorksheetCommand, answer: Answer): void {
-    const context = { student: this.names.studentOf(sheet.person), now: this.now() };
+    const extension = extensionOf(this.names.recordOf(sheet.person), sheet.assignment);
+    const context = { student: this.names.studentOf(sheet.person), now: this.now(), extension };
     this.#log.run(null, { who: sheet.person }, () => decideWorksheet(this.decided, sheet, command, context), answer);
-  }
-
-  /** Null deletes the name, here and in every room. */
-  async rename(student: Student, name: string | null): Promise<void> {
-    await this.names.set(student, name);
-    const token = this.state.students.get(student)?.token;
-    if (token !== undefined) for (const room of await this.#rooms.all()) room.classControl.rename(token, name);
-    this.presence.changed();
-  }
-
-  /** Deletes the name and the roster line of a person who plays assignments. */
-  async forgetByName(person: Person): Promise<void> {
-    await this.names.removeFromRoster(person);
-    this.forgetPerson(person);
   }
 
   /** Deletes the record of a finished game of this class. Refuses if the game is unknown or still running. */
@@ -249,19 +225,19 @@ export class Classroom implements Running {
     if (reason !== null) this.presence.dismiss(reason, () => true);
   }
 
-  /** Runs after a durable change. Deletes the names of people who have left, and reconciles the rooms. */
+  /** Runs after a durable change. Deletes what the log no longer refers to, and reconciles the rooms. */
   #changedFrom(before: ClassState): void {
     const { state } = this;
     const students = everyStudent(state);
     for (const [student, token] of everyStudent(before)) {
       const now = students.get(student);
-      if (now === undefined) this.names.forget(student);
       if (now !== token) this.claims.drop(student);
       // This runs before the rooms are reconciled, so the old connections learn why they were dismissed.
       if (now !== undefined && now !== token) this.presence.dismissStudent(student);
     }
-    const people = peopleIn(state);
-    for (const person of peopleIn(before)) if (!people.has(person)) this.forgetPerson(person);
+    this.#forgetGone(before).catch((error: unknown) => {
+      this.#deps.log.error({ error, class: this.code }, 'failed to delete a name');
+    });
     if (state.link !== before.link) {
       this.attempts.rekey(state.link);
       this.presence.dismiss('removed', ({ who }) => who === INSTRUCTOR);
@@ -277,10 +253,18 @@ export class Classroom implements Running {
       });
   }
 
-  /** Deletes the name of a person who plays assignments, here and in every room. */
-  forgetPerson(person: Person): void {
-    this.attempts.forget(person);
-    this.names.forget(person);
-    this.presence.changed();
+  /** Deletes the names and attempts of deleted students, and the names of people whose homework is all gone. */
+  async #forgetGone(before: ClassState): Promise<void> {
+    const { state } = this;
+    const hasShrunk = state.assignments !== before.assignments || state.attempts.size < before.attempts.size;
+    if (state.deleted === before.deleted && !hasShrunk) return;
+    const deleted = [...state.deleted].filter((who) => !before.deleted.has(who));
+    const people = peopleIn(this.decided);
+    const idle = [...peopleIn(before)].filter((person) => !people.has(person));
+    for (const person of idle) this.attempts.forget(person);
+    await this.names.forget([...new Set([...deleted, ...idle])]);
+    for (const attempt of before.attempts.values()) {
+      if (deleted.includes(attempt.person)) await this.attempts.delete(attempt);
+    }
   }
 }

@@ -44,7 +44,8 @@ export async function legacyGradesOf(deps: Deps, state: ClassState): Promise<Leg
     asked: [...asked.keys()].map((student) => ({ student })),
     guesses: [...guesses].map(([student, { grades }]) => ({ student, grades })),
   }));
-  return Object.fromEntries([...state.students.keys()].map((student) => [student, classGrade(student, games, asks)]));
+  const students = [...state.students.keys(), ...state.left.keys()];
+  return Object.fromEntries(students.map((student) => [student, classGrade(student, games, asks)]));
 }
 
 async function activityOfStudents(

@@ -8,6 +8,7 @@ import { askThatIsOn, type ClassState } from '../../class/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Room } from '../room/room.ts';
 import type { Answer } from '../base/stream-writer.ts';
+import type { ClassNames } from './class-names.ts';
 import { ClassPresence } from './class-presence.ts';
 import { ClassRooms, settingsFor } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
@@ -26,6 +27,7 @@ interface Parts {
   readonly presence: ClassPresence;
   readonly term: TermKeeper;
   readonly marker: GameMarker;
+  readonly names: ClassNames;
 }
 
 export class Teaching {
@@ -34,14 +36,16 @@ export class Teaching {
   readonly #presence: ClassPresence;
   readonly #term: TermKeeper;
   readonly #marker: GameMarker;
+  readonly #names: ClassNames;
   readonly #deps: ClassDeps;
 
-  constructor({ log, rooms, presence, term, marker }: Parts, deps: ClassDeps) {
+  constructor({ log, rooms, presence, term, marker, names }: Parts, deps: ClassDeps) {
     this.#log = log;
     this.#rooms = rooms;
     this.#presence = presence;
     this.#term = term;
     this.#marker = marker;
+    this.#names = names;
     this.#deps = deps;
   }
 
@@ -80,6 +84,7 @@ export class Teaching {
       const decision = decideClass(this.#log.decided, command, {
         ...decisionContext(rooms, fresh, this.#deps.wallTime()),
         ...subject,
+        ...(command.type === 'remove' && { people: this.#peopleOf(command.student) }),
       });
       return withoutBarred(command, decision, this.#log.decided, rooms);
     };
@@ -99,6 +104,12 @@ export class Teaching {
     if (ask === null || ask.number === askThatIsOn(before)?.number) return;
     // Freezes the rooms now, so that the recorded ground truth stays true.
     for (const room of rooms) if (ask.rooms.includes(room.code)) room.classControl.freeze();
+  }
+
+  /** The homework stays if the student is also in the class under another name. */
+  #peopleOf(student: string): readonly string[] {
+    const others = this.#names.recordOf(student)?.pseudonyms.filter((who) => who !== student) ?? [];
+    return others.some((who) => who.startsWith('s')) ? [] : others;
   }
 
   /** A question covers every phone, so nobody could give last orders. Running games end at once, and can be discussed too. */

@@ -5,6 +5,7 @@ import type { LegacyGrades, TermRecord } from '../../class/meetings.ts';
 import type { Refused } from '../../wire/refusal.ts';
 import { classStream } from '../base/stream-names.ts';
 import type { ClassLog } from './class-log.ts';
+import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { GameMarker } from './game-marker.ts';
 import type { ClassDeps } from './deps.ts';
@@ -15,12 +16,14 @@ export class TermKeeper {
   readonly #log: ClassLog;
   readonly #presence: ClassPresence;
   readonly #marker: GameMarker;
+  readonly #names: ClassNames;
   readonly #deps: ClassDeps;
 
-  constructor(log: ClassLog, presence: ClassPresence, marker: GameMarker, deps: ClassDeps) {
+  constructor(log: ClassLog, presence: ClassPresence, marker: GameMarker, names: ClassNames, deps: ClassDeps) {
     this.#log = log;
     this.#presence = presence;
     this.#marker = marker;
+    this.#names = names;
     this.#deps = deps;
   }
 
@@ -37,7 +40,10 @@ export class TermKeeper {
     const { decided } = this.#log;
     const presence = this.#presence;
     for (const student of decided.absent.keys()) if (presence.whereabouts(student).is === 'here') this.welcome(student);
-    if (decided.meeting === 1 || decided.plan.since !== null) return;
+    if (decided.plan.since !== null) return;
+    // Before the first meeting, only personal links let students look in from home.
+    const hasLinks = (): boolean => [...this.#names.register.stored.values()].some(({ link }) => link !== undefined);
+    if (decided.meeting === 1 && !hasLinks()) return;
     const students = [...decided.students].flatMap(([student, { place }]) =>
       place === null && !presence.wasJustHere(student) ? [student] : [],
     );

@@ -1,0 +1,79 @@
+/** Handlers for the roster, the students' records and their personal links. */
+import { peopleIn } from '../../../shared/class/assignments.ts';
+import { askingIn } from '../../../shared/class/departures.ts';
+import { isStudent } from '../../../shared/class/meetings.ts';
+import { recordViews } from '../../../shared/class/records.ts';
+import { tidyEntry, withoutDuplicates, type StudentKey } from '../../../shared/class/roster.ts';
+import type { Classroom } from '../../../shared/host/class/classroom.ts';
+import { carriedOut } from '../../../shared/host/requests/result.ts';
+import { sameName, tidyName } from '../../../shared/room/names.ts';
+import { refused, type Refused } from '../../../shared/wire/refusal.ts';
+import { newToken } from '../../system/random-ids.ts';
+import type { Handlers } from '../session.ts';
+import { asInstructor, withClassCode } from './preconditions.ts';
+
+export const RECORDS = {
+  roster: asInstructor(async (classroom, { students, names = [], only, mode }) => {
+    const entries = (students ?? names.map((name) => ({ name, id: null, email: null, username: null }))).map(tidyEntry);
+    const refusal = await classroom.enrolment.upload(
+      withoutDuplicates(entries.filter((one) => one !== null)),
+      mode ?? 'correct',
+    );
+    return (
+      refusal ??
+      carriedOut((answer) => {
+        classroom.runInternal({ type: 'list', only }, answer);
+      })
+    );
+  }),
+
+  records: asInstructor(async (classroom, { command }) => {
+    const { enrolment, names } = classroom;
+    const refusal = command === undefined ? null : await enrolment.run(command, newToken);
+    return refusal ?? { ok: true, records: recordViews(names.register, names.of, askingIn(classroom.state)) };
+  }),
+
+  links: asInstructor(async ({ enrolment }) => {
+    const links = await enrolment.links(newToken);
+    return 'ok' in links ? links : { ok: true, links };
+  }),
+
+  signIn: withClassCode(
+    async ({ enrolment }, { code, link }) => (await enrolment.signIn(link)) ?? { ok: true, code, token: link },
+  ),
+
+  nameStudent: asInstructor(async (classroom, { student: who, name, key }) => {
+    const { state } = classroom;
+    const isPerson = peopleIn(state).has(who);
+    // People who do homework choose their own names.
+    const isKnown = isPerson ? name === null || key !== undefined : isStudent(state, who);
+    if (!isKnown) return refused('unknown-student');
+    return (await (name === null ? deleteName(classroom, who) : rename(classroom, who, name, key))) ?? { ok: true };
+  }),
+} satisfies Partial<Handlers>;
+
+/** The marks stay, under no name. */
+async function deleteName({ enrolment, attempts }: Classroom, who: string): Promise<Refused | null> {
+  const refusal = await enrolment.unlist(who);
+  if (refusal !== null) return refusal;
+  attempts.forget(who);
+  await enrolment.rename(who, null);
+  return null;
+}
+
+/** Without a key, a student keeps their record, unless the new name is that of a roster entry for which nobody has come. */
+async function rename(classroom: Classroom, who: string, raw: string, key?: StudentKey): Promise<Refused | null> {
+  const { names, enrolment } = classroom;
+  const name = tidyName(raw);
+  if (name === null) return refused('bad-name');
+  const identity = names.identify({ name, identifier: null });
+  const fits = identity.is === 'settled' ? [...identity.fits, ...[identity.identified ?? []].flat()] : [];
+  const others = fits.filter(({ pseudonyms }) => !pseudonyms.includes(who));
+  const rivals = enrolment.studentsAmong(others, name);
+  if (key === undefined && rivals.some((one) => sameName(names.of(one) ?? '', name)))
+    return refused('name-taken', { name });
+  const wanted = key ?? (rivals.length === 0 && others.length === 1 ? others[0]?.listed?.key : undefined);
+  const refusal = wanted === undefined ? null : await enrolment.match(who, wanted, name);
+  if (refusal === null) await enrolment.rename(who, key === undefined ? name : names.labelFor(who, name));
+  return refusal;
+}

@@ -1,0 +1,86 @@
+/** How students leave a class. Leaving keeps their marks, and only the instructor can delete them. */
+import type { Person } from './assignments.ts';
+import type { Student } from './events.ts';
+import { withoutEntry } from './persistent-map.ts';
+import type { ClassState } from './state.ts';
+
+export type DepartureEvent =
+  /** The student's token stops working. `asks`: they want to be deleted. */
+  | { readonly type: 'withdrew'; readonly student: Student; readonly asks: boolean }
+  | { readonly type: 'deletion-declined'; readonly students: readonly Student[] }
+  /** These pseudonyms are deleted with all their work. */
+  | { readonly type: 'deleted'; readonly who: readonly string[] }
+  /** The tokens of these people's worksheets stop working. Null stands for everyone. */
+  | { readonly type: 'signed-out'; readonly people: readonly Person[] | null }
+  /** Earlier releases deleted a student who left. */
+  | { readonly type: 'left'; readonly student: Student };
+
+export function evolveDepartures(state: ClassState, event: DepartureEvent): ClassState {
+  switch (event.type) {
+    case 'left':
+      return withoutStudent(state, event.student);
+    case 'withdrew': {
+      const { student, asks } = event;
+      return { ...withoutStudent(state, student), left: new Map(state.left).set(student, { asks }) };
+    }
+    case 'deletion-declined': {
+      const left = mapped(state.left, (one, student) => (event.students.includes(student) ? { asks: false } : one));
+      return { ...state, left };
+    }
+    case 'signed-out': {
+      const worksheets = mapped(state.worksheets, (sheets) =>
+        mapped(sheets, (sheet) => ((event.people?.includes(sheet.person) ?? true) ? { ...sheet, tokens: [] } : sheet)),
+      );
+      return { ...state, worksheets };
+    }
+    case 'deleted':
+      return withoutWork(event.who.reduce(withoutStudent, state), event.who);
+  }
+}
+
+/** The students who have asked to be deleted. */
+export function askingIn({ left }: ClassState): ReadonlySet<Student> {
+  return new Set([...left].filter(([, { asks }]) => asks).map(([student]) => student));
+}
+
+function withoutStudent(state: ClassState, student: Student): ClassState {
+  const { students, absent, left } = state;
+  return {
+    ...state,
+    students: withoutEntry(students, student),
+    absent: withoutEntry(absent, student),
+    left: withoutEntry(left, student),
+  };
+}
+
+/** Games in meetings belong to everyone who played, so they stay. */
+function withoutWork(state: ClassState, who: readonly string[]): ClassState {
+  const { term, sheets } = state;
+  const rooms = [...state.attempts.values()].filter(({ person }) => who.includes(person)).map(({ room }) => room);
+  const others = <Value>(all: Readonly<Record<string, Value>>) =>
+    Object.fromEntries(Object.entries(all).filter(([one]) => !who.includes(one)));
+  const theirs = [...sheets.byKey].filter(([, { student }]) => who.includes(student ?? '')).map(([key]) => key);
+  return {
+    ...state,
+    deleted: new Set([...state.deleted, ...who]),
+    portfolio: mapped(state.portfolio, (work) => without(work, who)),
+    worksheets: mapped(state.worksheets, (all) => without(all, who)),
+    attempts: without(state.attempts, rooms),
+    members: without(state.members, rooms),
+    played: state.played.filter(({ room }) => !rooms.includes(room)),
+    sheets: { ...sheets, byKey: without(sheets.byKey, theirs) },
+    term: {
+      ...term,
+      ended: term.ended.map((meeting) => ({ ...meeting, marks: others(meeting.marks) })),
+      legacyGrades: term.legacyGrades && others(term.legacyGrades),
+    },
+  };
+}
+
+function without<Value>(map: ReadonlyMap<string, Value>, keys: readonly string[]): ReadonlyMap<string, Value> {
+  return keys.reduce<ReadonlyMap<string, Value>>(withoutEntry, map);
+}
+
+function mapped<Key, Value>(map: ReadonlyMap<Key, Value>, change: (value: Value, key: Key) => Value) {
+  return new Map([...map].map(([key, value]) => [key, change(value, key)]));
+}

@@ -1,0 +1,173 @@
+/** Fills the gradebook from the log and the register. */
+import type { Result } from '../lessons/result.ts';
+import { attemptsAt, isTaking, questionCount, type Assignment } from './assignments.ts';
+import { askingIn } from './departures.ts';
+import { assignmentGrade, isBetter } from './grade.ts';
+import type { Gradebook, GradebookColumn, GradebookRow } from './gradebook.ts';
+import { hasLegacyGrades } from './marking.ts';
+import { meetingsOf, type LegacyGrades, type MarkPair, type Meeting } from './meetings.ts';
+import {
+  recordsIn,
+  recordViews,
+  type Adjustment,
+  type ColumnId,
+  type NameOf,
+  type RecordId,
+  type Register,
+  type StudentRecord,
+} from './records.ts';
+import type { ClassState } from './state.ts';
+import { marksIn } from './worksheets.ts';
+
+interface Column {
+  readonly heading: GradebookColumn;
+  readonly marksOf: (record: StudentRecord) => MarkPair | null;
+  readonly isPending: (record: StudentRecord, marks: MarkPair | null) => boolean;
+}
+
+interface Names {
+  readonly register: Register;
+  readonly of: NameOf;
+}
+
+/** With `only`, it has just that student's row. */
+export function gradebookOf(
+  state: ClassState,
+  legacy: LegacyGrades,
+  names: Names,
+  now: number,
+  only?: RecordId,
+): Gradebook {
+  const records = recordsIn(names.register);
+  const columns = [...meetingColumns(state, legacy), ...homeworkColumns(state, now)];
+  const rows = recordViews(names.register, names.of, askingIn(state)).flatMap((view, i) => {
+    const record = records[i];
+    return record === undefined || record.id !== (only ?? record.id) ? [] : [{ ...view, ...cellsOf(record, columns) }];
+  });
+  const isUnmarked = ({ heading, marksOf }: Column): boolean =>
+    'assignment' in heading && records.every((one) => overridden(marksOf(one), one.adjustments[heading.id]) === null);
+  const deadlines = [
+    ...state.assignments.flatMap(({ until, gone }) => (gone ? [] : (until ?? []))),
+    ...records.flatMap(({ adjustments }) => Object.values(adjustments).flatMap(({ until }) => until ?? [])),
+  ].filter((until) => until > now);
+  return {
+    columns: columns.map((column) => ({
+      ...column.heading,
+      ...(state.marking.leftOut.includes(column.heading.id) && { leftOut: true }),
+      ...(isUnmarked(column) && { unmarked: true }),
+    })),
+    rows,
+    gradeBy: state.marking.gradeBy,
+    staleIn: deadlines.length === 0 ? null : Math.min(...deadlines) - now,
+  };
+}
+
+function cellsOf(
+  record: StudentRecord,
+  columns: readonly Column[],
+): Pick<GradebookRow, 'marks' | 'adjusted' | 'pending'> {
+  const cells = columns.map(({ heading: { id }, marksOf, isPending }) => {
+    const computed = marksOf(record);
+    return { id, computed, adjustment: record.adjustments[id], isPending: isPending(record, computed) };
+  });
+  const adjusted = cells.flatMap(({ id, adjustment, computed }) =>
+    adjustment ? [[id, { adjustment, computed }] as const] : [],
+  );
+  const pending = cells.filter(({ isPending }) => isPending).map(({ id }) => id);
+  return {
+    marks: cells.map(({ computed, adjustment }) => overridden(computed, adjustment)),
+    ...(adjusted.length > 0 && { adjusted: Object.fromEntries(adjusted) }),
+    ...(pending.length > 0 && { pending }),
+  };
+}
+
+function overridden(computed: MarkPair | null, { understanding, participation }: Adjustment = {}): MarkPair | null {
+  if (understanding === undefined && participation === undefined) return computed;
+  return {
+    participation: participation ?? computed?.participation ?? 0,
+    understanding: understanding ?? computed?.understanding ?? 0,
+  };
+}
+
+/**
+ * Whose work counts for a student who has worked under several pseudonyms: the most complete, and then the earliest.
+ * It is never simply the best, so a second name is not a second try.
+ */
+export function countedIn(marks: Meeting['marks'], { pseudonyms }: Pick<StudentRecord, 'pseudonyms'>): string | null {
+  const rank = (who: string): number => {
+    const own = marks[who];
+    return own === undefined ? -1 : ('incomplete' in own ? 0 : 1000) + own.participation;
+  };
+  return pseudonyms.filter((who) => who in marks).sort((a, b) => rank(b) - rank(a))[0] ?? null;
+}
+
+export function homeworkColumn(assignment: number): ColumnId {
+  return `homework_${assignment}`;
+}
+
+/** The deadline that the instructor has given this student alone. */
+export function extensionOf(record: StudentRecord | null, assignment: number): number | undefined {
+  return record?.adjustments[homeworkColumn(assignment)]?.until;
+}
+
+/** A meeting in which nobody was marked has no column. */
+function meetingColumns(state: ClassState, legacy: LegacyGrades): readonly Column[] {
+  const given = Object.fromEntries(Object.entries(legacy).map(([student, { grade }]) => [student, both(grade)]));
+  return meetingsOf(state).flatMap(({ began, marks, ticket }, i) => {
+    const column = (heading: GradebookColumn, all: Meeting['marks']): readonly Column[] => {
+      const marksOf = (record: StudentRecord) => all[countedIn(all, record) ?? ''] ?? null;
+      const isPending: Column['isPending'] = (_, own) => ticket === 'open' && (own === null || 'incomplete' in own);
+      return Object.keys(all).length === 0 ? [] : [{ heading, marksOf, isPending }];
+    };
+    const heading = { id: `meeting_${i + 1}`, meeting: i + 1, began };
+    const own = { ...heading, ...(ticket === 'none' && ({ ungraded: true } as const)) };
+    if (i > 0 || Object.keys(given).length === 0) return column(own, marks);
+    return [
+      ...column({ ...heading, part: 'legacy' }, given),
+      ...column({ ...own, id: `${heading.id}_continued`, part: 'continued' }, marks),
+    ];
+  });
+}
+
+function homeworkColumns(state: ClassState, now: number): readonly Column[] {
+  return state.assignments.flatMap((assignment, i): Column[] => {
+    if (assignment.gone) return [];
+    const { title, until } = assignment;
+    const what = 'task' in assignment ? { task: assignment.task } : { lesson: { title: assignment.lesson.title } };
+    const open = isTaking(assignment, now) && ({ open: true } as const);
+    const isPending: Column['isPending'] = (record, marks) => {
+      const extension = extensionOf(record, i + 1);
+      const done = marks?.participation ?? 0;
+      // Without a deadline, half-finished work would stay blank for ever.
+      return isTaking(assignment, now, extension) && done < ((extension ?? until) === null ? 1 : 100);
+    };
+    const heading = { id: homeworkColumn(i + 1), assignment: i + 1, title, what, until, ...open };
+    return [{ heading, marksOf: homeworkMarks(state, assignment, i + 1), isPending }];
+  });
+}
+
+function homeworkMarks(state: ClassState, assignment: Assignment, number: number): Column['marksOf'] {
+  const scope = { assignment: number };
+  if ('task' in assignment || !hasLegacyGrades(state, scope)) {
+    const all = marksIn(state, scope);
+    return (record) => {
+      const own = all[countedIn(all, record) ?? ''];
+      return own === undefined ? null : { participation: own.participation, understanding: own.understanding };
+    };
+  }
+  const attempts = attemptsAt(state, number);
+  return ({ pseudonyms }) => {
+    const own = attempts.filter(({ person }) => pseudonyms.includes(person));
+    if (own.length === 0) return null;
+    const results = own.flatMap(({ result }) => result ?? []);
+    const best = results.reduce<Result | null>(
+      (one, other) => (one === null || isBetter(other, one) ? other : one),
+      null,
+    );
+    return both(assignmentGrade(results.length, best, questionCount(assignment.lesson), 0).grade);
+  };
+}
+
+function both(grade: number): MarkPair {
+  return { participation: grade, understanding: grade };
+}

@@ -1,0 +1,285 @@
+/**
+ * Admits students, and carries out the changes to their records that also concern the log or the rooms. The log is always
+ * written first, so a crash in between never leaves access that the instructor has withdrawn.
+ */
+import type { InternalClassCommand } from '../../class/commands.ts';
+import type { Student } from '../../class/events.ts';
+import { withRoster, type Introduction } from '../../class/identify.ts';
+import { everyStudent, isStudent } from '../../class/meetings.ts';
+import {
+  adjusted,
+  linkOf,
+  merged,
+  nameIn,
+  recordOf,
+  recordsIn,
+  recordWithLink,
+  unmerged,
+  withNewLinks,
+  withPseudonym,
+  withRecords,
+  type RecordCommand,
+  type RecordId,
+  type Register,
+  type StudentRecord,
+} from '../../class/records.ts';
+import {
+  identifierKey,
+  identifiersOf,
+  UNLISTED,
+  type RosterEntry,
+  type StudentKey,
+  type UploadMode,
+} from '../../class/roster.ts';
+import { studentWith } from '../../class/state.ts';
+import { MOST_NAMES, sameName } from '../../room/names.ts';
+import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
+import type { ClassLog } from './class-log.ts';
+import type { ClassNames, Newcomer } from './class-names.ts';
+import type { ClassRooms } from './class-rooms.ts';
+import type { ClassDeps } from './deps.ts';
+
+type Edit = (register: Register) => Register;
+
+export class Enrolment {
+  readonly #log: ClassLog;
+  readonly #names: ClassNames;
+  readonly #rooms: ClassRooms;
+  readonly #deps: ClassDeps;
+
+  constructor(log: ClassLog, names: ClassNames, rooms: ClassRooms, deps: ClassDeps) {
+    this.#log = log;
+    this.#names = names;
+    this.#rooms = rooms;
+    this.#deps = deps;
+  }
+
+  /** Who a newcomer is, or why they may not join. `cannotBeAsked`: their client can't say which namesake they are. */
+  admit(introduction: Introduction, cannotBeAsked: boolean): Newcomer | Refused {
+    const { listedOnly, locked } = this.#log.decided;
+    const { name, namesake = false } = introduction;
+    const identity = this.#names.identify(introduction);
+    if (identity.is === 'ambiguous') return refused('which-student', { name });
+    if (identity.is === 'mistaken') return refused('wrong-identifier');
+    const { fits, isListed, isProven, identified } = identity;
+    const known = this.studentsAmong(fits, name);
+    const free = fits.filter(
+      (one) => this.studentsAmong([one], name).length === 0 && !(namesake && one.listed === null),
+    );
+    const isBarred = listedOnly && !(cannotBeAsked && isListed) && free.every(({ listed }) => listed === null);
+    // Checked first, so that a student who lost their token can claim their membership even in a locked class.
+    if (known.length > 0 && (isProven || !namesake)) {
+      const labels = known.flatMap((student) => this.#names.of(student) ?? []);
+      return nameTaken(name, labels, isBarred || locked || isProven);
+    }
+    if (locked) return refused('class-locked');
+    if (isBarred) return refused(introduction.identifier === null ? 'which-student' : 'not-on-roster', { name });
+    const isFree = identified !== null && !identified.pseudonyms.some((who) => isStudent(this.#log.decided, who));
+    return { name, record: free[0] ?? (isFree ? identified : null), apart: isListed || undefined };
+  }
+
+  /**
+   * The students in the class who belong to these records, the one with exactly this name first. One who typed an
+   * identifier is left out, or the answer would reveal whose identifier it is.
+   */
+  studentsAmong(records: readonly StudentRecord[], name: string): readonly Student[] {
+    const label = (who: string): string => this.#names.of(who) ?? '';
+    const isDisguised = ({ listed }: StudentRecord, who: string): boolean =>
+      listed !== null &&
+      !sameName(label(who), name) &&
+      identifiersOf(listed.entry)
+        .map(identifierKey)
+        .includes(identifierKey(label(who)));
+    return records
+      .flatMap((one) => one.pseudonyms.filter((who) => isStudent(this.#log.decided, who) && !isDisguised(one, who)))
+      .sort((a, b) => Number(sameName(label(b), name)) - Number(sameName(label(a), name)));
+  }
+
+  /** Adds a student, or brings back one who has left. A retry after a lost response returns the same student. */
+  async arrive(newcomer: Newcomer, token: string, isInvited = false): Promise<Student | Refused> {
+    const { decided } = this.#log;
+    const known = studentWith(decided, token);
+    const back = newcomer.record?.pseudonyms.find((who) => decided.left.has(who)) ?? null;
+    const student = known ?? back ?? `s${decided.arrived + 1}`;
+    const arriving =
+      known === null ? this.#log.record({ type: 'arrive', token, student: back, isInvited }) : this.#durable();
+    const isNew = this.#log.decided !== decided && back === null;
+    if (isNew || (known !== null && this.#names.of(known) === null)) this.#names.reserve(student, newcomer);
+    const refusal = await arriving;
+    if (refusal !== null && isNew) this.#names.release(student);
+    if (refusal === null) await this.rename(student, this.#names.of(student) ?? newcomer.name);
+    return refusal ?? student;
+  }
+
+  /** Makes a personal link its student's token. Whoever had joined under that student's name is signed out. */
+  async signIn(link: string): Promise<Refused | null> {
+    const record = recordWithLink(this.#names.register, link);
+    if (record === null) return refused('bad-personal-link');
+    const { decided } = this.#log;
+    const token = this.#deps.ids.tokenHash(link);
+    const student =
+      record.pseudonyms.find((who) => decided.students.has(who)) ??
+      record.pseudonyms.find((who) => decided.absent.has(who));
+    if (student !== undefined && studentWith(decided, token) === null)
+      return this.#log.record({ type: 'rekey', student, token });
+    const arrived = await this.arrive({ name: nameIn(record, this.#names.of) ?? record.id, record }, token, true);
+    return typeof arrived === 'string' ? null : arrived;
+  }
+
+  /** The student whose personal link or class token this is. */
+  holderOf(token: string): StudentRecord | Refused {
+    const { state } = this.#log;
+    const linked = recordWithLink(this.#names.register, token);
+    if (linked !== null) return linked;
+    if (state.linksOnly) return refused('link-required');
+    return this.#names.recordOf(studentWith(state, this.#deps.ids.tokenHash(token)) ?? '') ?? refused('bad-token');
+  }
+
+  /** Whether this student may see all the work in their record. */
+  isTrusted(student: Student): boolean {
+    const { linksOnly } = this.#log.state;
+    const links = this.#names.recordOf(student)?.parts.flatMap(({ link }) => link ?? []) ?? [];
+    return !linksOnly || links.some((link) => studentWith(this.#log.state, this.#deps.ids.tokenHash(link)) === student);
+  }
+
+  /** Null deletes the name, here and in every room. */
+  async rename(who: string, name: string | null): Promise<void> {
+    await this.#names.set(who, name);
+    const token = this.#log.state.students.get(who)?.token;
+    if (token !== undefined) for (const room of await this.#rooms.all()) room.classControl.rename(token, name);
+  }
+
+  /** Takes a pseudonym's student off the roster, and deletes their identifiers. */
+  unlist(who: string): Promise<Refused | null> {
+    return this.#edit((register) => {
+      const parts = recordOf(register, who)?.parts ?? [];
+      return withRecords(
+        register,
+        parts.map((part) => ({ ...part, entry: undefined, line: undefined })),
+      );
+    });
+  }
+
+  /** Says which roster entry a pseudonym is. A student who wasn't on the roster moves there with all their work. */
+  async match(who: string, key: StudentKey, name: string): Promise<Refused | null> {
+    const own = this.#names.recordOf(who);
+    const target = recordsIn(this.#names.register).find(({ listed }) => listed?.key === key);
+    if (key !== UNLISTED && target === undefined) return refused('not-on-roster', { name });
+    if (target === undefined)
+      return own?.listed === null ? null : this.run({ type: 'split', who }, this.#deps.ids.seed);
+    if (own === null || own.id === target.id) return null;
+    if (own.listed === null) return this.#merge(own.id, target.id);
+    return this.#edit((register) => withPseudonym(register, who, target.id));
+  }
+
+  async upload(entries: readonly RosterEntry[], mode: UploadMode): Promise<Refused | null> {
+    const edit: Edit = (register) => withRoster(register, this.#names.of, entries, mode);
+    const size = mode === 'add' ? recordsIn(edit(this.#names.register)).filter(({ listed }) => listed).length : 0;
+    return size > MOST_NAMES ? refused('roster-full', { most: MOST_NAMES }) : this.#edit(edit);
+  }
+
+  /** Everyone's personal link. A student gets one the first time that this is called. */
+  async links(
+    newLink: () => string,
+  ): Promise<readonly { readonly record: RecordId; readonly link: string }[] | Refused> {
+    const lacking = (register: Register) => recordsIn(register).filter((record) => linkOf(record) === null);
+    const isComplete = lacking(this.#names.register).length === 0;
+    const refusal = isComplete
+      ? null
+      : await this.#edit((register) => withNewLinks(register, lacking(register), newLink));
+    return (
+      refusal ??
+      recordsIn(this.#names.register).flatMap((record) => {
+        const link = linkOf(record);
+        return link === null ? [] : [{ record: record.id, link }];
+      })
+    );
+  }
+
+  async run(command: RecordCommand, newLink: () => string): Promise<Refused | null> {
+    if (command.type === 'merge') return this.#merge(command.from, command.into);
+    const record = this.#names.recordOf(command.type === 'split' ? command.who : command.record);
+    if (record === null) return refused('unknown-student');
+    const { id, pseudonyms } = record;
+    const change = (edit: (register: Register, current: StudentRecord) => Register, ...first: InternalClassCommand[]) =>
+      this.#edit(
+        (register) => {
+          const current = recordOf(register, id);
+          return current === null ? register : edit(register, current);
+        },
+        ...first,
+      );
+    switch (command.type) {
+      case 'adjust':
+        return change((register, current) => adjusted(register, current, command.columns, command.adjustment));
+      case 'keep':
+        return change((register) => register, { type: 'deletion-declined', students: pseudonyms });
+      case 'unmerge':
+        return change((register) => unmerged(register, command.record));
+      case 'split':
+        if (record.listed === null && pseudonyms.length === 1) return null;
+        return change((register) => withPseudonym(register, command.who, null, true));
+      case 'replace-link':
+        return change((register, current) => withNewLinks(register, [current], newLink), {
+          type: 'signed-out',
+          people: pseudonyms,
+        });
+      case 'delete': {
+        // A stale page must not delete the student into whom this record has since been merged.
+        if (id !== command.record) return refused('unknown-student');
+        const refusal = await this.#edit(
+          (register) =>
+            withRecords(
+              register,
+              [],
+              record.parts.map((part) => part.id),
+            ),
+          { type: 'deleted', who: pseudonyms },
+        );
+        if (refusal === null) await this.#names.forget(pseudonyms);
+        return refusal;
+      }
+    }
+  }
+
+  async #merge(from: RecordId, into: RecordId): Promise<Refused | null> {
+    const outcome = (register: Register): ReturnType<typeof merged> | 'unknown-student' => {
+      const [one, other] = [recordOf(register, from), recordOf(register, into)];
+      return one === null || other === null ? 'unknown-student' : merged(register, one, other);
+    };
+    const tried = outcome(this.#names.register);
+    if (typeof tried === 'string') return refused(tried);
+    return this.#edit((register) => {
+      const next = outcome(register);
+      return typeof next === 'string' ? register : next;
+    });
+  }
+
+  /** Every edit writes to the log, which counts as use and reveals if another server has taken the class over. */
+  async #edit(edit: Edit, ...first: readonly InternalClassCommand[]): Promise<Refused | null> {
+    const commands = [...first, ...this.#revocations(edit(this.#names.register))];
+    for (const command of commands.length > 0 ? commands : [{ type: 'visited' } as const]) {
+      const refusal = await this.#log.record(command);
+      if (refusal !== null) return refusal;
+    }
+    await this.#names.change(edit);
+    return null;
+  }
+
+  /** Signs out everyone whose token is a link that will no longer be their own. */
+  #revocations(next: Register): readonly InternalClassCommand[] {
+    const holders = new Map([...everyStudent(this.#log.decided)].map(([student, token]) => [token, student]));
+    return [...this.#names.register.stored.values()].flatMap(({ id, link }): InternalClassCommand[] => {
+      const student = link && holders.get(this.#deps.ids.tokenHash(link));
+      if (!student || recordOf(next, student) === null) return [];
+      const isOwn = next.stored.get(id)?.link === link && recordOf(next, id) === recordOf(next, student);
+      return isOwn ? [] : [{ type: 'rekey', student, token: `revoked ${student}` }];
+    });
+  }
+
+  #durable(): Promise<Refused | null> {
+    return new Promise((resolve) => {
+      this.#log.writer.wait(resolve);
+    });
+  }
+}

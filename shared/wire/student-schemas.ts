@@ -1,0 +1,65 @@
+/** Schemas for saying who a student is, and for the instructor's changes to the roster and the records. */
+import * as v from 'valibot';
+import { LONGEST_NOTE, type RecordCommand } from '../class/records.ts';
+import type { RosterEntry } from '../class/roster.ts';
+import { MOST_NAMES, tidyText } from '../room/names.ts';
+
+export const rawName = v.pipe(v.string(), v.maxLength(200));
+export const student = v.pipe(v.string(), v.regex(/^s[1-9]\d{0,8}$/));
+/** A student's pseudonym in homework. */
+export const person = v.pipe(v.string(), v.regex(/^p[1-9]\d{0,8}$/));
+export const record = v.pipe(v.string(), v.regex(/^r[sp]?[1-9]\d{0,8}$/));
+export const column = v.pipe(v.string(), v.regex(/^(meeting_1_continued|(meeting|homework)_[1-9]\d{0,2})$/));
+/** Milliseconds since 1970. */
+export const moment = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(8.64e15));
+
+/** True: the sender is not the person who already has this name, and joins under a numbered name. */
+export const namesake = v.exactOptional(v.boolean());
+/** Says which of the roster's namesakes the sender is: an id, e-mail address or username. Null: the sender has none. */
+export const identifier = v.exactOptional(v.nullable(rawName));
+
+const rosterEntry: v.GenericSchema<unknown, RosterEntry> = v.strictObject({
+  name: rawName,
+  id: v.nullable(rawName),
+  email: v.nullable(rawName),
+  username: v.optional(v.nullable(rawName), null),
+  canvasId: v.exactOptional(rawName),
+  section: v.exactOptional(rawName),
+});
+
+/** Has either `students` or `names`, the form that wire version 1 introduced. */
+export const roster = v.pipe(
+  v.strictObject({
+    students: v.exactOptional(v.pipe(v.array(rosterEntry), v.maxLength(MOST_NAMES))),
+    names: v.exactOptional(v.pipe(v.array(rawName), v.maxLength(MOST_NAMES))),
+    only: v.boolean(),
+    mode: v.exactOptional(v.picklist(['add', 'replace'])),
+  }),
+  v.check(({ students, names }) => (students === undefined) !== (names === undefined)),
+);
+
+const mark = v.exactOptional(v.pipe(v.number(), v.minValue(0), v.maxValue(100)));
+const note = v.pipe(
+  v.string(),
+  v.maxLength(4 * LONGEST_NOTE),
+  v.transform((raw) => tidyText(raw.replaceAll(/\s+/g, ' '), LONGEST_NOTE)),
+  v.string(),
+);
+
+export const recordCommand: v.GenericSchema<unknown, RecordCommand> = v.variant('type', [
+  v.strictObject({ type: v.literal('merge'), from: record, into: record }),
+  v.strictObject({ type: v.picklist(['unmerge', 'delete', 'keep', 'replace-link']), record }),
+  v.strictObject({ type: v.literal('split'), who: v.union([student, person]) }),
+  v.strictObject({
+    type: v.literal('adjust'),
+    record,
+    columns: v.pipe(v.array(column), v.minLength(1), v.maxLength(200)),
+    adjustment: v.strictObject({
+      understanding: mark,
+      participation: mark,
+      excused: v.exactOptional(v.literal(true)),
+      note: v.exactOptional(note),
+      until: v.exactOptional(moment),
+    }),
+  }),
+]);
