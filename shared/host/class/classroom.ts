@@ -12,7 +12,7 @@ import type { Student } from '../../class/events.ts';
 import { everyStudent } from '../../class/meetings.ts';
 import { findGame, studentWith, type ClassState } from '../../class/state.ts';
 import { decideWorksheet, type Worksheet, type WorksheetCommand } from '../../class/worksheets.ts';
-import { refused, type Refused } from '../../wire/refusal.ts';
+import { refused } from '../../wire/refusal.ts';
 import type { ClassView, Keeping } from '../../wire/class-view.ts';
 import type { Running } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
