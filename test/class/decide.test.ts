@@ -121,7 +121,7 @@ describe('move', () => {
     expect(ruled(given(...pair), move('s1', null))).toEqual([placed('s3', at('R1', 'P1')), placed('s1', null)]);
     expect(ruled(given(...pair), { type: 'remove', student: 's1' })).toEqual([
       placed('s3', at('R1', 'P1')),
-      { type: 'left', student: 's1' },
+      { type: 'deleted', who: ['s1'] },
     ]);
     expect(events(decideStudent(given(...pair), { type: 'leave' }, 's1'))).toHaveLength(2);
   });

@@ -53,9 +53,8 @@ export const RECORDS = {
 } satisfies Partial<Handlers>;
 
 /** The marks stay, under no name. */
-async function deleteName({ enrolment, attempts }: Classroom, who: string): Promise<Refused | null> {
-  const refusal = await enrolment.unlist(who);
-  if (refusal !== null) return refusal;
+async function deleteName({ enrolment, attempts }: Classroom, who: string): Promise<null> {
+  await enrolment.unlist(who);
   attempts.forget(who);
   await enrolment.rename(who, null);
   return null;

@@ -98,6 +98,7 @@ export class Attempts {
     const attempt = attemptWith(this.#log.state, token);
     const room = attempt === null ? null : await rooms.find(attempt.room);
     if (attempt === null || room === null) return refused('moved');
+    await this.#storeName(attempt);
     return (await this.#rooms.settleAttempt(room, attempt)) ?? attempt;
   }
 
@@ -121,7 +122,9 @@ export class Attempts {
       const refusal = await this.#start(found, command);
       if (refusal !== null) return refusal;
     }
-    return worksheetWith(this.#log.state, assignment, token) ?? refused('moved');
+    const sheet = worksheetWith(this.#log.state, assignment, token);
+    if (sheet !== null) await this.#storeName(sheet);
+    return sheet ?? refused('moved');
   }
 
   /** The pseudonym under which this student does an assignment. Null if they have done no homework yet. */
@@ -144,8 +147,12 @@ export class Attempts {
     if (isNew) this.#names.reserve(person, worker);
     const refusal = await starting;
     if (refusal !== null && isNew) this.#names.release(person);
-    if (refusal === null && isNew) await this.#names.set(person, this.#names.of(person) ?? worker.name);
     return refusal;
+  }
+
+  /** A retry runs this too, in case the store failed the first time. */
+  async #storeName({ person }: Pick<Attempt, 'person'>): Promise<void> {
+    await this.#names.set(person, this.#names.of(person));
   }
 
   #whoIs(caller: Caller, assignment: number): Worker | Refused {

@@ -256,8 +256,9 @@ export class Classroom implements Running {
   /** Deletes the names and attempts of deleted students, and the names of people whose homework is all gone. */
   async #forgetGone(before: ClassState): Promise<void> {
     const { state } = this;
-    const hasShrunk = state.assignments !== before.assignments || state.attempts.size < before.attempts.size;
-    if (state.deleted === before.deleted && !hasShrunk) return;
+    const isErased =
+      state.played !== before.played && [...before.attempts.keys()].some((room) => !state.attempts.has(room));
+    if (state.deleted === before.deleted && state.assignments === before.assignments && !isErased) return;
     const deleted = [...state.deleted].filter((who) => !before.deleted.has(who));
     const people = peopleIn(this.decided);
     const idle = [...peopleIn(before)].filter((person) => !people.has(person));

@@ -150,8 +150,8 @@ export class Enrolment {
   }
 
   /** Takes a pseudonym's student off the roster, and deletes their identifiers. */
-  unlist(who: string): Promise<Refused | null> {
-    return this.#edit((register) => {
+  unlist(who: string): Promise<void> {
+    return this.#names.change((register) => {
       const parts = recordOf(register, who)?.parts ?? [];
       return withRecords(
         register,

@@ -49,6 +49,7 @@ describe('what lasts', () => {
     expect(await again.enterClass(instructor.token)).toMatchObject({ ok: true });
     const bare = ({ students: all, ...rest }: typeof before) => ({
       ...rest,
+      records: { ...rest.records, changes: 0 },
       students: all.map(({ student, name, place, listed }) => ({ student, name, place, listed })),
     });
     expect(bare(again.desk)).toEqual(bare(before));
@@ -220,7 +221,9 @@ test('a roster of an older server has names alone; with a name that is forgotten
   expect(again.desk.roster[0]).toEqual(one);
   await again.request('nameStudent', { student: 's1', name: null });
   await again.until(() => again.desk.roster.length === 1, 'one name less');
-  expect([...(await store.names(`roster/${code}`)).values()]).toEqual(['Ann']);
+  expect([...(await store.names(`roster/${code}`)).values()].join().match(/(?<="(name|email)":")[^"]+/g)).toEqual([
+    'Ann',
+  ]);
 });
 
 test('a room whose log is damaged: the class opens, its other rooms run, the desk is told and can give it up', async () => {

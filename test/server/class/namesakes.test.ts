@@ -1,7 +1,7 @@
 /** A student is their key, and a name is only a label: at the door, in assignments, and when the roster changes. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { indexRoster, whichStudent, type Introduction, type Participant } from '../../../shared/class/identify.ts';
+import type { Introduction } from '../../../shared/class/identify.ts';
 import type { RosterEntry } from '../../../shared/class/roster.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
@@ -42,9 +42,11 @@ async function desk() {
 }
 
 /** Each participant's name, and the id of their roster entry. */
-async function matched(people?: readonly Participant[]) {
-  const { roster, students } = await desk();
-  return (people ?? students).map((one) => [one.name, whichStudent(indexRoster(roster), one)?.id ?? null]);
+async function matched(people?: readonly { name: string | null; record: string }[]) {
+  const { students } = await desk();
+  const answer = await instructor.request('records', {});
+  const records = answer.ok ? answer.records : [];
+  return (people ?? students).map((one) => [one.name, records.find(({ record }) => record === one.record)?.id]);
 }
 
 async function restart(): Promise<void> {
@@ -63,9 +65,10 @@ async function bothJoin(only = false): Promise<void> {
 }
 
 describe('with a roster', () => {
-  test('duplicates are found by key, never by name', async () => {
-    await upload([...ROSTER, entry('Wang Wei', '001'), entry('Li'), entry('Li')]);
-    expect((await desk()).roster).toEqual([...ROSTER, entry('Li'), entry('Li')]);
+  test('a line is a duplicate only if both its identifier and its name are repeated', async () => {
+    const others = [entry('Wang Wei', '001'), entry('Li'), entry('Li')];
+    await upload([...ROSTER, entry('王伟', '001'), ...others]);
+    expect((await desk()).roster).toEqual([...ROSTER, ...others]);
   });
 
   test.each([true, false])(
@@ -107,7 +110,7 @@ describe('with a roster', () => {
     expect(await attend('王伟', { identifier: null })).toMatchObject({ ok: true, name: '王伟 (2)' });
     expect((await matched())[1]).toEqual(['王伟 (2)', null]);
     const match = (key: string) => instructor.request('nameStudent', { student: 's2', name: '王伟', key });
-    expect(await match('id:001')).toMatchObject({ code: 'name-taken' });
+    expect(await match('id:009')).toMatchObject({ code: 'not-on-roster' });
     await match('id:002');
     expect((await matched())[1]).toEqual(['王伟 (2)', '002']);
   });

@@ -57,9 +57,9 @@ test('two change seats between games; whoever leaves the class is out of its roo
   expect(await one?.request('study', { id: one.newId(), command: { type: 'leave' } })).toEqual({ ok: true });
   await one?.until(() => one.received.some(({ name, data }) => name === 'out' && data === 'removed'), 'being out');
   await one?.until(() => one.received.some(({ name }) => name === 'outOfClass'), 'being out of the class');
-  // No name stays behind, neither in the class nor in the room.
+  // The name stays with the marks, but not in the room.
   const names = [...(await store.names(`class/${code}`)), ...(await store.names(`room/${one?.code ?? ''}`))];
-  expect(names.map(([, name]) => name)).toEqual(['Student 2', 'Student 2']);
+  expect(names.map(([, name]) => name)).toEqual(['Student 1', 'Student 2', 'Student 2']);
 });
 
 test('seen-too-much: nobody is moved to a second seat of a game that is on; whoever has seen none is', async () => {

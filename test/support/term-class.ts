@@ -1,0 +1,188 @@
+/** A class on a real server that runs exit tickets and homework, for tests about students' records and marks. */
+import { expect } from 'vitest';
+import { newToken } from '../../server/system/random-ids.ts';
+import type { ClassCommand } from '../../shared/class/commands.ts';
+import { cellOf } from '../../shared/class/gradebook.ts';
+import type { QuizView } from '../../shared/class/quiz.ts';
+import type { RecordCommand } from '../../shared/class/records.ts';
+import type { RosterEntry } from '../../shared/class/roster.ts';
+import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import { partOf } from '../../shared/protocols.ts';
+import type { Requests } from '../../shared/wire/schemas.ts';
+import { instructorAt, LiveStudent, type LiveInstructor } from './live-class.ts';
+import { startServer, type LiveServer } from './live-server.ts';
+
+export const DAY = 86_400_000;
+const STEPS = (['arrive', 'ticket', 'end'] as const).map((kind) => ({ kind, minutes: 3 }));
+const LIMITS = { requestsAtOnce: 1e6, roomsPerConnection: 1e6, passphrasesPerAddress: 1e6 };
+
+export type Said = Omit<Requests['beginWorksheet'], 'code' | 'assignment' | 'token'>;
+
+export const entry = (name: string, id: string | null = null, email: string | null = null): RosterEntry => ({
+  ...{ name, id, email, username: null },
+});
+
+export function accepted<Given extends { ok: boolean }>(answer: Given): Extract<Given, { ok: true }> {
+  return answer.ok ? (answer as Extract<Given, { ok: true }>) : expect.fail(JSON.stringify(answer));
+}
+
+export class TermClass {
+  now = 1000 * DAY;
+  readonly store = memoryStore(() => this.now);
+  code = '';
+  #server?: LiveServer;
+  #instructor?: LiveInstructor;
+  #phone?: LiveStudent;
+
+  static async open(): Promise<TermClass> {
+    const term = new TermClass();
+    await term.#start();
+    term.code = await term.instructor.openClass();
+    await term.teach({ type: 'plan', steps: STEPS });
+    return term;
+  }
+
+  get instructor(): LiveInstructor {
+    return this.#instructor ?? expect.fail('not started');
+  }
+
+  /** One connection that all students take turns with. */
+  get phone(): LiveStudent {
+    return this.#phone ?? expect.fail('not started');
+  }
+
+  async #start(): Promise<void> {
+    this.#server = await startServer({ store: this.store, wallTime: () => this.now, limits: LIMITS });
+    this.#instructor = instructorAt(this.#server);
+    this.#phone = new LiveStudent(this.#server.origin, `phone-${newToken().slice(0, 8)}`);
+  }
+
+  async close(): Promise<void> {
+    for (const one of [this.instructor, this.phone]) one.close();
+    await this.#server?.close();
+  }
+
+  async restart(): Promise<void> {
+    const { token } = this.instructor;
+    await this.close();
+    await this.#start();
+    this.instructor.code = this.code;
+    accepted(await this.instructor.enterClass(token));
+  }
+
+  async teach(command: ClassCommand): Promise<void> {
+    accepted(await this.instructor.teach(command, newToken()));
+  }
+
+  async desk() {
+    accepted(await this.instructor.enterClass(this.instructor.token));
+    return this.instructor.desk;
+  }
+
+  async step(kind: (typeof STEPS)[number]['kind']): Promise<void> {
+    await this.teach({
+      type: 'step',
+      from: (await this.desk()).plan.at,
+      to: STEPS.findIndex((one) => one.kind === kind),
+    });
+  }
+
+  async nextMeeting(): Promise<void> {
+    await this.teach({ type: 'next-meeting', from: (await this.desk()).meeting });
+    await this.teach({ type: 'plan', steps: STEPS });
+  }
+
+  assign(until: number | null = null): Promise<void> {
+    return this.teach({
+      type: 'assign',
+      task: { kind: 'questions', concepts: ['promising'], count: 3 },
+      title: null,
+      until,
+    });
+  }
+
+  async upload(students: readonly RosterEntry[], mode: 'add' | 'replace' = 'replace'): Promise<void> {
+    accepted(await this.instructor.request('roster', { students: [...students], only: false, mode }));
+  }
+
+  async records(command?: RecordCommand) {
+    return accepted(await this.instructor.request('records', command ? { command } : {})).records;
+  }
+
+  /** The record of the student who is called this, on the roster or anywhere else. */
+  async recordOf(name: string): Promise<string> {
+    const found = (await this.records()).find(
+      (one) => one.name === name || one.aliases.some((alias) => alias.name === name),
+    );
+    return found?.record ?? expect.fail(`nobody is called ${name}`);
+  }
+
+  async linkOf(record: string): Promise<string> {
+    const { links } = accepted(await this.instructor.request('links', {}));
+    return links.find((one) => one.record === record)?.link ?? expect.fail('no link');
+  }
+
+  async book() {
+    return accepted(await this.instructor.request('gradebook', {})).gradebook;
+  }
+
+  /** Each row's name and cells: the grade where it was simply marked, and otherwise the state. */
+  async table(): Promise<readonly (readonly unknown[])[]> {
+    const book = await this.book();
+    return book.rows.map((row) => [
+      row.name,
+      ...book.columns
+        .map((_, i) => cellOf(book, row, i, 'understanding'))
+        .map(({ state, grade }) => (state === 'marked' ? grade : state)),
+    ]);
+  }
+
+  /** Joins by name, and returns the token. */
+  async attend(name: string): Promise<string> {
+    return accepted(await this.phone.attend(this.code, name)).token;
+  }
+
+  async enter(token: string) {
+    accepted(await this.phone.enterClass(this.code, token));
+    return this.phone.desk;
+  }
+
+  async study(token: string, command: Requests['study']['command']): Promise<void> {
+    await this.enter(token);
+    accepted(await this.phone.request('study', { id: newToken(), command }));
+  }
+
+  /** Gives these answers in the exit ticket: true for a right one. */
+  async ticket(token: string, answers: readonly boolean[]): Promise<void> {
+    for (const isRight of answers) {
+      await this.study(token, { type: 'pose' });
+      const command = pick((await this.enter(token)).quiz, isRight);
+      if (command !== null) await this.study(token, command);
+    }
+  }
+
+  begin(assignment: number, said: Said) {
+    return this.phone.request('beginWorksheet', { code: this.code, assignment, token: newToken(), ...said });
+  }
+
+  /** Gives these answers on a worksheet, and returns its token. */
+  async homework(assignment: number, said: Said, answers: readonly boolean[]): Promise<string> {
+    const { token } = accepted(await this.begin(assignment, said));
+    const sheet = { code: this.code, assignment, token };
+    for (const isRight of answers) {
+      const { worksheet } = accepted(await this.phone.request('worksheet', { ...sheet, command: { type: 'pose' } }));
+      const command = pick(worksheet.quiz, isRight);
+      if (command !== null) accepted(await this.phone.request('worksheet', { ...sheet, command }));
+    }
+    return token;
+  }
+}
+
+/** Null if no question is open. */
+function pick(quiz: QuizView | null, isRight: boolean) {
+  if (quiz?.current?.answer !== null) return null;
+  const { id, question } = quiz.current;
+  const key = partOf({}, 'teaching').playing.solve(question);
+  const option = question.options.find((one) => (one.id === key) === isRight)?.id ?? '';
+  return { type: 'pick', question: id, option } as const;
+}
