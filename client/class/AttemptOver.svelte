@@ -4,9 +4,12 @@
   import Later from '../parts/Later.svelte';
   import { withRetry } from '../net/retry-when-busy.ts';
   import type { RoomModel } from '../play/room-model.svelte.ts';
+  import { provideRoomReplays } from './replays.ts';
 
   /** Shown after an attempt at an assignment. It shows the marks, and links to a new attempt. */
   let { model, code, assignment }: { model: RoomModel; code: string; assignment: number } = $props();
+
+  provideRoomReplays(() => model);
 
   const fetched = withRetry(() => model.attemptEvidence(code));
 </script>

@@ -6,11 +6,13 @@
   import QuestionCard from '../questions/QuestionCard.svelte';
   import { outcomeWords } from '../words/marks.ts';
   import { misconceptionWords, questionWords } from '../questions/words.ts';
-  import { protocolOfTopic } from '../../shared/questions/concepts.ts';
-  import { classPart } from './load-parts.ts';
+  import MoveEvidence from './MoveEvidence.svelte';
 
-  /** First attempts, each with its move or question. */
+  /** First attempts, each with its move or question. Those that are graded come apart from those that only diagnose. */
   let { evidence }: { evidence: readonly EvidenceView[] } = $props();
+
+  const graded = $derived(evidence.filter((one) => one.graded));
+  const others = $derived(evidence.filter((one) => !one.graded));
 
   const ICONS = { right: 'check', wrong: 'close', helped: 'eye', unanswered: 'slip' } as const satisfies Record<
     AttemptOutcome,
@@ -18,40 +20,51 @@
   >;
 </script>
 
-<ol class="stack-3">
-  {#each evidence as { concept, outcome, misconception, source }, i (i)}
-    <li class="stack-1">
-      <p>
-        <span class="chip" class:soft-good={outcome === 'right'}>
-          <Icon name={ICONS[outcome]} />{outcomeWords(outcome)}
-        </span>
-      </p>
-      {#if source.kind === 'move'}
-        {@const { rule, stopped } = source}
-        <p>{classPart(protocolOfTopic(concept), 'classWords')?.move(source)}</p>
-        {#if rule !== null}
-          <p class="muted">
-            {stopped ? m.marks_stopped({ rule }) : m.marks_broke({ rule })}
-            {m[`rule_${rule}_right` as const]()}
-          </p>
+{#snippet list(some: readonly EvidenceView[])}
+  <ol class="stack-3">
+    {#each some as { concept, outcome, misconception, source }, i (i)}
+      <li class="stack-1">
+        <p>
+          <span class="chip" class:soft-good={outcome === 'right'}>
+            <Icon name={ICONS[outcome]} />{outcomeWords(outcome)}
+          </span>
+        </p>
+        {#if source.kind === 'move'}
+          <MoveEvidence {source} {concept} />
+        {:else if source.answered !== null}
+          {@const { question, option } = source.answered}
+          <details>
+            <summary>{source.kind === 'vote' ? m.marks_vote() : ''} {questionWords(question)}</summary>
+            <QuestionCard {question} answer={option} onanswer={() => undefined} />
+          </details>
+        {:else}
+          <p>{m.marks_question()}</p>
         {/if}
-      {:else if source.answered !== null}
-        {@const { question, option } = source.answered}
-        <details>
-          <summary>{source.kind === 'vote' ? m.marks_vote() : ''} {questionWords(question)}</summary>
-          <QuestionCard {question} answer={option} onanswer={() => undefined} />
-        </details>
-      {:else}
-        <p>{m.marks_question()}</p>
-      {/if}
-      {#if misconception !== null}<p class="muted">
-          {m.marks_belief({ belief: misconceptionWords(misconception) })}
-        </p>{/if}
-    </li>
-  {/each}
-</ol>
+        {#if misconception !== null}
+          <p class="muted">{m.marks_belief({ belief: misconceptionWords(misconception) })}</p>
+        {/if}
+      </li>
+    {/each}
+  </ol>
+{/snippet}
+
+<div class="stack-3">
+  {#if graded.length > 0}
+    <p class="bold">{m.marks_graded()}</p>
+    {@render list(graded)}
+  {/if}
+  {#if others.length > 0}
+    <p class="bold">{m.marks_ungraded()}</p>
+    {@render list(others)}
+  {/if}
+</div>
 
 <style>
+  div,
+  ol,
+  li {
+    grid-template-columns: minmax(0, 1fr);
+  }
   ol {
     padding: 0;
     list-style: none;

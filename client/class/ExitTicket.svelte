@@ -11,6 +11,7 @@
 
 <div class="ticket page-body stack-3">
   <h1 class="eyebrow">{m.plan_ticket()}</h1>
+  {#if view.step === 'end'}<p role="status">{m.quiz_extra_time()}</p>{/if}
   <Quiz {quiz} send={model.study}><HomeworkList {view} /></Quiz>
 </div>
 

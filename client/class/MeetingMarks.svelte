@@ -5,9 +5,12 @@
   import { withRetry } from '../net/retry-when-busy.ts';
   import type { ClassModel } from './class-model.svelte.ts';
   import OwnMarks from './OwnMarks.svelte';
+  import { provideRoomReplays } from './replays.ts';
 
   /** Fetches and shows a student's marks in the current meeting. */
-  let { model, view }: { model: Pick<ClassModel, 'request'>; view: StudentView } = $props();
+  let { model, view }: { model: Pick<ClassModel, 'request' | 'rooms'>; view: StudentView } = $props();
+
+  provideRoomReplays(() => (view.place === null ? undefined : model.rooms.get(view.place.room)));
 
   let work = $state.raw<WorkView | null>(null);
 

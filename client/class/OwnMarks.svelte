@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { FEWEST_ANSWERS } from '../../shared/class/marks.ts';
   import { ALL_CONCEPTS } from '../../shared/questions/concepts.ts';
   import type { WorkView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -19,11 +20,17 @@
   <dl class="stack-3">
     <div>
       <dt class="bold">{m.marks_understanding()}</dt>
-      {#if evidence.length === 0}
+      {#if marks.graded?.size === 0}
+        <dd class="muted">{m.marks_no_ticket()}</dd>
+      {:else if marks.incomplete}
+        <dd class="muted">{m.marks_own_incomplete({ count: FEWEST_ANSWERS })}</dd>
+      {:else if evidence.length === 0}
         <dd class="muted">{m.marks_nothing_asked()}</dd>
       {:else}
         <dd class="heading-6">{marks.understanding}<span class="small quiet"> / 100</span></dd>
-        <dd class="small muted readable">{m.marks_understanding_rule()}</dd>
+        <dd class="small muted readable">
+          {marks.graded ? `${m.marks_graded_right(marks.graded)} ${m.marks_graded_rule()}` : m.marks_understanding_rule()}
+        </dd>
       {/if}
     </div>
     <div>
@@ -32,6 +39,7 @@
       <dd class="small muted">{m.marks_own_activities(marks.activities)}</dd>
     </div>
   </dl>
+  {#if evidence.some(({ graded }) => !graded)}<p>{m.marks_games_are_free()}</p>{/if}
   {#if weakest !== undefined}<p>{m.marks_own_weakest({ concept: conceptWords(weakest) })}</p>{/if}
   {#each ALL_CONCEPTS as concept (concept)}
     {@const count = marks.byConcept[concept]}

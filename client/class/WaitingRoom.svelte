@@ -35,6 +35,7 @@
     {#each ROLES as seat (seat)}
       <p class="capital"><b>{cast.role(seat)}</b><Term of={cast.term(seat)} />: {words?.role(seat)}</p>
     {/each}
+    {#if view.marks.graded}<p>{m.marks_games_are_free()}</p>{/if}
   </section>
   <p><a class="button" href="/replay"><Icon name="play" />{m.library_mine()}</a></p>
 </section>

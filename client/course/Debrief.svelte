@@ -82,7 +82,9 @@
   const decisions = $derived(lesson.decisions ?? []);
   /** Counts the slips that were made up for. They are in browser storage, so this counter triggers the update. */
   let mended = $state(0);
-  const erred = $derived(mended >= 0 ? (slipsIn(lesson, decisions, session)[0] ?? null) : null);
+  /** The server scores homework from its record, so there the questions are only practice, and the slips stay. */
+  const isHomework = $derived(view.attempt !== null);
+  const erred = $derived(mended >= 0 ? (slipsIn(lesson, decisions, session)[isHomework ? mended : 0] ?? null) : null);
   const own = $derived.by((): OwnPart => {
     const acted = model.play === null ? role === 'red' : partOf(lesson, 'lessons').hasPlayed(model.play.view);
     const asked = mended >= 0 ? sceneAnswers.of(session) : [];
@@ -199,8 +201,9 @@
       <Later part={() => loadQuestions(lesson)}>
         <DecideAgain
           concept={erred.concept}
+          practice={isHomework}
           onright={() => {
-            erred.makeUp();
+            if (!isHomework) erred.makeUp();
             mended += 1;
           }}
         />

@@ -7,7 +7,13 @@
   import { progress } from './progress.svelte.ts';
 
   /** Lets a player make up for a wrong decision or answer with questions on the same concept, two right in a row. */
-  let { concept, onright }: { concept: Concept; onright: () => void } = $props();
+  interface Props {
+    concept: Concept;
+    /** The result has been handed in, and can't change. */
+    practice: boolean;
+    onright: () => void;
+  }
+  let { concept, practice, onright }: Props = $props();
 
   const IN_A_ROW = 2;
 
@@ -34,8 +40,8 @@
 
 <section class="stack-3" aria-labelledby="again-heading">
   <div>
-    <h3 class="heading-4" id="again-heading">{m.again_heading({ concept: conceptWords(concept) })}</h3>
-    <p class="quiet">{m.again_words()}</p>
+    <h3 class="heading-4" id="again-heading">{(practice ? m.marks_own_weakest : m.again_heading)({ concept: conceptWords(concept) })}</h3>
+    <p class="quiet">{practice ? m.again_practice() : m.again_words()}</p>
   </div>
   <p class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{questionWords(question)}</p>
   {#key seed}<QuestionCard {question} {answer} onanswer={choose} />{/key}

@@ -2,6 +2,7 @@
   import { onDestroy, untrack } from 'svelte';
   import type { DebriefPlace } from '../../shared/wire/debrief.ts';
   import { ClassModel } from '../class/class-model.svelte.ts';
+  import { provideClassReplays } from '../class/replays.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
@@ -46,6 +47,7 @@
   const rehearsed = untrack(() => rehearsedIn(place.code));
   const look = new BoardView();
   const first = new FirstShow();
+  provideClassReplays(model);
   onDestroy(() => model.close());
 
   let seenAt = $state(0);

@@ -116,7 +116,7 @@
 
 <p class="hidden" role="status">{placed}</p>
 <!-- The explanations would give away the answers of a discussion or an exit ticket, so a plan shows the marks at its end. -->
-{#if (view.step === 'end' || view.step === 'arrive') && playing === false && view.marks.activities.offered > 0}
+{#if (view.step === 'end' || view.step === 'arrive') && ticket === null && playing === false && view.marks.activities.offered > 0}
   <Later part={() => import('../class/MeetingMarks.svelte')}>
     {#snippet children(MeetingMarks)}<MeetingMarks {model} {view} />{/snippet}
   </Later>

@@ -1,4 +1,5 @@
 import type { Component, ComponentProps } from 'svelte';
+import type { Held, MoveSource } from '../../shared/class/evidence.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { Misconception } from '../../shared/questions/concepts.ts';
 import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
@@ -10,6 +11,8 @@ import type { Face } from '../words/protocol-words.ts';
 export interface Presenter<Posed extends PosedQuestion = PosedQuestion, Keyed = Question, Belief = Misconception> {
   /** Null for a question that has no position. */
   readonly pictureOf: (question: Posed) => Picture | null;
+  /** What a player held when they made a move in a game, with that move. */
+  readonly pictureOfMove: (move: MoveSource, held: Held) => Picture;
   readonly optionFace: (question: Posed, option: Posed['options'][number]) => OptionFace;
   /** Shown only for a question that has witnesses. */
   readonly WitnessGames: Component<{ question: Keyed }>;

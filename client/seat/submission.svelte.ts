@@ -2,12 +2,14 @@
  * Submits a seat's moves. The level of help decides how a move is checked first. Guided blocks a move that is certainly
  * wrong. Coached warns and lets the player continue. Exam gives no hints.
  */
+import { tick } from 'svelte';
 import type { Move } from '../../shared/game/commands.ts';
 import { isBlocked } from '../../shared/game/header.ts';
 import type { Severity } from '../../shared/game/verdict.ts';
 import type { PlayerView } from '../../shared/game/view.ts';
 import type { RuleId } from '../../shared/protocols.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
+import { hintWords } from '../words/hints.ts';
 import type { DeskProps } from './desk-props.ts';
 
 /** What the referee would find in a move before it is made. */
@@ -16,6 +18,8 @@ export interface Hint {
   readonly severity: Severity;
   /** False if the finding depends on something that the player can't know. */
   readonly certain: boolean;
+  /** The move is correct, only unusual. It is sent at once, and the hint follows. */
+  readonly passes?: boolean;
   /** Names the message `remark_…`, which `facts` fill. */
   readonly sentence: string;
   readonly facts: Readonly<Record<string, string | number>>;
@@ -25,7 +29,7 @@ export interface Hint {
 type Obstacle<Command> =
   | { readonly kind: 'objection'; readonly moves: readonly Command[]; hints: readonly Hint[]; blocks: boolean }
   | { readonly kind: 'refusal'; readonly refused: Refused }
-  /** A step is missing. */
+  /** A step is missing, or the move that was sent is unusual. */
   | { readonly kind: 'reminder'; readonly words: () => string };
 
 interface Desk<View extends PlayerView, Command extends Move> {
@@ -58,9 +62,12 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
     if (this.pending || this.paused) return;
     const { play } = this.#desk.props();
     const { level } = play.header;
+    let tip: Hint | undefined;
     for (const command of moves) {
       play.tried?.(command);
-      const hints = level === 'exam' ? [] : this.#desk.hintsOn(play.view, command);
+      const found = level === 'exam' ? [] : this.#desk.hintsOn(play.view, command);
+      const hints = found.filter(({ passes }) => !passes);
+      tip ??= found.find(({ passes }) => passes);
       const [first] = hints;
       if (first === undefined) continue;
       const blocks = hints.some((hint) => isBlocked(level, hint));
@@ -70,7 +77,14 @@ export class Submission<View extends PlayerView = PlayerView, Command extends Mo
       this.#desk.onobjected?.(command);
       return;
     }
-    void this.#send(moves).then((sent) => sent && play.objected?.(null));
+    void this.#send(moves).then(async (sent) => {
+      if (!sent) return;
+      play.objected?.(null);
+      // The desk clears its notes when the move changes the situation.
+      await tick();
+      const hint = tip;
+      if (hint) this.remind(() => hintWords(hint));
+    });
   }
 
   /** Sends the moves despite the warning, exactly as they were when checked. */

@@ -26,6 +26,18 @@ export interface MoveSource {
   readonly rule: RuleId | null;
   /** The referee stopped the move, so it is not in the game's record. */
   readonly stopped: boolean;
+  /** The referee warned of the move, and the player sent it anyway. */
+  readonly warned?: true;
+  /** Missing in older logs. */
+  readonly held?: Held;
+}
+
+/** What the player had just before a move. A term stores many of these, so it has only what bears on the move. */
+export interface Held {
+  readonly armies: number;
+  readonly notebook: object;
+  /** In order of arrival, without their ids and recipient. A letter that arrived again is listed twice. */
+  readonly letters: readonly Omit<Letter, 'id' | 'to'>[];
 }
 
 /** The id of the letter that a move answers, if any. */

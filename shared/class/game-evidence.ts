@@ -12,7 +12,7 @@ import { partOf, protocolOf } from '../protocols.ts';
 import { ALL_TOPICS, conceptOfRule, type Topic } from '../questions/concepts.ts';
 import { generateQuestion, type Question } from '../questions/question.ts';
 import type { Aided, Member } from '../room/events.ts';
-import { answeredBy, answerEvidence, type Evidence } from './evidence.ts';
+import { answeredBy, answerEvidence, type Evidence, type Held } from './evidence.ts';
 import type { Decisions, Marking } from './part.ts';
 
 export interface PersonInGame {
@@ -20,6 +20,9 @@ export interface PersonInGame {
   /** The game ended while a scene was waiting for this person. */
   readonly leftEarly: boolean;
 }
+
+/** More letters than this would not fit on a phone's board. A mistake also keeps a few that may have misled the player. */
+const MOST_HELD = { grounds: 10, others: 4 };
 
 /** Bots' moves count for nobody. */
 export function evidenceIn(
@@ -115,8 +118,11 @@ class SeatAttempts {
     const { faultOf, testOf, isPrompted, isStaged } = this.#marking;
     const re = answeredBy(command);
     const decision = re === null ? this.#nextMove : `answer ${re}`;
-    if (this.#player === null || this.#tried.has(decision)) return;
+    if (this.#player === null) return;
+    if (this.#tried.has(decision)) return stopped ? undefined : this.#noteInsisting(decision, command, seq);
     const rule = faultOf(view, command);
+    // The player may still make a harmless move after its warning, and it counts then.
+    if (stopped && rule === null) return;
     const isGiven =
       rule === null
         ? isPrompted(this.#header, view, command, this.#decisions)
@@ -129,13 +135,39 @@ class SeatAttempts {
     if (test.routine && this.#routine.has(routine)) return;
     if (test.routine) this.#routine.add(routine);
     const letter = re === null ? undefined : view.received.get(re)?.letter;
-    const move = { session: this.#header.id, seq, seat: view.seat, decision, command, rule, stopped };
+    const held = this.#held(command, rule !== null);
+    const move = { session: this.#header.id, seq, seat: view.seat, decision, command, rule, stopped, held };
     this.#add({
       concept: test.concept,
       right: rule === null,
       helped: this.#helped.has(decision) || this.#helped.has(this.#nextMove),
       source: { kind: 'move', ...move, ...(letter === undefined ? {} : { letter }) },
     });
+  }
+
+  /** A page reports every objection as a stop. Only the record shows whether the player then made the mistake anyway. */
+  #noteInsisting(decision: string, command: Move, seq: number): void {
+    const own = this.#evidence.get(this.#player ?? '') ?? [];
+    const index = own.findIndex(({ source }) => source.kind === 'move' && source.stopped && source.decision === decision);
+    const first = own[index];
+    if (first?.source.kind !== 'move' || first.source.rule !== this.#marking.faultOf(this.view, command)) return;
+    const held = this.#held(command, true);
+    own[index] = { ...first, source: { ...first.source, seq, command, stopped: false, warned: true, held } };
+  }
+
+  #held(command: Move, isWrong: boolean): Held {
+    const { header, notebook, received } = this.view;
+    const all = [...received.values()].filter(({ letter }) => letter.id !== answeredBy(command));
+    const grounds = all.filter(({ letter }) => this.#marking.bearsOn(letter, command)).slice(-MOST_HELD.grounds);
+    const others = isWrong ? all.filter((one) => !grounds.includes(one)).slice(-MOST_HELD.others) : [];
+    const letters = all
+      .filter((one) => grounds.includes(one) || others.includes(one))
+      .flatMap(({ letter, arrivals }) => {
+        const fields = Object.entries(letter).filter(([field]) => !['id', 'to', 're'].includes(field));
+        const face = Object.fromEntries(fields) as Held['letters'][number];
+        return arrivals > 1 ? [face, face] : [face];
+      });
+    return { armies: header.armies, notebook, letters };
   }
 
   #add(...evidence: Evidence[]): void {

@@ -2,6 +2,7 @@
 import type { Move } from '../game/commands.ts';
 import type { GameEvent } from '../game/events.ts';
 import type { GameHeader } from '../game/header.ts';
+import type { Letter } from '../game/message-log.ts';
 import type { SessionRecord } from '../game/record.ts';
 import type { Seat } from '../game/seats.ts';
 import type { GameState } from '../game/state.ts';
@@ -41,6 +42,8 @@ export interface Marking<View = PlayerView, Command = Move, Event = GameEvent, H
   readonly faultOf: (view: View, move: Command) => RuleId | null;
   /** Null for a move that shows nothing unless it breaks a rule, such as a first request or a resend. */
   readonly testOf: (view: View, move: Command) => Test | null;
+  /** Whether a letter that the player holds is among the grounds for the move. */
+  readonly bearsOn: (letter: Letter, move: Command) => boolean;
   /** Whether the page names the move or makes it with one press. Getting it right then shows nothing. */
   readonly isPrompted: (header: Header, view: View, move: Command, decisions: Decisions) => boolean;
   /** Whether the lesson tells the seat to break this rule. */

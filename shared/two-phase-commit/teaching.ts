@@ -55,6 +55,7 @@ const marking: Marking<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
   progressOf: ({ sent, notebook }) => `${sent.length} ${notebook.state}`,
   faultOf: (view, move) => hintsOn(view, move).find(({ rule }) => isMistake(rule))?.rule ?? null,
   testOf,
+  bearsOn: ({ kind }) => kind !== 'prepare' && kind !== 'ask',
   // A guided lesson tells the player what to do in every turn but the lesson's decision.
   isPrompted: ({ level, scene }, { cue }, move) =>
     level === 'guided' && scene !== undefined && move.type !== 'answer' && cue?.open !== true,

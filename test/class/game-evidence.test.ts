@@ -86,6 +86,15 @@ describe('an officer who is told of an earlier vote', () => {
     expect(found(table).evidence).toMatchObject([{ right: false, source: { rule: 'O3', stopped: false } }]);
   });
 
+  test('is shown to have sent a move despite the warning, with the promises that they held', () => {
+    const { table, wrong } = atTheDecision();
+    const aid = now(table, { type: 'stopped', command: wrong });
+    table.do(wrong);
+    const [{ source }] = found(table, [aid]).evidence;
+    expect(source).toMatchObject({ rule: 'O3', stopped: false, warned: true, seq: aid.seq + 1 });
+    expect(source.held.letters).toContainEqual({ kind: 'promise', from: 'A1', n: 2, accepted: { n: 1, value: '06:00' } });
+  });
+
   test('has left early if the game ends before the proposal', () => {
     expect(found(atTheDecision().table)).toMatchObject({ evidence: [], leftEarly: true });
   });

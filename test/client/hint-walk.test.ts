@@ -72,8 +72,9 @@ test('each rule has its sentence: guided stops what is certain, coached warns, e
       for (const level of LEVELS) {
         const where = `${sentence} ${level} ${spoken}`;
         const { said, sent, mayGoOn } = tryAt(level, view, command);
-        expect(sent, where).toBe(level === 'exam');
-        if (level === 'exam') {
+        expect(sent, where).toBe(level === 'exam' || rule === 'D4');
+        if (sent) {
+          sentences.add(hintWords(remark));
           expect(said, where).toBeNull();
           continue;
         }

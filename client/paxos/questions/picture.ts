@@ -1,4 +1,7 @@
 /** Puts the positions and options of Paxos's questions on the board. */
+import type { Held, MoveSource } from '../../../shared/class/evidence.ts';
+import { fits, toReply } from '../../../shared/paxos/answer.ts';
+import type { PlayerCommand } from '../../../shared/paxos/play/commands.ts';
 import { acceptorsOf, isAcceptor, proposersOf, type Seat } from '../../../shared/game/seats.ts';
 import type { Letter, Reply } from '../../../shared/paxos/letters.ts';
 import type { Notebook } from '../../../shared/paxos/notebook.ts';
@@ -46,6 +49,26 @@ export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Po
     open: isAnswering ? slipOf(letters.at(-1)) : null,
     notebook: notebook === null ? null : notebookLines(notebook),
   };
+}
+
+export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, held: Held): Picture {
+  const answered = letter as Letter | undefined;
+  const letters = [...(held.letters as readonly Letter[]), ...(answered ? [answered] : [])];
+  const notebook = isAcceptor(seat) ? (held.notebook as Notebook) : null;
+  const sent = letterIn(command as PlayerCommand, answered);
+  return {
+    ...pictureOfPosition({ armies: held.armies, seat, letters, votes: null, notebook }, 'must-reject'),
+    setting: [m.marks_before()],
+    partial: true,
+    aside: sent === null ? [] : [{ ...faceOf(sent), caption: stopped ? m.marks_card_stopped() : m.marks_card_sent() }],
+    open: slipOf(answered),
+  };
+}
+
+/** Enough of the letter that a move sends to show its face. */
+function letterIn(move: PlayerCommand, answered: Letter | undefined): Letter | null {
+  if (move.type === 'answer') return answered && move.reply && fits(move.reply, answered) ? toReply(move.reply, answered, '') : null;
+  return 'to' in move ? ({ ...move, kind: move.type } as unknown as Letter) : null;
 }
 
 /** The same letter sent to several seats is one entry. */

@@ -1,5 +1,7 @@
 /** Puts the positions and options of two-phase commit's questions on the board. */
-import type { LetterKind, NotebookState } from '../../../shared/two-phase-commit/letters.ts';
+import type { Held, MoveSource } from '../../../shared/class/evidence.ts';
+import type { PlayerCommand } from '../../../shared/two-phase-commit/events.ts';
+import type { LetterKind, Notebook, NotebookState } from '../../../shared/two-phase-commit/letters.ts';
 import { outline } from '../../../shared/two-phase-commit/outline.ts';
 import type { Option, PosedQuestion } from '../../../shared/two-phase-commit/questions/question.ts';
 import { m } from '../../i18n/generated/messages.js';
@@ -35,6 +37,22 @@ export function pictureOf({ prompt, position }: PosedQuestion): Picture {
     }),
     open: isAnswering ? { from: last.from, kind: last.kind, words: meansWords(last.kind) } : null,
     notebook: notebookLines(notebook),
+  };
+}
+
+export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, held: Held): Picture {
+  const move = command as PlayerCommand;
+  const sent = move.type === 'send' ? move.kind : move.type === 'answer' ? move.reply?.kind : undefined;
+  const letters = [...held.letters, ...(letter ? [letter] : [])];
+  return {
+    seat,
+    far: outline.seats(held.armies).filter((other) => other !== seat),
+    setting: [m.marks_before()],
+    story: letters.map(({ from, kind }) => ({ ...faceOf(kind as LetterKind), from })),
+    partial: true,
+    aside: sent ? [{ ...faceOf(sent), caption: stopped ? m.marks_card_stopped() : m.marks_card_sent() }] : [],
+    open: letter ? { from: letter.from, kind: letter.kind, words: meansWords(letter.kind as LetterKind) } : null,
+    notebook: notebookLines((held.notebook as Notebook).state),
   };
 }
 

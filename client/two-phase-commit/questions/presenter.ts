@@ -1,12 +1,13 @@
 import type { Misconception } from '../../../shared/two-phase-commit/concepts.ts';
 import type { Question, PosedQuestion } from '../../../shared/two-phase-commit/questions/question.ts';
 import type { Presenter } from '../../questions/presenter.ts';
-import { optionFace, pictureOf } from './picture.ts';
+import { optionFace, pictureOf, pictureOfMove } from './picture.ts';
 import WitnessGames from './WitnessGames.svelte';
 import { explanationWords, misconceptionWords, questionWords } from './words.ts';
 
 export default {
   pictureOf,
+  pictureOfMove,
   optionFace,
   WitnessGames,
   questionWords,

@@ -2,6 +2,7 @@
 import { activityByStudent } from '../../class/activity-by-person.ts';
 import { workIn, type EvidenceEvent, type Scope } from '../../class/evidence.ts';
 import { evidenceIn, type PersonInGame } from '../../class/game-evidence.ts';
+import { isGradedByTicket } from '../../class/meetings.ts';
 import type { SessionRecord } from '../../game/record.ts';
 import { readRecord } from '../../judge/judge.ts';
 import { partOf } from '../../protocols.ts';
@@ -62,7 +63,7 @@ export class GameMarker {
   /** Null if the judge failed. */
   async #inMeeting(
     { session, lesson: id }: Played,
-    scope: Scope,
+    scope: { readonly meeting: number },
     record: SessionRecord,
     room: RoomState,
   ): Promise<readonly EvidenceEvent[] | null> {
@@ -86,13 +87,15 @@ export class GameMarker {
     const sights = new Map([...sightsIn(room)].filter(([, sight]) => hadTask(sight)));
     const isCutShort = isNight && activity.lasted < SHORTEST_NIGHT_MS;
     const counted = activityByStudent(activity, students, sights).filter(({ acted }) => acted || !isCutShort);
+    // A player who was stopped at every attempt has no move in the record, and neither has one who only had hunches.
+    const hunches = isGradedByTicket(this.#log.decided, scope.meeting) ? room.hunches : [];
+    const tried = new Set([...room.aids.filter(({ aid }) => aid.type === 'stopped'), ...hunches].map(({ member }) => students.get(member)));
     const participated = counted.map(({ student, acted }): EvidenceEvent => ({
       type: 'participated',
       scope,
       who: [student],
       activity: `game ${session}`,
-      // A player who was stopped at every attempt has no move in the record.
-      done: acted || room.aids.some(({ member, aid }) => aid.type === 'stopped' && students.get(member) === student),
+      done: acted || tried.has(student),
     }));
     return [...observed, ...participated];
   }

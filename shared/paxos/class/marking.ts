@@ -9,7 +9,7 @@ import type { PlayerView } from '../play/view.ts';
 import { actIn, classDecisions, missionDecisions, isSound } from '../lessons/decisions.ts';
 import { decisionAt, startOfPlay } from '../../lessons/decisions.ts';
 import { dutifulAnswer } from '../answer.ts';
-import { isRequest, type Request } from '../letters.ts';
+import { isRequest, type Letter, type Request } from '../letters.ts';
 import { causeOf, type RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
 import { isProposer, type Seat } from '../../game/seats.ts';
@@ -20,6 +20,7 @@ export const marking: Marking<PlayerView, PlayerCommand, GameEvent, GameHeader> 
   progressOf: ({ sent, claims }) => sent.length + claims.length,
   faultOf,
   testOf,
+  bearsOn: (letter, move) => bearsOn(letter as Letter, move),
   isPrompted,
   isStaged: ({ stage }, seat, rule) => stage?.[seat]?.breaks === rule,
   isUnknowable: (rule) => causeOf(rule as RuleId) === 'hidden',
@@ -59,6 +60,22 @@ function answerTest({ acceptor }: PlayerView, request: Request): Test {
   }
   if (!rejects && acceptor.accepted !== null) return { concept: 'reporting', routine: false };
   return { concept: 'promising', routine: acceptor.promised === 0 };
+}
+
+function bearsOn(letter: Letter, move: PlayerCommand): boolean {
+  switch (move.type) {
+    case 'answer':
+    case 'write':
+      return false;
+    case 'prepare':
+      return letter.kind === 'reject';
+    case 'accept':
+      return letter.kind === 'promise' && letter.n === move.n;
+    case 'claim':
+    case 'announce':
+    case 'order':
+      return letter.kind === 'promise' ? letter.accepted !== null : !isRequest(letter) && letter.kind !== 'reject';
+  }
 }
 
 function isPrompted(header: GameHeader, view: PlayerView, command: PlayerCommand, decisions: Decisions): boolean {

@@ -18,6 +18,8 @@ export interface Hint {
   readonly severity: Severity;
   /** False if the finding depends on what others know, or on whether a letter is true. */
   readonly certain: boolean;
+  /** The move is correct Paxos, only unusual. It is sent at once, and the hint follows. */
+  readonly passes?: boolean;
   readonly sentence: Sentence;
   /** Facts for every sentence. Those that an act does not have are 0 or empty, and its sentence does not use them. */
   readonly facts: Facts;

@@ -26,6 +26,7 @@ export function hintsOnProposal(view: PlayerView, command: Proposing): readonly 
     severity,
     // The general that named the number may have written something false.
     certain: causeOf(rule) !== 'hidden',
+    ...(rule === 'D4' && { passes: true }),
     sentence: sentenceFor(rule, view, n),
     facts,
   }));

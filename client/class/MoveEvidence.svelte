@@ -1,0 +1,39 @@
+<script lang="ts">
+  import type { MoveSource } from '../../shared/class/evidence.ts';
+  import { protocolOfTopic, type Concept } from '../../shared/questions/concepts.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { provideCast } from '../parts/cast.ts';
+  import Icon from '../parts/Icon.svelte';
+  import { presenterOf } from '../questions/load.ts';
+  import PositionBoard from '../questions/PositionBoard.svelte';
+  import { classPart } from './load-parts.ts';
+  import { replaysHere } from './replays.ts';
+
+  /** A move as it happened: what the player held, what they did, and what the referee made of it. */
+  let { source, concept }: { source: MoveSource; concept: Concept } = $props();
+
+  provideCast(() => protocolOfTopic(concept));
+  const replays = replaysHere();
+
+  let error = $state<string | null>(null);
+
+  const { rule, stopped, warned, held, seq, session } = $derived(source);
+  const picture = $derived(held && presenterOf(concept)?.pictureOfMove(source, held));
+  const open = $derived(replays(session));
+  /** Earlier releases stored no position, and did not note whether a move was sent after the objection. */
+  const fate = $derived(
+    stopped ? (held ? m.marks_stopped : m.marks_objected) : warned ? m.marks_sent_anyway : m.marks_broke,
+  );
+</script>
+
+<p>{classPart(protocolOfTopic(concept), 'classWords')?.move(source)}</p>
+{#if picture}<PositionBoard {picture} />{/if}
+{#if rule !== null}<p class="muted">{fate({ rule })} {m[`rule_${rule}_right` as const]()}</p>{/if}
+{#if open !== null}
+  <p>
+    <button class="button" onclick={async () => (error = await open(seq).catch(() => m.replay_failed()))}>
+      <Icon name="play" />{m.marks_replay()}
+    </button>
+  </p>
+{/if}
+{#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
