@@ -1,21 +1,22 @@
 /**
  * npm run --silent bench -- teaching [SEEDS]
  *
- * Takes simulated classes of 30 through the 50-minute plan and one generated homework, on the real server in simulated
+ * Takes simulated classes of 36 through the 50-minute plan and one generated homework, on the real server in simulated
  * time. Prints a table, then one line of JSON. docs/benchmarks.md explains the figures.
  */
 import { CONCEPTS } from '../shared/paxos/questions/concepts.ts';
-import type { Habit } from '../shared/simulation/habits.ts';
-import { teachClass, type StudentResult } from './support/simulated-class.ts';
+import { outline } from '../shared/paxos/outline.ts';
+import { teachClass, type Behaviour, type StudentResult } from './support/simulated-class.ts';
 
 const SEEDS = Number(process.argv[2] ?? 4);
 
-/** Two students with each misconception, and twelve others. */
-const HABITS: readonly Habit[] = [
+/** Two students with each misconception, and eighteen others. */
+const HABITS: readonly Behaviour[] = [
   ...CONCEPTS,
   ...CONCEPTS,
   ...(['correct', 'correct', 'correct', 'correct', 'correct', 'idle'] as const),
   ...(['guesser', 'guesser', 'cannot-tell', 'cannot-tell', 'help-only', 'help-only'] as const),
+  ...(['slips', 'slips', 'slips', 'slips', 'slips', 'leaves'] as const),
 ];
 
 const mean = (numbers: readonly number[]): number => numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
@@ -23,20 +24,27 @@ const median = (numbers: readonly number[]): number => numbers.toSorted((a, b) =
 const rounded = (number: number, digits: number): number => Number(number.toFixed(digits));
 
 function figuresOf(students: readonly StudentResult[]) {
-  const understanding = (habit: Habit): number =>
+  const understanding = (habit: Behaviour): number =>
     rounded(mean(students.filter((one) => one.habit === habit).map((one) => one.understanding)), 1);
   const planted = students.filter(({ habit }) => CONCEPTS.some((concept) => concept === habit));
   const diagnosed = (when: keyof StudentResult['weakest']): number =>
     rounded(mean(planted.map(({ habit, weakest }) => Number(weakest[when].join() === habit))), 2);
+  const totals = (habits: readonly Behaviour[]): readonly number[] =>
+    students.filter(({ habit }) => habits.includes(habit)).map((one) => one.understanding + one.homework);
+  const pairs = totals(['slips']).flatMap((own) => totals(outline.core).map((other) => Number(own > other)));
+  const leavers = students.filter(({ habit }) => habit === 'leaves');
   const active = students.filter(({ habit }) => habit !== 'idle');
   return {
     understanding: {
       correct: understanding('correct'),
+      slips: understanding('slips'),
       guesser: understanding('guesser'),
       cannotTell: understanding('cannot-tell'),
       helpOnly: understanding('help-only'),
       idle: understanding('idle'),
     },
+    ranked: rounded(mean(pairs), 2),
+    leaversIncomplete: rounded(mean(leavers.map(({ incomplete }) => Number(incomplete))), 2),
     diagnosed: diagnosed('afterHomework'),
     diagnosedAfterHour: diagnosed('afterHour'),
     idleSeconds: median(active.map(({ idle }) => idle.seconds)),

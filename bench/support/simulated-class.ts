@@ -26,10 +26,16 @@ import { fakeClock } from './fake-clock.ts';
 const PACE = [8000, 25_000] as const;
 const QUESTIONS_PER_DISCUSSION = 2;
 
+/** One who `leaves` plays correctly, and goes home just before the exit ticket. */
+export type Behaviour = Habit | 'leaves';
+
 export interface StudentResult {
-  readonly habit: Habit;
+  readonly habit: Behaviour;
   /** The mark for the meeting. */
   readonly understanding: number;
+  readonly incomplete: boolean;
+  /** The mark for the homework. */
+  readonly homework: number;
   readonly weakest: Readonly<Record<'afterHour' | 'afterHomework', readonly Concept[]>>;
   /** The longest stretch of the missions with nothing to do, and the longest with no move to make. */
   readonly idle: { readonly seconds: number; readonly withoutPredictions: number };
@@ -77,7 +83,7 @@ async function startServer(seed: string) {
 }
 
 /** Opens a class with one simulated student for each habit. They arrive once time passes. */
-export async function openSimulatedClass(all: readonly Habit[], seed: string, minutes: 20 | 50) {
+export async function openSimulatedClass(all: readonly Behaviour[], seed: string, minutes: 20 | 50) {
   const { clock, connect, stop } = await startServer(seed);
   const tokenOf = (who: string): string => createHash('sha256').update(`${seed} ${who}`).digest('hex').slice(0, 32);
   const desk = connect();
@@ -95,7 +101,7 @@ export async function openSimulatedClass(all: readonly Habit[], seed: string, mi
   await view();
   const students = new Dice(seed).shuffled(all).map((habit, i) => {
     const name = `Student ${i + 1}`;
-    const options = { code, name, habit, token: tokenOf(name), seed: `${seed} ${name}`, pace: () => PACE };
+    const options = { code, name, habit: habit === 'leaves' ? 'correct' : habit, token: tokenOf(name), seed: `${seed} ${name}`, pace: () => PACE } as const;
     const socket = connect();
     return {
       name,
@@ -107,12 +113,14 @@ export async function openSimulatedClass(all: readonly Habit[], seed: string, mi
     };
   });
 
+  const gone = new Set<(typeof students)[number]>();
+
   async function pass(seconds: number, isMeasured = false): Promise<void> {
     for (let second = 0; second < seconds; second += 1) {
       clock.advance(1000);
       // A commit, its frames and their delivery each take a turn of the event loop.
       for (let i = 0; i < 6; i += 1) await turn();
-      await Promise.all(students.map(({ student }) => student.tick(clock.now())));
+      await Promise.all(students.filter((one) => !gone.has(one)).map(({ student }) => student.tick(clock.now())));
       for (const { student, idle, moveless } of isMeasured ? students : []) {
         idle.count(student.doing === null);
         moveless.count(student.doing !== 'move');
@@ -134,6 +142,10 @@ export async function openSimulatedClass(all: readonly Habit[], seed: string, mi
   /** Takes every step of the meeting's plan, and spends its minutes there. */
   async function followPlan(): Promise<void> {
     for (const [index, { kind, minutes: length }] of (await view()).plan.steps.entries()) {
+      for (const one of students.filter(({ habit }) => habit === 'leaves' && kind === 'ticket')) {
+        gone.add(one);
+        one.socket.disconnect();
+      }
       if (index > 0)
         await teach({ type: 'step', from: index - 1, to: index, ...(kind === 'missions' && { campaign: true }) });
       const seconds = 60 * (length ?? 0);
@@ -145,7 +157,7 @@ export async function openSimulatedClass(all: readonly Habit[], seed: string, mi
 }
 
 export async function teachClass(
-  all: readonly Habit[],
+  all: readonly Behaviour[],
   seed: string,
   minutes: 20 | 50,
 ): Promise<readonly StudentResult[]> {
@@ -162,7 +174,7 @@ export async function teachClass(
 
   await teach({ type: 'assign', task: questionSet(), title: null, until: null });
   await pass(60);
-  while (students.some(({ student }) => student.doing !== null)) await pass(60);
+  while (students.some(({ student, habit }) => habit !== 'leaves' && student.doing !== null)) await pass(60);
   const homework = await ask('marks', { scope: { assignment: 1 } });
   const { worksheets = [] } = await ask('results', { assignment: 1 });
   const afterHomework = nameIn(
@@ -174,6 +186,8 @@ export async function teachClass(
   return students.map(({ name, habit, idle, moveless }) => ({
     habit,
     understanding: afterHour.get(name)?.understanding ?? 0,
+    incomplete: afterHour.get(name)?.incomplete === true,
+    homework: afterHomework.get(name)?.understanding ?? 0,
     weakest: { afterHour: afterHour.get(name)?.weakest ?? [], afterHomework: afterHomework.get(name)?.weakest ?? [] },
     idle: { seconds: idle.longest, withoutPredictions: moveless.longest },
   }));

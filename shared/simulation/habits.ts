@@ -9,12 +9,15 @@ import type { PosedQuestion } from '../questions/question.ts';
 /**
  * `cannot-tell` and `help-only` answer "I can't tell" wherever it is offered, and guess otherwise. `help-only` asks for
  * help before every move, and guesses where there is none. The other two guess their moves. A concept stands for a
- * student who misunderstands it.
+ * student who misunderstands it. One who `slips` understands everything, but is careless.
  */
-export type Habit = 'correct' | 'guesser' | 'cannot-tell' | 'help-only' | 'idle' | Concept;
+export type Habit = 'correct' | 'guesser' | 'cannot-tell' | 'help-only' | 'idle' | 'slips' | Concept;
 
 /** How often a student with a misconception errs on that concept, and on any other, in percent. */
 const ERRS = { misunderstood: 80, other: 5 };
+
+/** How often a careless student errs, in percent. */
+const SLIPS = { moves: 15, answers: 5 };
 
 const isGuessing = (habit: Habit): boolean => habit === 'guesser' || habit === 'cannot-tell';
 
@@ -30,7 +33,8 @@ export function optionFor(habit: Habit, question: PosedQuestion, dice: Dice): st
   if ((habit === 'cannot-tell' || habit === 'help-only') && ids.includes('unknown')) return 'unknown';
   const right = partOf(protocolOfTopic(question.concept), 'teaching').playing.solve(question);
   if (right === undefined || isGuessing(habit) || habit === 'help-only') return dice.pick(ids);
-  return errs(habit, question.concept, dice) ? dice.pick(ids.filter((id) => id !== right)) : right;
+  const isWrong = habit === 'slips' ? dice.below(100) < SLIPS.answers : errs(habit, question.concept, dice);
+  return isWrong ? dice.pick(ids.filter((id) => id !== right)) : right;
 }
 
 /** The first attempt at a move whose correct form is `right`. */
@@ -40,6 +44,7 @@ export function moveFor(habit: Habit, view: PlayerView, right: Move, dice: Dice)
   if (concept === undefined || asksForHelp(habit, view)) return right;
   const wrong = playing.variantsOf(view, right).filter((move) => playing.warningOn(view, move) !== null);
   if (isGuessing(habit) || habit === 'help-only') return dice.pick([right, ...wrong]);
+  if (habit === 'slips') return wrong.length > 0 && dice.below(100) < SLIPS.moves ? dice.pick(wrong) : right;
   const typical = wrong.filter((move) => {
     const rule = playing.warningOn(view, move);
     return rule !== null && conceptOfRule(rule) === concept;

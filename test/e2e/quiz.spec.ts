@@ -78,14 +78,14 @@ test('a warm-up, an exit ticket and homework @long', async ({ page, browser }) =
   await expect(wall.getByRole('img', { name: /assignment\/2$/ })).toBeVisible();
   await look(wall, 'homework', 'projector');
 
-  await phone.getByRole('link', { name: '18 questions' }).click();
+  await phone.getByRole('link', { name: '25 questions' }).click();
   await expect(phone.getByLabel('Your name or student number')).toHaveValue('Ada');
   await look(phone, 'homework-start', 'phone');
   await phone.getByRole('button', { name: 'Open homework' }).click();
   await answer(phone);
   await phone.reload();
   await phone.getByRole('button', { name: 'Next question' }).click();
-  await expect(phone.getByText('Question 2 of 18')).toBeVisible();
+  await expect(phone.getByText('Question 2 of 25')).toBeVisible();
 
   await phone.goto(`/class/${code}/assignment/1`);
   await phone.getByRole('button', { name: 'Open homework' }).click();
