@@ -4,7 +4,10 @@
  * Takes a simulated class through a term under the default limits, and measures what it costs to open a class and to
  * keep its dashboard up to date. Prints tables, then one line of JSON. docs/benchmarks.md explains the figures.
  */
+import { constants, createDeflateRaw } from 'node:zlib';
+import { COMPRESSION } from '../server/socket/batching-websocket.ts';
 import { loadAllProtocols } from '../shared/protocols.ts';
+import type { Message } from './support/in-process-server.ts';
 import { SimulatedTerm } from './support/simulated-term.ts';
 
 const STUDENTS = Number(process.argv[2] ?? 400);
@@ -37,14 +40,13 @@ async function teachWeeks(students: number, weeks: number) {
   for (let week = 1; week <= weeks; week += 1) {
     const began = performance.now();
     await term.meet();
-    const dashboardMB = megabytes(sum(term.desk.received.values()));
     const atEnd = await term.timeOpening();
     await term.doHomework();
     await term.nextWeek();
     const prepared = await term.timeOpening();
     openings.push({ atEnd, prepared });
     console.log(
-      `${students} students, week ${week}: log ${megabytes(await term.logSize())} MB, dashboard ${dashboardMB} MB,`,
+      `${students} students, week ${week}: log ${megabytes(await term.logSize())} MB,`,
       `opens in ${rounded(atEnd)} ms at the end and ${rounded(prepared)} ms when prepared`,
       `(simulated in ${Math.round((performance.now() - began) / 1000)} s)`,
     );
@@ -54,11 +56,33 @@ async function teachWeeks(students: number, weeks: number) {
   return { term, first, last };
 }
 
-async function watchMeeting(students: number): Promise<ReadonlyMap<string, number>> {
+/** The bytes of these messages by kind, before compression and as the server's WebSocket sends them. */
+async function bytesOf(messages: readonly Message[]) {
+  const deflate = createDeflateRaw({ ...COMPRESSION.zlibDeflateOptions, windowBits: COMPRESSION.serverMaxWindowBits });
+  let deflated = 0;
+  deflate.on('data', ({ length }: Buffer) => (deflated += length));
+  const framed = (bytes: number): number => bytes + (bytes < 126 ? 2 : bytes < 2 ** 16 ? 4 : 10);
+  const kinds = new Map<string, { json: number; sent: number }>();
+  for (const { name, isFrame, text } of messages) {
+    // RFC 7692 leaves out the last four bytes of each flush.
+    deflated = -4;
+    if (isFrame) {
+      deflate.write(text);
+      await new Promise<void>((resolve) => deflate.flush(constants.Z_SYNC_FLUSH, resolve));
+    }
+    const kind = name === 'patch' ? (/^42\["patch",\{"number":\d+,"room"/.test(text) ? 'room' : 'class') : name;
+    const { json = 0, sent = 0 } = kinds.get(kind) ?? {};
+    const bytes = Buffer.byteLength(text);
+    kinds.set(kind, { json: json + bytes, sent: sent + framed(isFrame ? deflated : bytes) });
+  }
+  return kinds;
+}
+
+async function watchMeeting(students: number): ReturnType<typeof bytesOf> {
   const term = new SimulatedTerm(students, FINE_SLICES);
   await term.open();
   await term.meet();
-  return term.desk.received;
+  return bytesOf(term.desk.received);
 }
 
 /** The students who have a mark for every meeting and every homework. */
@@ -76,7 +100,14 @@ if (![STUDENTS, WEEKS].every((number) => Number.isInteger(number) && number >= 1
 
 await loadAllProtocols();
 const received = await watchMeeting(scaled(200));
-console.table(Object.fromEntries([...received].map(([name, bytes]) => [name, { MB: megabytes(bytes) }])));
+console.table(
+  Object.fromEntries(
+    [...received].map(([kind, { json, sent }]) => [
+      kind,
+      { 'MB of JSON': megabytes(json), 'MB sent': megabytes(sent) },
+    ]),
+  ),
+);
 const large = (await teachWeeks(scaled(300), 1)).last;
 const small = (await teachWeeks(scaled(30), 1)).last;
 const { term, first, last } = await teachWeeks(STUDENTS, WEEKS);
@@ -95,8 +126,9 @@ console.log(
     races,
     openByStudents: Math.max(byStudents.atEnd, byStudents.prepared),
     openByMeetings: Math.max(byMeetings.atEnd, byMeetings.prepared),
-    dashboardMB: megabytes(sum(received.values())),
-    classFramesMB: megabytes(sum(['enterClass', 'class', 'classPatch'].map((name) => received.get(name) ?? 0))),
+    dashboardMB: megabytes(sum([...received.values()].map(({ sent }) => sent))),
+    dashboardJsonMB: megabytes(sum([...received.values()].map(({ json }) => json))),
+    classJsonMB: megabytes(sum(['enterClass', 'class'].map((kind) => received.get(kind)?.json ?? 0))),
   }),
 );
 process.exit(full === STUDENTS ? 0 : 1);

@@ -26,13 +26,18 @@ import { fakeClock } from './fake-clock.ts';
 const TERM_BEGINS = Date.UTC(2027, 0, 11, 9);
 /** A whole campus shares one address, which is the hardest case for the limits. */
 const ADDRESS = '192.0.2.1';
-/** Bytes around a frame's JSON: the WebSocket's header, and Socket.IO's type, brackets and quotes or request number. */
-const ENVELOPE = 10;
+
+/** A frame, or the response to a request of this name, as Socket.IO encodes it. */
+export interface Message {
+  readonly name: string;
+  readonly isFrame: boolean;
+  readonly text: string;
+}
 
 /** A client's end of one connection. */
 export class Line {
-  /** Bytes received, by the name of the frame or of the request that was answered. Null: they are not counted. */
-  received: Map<string, number> | null = null;
+  /** Null: messages are not kept. */
+  received: Message[] | null = null;
   readonly #events = new EventEmitter();
   readonly #refusals: Map<string, number>;
   readonly #server = new EventEmitter();
@@ -45,9 +50,9 @@ export class Line {
       conn: { transport: {}, writeBuffer: [], close: this.close },
       onAny: (listener: () => void) => this.#server.on('request', listener),
       on: (event: string, listener: () => void) => this.#server.on(event, listener),
-      emit: (name: string, ...args: unknown[]) => this.#events.emit(name, ...this.#carry(name, args)),
+      emit: (name: string, ...args: unknown[]) => this.#events.emit(name, ...this.#carry(name, true, args)),
       disconnect: () => {
-        count(refusals, 'disconnected', 1);
+        count(refusals, 'disconnected');
         this.close();
       },
     };
@@ -61,8 +66,8 @@ export class Line {
 
   emit<Name extends RequestName>(name: Name, request: Requests[Name], take: Answered<Name>): void {
     const acknowledge = (reply: unknown): void => {
-      const answer = this.#carry(name, [reply])[0] as Answer<Name>;
-      if (!answer.ok) count(this.#refusals, `${name} ${answer.code}`, 1);
+      const answer = this.#carry(name, false, [reply])[0] as Answer<Name>;
+      if (!answer.ok) count(this.#refusals, `${name} ${answer.code}`);
       take(answer);
     };
     const text = JSON.stringify(request);
@@ -79,15 +84,15 @@ export class Line {
     this.#server.emit('disconnect');
   };
 
-  #carry(name: string, args: readonly unknown[]): readonly unknown[] {
-    const text = `[${args.map(jsonOf).join(',')}]`;
-    if (this.received !== null) count(this.received, name, Buffer.byteLength(text) + name.length + ENVELOPE);
-    return JSON.parse(text) as unknown[];
+  #carry(name: string, isFrame: boolean, args: readonly unknown[]): readonly unknown[] {
+    const texts = args.map(jsonOf);
+    this.received?.push({ name, isFrame, text: `${isFrame ? `42["${name}",` : '43999['}${texts.join(',')}]` });
+    return texts.map((text): unknown => JSON.parse(text));
   }
 }
 
-function count(counts: Map<string, number>, key: string, more: number): void {
-  counts.set(key, (counts.get(key) ?? 0) + more);
+function count(counts: Map<string, number>, key: string): void {
+  counts.set(key, (counts.get(key) ?? 0) + 1);
 }
 
 export class InProcessServer {

@@ -4,20 +4,20 @@ import { SESSIONS_AT_ONCE } from '../../shared/class/violations-by-person.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
+import { LastViews } from '../../shared/wire/view-patches.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
-import type { Line } from './in-process-server.ts';
+import type { Line, Message } from './in-process-server.ts';
 
 /** As in DiscussNow.svelte. */
 const NOTES_MS = 2000;
 
 export class SimulatedDashboard {
-  /** Bytes, by frame or request. */
-  readonly received = new Map<string, number>();
+  readonly received: Message[] = [];
   readonly #line: Line;
   readonly #place: { readonly code: string; readonly token: string };
   /** The game whose log is followed in each room that was entered. */
   readonly #sessions = new Map<string, string | null>();
-  #view: DeskView | null = null;
+  #last: LastViews | null = null;
   #notesAt = 0;
   #marksSeen = -1;
   readonly #gamesSeen = new Set<string>();
@@ -26,17 +26,27 @@ export class SimulatedDashboard {
     this.#line = line;
     this.#place = place;
     line.received = this.received;
-    line.on('class', (view) => this.#show(view as DeskView));
-    line.on('room', (room) => this.#showRoom(room));
+    line.on('room', (room) => {
+      this.#last?.keepRoom(room);
+      this.#showRoom(room);
+    });
+    line.on('patch', (frame) => {
+      const view = this.#last?.take(frame) ?? null;
+      if (view === null) throw new Error('The dashboard missed a patch.');
+      if ('role' in view) this.#enterRooms();
+      else this.#showRoom(view);
+    });
   }
 
   get view(): DeskView {
-    if (this.#view === null) throw new Error('The dashboard has not entered its class.');
-    return this.#view;
+    if (this.#last === null) throw new Error('The dashboard has not entered its class.');
+    return this.#last.desk;
   }
 
   async enter(): Promise<void> {
-    this.#show((await this.ask('enterClass', this.#place)).class as DeskView);
+    const answer = await this.ask('enterClass', { ...this.#place, patches: true });
+    this.#last = new LastViews(answer.class as DeskView);
+    this.#enterRooms();
   }
 
   /** The term cannot go on after the instructor has been refused. */
@@ -61,9 +71,8 @@ export class SimulatedDashboard {
     while (unseen.length > 0) await this.ask('deeds', { sessions: unseen.splice(0, SESSIONS_AT_ONCE) });
   }
 
-  #show(view: DeskView): void {
-    this.#view = view;
-    for (const code of view.rooms) if (!this.#sessions.has(code)) this.#enterRoom(code, null);
+  #enterRooms(): void {
+    for (const code of this.view.rooms) if (!this.#sessions.has(code)) this.#enterRoom(code, null);
   }
 
   #showRoom({ code, game }: RoomView): void {

@@ -32,7 +32,7 @@ import { forget, recall, remember } from '../browser/storage.ts';
 /** Opens a connection for `use`, and closes it afterwards. A new room or class may be opened on any server. */
 export async function once<Result>(
   use: (connection: Connection) => Promise<Result>,
-  line = connectSocket(HERE, true),
+  line = connectSocket(HERE, { brief: true }),
 ): Promise<Result> {
   const connection = new Connection(line);
   try {

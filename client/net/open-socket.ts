@@ -6,5 +6,5 @@ import { connectSocket, type ClientSocket } from './socket-interface.ts';
 
 /** `brief`: for one request. */
 export function openSocket(code: string, brief = false): ClientSocket {
-  return isAlone(code) ? aloneSocket() : connectSocket(homeOf(code), brief);
+  return isAlone(code) ? aloneSocket() : connectSocket(homeOf(code), { brief });
 }

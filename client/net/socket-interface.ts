@@ -12,10 +12,16 @@ interface OwnEvents {
   readonly connect_error: (error: Error) => void;
 }
 
-/** The frames that a page handles. */
-export type ServerFrames = Omit<ServerToClient, 'refused'>;
+/** The frames that a page handles. `withPatches` turns patches into them. */
+export type ServerFrames = Omit<ServerToClient, 'refused' | 'patch'>;
 
-export type SocketEvents = OwnEvents & ServerFrames;
+export type SocketEvents = OwnEvents & Omit<ServerToClient, 'refused'>;
+
+export interface SocketOptions {
+  /** For one request. It skips the WebSocket upgrade, because it would close before the upgrade finishes. */
+  readonly brief?: boolean;
+  readonly compress?: boolean;
+}
 
 export interface ClientSocket {
   readonly connected: boolean;
@@ -31,10 +37,10 @@ export interface ClientSocket {
 const library = (): Promise<typeof import('socket.io-client')> => import('socket.io-client');
 
 /**
- * Connects to the page's own origin, with any transport that works. A `brief` socket skips the WebSocket upgrade,
- * because it would close before the upgrade finishes. In a cluster, sockets with the same `home` reach the same server.
+ * Connects to the page's own origin, with any transport that works. In a cluster, sockets with the same `home` reach the
+ * same server.
  */
-export function connectSocket(home: string, brief = false): ClientSocket {
+export function connectSocket(home: string, { brief = false, compress = false }: SocketOptions = {}): ClientSocket {
   let socket: Socket | null = null;
   let wanted = false;
   /** Listeners to attach once the socket exists. */
@@ -54,7 +60,7 @@ export function connectSocket(home: string, brief = false): ClientSocket {
       if (isSettled()) return;
       socket = io({
         path: `${BASE}/socket.io`,
-        query: { home, version: WIRE_VERSION },
+        query: { home, version: WIRE_VERSION, ...(compress && { compress: 1 }) },
         upgrade: !brief,
         auth: { version: WIRE_VERSION },
         forceNew: true,

@@ -6,7 +6,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
-  import { openSocket } from '../net/open-socket.ts';
+  import { openDeskSocket } from '../net/patched-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import CodeAndLine from '../parts/CodeAndLine.svelte';
@@ -41,7 +41,7 @@
   const uid = $props.id();
 
   // A different credential creates a new component.
-  const model = untrack(() => new ClassModel(new Connection(openSocket(place.code)), place));
+  const model = untrack(() => new ClassModel(new Connection(openDeskSocket(place.code)), place));
   const requests = new DashboardRequests(model);
   const where = new DashboardAddress(untrack(() => place.code));
   const rehearsed = untrack(() => rehearsedIn(place.code));

@@ -7,7 +7,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { Connection } from '../net/connection.svelte.ts';
-  import { openSocket } from '../net/open-socket.ts';
+  import { openDeskSocket } from '../net/patched-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { Ticking } from '../parts/ticking.svelte.ts';
   import { refusalWords } from '../words/refusals.ts';
@@ -31,7 +31,7 @@
   let { place }: { place: Credential } = $props();
 
   // A different credential creates a new component.
-  const model = untrack(() => new ClassModel(new Connection(openSocket(place.code)), place));
+  const model = untrack(() => new ClassModel(new Connection(openDeskSocket(place.code)), place));
   onDestroy(() => model.close());
 
   let seenAt = $state(0);

@@ -2,6 +2,7 @@
  * A WebSocket that sends all frames from one turn of the event loop in one write. A system call costs more than a
  * frame. In a busy game, an active player gets several frames per turn.
  */
+import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocket, WebSocketServer, type ServerOptions } from 'ws';
 
@@ -9,6 +10,11 @@ type Callback = (error?: Error) => void;
 
 /** In characters. `bufferedAmount` does not include the batch, so this limits the uncounted data. */
 const LONGEST_BATCH = 16 * 1024;
+/** How Socket.IO begins an event, as opposed to an acknowledgement. */
+const FRAME = '42';
+
+/** A small window keeps zlib at about 60 kB for each connection that asks for compression. */
+export const COMPRESSION = { serverMaxWindowBits: 13, clientMaxWindowBits: 10, zlibDeflateOptions: { memLevel: 5 } };
 
 class BatchingWebSocket extends WebSocket {
   /** Frames of this turn, one character a byte. */
@@ -22,14 +28,15 @@ class BatchingWebSocket extends WebSocket {
    */
   override send(data: unknown, options?: unknown, done?: Callback): void {
     const callback = typeof options === 'function' ? (options as Callback) : done;
-    if (this.readyState === WebSocket.OPEN && isAscii(data)) {
+    if (this.readyState === WebSocket.OPEN && this.extensions === '' && isAscii(data)) {
       if (this.#batch === '') process.nextTick(writeBatch, this);
       this.#batch += frameOf(data);
       if (callback !== undefined) this.#callbacks.push(callback);
       if (this.#batch.length > LONGEST_BATCH) this.writeBatch();
     } else {
       this.writeBatch();
-      super.send(data as string);
+      // Only frames are compressed. A response may hold a secret beside text that others chose, and its size would leak it.
+      super.send(data as string, { compress: typeof data === 'string' && data.startsWith(FRAME) });
       callback?.();
     }
   }
@@ -72,6 +79,15 @@ function frameOf(ascii: string): string {
 
 export class BatchingServer extends WebSocketServer {
   constructor(options: ServerOptions) {
-    super({ ...options, WebSocket: BatchingWebSocket });
+    super({ ...options, perMessageDeflate: COMPRESSION, WebSocket: BatchingWebSocket });
+  }
+
+  /** Every browser offers compression, but only a dashboard, which follows all the games of a class, is worth its memory. */
+  override handleUpgrade(
+    request: IncomingMessage,
+    ...rest: [Duplex, Buffer, (socket: WebSocket, request: IncomingMessage) => void]
+  ): void {
+    if (!/[?&]compress=1(&|$)/.test(request.url ?? '')) delete request.headers['sec-websocket-extensions'];
+    super.handleUpgrade(request, ...rest);
   }
 }

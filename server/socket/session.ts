@@ -9,6 +9,7 @@ import type { Room } from '../../shared/host/room/room.ts';
 import type { Member } from '../../shared/room/events.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import { FIRST_FAULT, REQUESTS, type RequestName, type Requests } from '../../shared/wire/schemas.ts';
+import type { LastViews } from '../../shared/wire/view-patches.ts';
 import { DamagedStream } from '../../shared/host/base/damaged-stream.ts';
 import { NewerStream } from '../../shared/host/base/log-version.ts';
 import { canTakeMore } from './disconnect-slow-clients.ts';
@@ -63,6 +64,8 @@ export class Session implements RoomReader {
   readonly deps: SessionDeps;
   readonly guest: GuessAndOpenLimits;
   readonly places: EnteredRooms;
+  /** Null unless the client has asked for patches. */
+  lastViews: LastViews | null = null;
   readonly #socket: Socket;
   readonly #bucket: TokenBucket;
   readonly #writes: TokenBucket;
@@ -113,13 +116,13 @@ export class Session implements RoomReader {
 
   subscribe(code: string, member: Member): RoomSocket {
     if (this.#class === null) this.guest.uses(code);
-    return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes, this.places);
+    return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes, this);
   }
 
   enterClass(classroom: Classroom, who: Who): ClassSubscriber {
     const { waitingBytes, requestsAtOnce } = this.deps.limits;
     this.#leaveClass();
-    const subscriber = classSubscriber(this.#socket, who, waitingBytes, () => {
+    const subscriber = classSubscriber(this.#socket, who, waitingBytes, this, () => {
       if (this.#class?.subscriber === subscriber) this.#class = null;
     });
     this.#class = { classroom, subscriber };

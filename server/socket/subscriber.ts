@@ -4,6 +4,7 @@ import { protocolField, type Named } from '../../shared/protocols.ts';
 import type { Member } from '../../shared/room/events.ts';
 import type { Followers, DebriefCursor } from '../../shared/wire/debrief.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
+import type { LastViews } from '../../shared/wire/view-patches.ts';
 import {
   PROTOCOLS_SINCE,
   type ClientToServer,
@@ -32,8 +33,9 @@ export function isTooOld({ handshake }: Socket, settings: Named, game: Named = {
 }
 
 interface Owner {
-  /** Called when the room has removed this subscriber. */
-  lose(subscriber: RoomSubscriber): void;
+  /** `lose` is called when a room has removed its subscriber. */
+  readonly places: { lose(subscriber: RoomSubscriber): void };
+  readonly lastViews: LastViews | null;
 }
 
 /** A room subscriber. A server may have thousands, so this is a class whose instances share their methods. */
@@ -57,7 +59,11 @@ export class RoomSocket implements RoomSubscriber {
   room(view: RoomView): void {
     // The client is told why when it enters again.
     if (isTooOld(this.#socket, view, view.game?.header)) goElsewhere(this.#socket);
-    else if (this.#reads()) this.#socket.emit('room', view);
+    else if (this.#reads()) {
+      const frame = this.#owner.lastViews?.roomFrame(view) ?? null;
+      if (frame === null) this.#socket.emit('room', view);
+      else this.#socket.emit('patch', frame);
+    }
   }
 
   log(frame: Json): void {
@@ -78,7 +84,7 @@ export class RoomSocket implements RoomSubscriber {
   }
 
   out(reason: OutReason): void {
-    this.#owner.lose(this);
+    this.#owner.places.lose(this);
     this.#socket.emit('out', reason, this.#code);
     if (reason === 'moved') goElsewhere(this.#socket);
   }
@@ -89,13 +95,24 @@ export class RoomSocket implements RoomSubscriber {
 }
 
 /** A class subscriber. `onOut` is called when the class has removed it. */
-export function classSubscriber(socket: Socket, who: Who, mostWaiting: number, onOut: () => void): ClassSubscriber {
+export function classSubscriber(
+  socket: Socket,
+  who: Who,
+  mostWaiting: number,
+  owner: Owner,
+  onOut: () => void,
+): ClassSubscriber {
   const reads = (): boolean => canTakeMore(socket, mostWaiting);
   return {
     who,
     atServer: isAtServer(socket.handshake),
     show: (view) => {
-      if (reads()) socket.emit('class', view);
+      if (!reads()) return;
+      if (owner.lastViews === null || view.role === 'student') socket.emit('class', view);
+      else {
+        const frame = owner.lastViews.deskFrame(view);
+        if (frame !== null) socket.emit('patch', frame);
+      }
     },
     nudge: () => {
       if (reads()) socket.emit('nudged');

@@ -301,7 +301,8 @@ export const REQUESTS = {
      */
     room: v.exactOptional(code),
   }),
-  enterClass: v.strictObject({ code, token }),
+  /** `patches`: an instructor is sent `patch` frames instead of whole views. */
+  enterClass: v.strictObject({ code, token, patches: v.exactOptional(v.boolean()) }),
   /** A command from the instructor. */
   teach: v.strictObject({ id: commandId, command: classCommand }),
   /** A command from a student. */

@@ -21,6 +21,7 @@ import type { DebriefAsk, Followers, FollowersFrame, DebriefCursor, DebriefFrame
 import type { MarksView, WorkView } from './marks-view.ts';
 import type { RoomCard, RoomView } from './room-view.ts';
 import type { RequestName, Requests } from './schemas.ts';
+import type { PatchFrame } from './view-patches.ts';
 
 /**
  * Sent in the handshake as `auth.version`. Increment it whenever a request is extended, because an older server would
@@ -151,6 +152,8 @@ export interface ServerToClient {
   /** This socket is no longer in the room. It was removed, or must enter again. */
   readonly out: (reason: OutReason, room: string) => void;
   readonly class: (view: ClassView) => void;
+  /** Replaces `class` and most `room` frames for an instructor who has asked for patches. */
+  readonly patch: (frame: PatchFrame) => void;
   /** This socket is no longer in the class. See `out`. */
   readonly outOfClass: (reason: OutReason) => void;
   /** The instructor asks this student to go on. */

@@ -44,6 +44,22 @@ async function heardAll(count: number): Promise<readonly string[]> {
   return heard;
 }
 
+test.each([
+  ['?compress=1', '42', true],
+  ['?compress=1', '43', false],
+  ['', '42', false],
+])('with the query "%s", messages that begin with %s are compressed: %s', async (query, type, isCompressed) => {
+  const other = new WebSocket(`${client.url}${query}`);
+  const texts: string[] = [];
+  other.on('message', (data: Buffer) => texts.push(data.toString()));
+  await new Promise((resolve) => other.once('open', resolve));
+  const sent = [`${type}${'paxos'.repeat(1000)}`, '2', `${type}许诺`];
+  for (const text of sent) ours.send(text);
+  await expect.poll(() => texts).toEqual(sent);
+  expect(tcp.bytesWritten < 1000).toBe(isCompressed);
+  other.terminate();
+});
+
 describe('A batching WebSocket', () => {
   it.each([0, 1, 125, 126, 127, 255, 256, 65_535, 65_536, 200_000])('sends %i characters whole', async (length) => {
     const text = 'paxos'.repeat(length).slice(0, length);

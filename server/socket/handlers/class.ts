@@ -6,6 +6,7 @@ import { carriedOut } from '../../../shared/host/requests/result.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import { IDENTIFIERS_SINCE } from '../../../shared/wire/wire.ts';
+import { LastViews } from '../../../shared/wire/view-patches.ts';
 import { hashPassphrase, isPassphrase } from '../../system/passphrase-hash.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
@@ -49,7 +50,7 @@ export const CLASS = {
     return { ok: true, code, token, ...numberedAs(classroom.names.of(student), name) };
   }),
 
-  enterClass: async (session, { code, token }) => {
+  enterClass: async (session, { code, token, patches = false }) => {
     const classroom = await session.deps.classes.find(code);
     const who = classroom?.whoHas(hashOf(token)) ?? null;
     if (classroom === null || who === null) return refused('bad-token');
@@ -61,6 +62,7 @@ export const CLASS = {
       }
       const subscriber = session.enterClass(classroom, who);
       const view = classroom.viewFor(subscriber);
+      session.lastViews = patches && view?.role === 'instructor' ? new LastViews(view) : null;
       const { cursor } = classroom.presence.presenter;
       respond(view === null ? refused('bad-token') : { ok: true, class: view, ...(cursor && { led: cursor }) });
       if (who !== INSTRUCTOR) {

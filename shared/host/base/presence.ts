@@ -34,6 +34,9 @@ export abstract class Presence<Each extends Subscriber, Sent> {
   /** Sends a subscriber its update. Returns false if the subscriber is no longer a member. */
   protected abstract show(subscriber: Each, sent: Sent): boolean;
 
+  /** Called when a subscriber has left or was dismissed. */
+  protected removed?(subscriber: Each): void;
+
   enter(subscriber: Each): void {
     this.sent.set(subscriber, this.nothingSent());
     this.changed();
@@ -103,6 +106,7 @@ export abstract class Presence<Each extends Subscriber, Sent> {
   #remove(subscriber: Each): boolean {
     this.presenter.leave(subscriber);
     const was = this.sent.delete(subscriber);
+    if (was) this.removed?.(subscriber);
     if (was && this.sent.size === 0) this.#emptySince = this.clock.now();
     return was;
   }

@@ -1,6 +1,7 @@
 /** Tracks the subscribers of a class, and how long everybody else has been away. */
 import type { Student } from '../../class/events.ts';
 import type { ClassView, StuckOn, Whereabouts } from '../../wire/class-view.ts';
+import { isSameJson } from '../../wire/json-patch.ts';
 import type { Clock } from '../base/clock.ts';
 import { Presence, type Subscriber } from '../base/presence.ts';
 
@@ -24,9 +25,15 @@ const GONE_MS = 300_000;
 /** The minimum interval between view updates, because many students arrive at once. */
 const GAP_MS = 80;
 
-/** Remembers the JSON of each subscriber's last view, so that an unchanged view is not sent again. */
-export class ClassPresence extends Presence<ClassSubscriber, { text: string }> {
+/** A subscriber's last view, so that an unchanged view is not sent again. */
+interface Sent {
+  view: ClassView | null;
+}
+
+export class ClassPresence extends Presence<ClassSubscriber, Sent> {
   readonly #viewFor: (viewer: ClassViewer) => ClassView | null;
+  /** How many subscribers each person has, if any. */
+  readonly #tabs = new Map<Who, number>();
   readonly #leftAt = new Map<Student, number>();
   /** This is in no log. A student who reconnects reports it again. */
   readonly #stuck = new Map<Student, StuckOn>();
@@ -47,6 +54,7 @@ export class ClassPresence extends Presence<ClassSubscriber, { text: string }> {
   override enter(subscriber: ClassSubscriber): void {
     this.#leftAt.delete(subscriber.who);
     this.#stopGoneTimer(subscriber.who);
+    if (!this.sent.has(subscriber)) this.#tabs.set(subscriber.who, (this.#tabs.get(subscriber.who) ?? 0) + 1);
     super.enter(subscriber);
   }
 
@@ -61,8 +69,10 @@ export class ClassPresence extends Presence<ClassSubscriber, { text: string }> {
   /** A student who has not connected since the class was loaded is away since then. `awayFor` is in seconds. */
   whereabouts(student: Student): { readonly is: Whereabouts; readonly awayFor: number } {
     if (this.#isHere(student)) return { is: 'here', awayFor: 0 };
-    const away = this.clock.now() - (this.#leftAt.get(student) ?? this.#since);
-    return { is: away >= GONE_MS ? 'gone' : 'away', awayFor: Math.floor(away / 1000) };
+    const [now, left] = [this.clock.now(), this.#leftAt.get(student) ?? this.#since];
+    // Counts the clock's own seconds. They tick for everybody at once, so one number in a patch updates them all.
+    const awayFor = Math.max(0, Math.floor(now / 1000) - Math.ceil(left / 1000));
+    return { is: now - left >= GONE_MS ? 'gone' : 'away', awayFor };
   }
 
   /** The student is here, or was seen to leave so recently that they don't count as gone. */
@@ -99,16 +109,21 @@ export class ClassPresence extends Presence<ClassSubscriber, { text: string }> {
     for (const who of this.#goneTimers.keys()) this.#stopGoneTimer(who);
   }
 
-  protected override nothingSent(): { text: string } {
-    return { text: '' };
+  protected override nothingSent(): Sent {
+    return { view: null };
   }
 
-  protected override show(subscriber: ClassSubscriber, sent: { text: string }): boolean {
+  protected override removed({ who }: ClassSubscriber): void {
+    const tabs = (this.#tabs.get(who) ?? 0) - 1;
+    if (tabs > 0) this.#tabs.set(who, tabs);
+    else this.#tabs.delete(who);
+  }
+
+  protected override show(subscriber: ClassSubscriber, sent: Sent): boolean {
     const view = this.#viewFor(subscriber);
     if (view === null) return false;
-    const text = JSON.stringify(view);
-    if (text !== sent.text) subscriber.show(view);
-    sent.text = text;
+    if (!isSameJson(view, sent.view)) subscriber.show(view);
+    sent.view = view;
     return true;
   }
 
@@ -133,7 +148,6 @@ export class ClassPresence extends Presence<ClassSubscriber, { text: string }> {
   }
 
   #isHere(student: Student): boolean {
-    for (const { who } of this.sent.keys()) if (who === student) return true;
-    return false;
+    return this.#tabs.has(student);
   }
 }
