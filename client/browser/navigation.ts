@@ -119,8 +119,9 @@ export function goToTour(id: string): Promise<unknown> {
   return router.navigate('/replay/:id', { params: { id }, search: { tour: 1 } });
 }
 
-export function goToClass(code: string): Promise<unknown> {
-  return router.navigate('/class/:code', { params: { code } });
+/** `secret`: that of a personal link. */
+export function goToClass(code: string, secret?: string): Promise<unknown> {
+  return router.navigate('/class/:code', { params: { code }, ...(secret !== undefined && { hash: secret }) });
 }
 
 export function goToAssignment(code: string, number: string): Promise<unknown> {

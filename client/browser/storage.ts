@@ -59,6 +59,16 @@ export const { recall, remember, forget } = browserMemory;
 /** Storage for this tab only. It survives a reload. */
 export const tabMemory = webStorage(() => sessionStorage, 'tab/');
 
+/** The stored keys that start with this prefix, in the browser's storage and in the tab's. */
+export function keysUnder(prefix: string): readonly string[] {
+  try {
+    const keys = [localStorage, sessionStorage].flatMap((area) => Object.keys(area));
+    return keys.filter((key) => key.startsWith(own(prefix))).map((key) => key.slice(BASE.length));
+  } catch {
+    return [];
+  }
+}
+
 /** Calls back when another tab changes this key. Returns a function that stops listening. */
 export function onStored(key: string, listener: () => void): () => void {
   const heard = (event: StorageEvent): void => {

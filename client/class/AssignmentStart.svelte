@@ -10,6 +10,7 @@
   import { recallAttempt, recallName, recallPerson, formatCode } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import { beginAttempt, beginWorksheet } from '../net/join-requests.ts';
+  import { classCredentials, isPersonalLink } from '../net/student-credentials.ts';
   import Icon from '../parts/Icon.svelte';
   import Later from '../parts/Later.svelte';
   import { tabMemory } from '../browser/storage.ts';
@@ -18,9 +19,24 @@
   import { Door, type DoorAnswer } from '../room/door.svelte.ts';
   import DoorQuestion from '../room/DoorQuestion.svelte';
   import { goToRoom } from '../browser/navigation.ts';
+  import type { Identity } from './StudentIdentity.svelte';
 
   /** Shows an assignment and the form that starts an attempt or opens a worksheet. */
-  let { code, card }: { code: string; card: AssignmentCard } = $props();
+  interface Props {
+    code: string;
+    card: AssignmentCard;
+    identity: Identity;
+    /** Called when the server no longer agrees with `card`. */
+    onstale: () => void;
+  }
+  let { code, card, identity, onstale }: Props = $props();
+
+  const STALE: ReadonlySet<string> = new Set(['bad-token', 'link-required']);
+
+  const place = untrack(() => identity.place);
+  /** The student's token, if the server has recognised it. Otherwise the form asks for a name. */
+  const as = untrack(() => (card.name === undefined ? null : (place?.token ?? null)));
+  const hasLink = place !== null && isPersonalLink(place);
 
   const title = $derived(homeworkTitle(card));
   /** An earlier attempt from this browser may still be running. */
@@ -28,13 +44,14 @@
 
   // A different assignment creates a new component.
   let role = $state.raw<Role | null>(untrack(() => ('seats' in card ? (card.seats[0] ?? null) : null)));
-  const sheetKey = untrack(() => `worksheet/${code}/${card.assignment}`);
+  const sheetKey = untrack(() => `worksheet/${code}/${card.assignment}${as === null ? '' : `/${as}`}`);
   /** The token of the open worksheet. It survives a reload, but not the tab, because computers are shared. */
   let token = $state(tabMemory.recall(sheetKey));
+  /** Somebody has said that they aren't the student whom the browser knows. */
+  let switched = $state(untrack(() => place === null && classCredentials.all(code).length > 0));
   /** The last person who began an attempt from this browser. Null once somebody else takes over. */
-  let last = $state(untrack(() => recallPerson(code)));
-  let switched = $state(false);
-  let name = $state(untrack(() => last ?? recallName()));
+  let last = $state(untrack(() => (switched ? null : recallPerson(code))));
+  let name = $state(untrack(() => (switched ? '' : (last ?? recallName()))));
   const door = new Door(() => name);
   let error = $state.raw<(() => string) | null>(null);
   let beginning = $state(false);
@@ -42,13 +59,13 @@
   /** `own`: the name under which they say that they have played before. */
   async function begin(answer?: DoorAnswer, own?: string): Promise<void> {
     if (beginning) return;
-    if (name.trim() === '') error = m.assignment_name_missing;
+    if (as === null && name.trim() === '') error = m.assignment_name_missing;
     else {
       beginning = true;
       error = null;
       const said = { ...door.introduce(answer), name: own ?? name };
       const returning = own !== undefined || name.trim() === last;
-      const wish = { code, assignment: card.assignment, ...said, returning };
+      const wish = { code, assignment: card.assignment, ...(as === null ? { ...said, returning } : { as }) };
       const reply = await (role === null ? beginWorksheet(wish) : beginAttempt({ ...wish, role }));
       beginning = false;
       if (reply.ok) {
@@ -56,6 +73,7 @@
         else await goToRoom(reply.code);
         return;
       }
+      if (STALE.has(reply.code)) return onstale();
       if (!door.hear(reply)) error = () => refusalWords(reply);
     }
     await tick();
@@ -67,6 +85,12 @@
     last = recallPerson(code);
     if (opened === null) tabMemory.forget(sheetKey);
     else tabMemory.remember(sheetKey, opened);
+  }
+
+  /** The deadline, the link or the need for one may have changed while the worksheet was open. */
+  function closeWorksheet(): void {
+    openWorksheet(null);
+    onstale();
   }
 
   function submit(event: SubmitEvent): void {
@@ -93,30 +117,50 @@
 {/snippet}
 
 {#snippet start()}
-  {#if card.open}
+  {#if hasLink && as === null}<p class="fault-text" role="alert">{m.refusal_bad_personal_link()}</p>{/if}
+  {#if card.name !== undefined}
+    <div class="line-2">
+      <p class="bold breaks">{m.door_continue({ name: card.name })}</p>
+      <button class="button" onclick={identity.release}>{m.door_switch()}</button>
+      {#if hasLink}
+        <button class="button" onclick={identity.signOut}>{m.class_sign_out()}</button>
+      {/if}
+    </div>
+  {/if}
+  {#if !card.open && (as !== null || card.extended !== true)}
+    <p class="item-line bold" role="status"><Icon name="close" />{m.refusal_assignment_closed()}</p>
+    {#if before !== null && !switched}<p>{m.assignment_finish()}</p>{/if}
+  {:else if card.linksOnly === true && as === null}
+    <p class="item-line bold" role="status"><Icon name="person" />{m.assignment_link_needed()}</p>
+  {:else}
+    {#if !card.open}<p class="bold">{m.assignment_extended_only()}</p>{/if}
     {#if 'seats' in card}<RoleChoice of={card.lesson} seats={card.seats} bind:role />{/if}
     <form class="stack-3" onsubmit={submit} novalidate>
-      {#if last !== null && name === last}
-        <p class="line-2">
-          <span class="breaks">{m.assignment_last()} <b><bdi>{last}</bdi></b></span>
-          <button class="button" type="button" onclick={switchPerson}>{m.door_switch()}</button>
-        </p>
+      {#if as !== null}
+        {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+      {:else}
+        {#if last !== null && name === last}
+          <p class="line-2">
+            <span class="breaks">{m.assignment_last()} <b><bdi>{last}</bdi></b></span>
+            <button class="button" type="button" onclick={switchPerson}>{m.door_switch()}</button>
+          </p>
+        {/if}
+        <TextField
+          id="name"
+          label={m.assignment_name()}
+          bind:value={name}
+          error={error?.() ?? null}
+          autocomplete="off"
+          maxlength={100}
+          note={door.question === null ? null : 'way-back'}
+        />
+        <DoorQuestion
+          {door}
+          taken={{ words: m.assignment_taken(), me: m.assignment_me() }}
+          onanswer={(answer: DoorAnswer) => void begin(answer)}
+          onme={(own: string) => void begin({}, own)}
+        />
       {/if}
-      <TextField
-        id="name"
-        label={m.assignment_name()}
-        bind:value={name}
-        error={error?.() ?? null}
-        autocomplete="off"
-        maxlength={100}
-        note={door.question === null ? null : 'way-back'}
-      />
-      <DoorQuestion
-        {door}
-        taken={{ words: m.assignment_taken(), me: m.assignment_me() }}
-        onanswer={(answer: DoorAnswer) => void begin(answer)}
-        onme={(own: string) => void begin({}, own)}
-      />
       <p class="quiet">{m.assignment_seen()}</p>
       <ul class="stack-1">
         {#if 'lesson' in card}
@@ -135,10 +179,9 @@
         </button>{/if}
       <p class="no-gap" role="status">{beginning ? m.home_opening() : ''}</p>
     </form>
-  {:else}
-    <p class="line-2 bold" role="status"><Icon name="close" />{m.refusal_assignment_closed()}</p>
   {/if}
   {#if before !== null && !switched}<a class="button" href="/room/{before}">{m.assignment_before()}</a>{/if}
+  {#if as !== null}<p><a class="button" href="/class/{code}">{m.assignment_class()}</a></p>{/if}
 {/snippet}
 
 <Page {title} footer={token === null}>
@@ -149,7 +192,7 @@
   {:else}
     {@const props = { code, assignment: card.assignment, token, title, task: card.task }}
     <Later part={() => import('./Worksheet.svelte')}>
-      {#snippet children(Worksheet)}<Worksheet {...props} onleave={() => openWorksheet(null)} />{/snippet}
+      {#snippet children(Worksheet)}<Worksheet {...props} onleave={closeWorksheet} />{/snippet}
     </Later>
   {/if}
 </Page>

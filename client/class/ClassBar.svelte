@@ -3,11 +3,21 @@
   import { formatCode } from '../net/credentials.ts';
   import BarSheet from '../parts/BarSheet.svelte';
   import CodeAndLine from '../parts/CodeAndLine.svelte';
+  import SureButton from '../parts/SureButton.svelte';
   import PersonName from '../room/PersonName.svelte';
   import type { ClassModel } from './class-model.svelte.ts';
   import LeaveClass from './LeaveClass.svelte';
 
-  let { model, code, onswitch }: { model: ClassModel; code: string; onswitch: () => void } = $props();
+  interface Props {
+    model: ClassModel;
+    code: string;
+    onmarks: () => void;
+    onswitch: () => void;
+    onsignout: () => void;
+  }
+  let { model, code, onmarks, onswitch, onsignout }: Props = $props();
+
+  const uid = $props.id();
 
   const view = $derived(model.view?.role === 'student' && model.trouble === null ? model.view : null);
 </script>
@@ -28,8 +38,11 @@
           {#each view.partners as name, i (i)}{#if i > 0}{m.list_comma()}{/if}<bdi>{name}</bdi>{/each}
         </p>
       {/if}
+      <button class="button" aria-haspopup="dialog" onclick={onmarks}>{m.own_term()}</button>
       <button class="button" onclick={onswitch}>{m.door_switch()}</button>
-      <LeaveClass {model} {code} />
+      <SureButton sure={m.class_sign_out_sure()} describedby={uid} onsure={onsignout}>{m.class_sign_out()}</SureButton>
+      <p class="quiet small" id={uid}>{m.class_sign_out_words()}</p>
+      <LeaveClass {model} onleft={onsignout} />
     </div>
   </BarSheet>
 {/if}

@@ -11,7 +11,7 @@
   import { classPart } from './load-parts.ts';
 
   /** `children`: what the student can do meanwhile. */
-  let { view, children }: { view: StudentView; children?: Snippet } = $props();
+  let { view, onmarks, children }: { view: StudentView; onmarks: () => void; children?: Snippet } = $props();
 
   const ROLES = ['P1', 'A1'] as const;
 
@@ -28,6 +28,10 @@
     <p role="status">{view.waiting > 1 ? m.class_waiting_many({ count: view.waiting }) : m.class_waiting_one()}</p>
   </div>
   {@render children?.()}
+  <p class="wrap-2">
+    <button class="button" aria-haspopup="dialog" onclick={onmarks}><Icon name="slip" />{m.own_term()}</button>
+    <a class="button" href="/replay"><Icon name="play" />{m.library_mine()}</a>
+  </p>
   <p class="muted large">{view.step === 'brief' ? m.class_waiting_brief() : m.class_waiting_words()}</p>
   <section class="stack-1">
     <h2 class="heading-4">{m.class_waiting_game()}</h2>
@@ -37,7 +41,6 @@
     {/each}
     {#if view.marks.graded}<p>{m.marks_games_are_free()}</p>{/if}
   </section>
-  <p><a class="button" href="/replay"><Icon name="play" />{m.library_mine()}</a></p>
 </section>
 
 <style>

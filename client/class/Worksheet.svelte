@@ -22,7 +22,7 @@
     token: string;
     title: string;
     task: Task;
-    /** Returns to the form that asks for a name. */
+    /** Returns to the assignment's page. */
     onleave: () => void;
   }
   let { code, assignment, token, title, task, onleave }: Props = $props();

@@ -1,10 +1,10 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
-  import { codeFrom, formatCode, type Credential } from '../net/credentials.ts';
+  import { codeFrom, tokenIn, formatCode, type Credential } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import TextField from '../parts/TextField.svelte';
-  import { recallOwnClass, recoverDesk, rememberOwnClass, tokenIn } from '../net/instructor-credentials.ts';
+  import { recallOwnClass, recoverDesk, rememberOwnClass } from '../net/instructor-credentials.ts';
 
   /** Lets an instructor who has lost the link recover the class with its passphrase. */
   interface Props {

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { rosterChange } from '../../shared/class/roster.ts';
   import { FILE_LIMITS, sizeFault } from '../../shared/files/text-file.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
   import { MOST_NAMES } from '../../shared/room/names.ts';
@@ -11,6 +12,8 @@
   import { likeliestSheet, parseRoster } from './roster.ts';
   import RosterPreview from './RosterPreview.svelte';
   import RosterRemarks from './RosterRemarks.svelte';
+  import RosterChanges from './students/RosterChanges.svelte';
+  import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
   import SureButton from '../parts/SureButton.svelte';
 
@@ -34,12 +37,22 @@
   /** Counts changes of the source, so that a slow file doesn't replace a later one. */
   let changes = 0;
   let only = $derived(view.rosterOnly);
+  let replaces = $state(false);
   let sent = $state(false);
 
   const roster = $derived(parseRoster(refusal === null ? text : '', chosen));
-  const missing = $derived(rollOf(view).flatMap(({ label, student }) => (student === undefined ? [label] : [])));
+  const missing = $derived(rollOf(view).flatMap(({ label, students }) => (students.length === 0 ? [label] : [])));
   const size = $derived(view.roster.length === 0 ? '' : m.people_count({ count: view.roster.length }));
-  const ready = $derived(roster.students.length > 0 && !roster.tooMany);
+  const mode = $derived(replaces || view.roster.length === 0 ? 'replace' : 'add');
+  /** The view is replaced far more often than the roster changes, and comparing two rosters takes a while. */
+  const stored = $derived(JSON.stringify(view.roster));
+  const change = $derived(rosterChange(JSON.parse(stored) as DeskView['roster'], roster.students, mode));
+  const tooMany = $derived(roster.tooMany || change.roster.length > MOST_NAMES);
+  const ready = $derived(roster.students.length > 0 && !tooMany);
+  const modes = $derived([
+    { label: m.roster_mode_add(), hint: null, chosen: !replaces, choose: () => (replaces = false) },
+    { label: m.roster_mode_replace(), hint: null, chosen: replaces, choose: () => (replaces = true) },
+  ]);
 
   function choose({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
     const blob = input.files?.[0];
@@ -49,9 +62,9 @@
   }
 
   async function open(blob: File, encoding?: Encoding): Promise<void> {
-    const change = (changes += 1);
+    const own = (changes += 1);
     const opened = await openRoster(blob, encoding).catch((): RosterRefusal => ({ refused: 'unread' }));
-    if (change !== changes) return;
+    if (own !== changes) return;
     clear();
     if ('refused' in opened) refusal = opened;
     else show({ blob, ...opened, sheet: likeliestSheet(opened.sheets) });
@@ -85,9 +98,9 @@
   async function handIn(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (!ready) return;
-    if (!(await requests.ask('roster', { students: [...roster.students], only }))) return;
+    if (!(await requests.ask('roster', { students: [...roster.students], only, mode }))) return;
     clear();
-    sent = true;
+    [sent, replaces] = [true, false];
   }
 
   function refusalWords(why: RosterRefusal): string {
@@ -113,7 +126,7 @@
     <div>
       <SureButton
         sure={m.desk_roster_clear_sure()}
-        onsure={() => void requests.ask('roster', { students: [], only: false })}
+        onsure={() => void requests.ask('roster', { students: [], only: false, mode: 'replace' })}
       >
         {m.desk_roster_clear()}
       </SureButton>
@@ -159,13 +172,17 @@
       {#if sent}<p>{m.desk_roster_sent()}</p>{/if}
       {#if refusal !== null}
         <p class="fault-text">{refusalWords(refusal)}</p>
-      {:else if roster.tooMany}
+      {:else if tooMany}
         <p class="fault-text">{m.desk_roster_too_many({ most: MOST_NAMES })}</p>
       {:else if roster.roles.length > 0}
         <p>{m.desk_roster_count({ count: roster.students.length, first: roster.students[0]?.name ?? '' })}</p>
         <RosterRemarks {roster} />
       {/if}
     </div>
+    {#if view.roster.length > 0 && roster.students.length > 0}
+      <Choice legend={m.roster_mode()} options={modes} />
+      {#if ready}<RosterChanges {change} />{/if}
+    {/if}
     <label class="option">
       <input class="small-tick-box" type="checkbox" bind:checked={only} />{m.desk_roster_only()}
     </label>

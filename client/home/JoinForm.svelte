@@ -2,7 +2,7 @@
   import { onDestroy } from 'svelte';
   import { plainText } from '../../shared/room/typed-text.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { codeFrom, rememberName } from '../net/credentials.ts';
+  import { codeFrom, rememberName, tokenIn } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
   import type { Reply } from '../net/response.ts';
   import { comeIn, lookAt } from '../net/join-requests.ts';
@@ -68,6 +68,8 @@
   async function join(answer?: DoorAnswer): Promise<void> {
     if (asked) return;
     const wanted = codeFrom(code);
+    const secret = /\/class\//i.test(code) ? tokenIn(code) : null;
+    if (wanted !== null && secret !== null) return void goToClass(wanted, secret);
     const assignment = /\/assignment\/(\d+)/i.exec(plainText(code))?.[1];
     if (wanted !== null && assignment !== undefined) {
       if (name.trim() !== '') rememberName(name.trim());

@@ -30,6 +30,11 @@ function decode(escapes: string): string {
   }
 }
 
+/** The secret in a link. Ignores punctuation or words that were copied along with the link. */
+export function tokenIn(link: string): string | null {
+  return /#([\w-]{32})(?![\w-])/.exec(link.normalize('NFKC'))?.[1] ?? null;
+}
+
 /** In two halves, to be read aloud: K7Q 4MX. */
 export function formatCode(code: string): string {
   const half = Math.ceil(code.length / 2);

@@ -2,7 +2,7 @@
 import { PLANS, type PlanStep } from '../../shared/class/plan.ts';
 import { BASE } from '../browser/base.ts';
 import { newToken } from './new-token.ts';
-import type { Credential } from './credentials.ts';
+import { tokenIn, type Credential } from './credentials.ts';
 import type { Reply } from './response.ts';
 import { once } from './join-requests.ts';
 import { noteVisit } from './recent-places.ts';
@@ -58,11 +58,6 @@ export function noteLinkSaved({ code, token }: Credential): void {
 
 export function isLinkSaved({ code, token }: Credential): boolean {
   return recall(`desk-saved/${code}`) === token;
-}
-
-/** Ignores punctuation or words that were copied along with the link. */
-export function tokenIn(link: string): string | null {
-  return /#([\w-]{32})(?![\w-])/.exec(link.normalize('NFKC'))?.[1] ?? null;
 }
 
 /**

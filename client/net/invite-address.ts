@@ -34,3 +34,8 @@ export function chooseHost(host: string): void {
 export function joinLink(host: string, code: string, to: 'class' | 'room' = 'class'): string {
   return `${location.protocol}//${host}/${to}/${code}`;
 }
+
+/** The part after # never reaches a server log. */
+export function personalLink(host: string, code: string, secret: string): string {
+  return `${joinLink(host, code)}#${secret}`;
+}

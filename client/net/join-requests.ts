@@ -5,7 +5,7 @@ import type { RoomCommand } from '../../shared/room/commands.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
 import { campaignSettings } from '../../shared/room/campaign.ts';
 import type { RoomSettings } from '../../shared/room/settings.ts';
-import { classCredentials } from './student-credentials.ts';
+import { classCredentials, keepPersonalLink } from './student-credentials.ts';
 import { Connection } from './connection.svelte.ts';
 import { aloneSocket } from './alone-worker-socket.ts';
 import { HERE, rememberHome } from './balancer-key.ts';
@@ -185,21 +185,32 @@ export async function claimPlace(
   return reply;
 }
 
-/** Fetches the details of an assignment that anyone with its link may see. */
-export function lookAtAssignment(code: string, assignment: number): Promise<Reply<'assignment'>> {
-  return once((connection) => connection.request('assignment', { code, assignment }), openSocket(code, true));
+/** Signs in with the secret of a personal link, and stores the credential. */
+export async function signIn(code: string, link: string): Promise<Reply<'signIn'>> {
+  const reply = await once((connection) => connection.request('signIn', { code, link }), openSocket(code, true));
+  if (reply.ok) keepPersonalLink({ code, token: reply.token });
+  return reply;
+}
+
+/** Fetches the details of an assignment. `as`: a student's token, to get their name and their own deadline. */
+export function lookAtAssignment(code: string, assignment: number, as: string | null): Promise<Reply<'assignment'>> {
+  const request = { code, assignment, ...(as !== null && { as }) };
+  return once((connection) => connection.request('assignment', request), openSocket(code, true));
 }
 
 /** Begins an attempt, and stores the credential for its room. The game there is already running. */
 export async function beginAttempt(wish: Omit<Requests['attempt'], 'token'>): Promise<Reply<'attempt'>> {
-  const reply = await asking(`${wish.code}/${wish.assignment}`, wish.name, (token) =>
-    once((connection) => connection.request('attempt', { ...wish, token }), openSocket(wish.code, true)),
+  const { code, assignment, name = '' } = wish;
+  const reply = await asking(`${code}/${assignment}`, name, (token) =>
+    once((connection) => connection.request('attempt', { ...wish, token }), openSocket(code, true)),
   );
   if (!reply.ok) return reply;
-  keep(reply, withoutNumber(wish.name));
-  rememberPerson(wish.code, reply.name ?? wish.name.trim());
-  rememberAttempt(wish.code, wish.assignment, reply.code);
-  rememberHome(reply.code, wish.code);
+  if (wish.as === undefined) {
+    keep(reply, withoutNumber(name));
+    rememberPerson(code, reply.name ?? name.trim());
+  } else rememberPlace(reply);
+  rememberAttempt(code, assignment, reply.code);
+  rememberHome(reply.code, code);
   return reply;
 }
 
@@ -207,10 +218,11 @@ export async function beginAttempt(wish: Omit<Requests['attempt'], 'token'>): Pr
 export async function beginWorksheet(
   wish: Omit<Requests['beginWorksheet'], 'token'>,
 ): Promise<Reply<'beginWorksheet'>> {
-  const reply = await asking(`${wish.code}/${wish.assignment}`, wish.name, (token) =>
-    once((connection) => connection.request('beginWorksheet', { ...wish, token }), openSocket(wish.code, true)),
+  const { code, assignment, name = '' } = wish;
+  const reply = await asking(`${code}/${assignment}`, name, (token) =>
+    once((connection) => connection.request('beginWorksheet', { ...wish, token }), openSocket(code, true)),
   );
-  if (reply.ok) rememberPerson(wish.code, reply.name ?? wish.name.trim());
+  if (reply.ok && wish.as === undefined) rememberPerson(code, reply.name ?? name.trim());
   return reply;
 }
 

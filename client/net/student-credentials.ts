@@ -1,4 +1,43 @@
-/** This browser's student credentials for classes. */
-import { credentialsIn } from './credentials.ts';
+/** This browser's student credentials for classes. A personal link's secret is one of them. */
+import { forget, keysUnder, recall, remember, tabMemory } from '../browser/storage.ts';
+import { credentialsIn, roomCredentials, type Credential } from './credentials.ts';
 
 export const classCredentials = credentialsIn('class');
+
+export function isPersonalLink({ code, token }: Credential): boolean {
+  return recall(`link/${code}`) === token;
+}
+
+/**
+ * Makes the link's student this browser's, and deletes any earlier link. Those who joined by name keep their
+ * credentials, because they can't get back in without the instructor.
+ */
+export function keepPersonalLink(place: Credential): void {
+  const { code, token } = place;
+  const earlier = recall(`link/${code}`);
+  remember(`link/${code}`, token);
+  if (earlier !== token) forgetHomework(code);
+  if (earlier !== null && earlier !== token) classCredentials.drop({ code, token: earlier });
+  classCredentials.resume({ ...place, name: null, namesake: false });
+}
+
+/** Deletes what this browser holds of the student. The server isn't told. */
+export function signOut(place: Credential): void {
+  const { code } = place;
+  if (isPersonalLink(place)) forget(`link/${code}`);
+  forgetHomework(code);
+  forget('name');
+  classCredentials.drop(place);
+  // Otherwise this tab would continue as somebody else who has used the browser.
+  if (classCredentials.all(code).length > 0) classCredentials.release(code);
+}
+
+/** The next student must not find the last one's worksheets or attempts. */
+function forgetHomework(code: string): void {
+  for (const key of keysUnder(`attempt/${code}/`)) {
+    for (const room of roomCredentials.all(recall(key) ?? '')) roomCredentials.drop(room);
+    forget(key);
+  }
+  for (const key of keysUnder(`worksheet/${code}/`)) tabMemory.forget(key);
+  forget(`person/${code}`);
+}

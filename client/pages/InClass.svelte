@@ -6,6 +6,8 @@
   import { openSocket } from '../net/open-socket.ts';
   import { formatCode, type Credential } from '../net/credentials.ts';
   import { refusalWords } from '../words/refusals.ts';
+  import { isPersonalLink } from '../net/student-credentials.ts';
+  import Dialog from '../parts/Dialog.svelte';
   import Page from '../parts/Page.svelte';
   import RoomNote from '../parts/RoomNote.svelte';
   import ClassBar from '../class/ClassBar.svelte';
@@ -13,12 +15,15 @@
   import SeatBar, { hasSeatBar } from '../seat/SeatBar.svelte';
   import SoundSwitch from '../seat/SoundSwitch.svelte';
 
-  let { place, onlost, onswitch }: { place: Credential; onlost: () => void; onswitch: () => void } = $props();
+  let { place, onsignout, onswitch }: { place: Credential; onsignout: () => void; onswitch: () => void } = $props();
 
   // A different credential creates a new component.
   const model = untrack(() => new ClassModel(new Connection(openSocket(place.code)), place));
   onDestroy(() => model.close());
 
+  let showsMarks = $state(false);
+
+  const isLink = untrack(() => isPersonalLink(place));
   const code = $derived(formatCode(place.code));
   const trouble = $derived(model.trouble);
   const view = $derived(model.view);
@@ -32,20 +37,24 @@
 
 <Page title={m.class_title({ code })} footer={!playing && !isPuzzle} seat={seated === null ? undefined : seat}>
   {#snippet bar()}
-    <ClassBar {model} code={place.code} {onswitch} />
+    <ClassBar {model} code={place.code} onmarks={() => (showsMarks = true)} {onswitch} {onsignout} />
     {#if seated !== null}<SoundSwitch view={seated.view} />{/if}
   {/snippet}
   {#if trouble !== null}
-    {#if model.elsewhere}
+    {#if isLink && (trouble === 'removed' || trouble.code === 'bad-token')}
+      <RoomNote heading={m.link_signed_out()} words={m.link_signed_out_words()}>
+        <button class="button" onclick={onsignout}>{m.link_without()}</button>
+      </RoomNote>
+    {:else if model.elsewhere}
       <RoomNote heading={m.class_elsewhere()} words={m.class_elsewhere_words()}>
-        <button class="button" onclick={onlost}>{m.class_enter_anew()}</button>
+        <button class="button" onclick={onsignout}>{m.class_enter_anew()}</button>
       </RoomNote>
     {:else}
       <RoomNote
         heading={trouble === 'removed' ? m.class_removed() : m.class_not_here({ code })}
         words={trouble === 'removed' ? m.class_removed_words() : refusalWords(trouble)}
       >
-        <button class="button primary" onclick={onlost}>{m.class_enter_anew()}</button>
+        <button class="button primary" onclick={onsignout}>{m.class_enter_anew()}</button>
       </RoomNote>
     {/if}
   {:else if view === null}
@@ -55,8 +64,15 @@
   {:else}
     <Later part={() => import('./StudentPages.svelte')}>
       {#snippet children(StudentPages)}
-        <StudentPages {model} {view} {onswitch} />
+        <StudentPages {model} {view} {onswitch} onmarks={() => (showsMarks = true)} />
       {/snippet}
     </Later>
+    {#if showsMarks}
+      <Dialog title={m.own_term()} close={m.lesson_close()} onclose={() => (showsMarks = false)} low>
+        <Later part={() => import('../class/OwnTerm.svelte')}>
+          {#snippet children(OwnTerm)}<OwnTerm {model} {view} />{/snippet}
+        </Later>
+      </Dialog>
+    {/if}
   {/if}
 </Page>

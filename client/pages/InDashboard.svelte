@@ -21,6 +21,7 @@
   import { FirstShow } from '../dashboard/now/first-show.svelte.ts';
   import NoLink from '../dashboard/NoLink.svelte';
   import ClaimList from '../dashboard/people/ClaimList.svelte';
+  import RecordNotices from '../dashboard/students/RecordNotices.svelte';
   import { attendanceOf } from '../words/identities.ts';
   import { rehearsedIn } from '../dashboard/rehearsal/rehearsal.ts';
   import { BoardView } from '../dashboard/rooms/board-view.svelte.ts';
@@ -118,18 +119,11 @@
 
 {#snippet lists()}
   {#if view !== null}
-    <Later part={() => import('../dashboard/RosterCard.svelte')}>
-      {#snippet children(RosterCard)}
-        <RosterCard {view} {requests} />
+    <Later part={() => import('../dashboard/students/StudentCards.svelte')}>
+      {#snippet children(StudentCards)}
+        <StudentCards {model} {view} {requests} />
       {/snippet}
     </Later>
-    {#if view.absent.length > 0}
-      <Later part={() => import('../dashboard/term/AbsentStudents.svelte')}>
-        {#snippet children(AbsentStudents)}
-          <AbsentStudents {model} {view} />
-        {/snippet}
-      </Later>
-    {/if}
   {/if}
 {/snippet}
 
@@ -173,6 +167,7 @@
             </Later>
           {/if}
           <ClaimList {view} {requests} />
+          <RecordNotices {model} {view} />
           {#if debrief !== null && line !== undefined}
             {#key line}
               <Later part={() => import('./LeadDebrief.svelte')}>

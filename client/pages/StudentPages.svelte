@@ -22,7 +22,13 @@
   import WaitingRoom from '../class/WaitingRoom.svelte';
   import { castOf } from '../protocols.ts';
 
-  let { model, view, onswitch }: { model: ClassModel; view: StudentView; onswitch: () => void } = $props();
+  interface Props {
+    model: ClassModel;
+    view: StudentView;
+    onswitch: () => void;
+    onmarks: () => void;
+  }
+  let { model, view, onswitch, onmarks }: Props = $props();
 
   const room = $derived(view.place === null ? undefined : model.rooms.get(view.place.room));
   const acts = $derived(room?.pending.some(({ kind }) => kind === 'act') === true);
@@ -154,7 +160,7 @@
           {/snippet}
         </Later>
       {:else if room === undefined}
-        <WaitingRoom {view}><HomeworkList {view} /></WaitingRoom>
+        <WaitingRoom {view} {onmarks}><HomeworkList {view} /></WaitingRoom>
       {:else}
         <div class="wait stack-4 muted" role="status">
           <p>{m.class_reseating()}</p>

@@ -1,39 +1,57 @@
 /** Tells students apart on the dashboard and in exports, by their identifiers on the roster. */
-import { indexRoster, matchRoster, whichStudent, type Participant } from '../../shared/class/identify.ts';
-import { IDENTIFIERS, identifiersOf, type Identifiers, type RosterEntry } from '../../shared/class/roster.ts';
+import type { RecordView } from '../../shared/class/records.ts';
+import {
+  grouped,
+  IDENTIFIERS,
+  identifiersOf,
+  keysOf,
+  type Identifiers,
+  type RosterEntry,
+} from '../../shared/class/roster.ts';
+import { plainKey } from '../../shared/room/names.ts';
 import type { DeskView, Student } from '../../shared/wire/class-view.ts';
+import { m } from '../i18n/generated/messages.js';
 
 /** Adds the first identifier, if there is one: "Wang Wei · 0012". */
 export function withIdentifier(name: string, entry: Identifiers | undefined): string {
   return [name, ...(entry === undefined ? [] : identifiersOf(entry).slice(0, 1))].join(' · ');
 }
 
+export function recordLabel(record: RecordView): string {
+  return withIdentifier(record.name ?? m.room_nameless(), record);
+}
+
+/** The roster by the keys with which the server says who is who. */
+export function rosterByKey(roster: readonly RosterEntry[]): ReadonlyMap<string | undefined, RosterEntry> {
+  const keys = keysOf(roster);
+  return new Map(roster.map((entry, i) => [keys[i], entry]));
+}
+
 interface RollEntry {
-  readonly key: string;
   readonly entry: RosterEntry;
   /** The name, with an identifier if the roster has a namesake. */
   readonly label: string;
-  /** Missing if they have not joined. */
-  readonly student: DeskView['students'][number] | undefined;
+  /** Empty if they have not come to this meeting. A merged record may have come twice. */
+  readonly students: DeskView['students'];
 }
 
-/** The roster, with the student who has joined for each entry. */
+/** The roster, with the students who have come for each entry. */
 export function rollOf({ roster, students }: Pick<DeskView, 'roster' | 'students'>): readonly RollEntry[] {
-  const index = indexRoster(roster);
-  const come = matchRoster(index, students);
-  return [...index.byKey].map(([key, entry]) => {
-    const label = index.called(entry.name).length > 1 ? withIdentifier(entry.name, entry) : entry.name;
-    return { key, entry, label, student: come.get(entry) };
+  const come = grouped(students, ({ key }) => [key]);
+  const called = grouped(roster, ({ name }) => [plainKey(name)]);
+  return [...rosterByKey(roster)].map(([key, entry]) => {
+    const isAlone = called.get(plainKey(entry.name))?.length === 1;
+    return { entry, label: isAlone ? entry.name : withIdentifier(entry.name, entry), students: come.get(key) ?? [] };
   });
 }
 
 /** Everyone who is expected, and how many of them have the class open. Without a roster, earlier students are expected. */
 export function attendanceOf(view: Pick<DeskView, 'roster' | 'students' | 'absent'>): { here: number; all: number } {
-  const { roster, students, absent } = view;
-  const missing = roster.length === 0 ? absent : rollOf(view).filter(({ student }) => student === undefined);
+  const { roster, students } = view;
+  const count = (some: DeskView['absent']): number => new Set(some.map(({ record }) => record)).size;
   return {
-    here: students.filter(({ is }) => is === 'here').length,
-    all: students.length + missing.length,
+    here: count(students.filter(({ is }) => is === 'here')),
+    all: roster.length + count(roster.length === 0 ? allStudents(view) : students.filter(({ listed }) => !listed)),
   };
 }
 
@@ -46,20 +64,22 @@ export function allStudents({ students, absent }: Pick<DeskView, 'students' | 'a
 export function entriesOfStudents(
   view: Pick<DeskView, 'roster' | 'students' | 'absent'>,
 ): ReadonlyMap<Student, RosterEntry> {
-  const matched = matchRoster(indexRoster(view.roster), allStudents(view));
-  return new Map([...matched].map(([entry, { student }]) => [student, entry]));
+  return entriesOfPeople(
+    view.roster,
+    allStudents(view).map((one) => ({ ...one, person: one.student })),
+  );
 }
 
 /** The roster entries of the people who made these attempts. */
 export function entriesOfPeople(
   roster: readonly RosterEntry[],
-  attempts: readonly (Participant & { readonly person: string })[],
+  attempts: readonly { readonly person: string; readonly key?: string }[],
 ): ReadonlyMap<string, RosterEntry> {
-  const index = indexRoster(roster);
+  const entries = rosterByKey(roster);
   return new Map(
-    attempts.flatMap((one) => {
-      const entry = whichStudent(index, one);
-      return entry === null ? [] : [[one.person, entry] as const];
+    attempts.flatMap(({ person, key }) => {
+      const entry = entries.get(key);
+      return entry === undefined ? [] : [[person, entry] as const];
     }),
   );
 }

@@ -13,7 +13,7 @@ import { canTap, stamps, tap } from './support/desk.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
 import { gameView, roomView } from './support/rooms.ts';
 import InClass from '../../client/pages/InClass.svelte';
-import { classCredentials } from '../../client/net/student-credentials.ts';
+import { classCredentials, signOut } from '../../client/net/student-credentials.ts';
 import { fakeLines, fakeWays } from './support/stand-ins.ts';
 
 const lines = fakeLines();
@@ -45,7 +45,7 @@ const inRoom = (shape: Parameters<typeof roomView>[0] = {}): RoomView =>
   roomView({ ...shape, rest: { code: ROOM, class: CODE, ...shape.rest } });
 
 async function come(view: StudentView): Promise<void> {
-  render(InClass, { place: PLACE, onlost: () => undefined });
+  render(InClass, { place: PLACE, onsignout: () => signOut(PLACE) });
   line().open();
   await settled();
   line().take('enterClass').answer({ ok: true, class: view });
@@ -204,17 +204,28 @@ describe('waiting and being seated', () => {
     expect(screen.getByText(/That was the last game/)).toBeTruthy();
   });
 
-  test('leaving is asked twice, and gives the place up', async () => {
+  test.each([false, true])(
+    'leaving is asked twice, and gives the place up; deletion is requested: %s',
+    async (asks) => {
+      await come(studentView());
+      if (asks) await press(screen.getByLabelText(/^Also ask my instructor to delete/));
+      await press(button('Leave class'));
+      expect(line().asked).toEqual([]);
+      await press(button('Yes, leave'));
+      const { request, answer } = line().take('study');
+      expect(request.command).toEqual(asks ? { type: 'leave' } : { type: 'leave', keep: true });
+      answer({ ok: true });
+      await flush();
+      expect(classCredentials.recall(CODE)).toBeNull();
+      expect(goHome).toHaveBeenCalledOnce();
+    },
+  );
+
+  test('signing out sends nothing', async () => {
     await come(studentView());
-    await press(button('Leave class'));
-    expect(line().asked).toEqual([]);
-    await press(button('Yes, leave'));
-    const { request, answer } = line().take('study');
-    expect(request.command).toEqual({ type: 'leave' });
-    answer({ ok: true });
-    await flush();
-    expect(classCredentials.recall(CODE)).toBeNull();
-    expect(goHome).toHaveBeenCalledOnce();
+    await press(button('Sign out'));
+    await press(button('Yes, sign out'));
+    expect([line().asked, classCredentials.all(CODE)]).toEqual([[], []]);
   });
 });
 

@@ -12,7 +12,7 @@ import RosterCard from '../../client/dashboard/RosterCard.svelte';
 import WallCode from '../../client/dashboard/wall/WallCode.svelte';
 import WallSeats from '../../client/dashboard/wall/WallSeats.svelte';
 import { refused } from '../../shared/wire/refusal.ts';
-import { deskView, fakeModel, ROOM, STUDENTS } from './support/dashboard.ts';
+import { deskView, fakeModel, ROOM, student, STUDENTS } from './support/dashboard.ts';
 import { listed } from '../support/listed.ts';
 
 const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };
@@ -87,7 +87,11 @@ test('arrows go from tab to tab, and round', async () => {
 });
 
 test('the roster is handed in without what was remarked on, and says who is missing', async () => {
-  const view = deskView({ roster: listed('Ann', 'Zoe'), rosterOnly: true });
+  const view = deskView({
+    roster: listed('Ann', 'Zoe'),
+    rosterOnly: true,
+    students: [student('s1', 'A', null, { key: 'name:ANN' })],
+  });
   const { model, request } = fakeModel(view);
   render(RosterCard, { view, requests: new DashboardRequests(model) });
   expect(screen.getByText('Not here yet: Zoe')).toBeTruthy();
@@ -95,7 +99,20 @@ test('the roster is handed in without what was remarked on, and says who is miss
   expect(screen.getByText('Line 2 is empty')).toBeTruthy();
   await fireEvent.click(screen.getByRole('checkbox'));
   await press('Upload roster');
-  expect(request).toHaveBeenCalledWith('roster', { students: listed('Ann', 'Bob'), only: false });
+  expect(request).toHaveBeenCalledWith('roster', { students: listed('Ann', 'Bob'), only: false, mode: 'add' });
+});
+
+test('an upload names who will be added and changed, and who will be removed if it replaces the roster', async () => {
+  const view = deskView({ roster: listed('Ann', 'Zoe') });
+  const { model, request } = fakeModel(view);
+  render(RosterCard, { view, requests: new DashboardRequests(model) });
+  await fireEvent.input(screen.getByLabelText(/^Paste names/), { target: { value: 'Name,ID\nAnn,1001\nBob,1002' } });
+  const changes = () => screen.getAllByRole('list', { name: /will/ }).map((list) => list.textContent);
+  expect(changes()).toEqual(['Ann → Ann · 1001', 'Bob · 1002']);
+  await fireEvent.click(screen.getByRole('radio', { name: 'Replace it' }));
+  expect(changes()).toEqual(['Zoe', 'Ann → Ann · 1001', 'Bob · 1002']);
+  await press('Upload roster');
+  expect(request).toHaveBeenCalledWith('roster', expect.objectContaining({ mode: 'replace' }));
 });
 
 test('a file’s columns are shown as they are taken, and may be taken for something else', async () => {
@@ -111,7 +128,7 @@ test('a file’s columns are shown as they are taken, and may be taken for somet
   expect(column.value).toBe('id');
   await fireEvent.change(column, { target: { value: 'none' } });
   await press('Upload roster');
-  expect(request).toHaveBeenLastCalledWith('roster', { students: listed('李娜'), only: false });
+  expect(request).toHaveBeenLastCalledWith('roster', { students: listed('李娜'), only: false, mode: 'replace' });
 });
 
 test('an unsupported file is named, and rounded ids get a warning with the cause', async () => {
@@ -131,8 +148,8 @@ test('no empty roster is handed in by mistake; it is taken away when asked twice
   await press('Upload roster');
   await press('Remove roster');
   expect(request).not.toHaveBeenCalled();
-  await press('Remove the roster?');
-  expect(request).toHaveBeenCalledWith('roster', { students: [], only: false });
+  await press(/^Remove the roster\?/);
+  expect(request).toHaveBeenCalledWith('roster', { students: [], only: false, mode: 'replace' });
 });
 
 test('the way back in stays unfolded until this link has been downloaded', async () => {

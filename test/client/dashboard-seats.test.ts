@@ -185,7 +185,7 @@ test('nothing is asked before a place is chosen', async () => {
   expect(screen.getByRole('dialog')).toBeTruthy();
 });
 
-test('the menu nudges, renames, forgets a name and removes; the last two are asked twice', async () => {
+test('the menu nudges, renames, removes after a second press, and opens the record', async () => {
   const { taught, request } = board();
   await menuOf(/^Ann/);
   await press('Remind');
@@ -193,19 +193,18 @@ test('the menu nudges, renames, forgets a name and removes; the last two are ask
   await fireEvent.input(within(menu).getByLabelText('Name'), { target: { value: 'Anna' } });
   await press('Rename');
   await menuOf(/^Ann/);
-  await press('Delete name');
-  expect(request).toHaveBeenCalledTimes(2);
-  await press(/^Delete it from every room/);
-  await menuOf(/^Ann/);
-  await press('Remove from class');
+  await press('Remove from meeting');
   expect(taught).toEqual([]);
-  await press('Remove Ann?');
+  await press(/^Remove Ann\?/);
   expect(request.mock.calls).toEqual([
     ['nudge', { student: 's1' }],
     ['nameStudent', { student: 's1', name: 'Anna' }],
-    ['nameStudent', { student: 's1', name: null }],
   ]);
-  expect(taught).toEqual([{ type: 'remove', student: 's1' }]);
+  expect(taught).toEqual([{ type: 'dismiss', student: 's1' }]);
+  request.mockResolvedValue({ ok: true, records: [] });
+  await menuOf(/^Ann/);
+  await press('Student record');
+  expect(screen.getByRole('dialog', { name: 'Student record' })).toBeTruthy();
 });
 
 test('why a request was not done is said', async () => {

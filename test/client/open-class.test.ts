@@ -3,6 +3,7 @@ import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { refused } from '../../shared/wire/refusal.ts';
 import { FakeLine, settled } from './support/fake-socket.ts';
+import { tokenIn } from '../../client/net/credentials.ts';
 import {
   arriveAt,
   forgetOwnClass,
@@ -13,7 +14,6 @@ import {
   recallOwnClass,
   rememberOwnClass,
   takeNext,
-  tokenIn,
 } from '../../client/net/instructor-credentials.ts';
 import OpenClass from '../../client/home/OpenClass.svelte';
 import BackLinks from '../../client/home/BackLinks.svelte';

@@ -97,11 +97,20 @@ describe('the editor', () => {
 });
 
 test('attendance counts the roster and those who are not on it, and a student who is away is not present', () => {
-  const student = { student: 's1', name: 'Ada', place: null, is: 'here', awayFor: 0, listed: true } as const;
+  const student = {
+    student: 's1',
+    record: 'r1',
+    name: 'Ada',
+    place: null,
+    is: 'here',
+    awayFor: 0,
+    listed: true,
+  } as const;
   const students = [
     student,
-    { ...student, student: 's2', name: 'Bo', is: 'away' },
-    { ...student, student: 's3', name: 'Zoe', listed: false },
+    { ...student, student: 's2', record: 'r2', name: 'Bo', is: 'away' },
+    { ...student, student: 's4', name: 'Ada’s nickname' },
+    { ...student, student: 's3', record: 'rs3', name: 'Zoe', listed: false },
   ] as const;
   const roster = ['Ada', 'Bo', 'Cy'].map((name) => ({ name, id: null, email: null, username: null }));
   expect(attendanceOf({ roster, students })).toEqual({ here: 2, all: 4 });

@@ -27,7 +27,7 @@
     onroom: (code: string) => void;
     /** Starts a debrief of a game with the whole class. */
     onlead: (session: string, from: DebriefPlace) => void;
-    /** Shown below the arrivals: the roster and the absent students. */
+    /** Shown below the arrivals: the roster, the records and the personal links. */
     lists: Snippet;
     /** The instructor's link and passphrase. */
     access: Snippet;

@@ -1,28 +1,28 @@
 <script lang="ts">
+  import { grouped } from '../../../shared/class/roster.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import { attendanceOf, rollOf } from '../../words/identities.ts';
+  import { allStudents, attendanceOf, rollOf } from '../../words/identities.ts';
 
   /** Students who have joined, and roster entries still missing. Names keep their position, so gaps stand out. */
   let { view }: { view: DeskView } = $props();
 
   const people = $derived.by(() => {
-    const listed = rollOf(view).map(({ label, student }) => ({
+    const isHere = (some: DeskView['absent']): boolean => some.some((one) => 'is' in one && one.is === 'here');
+    const listed = rollOf(view).map(({ label, students }) => ({
       name: label,
-      here: student?.is === 'here',
+      here: isHere(students),
       stranger: false,
     }));
-    const others = view.students
-      .filter((one) => !one.listed)
-      .map(({ name, is }) => ({ name: name ?? m.room_nameless(), here: is === 'here', stranger: listed.length > 0 }));
     // Without a roster, the students of earlier meetings are the ones expected.
-    const expected = (listed.length > 0 ? [] : view.absent).map(({ name }) => ({
-      name: name ?? m.room_nameless(),
-      here: false,
-      stranger: false,
+    const rest = listed.length > 0 ? view.students.filter((one) => !one.listed) : allStudents(view);
+    const others = [...grouped(rest, ({ record }) => [record]).values()].map((students) => ({
+      name: students[0]?.name ?? m.room_nameless(),
+      here: isHere(students),
+      stranger: listed.length > 0,
     }));
-    return [...listed, ...others, ...expected].sort((a, b) => a.name.localeCompare(b.name));
+    return [...listed, ...others].sort((a, b) => a.name.localeCompare(b.name));
   });
 </script>
 

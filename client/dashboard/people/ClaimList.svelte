@@ -2,15 +2,15 @@
   import type { ClaimView, DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import type { DashboardRequests } from '../requests.svelte.ts';
-  import { allStudents, entriesOfStudents, withIdentifier } from '../../words/identities.ts';
+  import { allStudents, rosterByKey, withIdentifier } from '../../words/identities.ts';
 
   /** Requests from students who lost their credential and want to rejoin. One press admits a student. */
   let { view, requests }: { view: DeskView; requests: DashboardRequests } = $props();
 
   const uid = $props.id();
 
-  const entries = $derived(entriesOfStudents(view));
-  const nameOf = ({ student }: ClaimView) => allStudents(view).find((one) => one.student === student)?.name;
+  const entries = $derived(rosterByKey(view.roster));
+  const studentOf = ({ student }: ClaimView) => allStudents(view).find((one) => one.student === student);
   const isHere = ({ student }: ClaimView) => view.students.some((one) => one.student === student && one.is === 'here');
   const answer = ({ claim }: ClaimView, admit: boolean): void => void requests.ask('answerClaim', { claim, admit });
 </script>
@@ -21,10 +21,10 @@
       <h2 class="heading-3" id="{uid}-heading">{m.desk_claims()}</h2>
       <ul class="stack-2">
         {#each view.claims as one (one.claim)}
-          {@const name = nameOf(one) ?? m.room_nameless()}
+          {@const student = studentOf(one)}
           <li class="line-1-2">
             <p class="words" id="{uid}-{one.claim}">
-              {m.desk_claim({ name: withIdentifier(name, entries.get(one.student)) })}
+              {m.desk_claim({ name: withIdentifier(student?.name ?? m.room_nameless(), entries.get(student?.key)) })}
               <span class="muted">{isHere(one) ? m.desk_claim_here() : m.desk_claim_away()}</span>
             </p>
             <div class="row-2">

@@ -39,10 +39,9 @@
   /** The identifiers of those who share a name on the roster. */
   const namesakes = $derived(
     new Map(
-      rollOf(view).map(({ entry, label, student }) => [
-        student?.student,
-        label === entry.name ? [] : identifiersOf(entry),
-      ]),
+      rollOf(view)
+        .filter(({ entry, label }) => label !== entry.name)
+        .flatMap(({ entry, students }) => students.map(({ student }) => [student, identifiersOf(entry)] as const)),
     ),
   );
   let before: readonly string[] = [];

@@ -1,10 +1,12 @@
 <script lang="ts">
+  import type { RecordId } from '../../../shared/class/records.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { keyOf } from '../../browser/keyboard.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { Ticking } from '../../parts/ticking.svelte.ts';
   import type { DashboardRequests } from '../requests.svelte.ts';
+  import StudentDialog from '../students/StudentDialog.svelte';
   import { actFor, studentOf, waitingIn } from './seat-commands.ts';
   import { StudentDrag } from './drag.svelte.ts';
   import { nameWords } from './seat-options.ts';
@@ -29,6 +31,8 @@
     const act = actFor(view, student, target);
     if (act !== null) void model.teach(act);
   });
+
+  let record = $state<RecordId | null>(null);
 
   const waiting = $derived(waitingIn(view));
   const menu = $derived(drag.menu === null ? undefined : studentOf(view, drag.menu));
@@ -84,8 +88,17 @@
   <p class="ghost" aria-hidden="true" style:left="{drag.x}px" style:top="{drag.y}px">{nameWords(dragged)}</p>
 {/if}
 {#if menu}
-  <StudentMenu {model} {requests} {view} one={menu} {since} onclose={() => (drag.menu = null)} />
+  <StudentMenu
+    {model}
+    {requests}
+    {view}
+    one={menu}
+    {since}
+    onclose={() => (drag.menu = null)}
+    onrecord={() => (record = menu.record)}
+  />
 {/if}
+{#if record !== null}<StudentDialog {model} {record} onclose={() => (record = null)} />{/if}
 
 <style>
   .board {

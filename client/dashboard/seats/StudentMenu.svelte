@@ -1,6 +1,5 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { UNLISTED } from '../../../shared/class/identify.ts';
   import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
   import { stayOpenWhileComposing } from '../../browser/keyboard.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -8,7 +7,6 @@
   import Icon from '../../parts/Icon.svelte';
   import TextField from '../../parts/TextField.svelte';
   import PersonName from '../../room/PersonName.svelte';
-  import { withIdentifier, rollOf } from '../../words/identities.ts';
   import type { DashboardRequests } from '../requests.svelte.ts';
   import SureButton from '../../parts/SureButton.svelte';
   import { actFor, type Target } from './seat-commands.ts';
@@ -22,8 +20,10 @@
     one: StudentOfClass;
     since: number;
     onclose: () => void;
+    /** Opens the student's record. */
+    onrecord: () => void;
   }
-  let { model, requests, view, one, since, onclose }: Props = $props();
+  let { model, requests, view, one, since, onclose, onrecord }: Props = $props();
 
   const uid = $props.id();
 
@@ -35,9 +35,6 @@
   const rooms = $derived(placesFor(view, one));
   const swaps = $derived(swapsFor(view, one));
   const presence = $derived(presenceWords(one, since));
-  /** This student's roster entry, and those that nobody has. */
-  const roll = $derived(rollOf(view).filter(({ student }) => (student ?? one).student === one.student));
-  const own = $derived(roll.find(({ student }) => student !== undefined)?.key ?? UNLISTED);
 
   onMount(() => dialog?.showModal());
 
@@ -58,11 +55,9 @@
     if (name.trim() !== '') then(requests.ask('nameStudent', { student: one.student, name }));
   }
 
-  function link(event: SubmitEvent & { currentTarget: HTMLFormElement }): void {
-    event.preventDefault();
-    const chosen = new FormData(event.currentTarget).get('listed');
-    const { key = UNLISTED, entry } = roll.find((listed) => listed.key === chosen) ?? {};
-    then(requests.ask('nameStudent', { student: one.student, name: entry?.name ?? one.name, key }));
+  function openRecord(): void {
+    onrecord();
+    dialog?.close();
   }
 </script>
 
@@ -132,32 +127,15 @@
       {m.desk_nudge()}
     </button>
   </div>
-  {#if view.roster.length > 0 && one.name !== null}
-    <form onsubmit={link}>
-      <label class="muted small full-row" for="{uid}-listed">{m.desk_roster_entry()}</label>
-      <select class="select" id="{uid}-listed" name="listed" value={own}>
-        <option value={UNLISTED}>{m.desk_unlisted()}</option>
-        {#each roll as { key, entry } (key)}<option value={key}>{withIdentifier(entry.name, entry)}</option>{/each}
-      </select>
-      <button class="button">{m.desk_roster_match()}</button>
-    </form>
-  {/if}
   <form onsubmit={rename}>
     <TextField id="{uid}-rename" label={m.desk_rename()} bind:value={name} maxlength={100} dir="auto" />
     <button class="button" aria-disabled={name.trim() === ''}>{m.desk_rename_button()}</button>
   </form>
   <div class="wrap-2">
-    {#if one.name !== null}
-      <SureButton
-        sure={m.desk_forget_sure()}
-        onsure={() => then(requests.ask('nameStudent', { student: one.student, name: null }))}
-      >
-        {m.desk_forget()}
-      </SureButton>
-    {/if}
+    <button class="button" aria-haspopup="dialog" onclick={openRecord}>{m.student_record()}</button>
     <SureButton
       sure={m.desk_remove_sure({ name: nameWords(one) })}
-      onsure={() => then(model.teach({ type: 'remove', student: one.student }))}
+      onsure={() => then(model.teach({ type: 'dismiss', student: one.student }))}
     >
       {m.desk_remove()}
     </SureButton>

@@ -18,7 +18,7 @@ export function student(
   place: SeatPlace | null = null,
   rest: Partial<StudentOfClass> = {},
 ): StudentOfClass {
-  return { student: id, name, place, is: 'here', awayFor: 0, listed: true, ...rest };
+  return { student: id, record: `r${id}`, name, place, is: 'here', awayFor: 0, listed: true, ...rest };
 }
 
 /** Ann and Bob sit together on officer 1 of room 1, Cem is its general 2, Dua watches it, Eve waits; room 2 is empty. */
@@ -56,6 +56,8 @@ export function deskView(rest: Partial<DeskView> = {}): DeskView {
     discussion: null,
     plan: FIRST_STEP,
     roster: [],
+    records: { changes: 0, requests: 0, unlisted: 0 },
+    linksOnly: false,
     rosterOnly: false,
     recoverable: false,
     lan: [],

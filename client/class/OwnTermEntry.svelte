@@ -1,0 +1,119 @@
+<script lang="ts">
+  import { cellOf, type Gradebook, type GradebookColumn, type GradebookRow } from '../../shared/class/gradebook.ts';
+  import type { StudentView } from '../../shared/wire/class-view.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { withRetry } from '../net/retry-when-busy.ts';
+  import Fold from '../parts/Fold.svelte';
+  import { dayWords, deadlineWords } from '../words/dates.ts';
+  import { homeworkTitle } from '../words/homework.ts';
+  import { markWords } from '../words/marks.ts';
+  import { refusalWords } from '../words/refusals.ts';
+  import type { ClassModel } from './class-model.svelte.ts';
+  import EvidenceList from './EvidenceList.svelte';
+
+  /** One meeting or homework of a student's term. */
+  interface Props {
+    model: Pick<ClassModel, 'request'>;
+    view: StudentView;
+    book: Gradebook;
+    row: GradebookRow;
+    column: GradebookColumn;
+    index: number;
+  }
+  let { model, view, book, row, column, index }: Props = $props();
+
+  const kinds = $derived([book.gradeBy, book.gradeBy === 'understanding' ? 'participation' : 'understanding'] as const);
+  const cells = $derived(kinds.map((kind) => ({ kind, ...cellOf(book, row, index, kind) })));
+  const { adjustment } = $derived(cellOf(book, row, index, book.gradeBy));
+  const scope = $derived('assignment' in column ? { assignment: column.assignment } : { meeting: column.meeting });
+  /** The explanations could give away the answer to a question that is being asked. */
+  const isAsked = $derived(view.discussion !== null || view.quiz?.purpose === 'ticket');
+
+  const [heading, detail] = $derived.by(() => {
+    if ('assignment' in column) {
+      const { assignment, what } = column;
+      return [m.term_homework({ number: assignment }), homeworkTitle({ ...column, ...what })];
+    }
+    const { meeting, began, part } = column;
+    return [m.term_meeting({ meeting }), part === 'continued' ? m.term_continued() : began && dayWords(began)];
+  });
+
+  function stateWords({ state, computed }: (typeof cells)[number]): string {
+    return {
+      marked: () => '',
+      overridden: () => (computed === null ? m.own_term_set() : m.own_term_changed({ computed })),
+      excused: m.own_term_excused,
+      incomplete: m.own_term_incomplete,
+      missing: 'assignment' in column ? m.own_term_missing : m.grades_absent,
+      pending: m.own_term_pending,
+      ungraded: m.own_term_ungraded,
+    }[state]();
+  }
+</script>
+
+<li class="stack-2">
+  <h3 class="heading-4 breaks">{heading} <span class="small muted">{detail}</span></h3>
+  {#if column.leftOut || ('unmarked' in column && !('open' in column))}<p class="muted small">
+      {m.own_term_left_out()}
+    </p>{/if}
+  <dl>
+    {#each cells as cell (cell.kind)}
+      <dt class:muted={cell.kind !== book.gradeBy}>{markWords(cell.kind)}</dt>
+      <dd><b>{cell.grade}</b> <span class="muted small">{stateWords(cell)}</span></dd>
+    {/each}
+  </dl>
+  {#if adjustment?.note}<p class="note breaks">{m.own_term_note()} <bdi>{adjustment.note}</bdi></p>{/if}
+  {#if 'assignment' in column}
+    {@const { assignment } = column}
+    {@const extended = adjustment?.until}
+    {#if extended !== undefined && (column.until === null || extended > column.until)}
+      <p class="small">{m.own_term_extended({ time: deadlineWords(extended) })}</p>
+    {:else if column.until !== null}
+      <p class="muted small">{m.assignment_deadline({ time: deadlineWords(column.until) })}</p>
+    {/if}
+    {#if view.homework.some((one) => one.assignment === assignment)}
+      <p><a class="button" href="/class/{view.code}/assignment/{assignment}">{m.homework_begin()}</a></p>
+    {/if}
+  {/if}
+  {#if cells.some(({ computed }) => computed !== null) && !('part' in column && column.part === 'legacy')}
+    <Fold heading={m.own_term_evidence()}>
+      {#if isAsked}
+        <p class="muted">{m.own_term_later()}</p>
+      {:else}
+        {@const request = { scope, who: row.record }}
+        {#await withRetry(() => model.request('evidence', request))}
+          <p class="quiet" role="status">{m.keep_coming()}</p>
+        {:then reply}
+          {#if !reply.ok}
+            <p role="alert">{refusalWords(reply)}</p>
+          {:else if reply.evidence.length === 0}
+            <p class="muted">{m.own_term_no_evidence()}</p>
+          {:else}
+            <EvidenceList evidence={reply.evidence} />
+          {/if}
+        {/await}
+      {/if}
+    </Fold>
+  {/if}
+</li>
+
+<style>
+  li {
+    grid-template-columns: minmax(0, 1fr);
+    padding-top: var(--s-3);
+    border-top: 1px solid var(--edge);
+  }
+  dl {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 0 var(--s-3);
+    margin: 0;
+  }
+  dd {
+    margin: 0;
+  }
+  .note {
+    padding-left: var(--s-3);
+    border-left: 4px solid var(--line);
+  }
+</style>

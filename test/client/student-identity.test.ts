@@ -1,0 +1,113 @@
+/** Who a browser is at a homework's address: by personal link, by its class credential, or by name. */
+import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { tick } from 'svelte';
+import { afterEach, expect, test } from 'vitest';
+import { recallAttempt, recallPlace, rememberAttempt, rememberPlace } from '../../client/net/credentials.ts';
+import { classCredentials, keepPersonalLink } from '../../client/net/student-credentials.ts';
+import AssignmentPage from '../../client/pages/AssignmentPage.svelte';
+import type { AssignmentCard } from '../../shared/wire/class-view.ts';
+import { refused } from '../../shared/wire/refusal.ts';
+import type { RequestName } from '../../shared/wire/schemas.ts';
+import type { Answer } from '../../shared/wire/wire.ts';
+import { settled } from './support/fake-socket.ts';
+import { fakeLines, fakeWays } from './support/stand-ins.ts';
+
+const code = 'CLASS2';
+const [ANN, BO] = ['a'.repeat(32), 'b'.repeat(32)];
+const CARD = { assignment: 1, title: null, until: null, open: true, task: { kind: 'puzzles', puzzles: [] } } as const;
+
+const lines = fakeLines();
+fakeWays({ code, number: '1' });
+
+afterEach(() => {
+  cleanup();
+  classCredentials.forget(code);
+  classCredentials.release(code);
+  localStorage.clear();
+  sessionStorage.clear();
+});
+
+/** Answers the request on the newest connection, and returns it. */
+async function answer<Name extends RequestName>(name: Name, reply: Answer<Name>) {
+  await tick();
+  const line = lines.at(-1);
+  line?.open();
+  await settled();
+  const taken = line?.take(name);
+  taken?.answer(reply);
+  await line?.flush();
+  await tick();
+  return taken?.request;
+}
+
+const showCard = (rest: Partial<AssignmentCard> = {}) =>
+  answer('assignment', { ok: true, assignment: { ...CARD, ...rest } as AssignmentCard });
+const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
+const nameField = () => screen.queryByLabelText('Your name or student number');
+
+function open(fragment = ''): void {
+  history.replaceState(null, '', `/class/${code}/assignment/1${fragment}`);
+  render(AssignmentPage);
+}
+
+test('a link leaves the address bar, and replaces the last student with their attempts', async () => {
+  keepPersonalLink({ code, token: ANN });
+  rememberPlace({ code: 'ROOM22', token: ANN });
+  rememberAttempt(code, 1, 'ROOM22');
+  open(`#${BO}).`);
+  expect(location.hash).toBe('');
+  expect(await answer('signIn', { ok: true, code, token: BO })).toEqual({ code, link: BO });
+  expect(await showCard({ name: 'Bo Lee' })).toEqual({ code, assignment: 1, as: BO });
+  expect(screen.getByText('Continue as Bo Lee')).toBeTruthy();
+  expect(classCredentials.all(code).map(({ token }) => token)).toEqual([BO]);
+  expect([recallAttempt(code, 1), recallPlace('ROOM22')]).toEqual([null, null]);
+
+  await press('Sign out');
+  await showCard();
+  expect(nameField()).not.toBeNull();
+  expect(JSON.stringify([localStorage, sessionStorage].map(Object.entries))).not.toContain(BO);
+});
+
+test('a damaged or replaced link is explained, and leaves the browser as it was', async () => {
+  classCredentials.remember({ code, token: ANN });
+  open(`#${BO.slice(9)}`);
+  expect(screen.getByText(/link is incomplete or damaged/)).toBeTruthy();
+  history.replaceState(null, '', `#${BO}`);
+  await fireEvent(window, new Event('hashchange'));
+  await answer('signIn', refused('bad-personal-link'));
+  expect(screen.getByRole('heading', { name: 'Couldn’t sign you in' })).toBeTruthy();
+  expect(screen.queryByText(/incomplete or damaged/)).toBeNull();
+  expect(classCredentials.recall(code)?.token).toBe(ANN);
+});
+
+test('homework begins as the browser’s student, and asks somebody else for a name', async () => {
+  classCredentials.remember({ code, token: ANN });
+  open();
+  await showCard({ name: 'Ann' });
+  expect(nameField()).toBeNull();
+  await press('Open homework');
+  const request = await answer('beginWorksheet', refused('assignment-closed'));
+  expect(request).toEqual({ code, assignment: 1, as: ANN, token: expect.any(String) as string });
+  expect(screen.getByRole('alert').textContent).toMatch(/takes no new attempts or answers/);
+  await press('Not you? Switch');
+  expect(await showCard()).toEqual({ code, assignment: 1 });
+  expect(nameField()).toHaveProperty('value', '');
+});
+
+test('where links are required, a student who joined by name is told what to do', async () => {
+  classCredentials.remember({ code, token: ANN });
+  open();
+  await showCard({ linksOnly: true });
+  expect(screen.getByText(/^You need your personal link/)).toBeTruthy();
+  expect(nameField()).toBeNull();
+});
+
+test.each([
+  [{}, false],
+  [{ extended: true }, true],
+] as const)('closed homework with %j asks for a name: %s', async (rest, asks) => {
+  open();
+  await showCard({ open: false, ...rest });
+  expect(nameField() !== null).toBe(asks);
+  expect(document.body.textContent).not.toMatch(/finish/);
+});

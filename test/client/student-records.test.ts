@@ -1,0 +1,136 @@
+import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
+import { afterEach, expect, test, vi } from 'vitest';
+import * as files from '../../client/browser/save-file.ts';
+import PersonalLinks from '../../client/dashboard/students/PersonalLinks.svelte';
+import RecordNotices from '../../client/dashboard/students/RecordNotices.svelte';
+import { likelyMatches } from '../../client/dashboard/students/search.ts';
+import StudentDialog from '../../client/dashboard/students/StudentDialog.svelte';
+import StudentList from '../../client/dashboard/students/StudentList.svelte';
+import type { RecordView } from '../../shared/class/records.ts';
+import { refused } from '../../shared/wire/refusal.ts';
+import { listed } from '../support/listed.ts';
+import { deskView, fakeModel } from './support/dashboard.ts';
+
+afterEach(() => {
+  cleanup();
+  localStorage.clear();
+  vi.restoreAllMocks();
+});
+
+const record = (id: string, name: string, rest: Partial<RecordView> = {}): RecordView => ({
+  ...{ record: id, name, id: null, email: null, username: null, aliases: [], merged: [] },
+  ...rest,
+});
+const ANN = record('r1', '=Ann Ray', { key: 'id:1', id: '1', email: 'ann@example.edu' });
+const ROBERT = record('r2', 'Robert Lee', { key: 'id:2', id: '2', aliases: [{ who: 'p4', name: 'Lee Robert' }] });
+const ROB = record('rs3', 'Rob', { unlisted: 's3', aliases: [{ who: 's3', name: 'Rob' }] });
+const ZOE = record('rs4', 'Zoe', { unlisted: 's4', asksDeletion: true });
+const ALL = [ANN, ROBERT, ROB, ZOE];
+
+function desk() {
+  const view = deskView({ roster: listed('=Ann Ray', 'Robert Lee'), lan: ['10.0.0.1'] });
+  const fake = fakeModel(view);
+  const links = [ANN, ROBERT].map((one) => ({ record: one.record, link: `secret-${one.record}` }));
+  fake.request.mockResolvedValue({ ok: true, records: ALL, links });
+  return { ...fake, view };
+}
+
+const press = async (name: RegExp | string) => fireEvent.click(await screen.findByRole('button', { name }));
+
+async function dialogOf({ record: id, name }: RecordView) {
+  const { model, request } = desk();
+  render(StudentDialog, { model, record: id, onclose: () => undefined });
+  await screen.findByRole('heading', { name: name ?? '' });
+  return request;
+}
+
+test.each([
+  ['Rob', ['Robert Lee']],
+  ['lee, r.', ['Robert Lee', 'Ann Lee']],
+  ['小伟', ['王伟']],
+  ['Zoe Muller', ['Zoë Müller']],
+  ['2024002', ['王伟']],
+  ['x@example.edu', []],
+])('%s is likely to be %j', (name, expected) => {
+  const others = ['Ann Lee', 'Robert Lee', '王伟', 'Zoë Müller'].map((one, i) =>
+    record(`r${i}`, one, { id: `202400${i}`, email: `u${i}@example.edu` }),
+  );
+  expect(likelyMatches(record('rs1', name), others).map((one) => one.name)).toEqual(expected);
+});
+
+test('a record is merged into the roster entry, the dialog follows it there, and the merge can be undone', async () => {
+  const request = await dialogOf(ROB);
+  expect(screen.getByRole('group', { name: 'Likely matches' }).textContent).toBe('Robert Lee · 2');
+  await fireEvent.change(screen.getByRole('combobox'), { target: { value: 'r2' } });
+  const records = [ANN, { ...ROBERT, merged: [{ record: 'rs3', name: 'Rob' }] }];
+  request.mockResolvedValueOnce({ ok: true, records });
+  await press('Merge');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'merge', from: 'rs3', into: 'r2' } });
+  await screen.findByRole('heading', { name: 'Robert Lee' });
+  await waitFor(() => expect(document.activeElement?.textContent).toMatch(/^Merged\./));
+  await press('Undo merge');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'unmerge', record: 'rs3' } });
+  await screen.findByRole('heading', { name: 'Rob' });
+});
+
+test('another roster entry is not offered for merging, and a refusal is shown', async () => {
+  const request = await dialogOf(ROBERT);
+  expect(screen.queryByRole('option', { name: /Ann/ })).toBeNull();
+  request.mockResolvedValueOnce(refused('bad-token'));
+  await press('This is someone else');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'split', who: 'p4' } });
+  await screen.findByText(/Your access has expired/);
+});
+
+test('deleting needs a second press', async () => {
+  const request = await dialogOf(ZOE);
+  await press('Delete student');
+  expect(request).not.toHaveBeenCalledWith('records', { command: { type: 'delete', record: 'rs4' } });
+  request.mockResolvedValueOnce({ ok: true, records: [ANN] });
+  await press('Yes, delete Zoe permanently');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'delete', record: 'rs4' } });
+  await screen.findByText('The student and their data have been deleted.');
+});
+
+test('the list starts with deletion requests, which can be declined', async () => {
+  const { model, view, request } = desk();
+  render(StudentList, { model, view });
+  const lists = await screen.findAllByRole('list');
+  expect(lists.map((list) => [...list.querySelectorAll('bdi')].map((one) => one.textContent))).toEqual([
+    ['Zoe'],
+    ['Rob'],
+    ['=Ann Ray · 1', 'Robert Lee · 2'],
+  ]);
+  await press(/^Zoe/);
+  await press('Decline request');
+  expect(request).toHaveBeenCalledWith('records', { command: { type: 'keep', record: 'rs4' } });
+});
+
+test('students off the roster can be ignored until there are more, but a deletion request cannot', async () => {
+  const { model, request } = desk();
+  const counts = (requests: number, unlisted: number) => deskView({ records: { changes: 0, requests, unlisted } });
+  const { rerender } = render(RecordNotices, { model, view: counts(0, 2) });
+  const notice = screen.getByRole('status');
+  await press('Ignore');
+  expect(notice.textContent.trim()).toBe('');
+  await rerender({ view: counts(1, 3) });
+  expect(notice.textContent).toMatch(/1 student has asked you to delete.*3 students aren’t on the roster/s);
+  expect(within(notice).queryByRole('button', { name: 'Ignore' })).toBeNull();
+  expect(request).not.toHaveBeenCalled();
+});
+
+test('exported links have an address that students can reach, and names are never formulas', async () => {
+  const save = vi.spyOn(files, 'saveFile').mockReturnValue();
+  const { model, view, taught } = desk();
+  render(PersonalLinks, { model, view });
+  await press(/^Export for a mail merge/);
+  await waitFor(() => expect(save).toHaveBeenCalled());
+  const address = `http://10.0.0.1:${location.port}/class/K7Q4MX`;
+  expect((save.mock.calls[0]?.[1] as string).split('\r\n')).toEqual([
+    '\uFEFFname,email,id,link',
+    `"'=Ann Ray",ann@example.edu,1,${address}#secret-r1`,
+    `Robert Lee,,2,${address}#secret-r2`,
+  ]);
+  await fireEvent.click(screen.getByRole('checkbox'));
+  expect(taught).toEqual([{ type: 'require-links', on: true }]);
+});
