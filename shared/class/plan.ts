@@ -111,6 +111,7 @@ export const PLANS = {
     step('arrive', null),
     step('sit', null),
     ...[1, 2, 3].flatMap(() => [step('play', null), step('discuss', null)]),
+    step('ticket', null),
     step('end', null),
   ],
 } as const satisfies Readonly<Record<string, readonly PlanStep[]>>;

@@ -3,6 +3,7 @@ import { afterEach, expect, test } from 'vitest';
 import GradeBook from '../../client/dashboard/results/GradeBook.svelte';
 import { marksOf } from '../../shared/class/marks.ts';
 import type { Evidence } from '../../shared/class/evidence.ts';
+import { NO_CLASS } from '../../shared/class/state.ts';
 import { workView } from '../../shared/wire/marks-view.ts';
 import type { DeskView, PlayedGame } from '../../shared/wire/class-view.ts';
 import { begin, end, saved } from './support/sessions-board.ts';
@@ -41,7 +42,7 @@ async function open(view: DeskView = VIEW, legacy = false) {
   const answers: Record<string, object> = {
     deeds: { games: { a: [activity('s1', true), activity('s2', false), activity('s9', true)], b: null } },
     marks: { marks: { s1: marksOf(ANN) }, legacy, sessions: ['a', 'b', 'e'] },
-    evidence: workView(ANN),
+    evidence: workView({ ...NO_CLASS, portfolio: new Map([['meeting 1', new Map([['s1', ANN]])]]) }, { meeting: 1 }, 's1'),
   };
   request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
   render(GradeBook, { model, view });
@@ -68,7 +69,7 @@ test('each student has both marks and a cell for each concept, which opens the m
     ['Zoe 0014', 'Absent'],
   ]);
   await fireEvent.click(screen.getByRole('button', { name: 'Ann, Picking the time: 1 of 2 right, weakest concept' }));
-  expect(await screen.findByText(/The referee stopped this move \(rule O3\)/)).toBeTruthy();
+  expect(await screen.findByText(/The referee objected to this move \(rule O3\)/)).toBeTruthy();
   expect(screen.getAllByText('As officer 1, wrote “accept #1, 06:00”.')).toHaveLength(2);
 });
 

@@ -137,6 +137,20 @@ describe('the debrief', () => {
     expect(progress.climbed('crossing')).toMatchObject({ times: 1, best: 4 });
   });
 
+  test('as homework, two right answers are practice and leave the goals as the server scored them', async () => {
+    vi.spyOn(Math, 'random').mockReturnValue(0.5);
+    const { key } = generateQuestion('choosing', '0.5');
+    chose(false);
+    await over({ lesson: CROSSING, attempt: { assignment: 1 } });
+    for (const option of [key, key]) {
+      const again = await screen.findByRole('region', { name: /^Practise this next/ });
+      expect(again.textContent).toContain('doesn’t change your result');
+      await fireEvent.click(again.querySelector(`[data-option="${option}"]`) ?? again);
+      await fireEvent.click(within(again).getByRole('button', { name: 'Continue' }));
+    }
+    expect(screen.getByRole('region', { name: /^3 of 4 goals reached/ }).textContent).toContain('That’s two in a row');
+  });
+
   test('is counted once, however often it is looked at', async () => {
     await over();
     cleanup();
