@@ -76,6 +76,7 @@ export function createApplication(options: ApplicationOptions): Application {
   // A server that takes over from another has to read hundreds of rooms at once.
   const store = withDamageLog(shared ? options.store : pacingReads(options.store, clock, memory / READING_BYTES), log);
   const metrics = newMetrics();
+  const disk = new DiskBudget(limits.diskBytes, options.store.diskUse, log);
   const host = createHost({
     store,
     clock,
@@ -87,10 +88,10 @@ export function createApplication(options: ApplicationOptions): Application {
     log,
     metrics,
     lan: lanOf(address, clock),
+    diskShare: () => disk.share,
   });
   const { rooms, classes, forks, verdicts } = host;
   const rateLimits = newRateLimits(limits, clock, options.together);
-  const disk = new DiskBudget(limits.diskBytes, options.store.diskUse, log);
   const clientOf = clientsBehind(config.trustsProxy, log);
   const routes = createRoutes({
     forks,

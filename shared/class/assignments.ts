@@ -10,9 +10,12 @@ import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
 
 /** Each keeps a lesson of up to 12 KiB, and the class is held in memory. */
-export const MOST_ASSIGNMENTS = 20;
-/** The limit per assignment. There is no limit per name, because anybody could use up another person's attempts. */
-export const MOST_ATTEMPTS = 1000;
+export const MOST_ASSIGNMENTS = 40;
+/**
+ * The limit per assignment: ten for each student of the largest class. There is no limit per name, because anybody could use
+ * up another person's attempts.
+ */
+export const MOST_ATTEMPTS = 4000;
 
 /** A pseudonym, `p1`, `p2` … A person who plays assignments need not be a student of the class. */
 export type Person = string;

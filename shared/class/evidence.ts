@@ -84,6 +84,8 @@ export interface Work {
   readonly evidence: readonly Evidence[];
   /** The activities that the student was offered, and whether they took part. */
   readonly activities: Readonly<Partial<Record<Activity, boolean>>>;
+  /** Stands for homework's evidence while that is on its shelf. */
+  readonly shelved?: { readonly understanding: number; readonly answered: number; readonly right: number };
 }
 
 export const NO_WORK: Work = { evidence: [], activities: {} };
@@ -120,6 +122,10 @@ export function workIn(portfolio: Portfolio, scope: Scope): ReadonlyMap<string, 
   return portfolio.get(scopeKey(scope)) ?? new Map();
 }
 
+export function hasEvidence({ evidence, shelved }: Work = NO_WORK): boolean {
+  return evidence.length > 0 || shelved !== undefined;
+}
+
 export function isUnanswered({ source }: Evidence): boolean {
   return source.kind !== 'move' && source.option === null;
 }
@@ -139,7 +145,7 @@ export function evolvePortfolio(portfolio: Portfolio, event: EvidenceEvent): Por
   return withEntry(portfolio, scopeKey(event.scope), all);
 }
 
-function firstAttempts(known: readonly Evidence[], added: readonly Evidence[]): readonly Evidence[] {
+export function firstAttempts(known: readonly Evidence[], added: readonly Evidence[]): readonly Evidence[] {
   const byItem = new Map<string, Evidence>();
   for (const one of [...known, ...added]) {
     const item = itemKey(one);

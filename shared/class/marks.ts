@@ -72,7 +72,7 @@ export function gradedMarks(
  * The marks where every attempt counts. Every concept weighs the same, so that many routine moves on one concept cannot
  * outweigh the others.
  */
-export function marksOf({ evidence, activities }: Work = NO_WORK): Marks {
+export function marksOf({ evidence, activities, shelved }: Work = NO_WORK): Marks {
   const counts = ALL_CONCEPTS.map((concept) => [concept, countOf(evidence, concept)] as const).filter(
     ([, { asked }]) => asked > 0,
   );
@@ -81,7 +81,7 @@ export function marksOf({ evidence, activities }: Work = NO_WORK): Marks {
   const done = offered.filter(Boolean).length;
   return {
     participation: percent(done, offered.length),
-    understanding: percent(points, counts.length),
+    understanding: shelved?.understanding ?? percent(points, counts.length),
     activities: { done, offered: offered.length },
     byConcept: Object.fromEntries(counts),
     weakest: weakestOf(counts),

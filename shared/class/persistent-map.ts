@@ -26,17 +26,24 @@ export function withoutEntry<Key, Value>(map: ReadonlyMap<Key, Value>, key: Key)
     : SharedMap.of(map).with(key, DELETED);
 }
 
+/** A map of `size` entries that are loaded when the first of them is needed. */
+export function lazyMap<Key, Value>(size: number, load: () => ReadonlyMap<Key, Value>): ReadonlyMap<Key, Value> {
+  return new SharedMap(load, NO_CHANGES, size);
+}
+
 export function isMap(value: unknown): value is ReadonlyMap<unknown, unknown> {
   return value instanceof Map || value instanceof SharedMap;
 }
 
+type Source<Key, Value> = ReadonlyMap<Key, Value> | (() => ReadonlyMap<Key, Value>);
+
 class SharedMap<Key, Value> implements ReadonlyMap<Key, Value> {
   readonly size: number;
-  #base: ReadonlyMap<Key, Value>;
+  #source: Source<Key, Value>;
   #changes: Changes<Key, Value>;
 
-  constructor(base: ReadonlyMap<Key, Value>, changes: Changes<Key, Value>, size: number) {
-    this.#base = base;
+  constructor(source: Source<Key, Value>, changes: Changes<Key, Value>, size: number) {
+    this.#source = source;
     this.#changes = changes;
     this.size = size;
   }
@@ -81,6 +88,11 @@ class SharedMap<Key, Value> implements ReadonlyMap<Key, Value> {
     for (const [key, value] of this) visit(value, key, this);
   }
 
+  get #base(): ReadonlyMap<Key, Value> {
+    if (typeof this.#source === 'function') this.#source = this.#source();
+    return this.#source;
+  }
+
   /** Gives this version a base of its own. Its contents stay the same. */
   #merged(): ReadonlyMap<Key, Value> {
     if (this.#changes.size === 0) return this.#base;
@@ -90,7 +102,7 @@ class SharedMap<Key, Value> implements ReadonlyMap<Key, Value> {
       else merged.set(key, value);
     }
     this.#changes = NO_CHANGES;
-    this.#base = merged;
+    this.#source = merged;
     return merged;
   }
 }

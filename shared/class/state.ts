@@ -106,6 +106,8 @@ export interface ClassState {
   readonly people: number;
   /** The evidence behind the marks. */
   readonly portfolio: Portfolio;
+  /** The scopes with work on a shelf, each with the length of the log when its shelf was written. No event changes this. */
+  readonly shelves: ReadonlyMap<string, number>;
   readonly marking: Marking;
   /** Days to keep finished games. Null: the server's setting applies. */
   readonly keepDays: number | null;
@@ -145,6 +147,7 @@ export const NO_CLASS: ClassState = {
   warmUp: NO_WARM_UP,
   people: 0,
   portfolio: new Map(),
+  shelves: new Map(),
   marking: NO_MARKING,
   keepDays: null,
   asks: [],
@@ -255,9 +258,9 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'erased': {
       const { session, due = false } = event;
       // Games deleted by hand vanish from the list. Games deleted by age stay in it, marked as gone.
-      const played = due
-        ? state.played.map((one) => (one.session === session ? { ...one, gone: true } : one))
-        : state.played.filter((one) => one.session !== session);
+      const index = state.played.findIndex((one) => one.session === session);
+      const game = state.played[index];
+      const played = game ? state.played.toSpliced(index, 1, ...(due ? [{ ...game, gone: true }] : [])) : state.played;
       // Deleting a record by hand also deletes its attempt and result.
       const attempts = due
         ? state.attempts

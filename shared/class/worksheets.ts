@@ -96,6 +96,8 @@ export function decideWorksheet(
   if (assignment === null || !('task' in assignment) || !sheet) return { ok: false, code: 'unknown-assignment' };
   if (!isTaking(assignment, now, extension)) return { ok: false, code: 'assignment-closed' };
   const { task } = assignment;
+  // A shelved worksheet is finished, and its questions are no longer in the state.
+  if (workIn(state.portfolio, { assignment: number }).get(person)?.shelved) return { ok: true, events: [] };
   const decision =
     command.type === 'solve'
       ? decideSolve(task, sheet, command)
@@ -143,6 +145,10 @@ export function worksheetScore(state: ClassState, task: Task, sheet: Worksheet):
     return { size, done, right: done, grade: Math.round((100 * done) / size) };
   }
   const work = workIn(state.portfolio, { assignment: sheet.assignment }).get(sheet.person) ?? NO_WORK;
+  if (work.shelved) {
+    const { answered: done, right, understanding: grade } = work.shelved;
+    return { size: task.count, done, right, grade };
+  }
   const { understanding, graded } = gradedMarks(work, task.count);
   const { size, answered: done, right } = graded;
   // Earlier releases took the mean of the concepts, times the share of the set that was answered.

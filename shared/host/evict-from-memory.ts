@@ -9,7 +9,8 @@ const BYTES = { empty: 16_000, army: 20_000, event: 300, listed: 600 };
 const IDS = 1 / 8;
 
 function weightOf(item: Room | Classroom): number {
-  if (!(item instanceof Room)) return BYTES.empty + 2 * item.size() + item.names.roster.length * BYTES.listed;
+  // A class holds its snapshot both as text and as state.
+  if (!(item instanceof Room)) return BYTES.empty + 4 * item.size() + item.names.roster.length * BYTES.listed;
   const events = item.held().reduce((sum, { length }) => sum + length, 0);
   return BYTES.empty + (item.game?.header.armies ?? 0) * BYTES.army + events * BYTES.event + item.size() * IDS;
 }

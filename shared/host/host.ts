@@ -101,6 +101,7 @@ export function createHost(deps: HostDeps): Host {
       rooms.stop();
       classes.stop();
       await commit.drained();
+      await Promise.all([...classes].map(({ archive }) => archive.settled()));
     },
   };
 }

@@ -5,13 +5,15 @@
 import { classStream, roomStream, rosterStream, sessionStream } from './base/stream-names.ts';
 import { KEEP_DAYS } from '../class/retention-days.ts';
 import type { ClassEvent } from '../class/events.ts';
+import type { Scope } from '../class/evidence.ts';
 import { hasUnstoredGrades } from '../class/marking.ts';
 import type { LegacyGrades } from '../class/meetings.ts';
+import { scopesOf } from '../class/shelves.ts';
 import type { ClassState } from '../class/state.ts';
 import type { RoomEvent } from '../room/events.ts';
 import type { Clock } from './base/clock.ts';
 import { inSteps } from './base/time-slicing.ts';
-import { classIn } from './class/classes.ts';
+import { readClass, removeCaches } from './class/snapshots.ts';
 import { DAY_MS, retentionOf, type DayLimits } from './class/retention-policy.ts';
 
 import type { Append, Store } from './base/store.ts';
@@ -37,6 +39,8 @@ interface Kept extends Pick<ClassState, 'code' | 'keepDays' | 'rooms' | 'played'
   readonly length: number;
   /** Its grades still depend on its games. */
   readonly isLegacy: boolean;
+  /** Each may have a shelf. */
+  readonly scopes: readonly Scope[];
 }
 
 /**
@@ -71,6 +75,8 @@ export async function deleteOld(options: RetentionOptions): Promise<readonly str
     const games = kind === 'class' ? (owners.get(stream)?.played ?? []) : [];
     const stays = games.map(({ session }) => sessionStream(session)).some((one) => streams.has(one) && !gone.has(one));
     if (stays || inUse().has(stream)) continue;
+    // The caches go first, because only the class's log leads to them.
+    if (kind === 'class') await removeCaches(store, name, owners.get(stream)?.scopes ?? []);
     await store.remove(stream);
     if (kind === 'class') await store.remove(rosterStream(name));
     deleted.push(stream);
@@ -104,11 +110,20 @@ async function classesIn(
   for (const stream of streams) {
     if (!stream.startsWith('class/')) continue;
     try {
-      const lines = (await store.read(stream)).flatMap((stretch) => stretch.lines);
-      const state = await classIn(lines, clock);
-      const { code, keepDays, rooms, attempts, played } = state;
-      const isLegacy = hasUnstoredGrades(state);
-      classes.push({ code, keepDays, rooms: [...rooms, ...attempts.keys()], played, length: lines.length, isLegacy });
+      const stored = await readClass({ store, clock }, stream.slice('class/'.length));
+      if (stored === null) continue;
+      const { state, length } = stored;
+      const { code, keepDays, played } = state;
+      const rooms = [...state.rooms, ...state.attempts.keys()];
+      classes.push({
+        code,
+        keepDays,
+        rooms,
+        played,
+        length,
+        isLegacy: hasUnstoredGrades(state),
+        scopes: scopesOf(state),
+      });
     } catch {
       complete = false;
     }
@@ -166,10 +181,8 @@ async function tell(
   }
   if (sessions.length === 0 || (await expire(code, sessions))) return;
   const events = sessions.map((session): ClassEvent => ({ type: 'erased', session, due: true }));
-  if (isLegacy) {
-    const log = (await store.read(classStream(code))).flatMap((stretch) => stretch.lines);
-    events.unshift({ type: 'legacy-graded', grades: await legacyGrades(await classIn(log, clock)) });
-  }
+  const legacy = isLegacy ? await readClass({ store, clock }, code) : null;
+  if (legacy !== null) events.unshift({ type: 'legacy-graded', grades: await legacyGrades(legacy.state) });
   const lines = events.map((event) => JSON.stringify(event));
   const append: Append = { stream: classStream(code), after: length, lines, commands: [], quiet: true };
   await store.commit([append]);

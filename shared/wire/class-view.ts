@@ -228,6 +228,7 @@ export interface DeskView {
   /** The `marks` request returns the marks. `changes` increases whenever they may have changed. */
   readonly marking: { readonly gradeBy: MarkKind; readonly changes: number };
   readonly keeping: Keeping;
+  readonly warnings: readonly LimitWarning[];
   readonly asks: readonly AskView[];
   /** Null outside a discussion. The `discussion` request returns the answer and the votes by name. */
   readonly discussion: DeskDiscussion | null;
@@ -326,3 +327,12 @@ export interface StudentView {
 export type ClassView = DeskView | StudentView;
 
 export type { RosterEntry, Guess, SeatPlace, Student, GroundTruth };
+
+/** A limit that the class is near, or has reached. `size` and `disk` are given in percent. */
+export interface LimitWarning {
+  readonly limit: 'size' | 'disk' | 'students' | 'assignments' | 'lessons' | 'attempts';
+  readonly used: number;
+  readonly most: number;
+  /** The assignment whose attempts are meant. */
+  readonly assignment?: number;
+}

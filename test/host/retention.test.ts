@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { classIn } from '../../shared/host/class/classes.ts';
+import { classIn } from '../../shared/host/class/snapshots.ts';
 import { LIMITS, limitsFrom } from '../../server/limits/limits.ts';
 import { systemClock } from '../../server/system/system-clock.ts';
 import { deleteOld, type RetentionOptions } from '../../shared/host/retention.ts';

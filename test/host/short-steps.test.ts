@@ -9,7 +9,7 @@ import { CLASS_DEFAULTS } from '../../shared/class/state.ts';
 import { GroupCommit } from '../../shared/host/base/group-commit.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import { NO_METRICS } from '../../shared/host/base/no-metrics.ts';
-import { classIn } from '../../shared/host/class/classes.ts';
+import { classIn } from '../../shared/host/class/snapshots.ts';
 import { Forks } from '../../shared/host/room/fork.ts';
 import { roomAsOfGame } from '../../shared/host/room/room-as-of-game.ts';
 import { gameHeader } from '../../shared/room/settings.ts';

@@ -81,7 +81,8 @@ export const ASSIGNMENT = {
       });
       if (refusal !== null) return refusal;
     }
-    return { ok: true, worksheet: worksheetView(classroom.state, assignment.task, find() ?? sheet) };
+    const state = await classroom.archive.recall({ assignment: number }, sheet.person);
+    return { ok: true, worksheet: worksheetView(state, assignment.task, find() ?? sheet) };
   }),
 
   results: asInstructor(async (classroom, { assignment }) => {

@@ -18,7 +18,7 @@ export const MARKS = {
   marks: asInstructor(async (classroom, { scope }) => {
     const sessions = sessionsIn(classroom.state, scope);
     await classroom.marker.catchUp(({ session }) => sessions.includes(session));
-    const { state } = classroom;
+    const state = await classroom.archive.recall(scope);
     const legacy = hasLegacyGrades(state, scope);
     const grades = legacy && 'meeting' in scope && { grades: await classroom.term.legacyGrades() };
     const marks = marksIn(state, scope, (person) => classroom.names.studentOf(person));
@@ -51,14 +51,15 @@ export const MARKS = {
     return { ok: true, gradebook: { ...book, rows } };
   },
 
-  evidence: ({ class: place }, { scope, who: handle }) => {
+  evidence: async ({ class: place }, { scope, who: handle }) => {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
     const record = classroom.names.recordOf(handle);
     const isOwn = record?.pseudonyms.includes(subscriber.who) === true && classroom.enrolment.isTrusted(subscriber.who);
     if (subscriber.who !== INSTRUCTOR && subscriber.who !== handle && !isOwn) return refused('not-instructor');
-    const who = record && handle.startsWith('r') ? (countedIn(marksIn(classroom.state, scope), record) ?? '') : handle;
-    return { ok: true, ...workView(classroom.state, scope, who) };
+    const state = await classroom.archive.recall(scope);
+    const who = record && handle.startsWith('r') ? (countedIn(marksIn(state, scope), record) ?? '') : handle;
+    return { ok: true, ...workView(state, scope, who) };
   },
 
   attemptEvidence: withClassCode(async (classroom, { token }) => {
@@ -66,12 +67,13 @@ export const MARKS = {
     if (attempt === null) return refused('bad-token');
     const { assignment, person, session } = attempt;
     await classroom.marker.catchUp((game) => game.session === session);
-    const work = workIn(classroom.state.portfolio, { assignment }).get(person) ?? NO_WORK;
+    const state = await classroom.archive.recall({ assignment }, person);
+    const work = workIn(state.portfolio, { assignment }).get(person) ?? NO_WORK;
     // Anybody can begin an attempt under a classmate's name, so an attempt shows only the marks that it earned itself.
     const isOwn = work.evidence.every(({ source }) =>
       source.kind === 'move' ? source.session === session : 'seed' in source && source.seed.startsWith(`${session} `),
     );
-    return { ok: true, work: isOwn ? workView(classroom.state, { assignment }, person) : null };
+    return { ok: true, work: isOwn ? workView(state, { assignment }, person) : null };
   }),
 } satisfies Partial<Handlers>;
 

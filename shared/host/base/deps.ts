@@ -21,6 +21,8 @@ export interface HostDeps {
   readonly metrics: HostMetrics;
   /** Addresses by which others in the same network reach this host. */
   readonly lan: () => readonly string[];
+  /** How much of the disk budget is in use, from 0 to 1. Only a server has one. */
+  readonly diskShare?: () => number;
 }
 
 export interface Ids {

@@ -103,6 +103,14 @@ export class EventStream<State, Event extends object, Shown = State> {
     this.#durable = this.#committing;
   }
 
+  /** Changes the pending and the shown values without an event. Values that were the same stay the same. */
+  replace(this: EventStream<State, Event>, change: (state: State) => State): void {
+    const committing = change(this.#committing);
+    this.#durable = this.#durable === this.#committing ? committing : change(this.#durable);
+    this.#pending = this.#pending === this.#committing ? committing : change(this.#pending);
+    this.#committing = committing;
+  }
+
   #push(line: string): void {
     this.#lines.push(line);
     this.#gathered += line.length;

@@ -11,6 +11,8 @@ import { takeTokens, type TokenBucket } from './token-bucket.ts';
 export interface Payer {
   readonly who: string;
   readonly times?: number;
+  /** Only the rate limit applies, so the append works even if the logs are full. */
+  readonly isEssential?: boolean;
 }
 
 export interface LogShares {
@@ -33,16 +35,24 @@ export class LogBudget {
   /** The buckets of people who have left. The next newcomer inherits the latest, so rejoining gains nothing. */
   readonly #left: TokenBucket[] = [];
   /** The unused part of each payer's reserved share. */
-  readonly #kept: Map<string, number>;
+  readonly #kept = new Map<string, number>();
   #people: ReadonlyMap<string, unknown> = new Map();
-  #size: number;
+  #size = 0;
 
   constructor(deps: Pick<HostDeps, 'clock' | 'limits'>, shares: LogShares) {
     this.#deps = deps;
     this.#shares = shares;
-    this.#size = shares.size;
-    const free = Math.max(0, shares.most - shares.size);
-    this.#kept = new Map(Object.entries(shares.kept ?? {}).map(([who, part]) => [who, part * free]));
+    this.restart(shares.size);
+  }
+
+  /** Starts again from this size, and divides what is free into shares. */
+  restart(size: number): void {
+    const { most, kept = {}, places } = this.#shares;
+    this.#size = size;
+    this.#kept.clear();
+    for (const [who, part] of Object.entries(kept)) this.#kept.set(who, part * Math.max(0, most - size));
+    const share = Math.max(0, this.#freeForAll(0)) / (2 * places);
+    for (const who of this.#people.keys()) this.#kept.set(who, share);
   }
 
   get size(): number {
@@ -60,10 +70,11 @@ export class LogBudget {
   }
 
   /** Why this payer cannot append now, or null. The last append may exceed the limit. The payer then waits longer. */
-  refusal({ who, times = 1 }: Payer, gathered: number): Refused | null {
+  refusal({ who, times = 1, isEssential = false }: Payer, gathered: number): Refused | null {
     this.#meet(gathered);
     const isOwn = (this.#kept.get(who) ?? 0) > 0;
-    if (this.isFull(gathered) || (!isOwn && this.#freeForAll(gathered) <= 0)) return refused('log-full');
+    const isFull = this.isFull(gathered) || (!isOwn && this.#freeForAll(gathered) <= 0);
+    if (isFull && !isEssential) return refused('log-full');
     const { limits, clock } = this.#deps;
     const perSecond = limits.logPerSecond * times;
     const bucket = this.#bucketOf(who, times);

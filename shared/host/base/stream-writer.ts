@@ -118,6 +118,11 @@ export class StreamWriter implements CommitWriter {
     if (payer !== null) this.#budget.pay(payer, size);
   }
 
+  /** Frees the ids of commands that are too old to be sent again. */
+  forget(ids: Iterable<string>): void {
+    for (const id of ids) this.#done.delete(id);
+  }
+
   /** Answers once all events decided so far are durable. */
   wait(answer: Answer): void {
     if (this.#outdated) {

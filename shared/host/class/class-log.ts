@@ -10,17 +10,11 @@ import { LogBudget, type Payer } from '../base/log-budget.ts';
 import type { Append } from '../base/store.ts';
 import { classStream } from '../base/stream-names.ts';
 import { StreamWriter, type Answer, type StreamOwner } from '../base/stream-writer.ts';
+import { ClassArchive } from './class-archive.ts';
 import type { ClassDeps } from './deps.ts';
+import type { StoredLog } from './snapshots.ts';
 
 export type Decision = ClassDecision | { readonly ok: false; readonly code: 'seen-too-much' };
-
-/** A log as loaded from the store. */
-export interface StoredLog {
-  readonly state: ClassState;
-  readonly length: number;
-  readonly size: number;
-  readonly commands: ReadonlySet<string>;
-}
 
 interface Listeners {
   /** Called after a change has become durable. */
@@ -51,23 +45,41 @@ const ENDS: ReadonlySet<Asked['type']> = new Set([
   'legacy-graded',
 ] as const);
 
+/** A full class must still let its people in, and let its instructor make space. These commands have only a rate limit. */
+const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
+  'relink',
+  'passphrase-set',
+  'rekey',
+  'return',
+  'went-home',
+  'next-meeting',
+  'drop-assignment',
+  'drop-lesson',
+  'drop-sheets',
+  'keep',
+] as const);
+
 /** Shares of the log that students cannot use up: one for the instructor, one for recording game starts. */
 const KEPT_FOR_TEACHING = { instructor: 1 / 4, play: 1 / 16 };
 
 /** Null if the command is free. */
 export function payerOf({ type }: Asked, payer: Payer): Payer | null {
-  return ENDS.has(type) ? null : payer;
+  return ENDS.has(type) ? null : { ...payer, isEssential: ESSENTIAL.has(type) };
 }
 
 export class ClassLog implements StreamOwner {
   readonly code: string;
   readonly writer: StreamWriter;
+  readonly archive: ClassArchive;
   readonly outdated: () => void;
   readonly #changed: Listeners['changed'];
   readonly #mostStudents: number;
   readonly #stream: EventStream<ClassState, ClassEvent>;
+  readonly #budget: LogBudget;
+  #committing: readonly Append[] = [];
 
-  constructor(code: string, deps: ClassDeps, { state, length, size, commands }: StoredLog, listeners: Listeners) {
+  constructor(code: string, deps: ClassDeps, stored: StoredLog, listeners: Listeners) {
+    const { state, length, commands } = stored;
     const { classLog: most, students: places } = deps.limits;
     const people = (): ClassState['students'] => this.decided.students;
     this.code = code;
@@ -75,8 +87,9 @@ export class ClassLog implements StreamOwner {
     this.#changed = listeners.changed;
     this.#mostStudents = places;
     this.#stream = new EventStream({ name: classStream(code), state, length, evolve: evolveClass, show: (now) => now });
-    const budget = new LogBudget(deps, { most, size, people, places, kept: KEPT_FOR_TEACHING });
-    this.writer = new StreamWriter(this, deps, budget, commands);
+    this.archive = new ClassArchive(this, deps, stored);
+    this.#budget = new LogBudget(deps, { most, size: this.archive.size, people, places, kept: KEPT_FOR_TEACHING });
+    this.writer = new StreamWriter(this, deps, this.#budget, commands);
   }
 
   /** The durable state. */
@@ -98,15 +111,29 @@ export class ClassLog implements StreamOwner {
   }
 
   take(): readonly Append[] {
-    return this.#stream.take();
+    this.#committing = this.#stream.take();
+    return this.#committing;
   }
 
   publish(): () => void {
     const before = this.state;
     this.#stream.publish();
+    for (const append of this.#committing) this.archive.add(append);
     return () => {
-      if (this.state !== before) this.#changed(before);
+      const { state } = this;
+      if (state !== before) this.#changed(before);
+      const isPause = state.meeting > before.meeting || state.assignments.length > before.assignments.length;
+      if (!this.writer.closed) void this.archive.save(isPause ? 'pause' : 'busy');
     };
+  }
+
+  trim(change: (state: ClassState) => ClassState): void {
+    this.#stream.replace(change);
+  }
+
+  shrunk(forgotten: readonly string[]): void {
+    this.#budget.restart(this.archive.size);
+    this.writer.forget(forgotten);
   }
 
   /** Runs a command that the class issues itself, or that results from a request with a token or passphrase. */

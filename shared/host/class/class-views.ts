@@ -19,7 +19,7 @@ import type { AdmissionRequests } from '../base/admission-requests.ts';
 import { protocolField } from '../../protocols.ts';
 
 /** What the views are built from. */
-interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled'> {
+interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stalled' | 'warnings'> {
   readonly state: ClassState;
   readonly names: ClassNames;
   readonly presence: ClassPresence;
@@ -64,6 +64,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     sheets: { collecting: state.sheets.collecting, count: state.sheets.byKey.size, changes: state.sheets.changes },
     marking: { gradeBy: state.marking.gradeBy, changes: state.marking.changes },
     keeping,
+    warnings: classroom.warnings,
     asks: state.asks.map((ask, i): AskView => ({
       ask: i + 1,
       rooms: ask.rooms,

@@ -1,26 +1,15 @@
 /** The registry of a host's classes. It creates classes and loads them from the store. */
 import { classStream, rosterStream } from '../base/stream-names.ts';
-import type { ClassEvent, ClassSettings } from '../../class/events.ts';
+import type { ClassSettings } from '../../class/events.ts';
 import type { PlanStep } from '../../class/plan.ts';
-import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../class/state.ts';
+import { CLASS_DEFAULTS } from '../../class/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
-import type { Clock } from '../base/clock.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
-import { inSteps } from '../base/time-slicing.ts';
 import { Registry } from '../base/registry.ts';
-import { sizeOf } from '../base/store.ts';
 import type { Room } from '../room/room.ts';
 import { Classroom, type ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
-
-/** A class, from the lines of its log. */
-export async function classIn(lines: readonly string[], clock: Pick<Clock, 'soon'>): Promise<ClassState> {
-  let state = NO_CLASS;
-  await inSteps(lines, clock, (line) => {
-    state = evolveClass(state, JSON.parse(line) as ClassEvent);
-  });
-  return state;
-}
+import { NO_LOG, readClass } from './snapshots.ts';
 
 export class Classes extends Registry<Classroom> {
   readonly #deps: ClassDeps;
@@ -85,15 +74,7 @@ export class Classes extends Registry<Classroom> {
     plan?: readonly PlanStep[],
   ): Promise<{ code: string } | Refused> {
     const code = await this.#deps.freeCode();
-    const past = {
-      state: NO_CLASS,
-      length: 0,
-      size: 0,
-      commands: new Set<string>(),
-      names: new Map(),
-      roster: new Map(),
-    };
-    const classroom = this.add(this.#build(code, past));
+    const classroom = this.add(this.#build(code, { ...NO_LOG, names: new Map(), roster: new Map() }));
     const refusal = await new Promise<Refused | null>((resolve) => {
       classroom.runInternal({ type: 'open', code, link, passphrase, settings, plan }, resolve);
     });
@@ -110,17 +91,18 @@ export class Classes extends Registry<Classroom> {
   }
 
   async #load(code: string): Promise<Classroom | null> {
-    const { store, clock } = this.#deps;
-    const stretches = await store.read(classStream(code));
-    if (stretches.length === 0) return null;
-    const lines = stretches.flatMap((stretch) => stretch.lines);
-    return this.#build(code, {
-      state: await classIn(lines, clock),
-      length: lines.length,
-      size: sizeOf(stretches),
-      commands: new Set(stretches.flatMap(({ commands }) => commands)),
+    const { store, limits } = this.#deps;
+    const stored = await readClass(this.#deps, code);
+    if (stored === null) return null;
+    const classroom = this.#build(code, {
+      ...stored,
       names: await store.names(classStream(code)),
       roster: await store.names(rosterStream(code)),
     });
+    // Without its snapshot, a class may count as full. Then its first request has to wait for the space.
+    const isShort = classroom.size() > limits.classLog / 2;
+    const saving = classroom.archive.save('pause');
+    if (isShort) await saving;
+    return classroom;
   }
 }

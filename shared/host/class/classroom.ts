@@ -13,7 +13,7 @@ import { everyStudent } from '../../class/meetings.ts';
 import { findGame, studentWith, type ClassState } from '../../class/state.ts';
 import { decideWorksheet, type Worksheet, type WorksheetCommand } from '../../class/worksheets.ts';
 import { refused } from '../../wire/refusal.ts';
-import type { ClassView, Keeping } from '../../wire/class-view.ts';
+import type { ClassView, Keeping, LimitWarning } from '../../wire/class-view.ts';
 import type { Running } from '../base/registry.ts';
 import type { Room } from '../room/room.ts';
 import type { HeldStream } from '../base/event-stream.ts';
@@ -23,6 +23,7 @@ import { AdmissionRequests } from '../base/admission-requests.ts';
 import { ClassPresence, INSTRUCTOR, type ClassViewer, type Who } from './class-presence.ts';
 import { ClassNames, type StoredNames } from './class-names.ts';
 import { ClassRooms } from './class-rooms.ts';
+import { limitWarnings } from './limit-warnings.ts';
 import { retentionOf } from './retention-policy.ts';
 import type { ClassDeps } from './deps.ts';
 import { Enrolment } from './enrolment.ts';
@@ -30,7 +31,9 @@ import { GameMarker } from './game-marker.ts';
 import { activityByGame } from './student-activity.ts';
 import { TermKeeper } from './term-keeper.ts';
 import { deskView, studentView } from './class-views.ts';
-import { ClassLog, payerOf, type Decision, type StoredLog } from './class-log.ts';
+import { ClassLog, payerOf, type Decision } from './class-log.ts';
+import type { ClassArchive } from './class-archive.ts';
+import type { StoredLog } from './snapshots.ts';
 import { Teaching } from './teaching.ts';
 
 /** A class as loaded from the store. */
@@ -92,6 +95,10 @@ export class Classroom implements Running {
     return this.#log.decided;
   }
 
+  get archive(): ClassArchive {
+    return this.#log.archive;
+  }
+
   /** The class was evicted from memory. */
   get gone(): boolean {
     return this.#log.writer.closed;
@@ -104,6 +111,10 @@ export class Classroom implements Running {
 
   get keeping(): Keeping {
     return retentionOf(this.state, this.#deps.limits);
+  }
+
+  get warnings(): readonly LimitWarning[] {
+    return limitWarnings(this.state, this.archive.size, this.#deps);
   }
 
   /** Milliseconds since 1970. */

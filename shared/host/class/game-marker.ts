@@ -1,6 +1,6 @@
 /** Marks the finished games of a class. The evidence goes into the class's log, so that it outlives the records. */
 import { activityByStudent } from '../../class/activity-by-person.ts';
-import { workIn, type EvidenceEvent, type Scope } from '../../class/evidence.ts';
+import { hasEvidence, workIn, type EvidenceEvent, type Scope } from '../../class/evidence.ts';
 import { evidenceIn, type PersonInGame } from '../../class/game-evidence.ts';
 import { isGradedByTicket } from '../../class/meetings.ts';
 import type { SessionRecord } from '../../game/record.ts';
@@ -112,7 +112,7 @@ export class GameMarker {
     const replied = partOf(record.header, 'teaching').gradeReplies?.(record, role, lesson, room.replies);
     const evidence = [...own.evidence, ...(replied?.evidence ?? [])];
     const acted = hasActed(role, record);
-    const isFirst = (workIn(portfolio, scope).get(who)?.evidence.length ?? 0) === 0;
+    const isFirst = !hasEvidence(workIn(portfolio, scope).get(who));
     return [
       ...(acted && isFirst && evidence.length > 0 ? [{ type: 'observed', scope, who, evidence } as const] : []),
       { type: 'participated', scope, who: [who], activity: 'homework', done: acted },

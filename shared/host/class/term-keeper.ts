@@ -55,6 +55,7 @@ export class TermKeeper {
     const { store, wallTime } = this.#deps;
     const last = await store.lastAt(classStream(this.#log.code));
     if (last !== null && wallTime() - last > DAY_MS) await this.record({ type: 'visited' });
+    await this.#log.archive.save('pause');
   }
 
   async legacyGrades(): Promise<LegacyGrades> {

@@ -1,0 +1,124 @@
+/**
+ * Settled work leaves the state of a class for a shelf, one for each meeting and assignment. Only requests for its details
+ * need it again. Unfinished homework stays in the state, because a deadline can always be extended.
+ */
+import { assignmentIn } from './assignments.ts';
+import { firstAttempts, scopeKey, workIn, type Scope, type Work } from './evidence.ts';
+import { marksOf } from './marks.ts';
+import { withEntry } from './persistent-map.ts';
+import type { Quizzes } from './quiz.ts';
+import type { ClassState } from './state.ts';
+import { worksheetScore } from './worksheets.ts';
+
+export interface Shelf {
+  /** By student or person. */
+  readonly work: ReadonlyMap<string, Work>;
+  readonly quizzes: Quizzes;
+}
+
+export const EMPTY_SHELF: Shelf = { work: new Map(), quizzes: new Map() };
+
+export function scopesOf({ meeting, assignments }: Pick<ClassState, 'meeting' | 'assignments'>): readonly Scope[] {
+  return [
+    ...Array.from({ length: meeting }, (_, i) => ({ meeting: i + 1 })),
+    ...assignments.map((_, i) => ({ assignment: i + 1 })),
+  ];
+}
+
+/** What is ready for a scope's shelf. The previous meeting stays, because the current one and its homework build on it. */
+export function settledIn(state: ClassState, scope: Scope): Shelf | null {
+  if ('meeting' in scope && scope.meeting >= state.meeting - 1) return null;
+  const isSettled = ([who, own]: readonly [string, Work]) => 'meeting' in scope || isFinal(state, scope, who, own);
+  const work = new Map([...workIn(state.portfolio, scope)].filter(isSettled));
+  if (work.size === 0) return null;
+  const quizzes = [...state.quizzes].filter(([id]) => {
+    const { key, who } = ownerOf(id);
+    return key === scopeKey(scope) && ('meeting' in scope || work.has(who));
+  });
+  return { work, quizzes: new Map(quizzes) };
+}
+
+/** Adds newly settled work to a shelf. Adding the same work again changes nothing. */
+export function stocked({ deleted }: ClassState, shelf: Shelf, settled: Shelf): Shelf {
+  const work = new Map(shelf.work);
+  for (const [who, own] of settled.work) work.set(who, joined(work.get(who), own));
+  return {
+    work: new Map([...work].filter(([who]) => !deleted.has(who))),
+    quizzes: new Map([...shelf.quizzes, ...settled.quizzes].filter(([id]) => !deleted.has(ownerOf(id).who))),
+  };
+}
+
+/** Removes what is now on the shelf, which was written when the log had `length` lines. Work that has changed since stays. */
+export function withoutShelved(state: ClassState, scope: Scope, settled: Shelf, length: number): ClassState {
+  const work = new Map(workIn(state.portfolio, scope));
+  for (const [who, own] of work) {
+    if (settled.work.get(who) !== own) continue;
+    if ('meeting' in scope) work.delete(who);
+    else work.set(who, { evidence: [], activities: own.activities, shelved: summaryOf(state, scope, who, own) });
+  }
+  const key = scopeKey(scope);
+  return {
+    ...state,
+    portfolio: withEntry(state.portfolio, key, work),
+    quizzes: new Map([...state.quizzes].filter(([id]) => !settled.quizzes.has(id))),
+    shelves: withEntry(state.shelves, key, length),
+  };
+}
+
+/** The state with all the work of this scope. */
+export function withShelf(state: ClassState, scope: Scope, shelf: Shelf): ClassState {
+  const own = workIn(state.portfolio, scope);
+  const all = stocked(state, shelf, { work: own, quizzes: state.quizzes });
+  // Homework keeps its place in the state, and so its order.
+  const work = 'meeting' in scope ? all.work : new Map([...own].map(([who, one]) => [who, all.work.get(who) ?? one]));
+  return { ...state, portfolio: withEntry(state.portfolio, scopeKey(scope), work), quizzes: all.quizzes };
+}
+
+/** Drops what nothing reads any more: past meetings' votes, closed rooms' missions, and deleted students' questions. */
+export function withoutLeftovers(state: ClassState): ClassState {
+  const none = new Map<string, string>();
+  return {
+    ...state,
+    quizzes: new Map([...state.quizzes].filter(([id]) => !state.deleted.has(ownerOf(id).who))),
+    missions: new Map([...state.missions].filter(([room]) => state.rooms.includes(room))),
+    discussions: state.discussions.map((one) =>
+      one.meeting < state.meeting ? { ...one, first: none, second: none } : one,
+    ),
+  };
+}
+
+/** No more evidence can follow: a lesson counts only the first attempt, and a worksheet ends with its last question. */
+function isFinal(state: ClassState, scope: { readonly assignment: number }, who: string, work: Work): boolean {
+  if (work.evidence.length === 0) return false;
+  const assignment = assignmentIn(state, scope.assignment);
+  if (assignment === null || !('task' in assignment) || assignment.task.kind !== 'questions') return true;
+  return summaryOf(state, scope, who, work).answered >= assignment.task.count;
+}
+
+function summaryOf(state: ClassState, scope: { readonly assignment: number }, who: string, work: Work) {
+  const assignment = assignmentIn(state, scope.assignment);
+  const sheet = state.worksheets.get(scope.assignment)?.get(who);
+  if (assignment === null || !('task' in assignment) || sheet === undefined) {
+    const right = work.evidence.filter((one) => one.right).length;
+    return { understanding: marksOf(work).understanding, answered: work.evidence.length, right };
+  }
+  const { grade, done, right } = worksheetScore(state, assignment.task, sheet);
+  return { understanding: grade, answered: done, right };
+}
+
+/** A game that could not be read at first is marked late, so a meeting's work can be partly on the shelf. */
+function joined(shelved: Work | undefined, own: Work): Work {
+  if (shelved === undefined) return own;
+  const done = Object.entries(shelved.activities).filter(([, tookPart]) => tookPart);
+  return {
+    evidence: firstAttempts(shelved.evidence, own.evidence),
+    activities: { ...shelved.activities, ...own.activities, ...Object.fromEntries(done) },
+  };
+}
+
+/** Reads a quiz's id, such as `ticket-3-s12`. */
+function ownerOf(quiz: string): { readonly key: string; readonly who: string } {
+  const [purpose, text, who = ''] = quiz.split('-');
+  const number = Number(text);
+  return { key: scopeKey(purpose === 'homework' ? { assignment: number } : { meeting: number }), who };
+}

@@ -1,0 +1,197 @@
+/** Keeps a class quick to open: it shelves settled work, takes snapshots, and fetches shelved work on request. */
+import { scopeKey, workIn, type Scope } from '../../class/evidence.ts';
+import {
+  EMPTY_SHELF,
+  scopesOf,
+  settledIn,
+  stocked,
+  withoutLeftovers,
+  withoutShelved,
+  withShelf,
+  type Shelf,
+} from '../../class/shelves.ts';
+import type { ClassState } from '../../class/state.ts';
+import { sizeOf, type Append } from '../base/store.ts';
+import type { ClassDeps } from './deps.ts';
+import {
+  readShelf,
+  replayClass,
+  writeShelf,
+  writeSnapshot,
+  type Snapshot,
+  type StoredLog,
+  type StoredShelf,
+} from './snapshots.ts';
+
+/**
+ * A snapshot is worth its cost once the log after it has `least` characters and `share` of the last snapshot's. The bar is
+ * lower at a pause, such as the end of a meeting, because the class will probably be opened from there.
+ */
+const WORTH = { busy: { least: 512 * 1024, share: 1 / 2 }, pause: { least: 32 * 1024, share: 1 / 32 } };
+/** Folding a line takes as long as reading this many characters. */
+const LINE = 200;
+/** The whole log may be this many times `classLog`. It must fit into memory whenever a cache has to be rebuilt. */
+const WHOLE_LOG = 16;
+/** The command ids that outlive a snapshot: the latest of all, and the latest of each sender. */
+const IDS = { all: 500, student: 8, instructor: 200 };
+const SHELVES_IN_MEMORY = 3;
+
+interface ArchivedLog {
+  readonly code: string;
+  readonly state: ClassState;
+  /** Applies a change that no request can notice to the durable state, and to the decided one. */
+  readonly trim: (change: (state: ClassState) => ClassState) => void;
+  /** Called after a snapshot, with the command ids that it dropped. */
+  readonly shrunk: (forgotten: readonly string[]) => void;
+}
+
+export class ClassArchive {
+  readonly #log: ArchivedLog;
+  readonly #deps: Pick<ClassDeps, 'store' | 'clock' | 'limits' | 'log'>;
+  /** The end of the durable log. */
+  #end: Omit<Snapshot, 'state' | 'commands'>;
+  #commands: string[];
+  #covered: StoredLog['covered'];
+  /** Where the last attempt at a snapshot began, so that one that fails is not repeated at once. */
+  #tried: Pick<Snapshot, 'length' | 'size'>;
+  /** Writes and rebuilds run one at a time. */
+  #queue: Promise<unknown> = Promise.resolve();
+  #isDue = false;
+  readonly #shelves = new Map<string, StoredShelf>();
+
+  constructor(log: ArchivedLog, deps: ClassDeps, { length, size, last, commands, covered }: StoredLog) {
+    this.#log = log;
+    this.#deps = deps;
+    this.#end = { length, size, last };
+    this.#commands = [...commands];
+    this.#covered = covered;
+    this.#tried = covered;
+  }
+
+  /** The characters that count against `classLog`: those that are read to open the class. */
+  get size(): number {
+    const { size } = this.#end;
+    return Math.max(this.#covered.bulk + size - this.#covered.size, Math.round(size / WHOLE_LOG));
+  }
+
+  /** Notes an append that has become durable. */
+  add(append: Append): void {
+    const { length, size, last } = this.#end;
+    this.#end = {
+      length: length + append.lines.length,
+      size: size + sizeOf([append]),
+      last: append.lines.at(-1) ?? last,
+    };
+    for (const id of append.commands) this.#commands.push(id);
+  }
+
+  /** Takes a snapshot if that is worth it. Never rejects: without the snapshot, the class only opens more slowly. */
+  async save(when: keyof typeof WORTH): Promise<void> {
+    const { limits, log } = this.#deps;
+    const { least, share } = WORTH[when];
+    const since = when === 'pause' ? this.#covered : this.#tried;
+    const tail = this.#end.size - since.size;
+    const cost = tail + LINE * (this.#end.length - since.length);
+    const isWorth = cost >= Math.max(least, share * this.#covered.bulk) || tail > limits.classLog / 8;
+    if (isWorth && !this.#isDue) {
+      this.#isDue = true;
+      void this.#inTurn(async () => {
+        await this.#save().catch((error: unknown) => {
+          log.warn({ error, class: this.#log.code }, 'failed to store a snapshot of a class');
+        });
+        this.#isDue = false;
+      });
+    }
+    await this.settled();
+  }
+
+  /** Resolves once nothing is being written. */
+  async settled(): Promise<void> {
+    await this.#queue;
+  }
+
+  /** The durable state, with the shelved work of this scope. `who`: only this one's work is needed. */
+  async recall(scope: Scope, who?: string): Promise<ClassState> {
+    const key = scopeKey(scope);
+    // More may be shelved during the wait, so each round looks at the state again.
+    for (let shelf = this.#shelves.get(key); ; shelf = await this.#inTurn(() => this.#shelf(scope))) {
+      const { state } = this.#log;
+      const length = state.shelves.get(key);
+      const isAtHand = who !== undefined && 'assignment' in scope && !workIn(state.portfolio, scope).get(who)?.shelved;
+      if (length === undefined || isAtHand) return state;
+      if (shelf !== undefined && shelf.length >= length) return withShelf(state, scope, shelf);
+    }
+  }
+
+  #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
+    const result = this.#queue.then(work);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+
+  /** Shelves are written first. After a crash, the old snapshot still holds their work, and shelves it again. */
+  async #save(): Promise<void> {
+    const { store } = this.#deps;
+    const { code } = this.#log;
+    this.#tried = this.#end;
+    for (const scope of scopesOf(this.#log.state)) {
+      const { state } = this.#log;
+      const { length } = this.#end;
+      const settled = settledIn(state, scope);
+      if (settled === null) continue;
+      const before: Shelf = state.shelves.has(scopeKey(scope)) ? await this.#shelf(scope) : EMPTY_SHELF;
+      await writeShelf(store, code, scope, { ...stocked(state, before, settled), length });
+      this.#shelves.delete(scopeKey(scope));
+      this.#log.trim((now) => withoutShelved(now, scope, settled, length));
+    }
+    this.#log.trim(withoutLeftovers);
+    const end = this.#end;
+    const commands = recentOf(this.#commands);
+    const kept = new Set(commands);
+    const forgotten = this.#commands.filter((id) => !kept.has(id));
+    this.#commands = [...commands];
+    const bulk = await writeSnapshot(store, code, { ...end, state: this.#log.state, commands });
+    this.#covered = { length: end.length, size: end.size, bulk };
+    this.#log.shrunk(forgotten);
+  }
+
+  /** A shelf that is older than the state expects was overwritten by a server that had fallen behind. */
+  async #shelf(scope: Scope): Promise<StoredShelf> {
+    const key = scopeKey(scope);
+    const isCurrent = (one?: StoredShelf | null): one is StoredShelf =>
+      (one?.length ?? -1) >= (this.#log.state.shelves.get(key) ?? 0);
+    const held = this.#shelves.get(key);
+    const found = isCurrent(held) ? held : await readShelf(this.#deps.store, this.#log.code, scope);
+    const shelf = isCurrent(found) ? found : await this.#rebuild(scope);
+    this.#shelves.delete(key);
+    this.#shelves.set(key, shelf);
+    for (const old of [...this.#shelves.keys()].slice(0, -SHELVES_IN_MEMORY)) this.#shelves.delete(old);
+    return shelf;
+  }
+
+  async #rebuild(scope: Scope): Promise<StoredShelf> {
+    const { store, log } = this.#deps;
+    const { code } = this.#log;
+    const whole = await replayClass(this.#deps, code);
+    if (whole === null || whole.length < (this.#log.state.shelves.get(scopeKey(scope)) ?? 0))
+      throw new Error(`the log of class ${code} has been deleted or cut short`);
+    const { state, length } = whole;
+    const shelf = { ...stocked(state, EMPTY_SHELF, settledIn(state, scope) ?? EMPTY_SHELF), length };
+    await writeShelf(store, code, scope, shelf).catch((error: unknown) => {
+      log.warn({ error, class: code }, 'failed to store a shelf of a class');
+    });
+    return shelf;
+  }
+}
+
+/** An id begins with its sender. A client resends only the few commands whose answers it has not received. */
+function recentOf(ids: readonly string[]): readonly string[] {
+  const counts = new Map<string, number>();
+  const isRecent = (id: string, age: number): boolean => {
+    const [sender = ''] = id.split(':', 1);
+    const count = (counts.get(sender) ?? 0) + 1;
+    counts.set(sender, count);
+    return age < IDS.all || count <= (sender === 'instructor' ? IDS.instructor : IDS.student);
+  };
+  return ids.toReversed().filter(isRecent).toReversed();
+}

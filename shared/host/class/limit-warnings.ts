@@ -1,0 +1,40 @@
+/** The limits that a class is approaching, for its dashboard. */
+import { assignmentIn, attemptsAt, MOST_ASSIGNMENTS, MOST_ATTEMPTS } from '../../class/assignments.ts';
+import { MOST_LESSONS } from '../../class/decide.ts';
+import type { ClassState } from '../../class/state.ts';
+import type { LimitWarning } from '../../wire/class-view.ts';
+import type { HostDeps } from '../base/deps.ts';
+
+const NEAR = 0.8;
+/** A class fills at the start of term and then hardly grows. */
+const NEAR_FOR_STUDENTS = 0.9;
+
+/** `size`: the characters that count against `classLog`. */
+export function limitWarnings(
+  state: ClassState,
+  size: number,
+  { limits, diskShare }: Pick<HostDeps, 'limits' | 'diskShare'>,
+): readonly LimitWarning[] {
+  const kept = state.assignments.flatMap((_, i) => (assignmentIn(state, i + 1) === null ? [] : [i + 1]));
+  const percent = (share: number) => ({ used: Math.min(100, Math.floor(100 * share)), most: 100 });
+  const all: readonly LimitWarning[] = [
+    { limit: 'size', ...percent(size / limits.classLog) },
+    { limit: 'disk', ...percent(diskShare?.() ?? 0) },
+    { limit: 'students', used: state.students.size + state.absent.size, most: limits.students },
+    { limit: 'assignments', used: kept.length, most: MOST_ASSIGNMENTS },
+    { limit: 'lessons', used: state.lessons.size, most: MOST_LESSONS },
+    ...kept
+      .filter((assignment) => assignmentIn(state, assignment)?.open)
+      .map((assignment) => ({
+        limit: 'attempts' as const,
+        assignment,
+        used: begun(state, assignment),
+        most: MOST_ATTEMPTS,
+      })),
+  ];
+  return all.filter(({ limit, used, most }) => used >= most * (limit === 'students' ? NEAR_FOR_STUDENTS : NEAR));
+}
+
+function begun(state: ClassState, assignment: number): number {
+  return state.worksheets.get(assignment)?.size ?? attemptsAt(state, assignment).length;
+}

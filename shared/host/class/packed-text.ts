@@ -1,0 +1,78 @@
+/**
+ * Writes a value that contains maps and sets as lines of JSON, and reads it back. Each large map has a line of its own,
+ * which is parsed only when the map is first used. Most of a term's past is never used before the class is closed again.
+ */
+import { isMap, lazyMap } from '../../class/persistent-map.ts';
+
+/** A map with fewer characters than this stays within its parent's line. */
+const LEAST_LINE = 1024;
+
+/** Everything on the way to a map or set is wrapped, so reading can skip all other data. */
+type Wrapped =
+  | { readonly $: 'map'; readonly entries: readonly (readonly [unknown, unknown])[] }
+  | { readonly $: 'line'; readonly line: number; readonly size: number }
+  | { readonly $: 'set'; readonly values: readonly unknown[] }
+  | { readonly $: 'parent'; readonly of: object };
+
+/** Maps never change, so a map that was read or written before has the same line again. */
+const LINES = new WeakMap<object, string>();
+
+export function pack(value: object): string {
+  const lines: string[] = [];
+  const wrap = (one: unknown): unknown => {
+    if (typeof one !== 'object' || one === null) return one;
+    if (one instanceof Set) return { $: 'set', values: [...one] } satisfies Wrapped;
+    if (isMap(one)) return wrapMap(one);
+    const of = withChildren(one, wrap);
+    return of === one ? one : ({ $: 'parent', of } satisfies Wrapped);
+  };
+  const wrapMap = (map: ReadonlyMap<unknown, unknown>): Wrapped => {
+    let line = LINES.get(map);
+    if (line === undefined) {
+      const before = lines.length;
+      const entries = [...map].map(([key, one]) => [key, wrap(one)] as const);
+      // A line refers to no other line, so that it can be used again.
+      line = lines.length === before ? JSON.stringify(entries) : '';
+      if (line.length < LEAST_LINE) return { $: 'map', entries };
+      LINES.set(map, line);
+    }
+    return { $: 'line', line: lines.push(line), size: map.size };
+  };
+  const first = JSON.stringify(wrap(value));
+  return [first, ...lines].join('\n');
+}
+
+export function unpack(text: string): unknown {
+  const lines = text.split('\n');
+  return unwrap(JSON.parse(lines[0] ?? ''), lines);
+}
+
+function unwrap(value: unknown, lines: readonly string[]): unknown {
+  if (typeof value !== 'object' || value === null || !('$' in value)) return value;
+  const wrapped = value as Wrapped;
+  if (wrapped.$ === 'set') return new Set(wrapped.values);
+  if (wrapped.$ === 'parent') return withChildren(wrapped.of, (child) => unwrap(child, lines));
+  if (wrapped.$ === 'map') return mapOf(wrapped.entries, lines);
+  const line = lines[wrapped.line] ?? '';
+  const map = lazyMap(wrapped.size, () => mapOf(JSON.parse(line) as [unknown, unknown][], []));
+  LINES.set(map, line);
+  return map;
+}
+
+function mapOf(entries: readonly (readonly [unknown, unknown])[], lines: readonly string[]): Map<unknown, unknown> {
+  const map = new Map<unknown, unknown>();
+  for (const [key, value] of entries) map.set(key, unwrap(value, lines));
+  return map;
+}
+
+/** Returns the same array or object if no child has changed. */
+function withChildren(parent: object, change: (child: unknown) => unknown): object {
+  let copy: object | null = null;
+  for (const [key, child] of Object.entries(parent)) {
+    const changed = change(child);
+    if (changed === child) continue;
+    copy ??= Array.isArray(parent) ? [...(parent as unknown[])] : { ...parent };
+    Reflect.set(copy, key, changed);
+  }
+  return copy ?? parent;
+}

@@ -1,0 +1,136 @@
+/**
+ * Reads a class from its snapshot and the lines that follow it. The log remains the only truth. Snapshots and shelves are
+ * caches, so whatever is missing, damaged or of another version is computed from the log again (ADR 33).
+ */
+import type { ClassEvent } from '../../class/events.ts';
+import { scopeKey, type Scope } from '../../class/evidence.ts';
+import type { Shelf } from '../../class/shelves.ts';
+import { evolveClass, NO_CLASS, type ClassState } from '../../class/state.ts';
+import type { Clock } from '../base/clock.ts';
+import { sizeOf, type Store, type Stretch } from '../base/store.ts';
+import { classStream, shelfStream, snapshotStream } from '../base/stream-names.ts';
+import { inSteps } from '../base/time-slicing.ts';
+import { pack, unpack } from './packed-text.ts';
+
+/** Raise the number whenever the same log would fold to another state, or be shelved in another way. */
+const VERSION = `1 ${Object.keys(NO_CLASS).join(' ')}`;
+/** Characters in one stored row. SQLite reads a whole row of names to compare its key, so a huge row slows every search. */
+const ROW = 16 * 1024;
+
+export interface Reader {
+  readonly store: Store;
+  readonly clock: Pick<Clock, 'soon'>;
+}
+
+export interface Snapshot {
+  readonly state: ClassState;
+  /** The lines of the log that it covers, and their characters. */
+  readonly length: number;
+  readonly size: number;
+  /** The last of those lines. A log that was cut short by a repair no longer has it. */
+  readonly last: string;
+  /** The ids of recent commands, which a client may send again. */
+  readonly commands: readonly string[];
+}
+
+/** A class at the end of its log. */
+export interface StoredLog extends Snapshot {
+  /** The part of the log that the stored snapshot covers, and that snapshot's own characters. */
+  readonly covered: { readonly length: number; readonly size: number; readonly bulk: number };
+}
+
+export const NO_LOG: StoredLog = {
+  ...{ state: NO_CLASS, length: 0, size: 0, last: '', commands: [] },
+  covered: { length: 0, size: 0, bulk: 0 },
+};
+
+/** A class, from the lines of its log that follow `state`. */
+export async function classIn(lines: readonly string[], clock: Reader['clock'], state = NO_CLASS): Promise<ClassState> {
+  let now = state;
+  await inSteps(lines, clock, (line) => {
+    now = evolveClass(now, JSON.parse(line) as ClassEvent);
+  });
+  return now;
+}
+
+/** Null if there is no such class. */
+export async function readClass(reader: Reader, code: string): Promise<StoredLog | null> {
+  const { store } = reader;
+  const cached = await readCache<Snapshot>(store, snapshotStream(code));
+  if (cached !== null) {
+    const { value: snapshot, bulk } = cached;
+    const { length, size, last } = snapshot;
+    const stretches = await store.read(classStream(code), length - 1);
+    const [seam, ...lines] = stretches.flatMap((one) => one.lines.slice(Math.max(0, length - 1 - one.after)));
+    const commands = stretches.flatMap((one) => (one.after + one.lines.length > length ? one.commands : []));
+    const from = { ...snapshot, covered: { length, size, bulk } };
+    if (seam === last) return continued(reader, from, { after: length, lines, commands });
+  }
+  return replayClass(reader, code);
+}
+
+/** Ignores the snapshot, so all work is in the state. */
+export async function replayClass(reader: Reader, code: string): Promise<StoredLog | null> {
+  const stretches = await reader.store.read(classStream(code));
+  if (stretches.length === 0) return null;
+  const [lines, commands] = [stretches.flatMap((one) => one.lines), stretches.flatMap((one) => one.commands)];
+  return continued(reader, NO_LOG, { after: 0, lines, commands });
+}
+
+async function continued({ clock }: Reader, from: StoredLog, tail: Stretch): Promise<StoredLog> {
+  return {
+    state: await classIn(tail.lines, clock, from.state),
+    length: from.length + tail.lines.length,
+    size: from.size + sizeOf([tail]),
+    last: tail.lines.at(-1) ?? from.last,
+    commands: from.commands.concat(tail.commands),
+    covered: from.covered,
+  };
+}
+
+/** Resolves to the snapshot's characters. */
+export function writeSnapshot(store: Store, code: string, snapshot: Snapshot): Promise<number> {
+  return writeCache(store, snapshotStream(code), snapshot);
+}
+
+/** `length`: the lines that the log had when the shelf was written. */
+export type StoredShelf = Shelf & { readonly length: number };
+
+export async function readShelf(store: Store, code: string, scope: Scope): Promise<StoredShelf | null> {
+  return (await readCache<StoredShelf>(store, shelfStream(code, scopeKey(scope))))?.value ?? null;
+}
+
+export async function writeShelf(store: Store, code: string, scope: Scope, shelf: StoredShelf): Promise<void> {
+  await writeCache(store, shelfStream(code, scopeKey(scope)), shelf);
+}
+
+export async function removeCaches(store: Store, code: string, scopes: readonly Scope[]): Promise<void> {
+  await store.remove(snapshotStream(code));
+  for (const scope of scopes) await store.remove(shelfStream(code, scopeKey(scope)));
+}
+
+/** A cache is stored as the names of a stream without lines, because every store can replace those atomically. */
+async function writeCache(store: Store, stream: string, value: { readonly length: number }): Promise<number> {
+  // A row must not end in the middle of a character.
+  const text = pack(value).replaceAll(/[\ud800-\udfff]/g, (half) => `\\u${half.charCodeAt(0).toString(16)}`);
+  // A repair may find rows of two different writes, so the keys say which write they belong to.
+  const stamp = `${value.length}/${text.length}`;
+  const rows = new Map([['head', `${stamp} ${VERSION}`]]);
+  for (let at = 0; at < text.length; at += ROW) rows.set(`${stamp}/${at}`, text.slice(at, at + ROW));
+  await store.setNames(stream, rows);
+  return text.length;
+}
+
+/** Null unless it is whole. A store leaves out a row whose checksum is wrong. */
+async function readCache<Value>(store: Store, stream: string): Promise<{ value: Value; bulk: number } | null> {
+  try {
+    const rows = await store.names(stream);
+    const [stamp = ''] = rows.get('head')?.split(' ', 1) ?? [];
+    if (rows.get('head') !== `${stamp} ${VERSION}`) return null;
+    const bulk = Number(stamp.split('/')[1]);
+    const text = Array.from({ length: Math.ceil(bulk / ROW) }, (_, i) => rows.get(`${stamp}/${i * ROW}`)).join('');
+    return text.length === bulk ? { value: unpack(text) as Value, bulk } : null;
+  } catch {
+    return null;
+  }
+}
