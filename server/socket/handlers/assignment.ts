@@ -1,8 +1,8 @@
 /** Handlers for assignments: for anyone with an assignment's link, and for its instructor. */
 import { assignmentIn, attemptWith } from '../../../shared/class/assignments.ts';
-import { recordsIn, type StudentRecord } from '../../../shared/class/records.ts';
+import { nameIn, recordsIn, type StudentRecord } from '../../../shared/class/records.ts';
 import { extensionOf } from '../../../shared/class/term-marks.ts';
-import { labelOf, type Caller } from '../../../shared/host/class/attempts.ts';
+import { type Caller } from '../../../shared/host/class/attempts.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { worksheetView, worksheetWith } from '../../../shared/class/worksheets.ts';
 import { assignmentCard, attemptViews, worksheetResults } from '../../../shared/host/class/assignment-views.ts';
@@ -27,7 +27,7 @@ export const ASSIGNMENT = {
       ok: true,
       assignment: {
         ...card,
-        ...(record && { name: labelOf(record, names) }),
+        ...(record && { name: names.of(classroom.whoHas(hashOf(as ?? '')) ?? '') ?? nameIn(record, names.of) ?? '' }),
         ...(state.linksOnly && { linksOnly: true }),
         ...(!card.open && recordsIn(names.register).some(isExtended) && { extended: true }),
       },

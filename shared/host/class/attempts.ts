@@ -165,7 +165,7 @@ export class Attempts {
 
   #holder(id: RecordId): Newcomer | Refused {
     const record = this.#names.recordOf(id);
-    return record === null ? refused('bad-token') : { name: labelOf(record, this.#names), record };
+    return record === null ? refused('bad-token') : { name: nameIn(record, this.#names.of) ?? id, record };
   }
 
   #introduced(introduction: Exclude<Caller, { record: RecordId }>): Newcomer | Refused {
@@ -283,9 +283,4 @@ export class Attempts {
       });
     }
   }
-}
-
-/** What the student has called themselves. The roster's name is a last resort, because an id may have led here. */
-export function labelOf(record: StudentRecord, { of }: ClassNames): string {
-  return nameIn({ ...record, listed: null }, of) ?? record.id;
 }

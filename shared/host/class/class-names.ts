@@ -56,6 +56,11 @@ export class ClassNames {
     this.#rows = roster;
     this.#register = registerIn(roster, pseudonymsIn(state), this.of);
     this.#changes = deps.wallTime();
+    // The server may have stopped between logging a deletion and erasing the names.
+    const overdue = [...state.deleted].filter((who) => names.has(who) || this.recordOf(who) !== null);
+    this.forget(overdue).catch((error: unknown) => {
+      deps.log.error({ error, class: code }, 'failed to delete a name');
+    });
   }
 
   get register(): Register {
@@ -127,6 +132,7 @@ export class ClassNames {
 
   /** Deletes these pseudonyms' names, and takes them out of their records. Memory changes at once. */
   async forget(who: readonly string[]): Promise<void> {
+    if (who.length === 0) return;
     for (const one of who) this.#given.delete(one);
     this.#register = withoutPseudonyms(this.#register, who);
     for (const one of who) await this.set(one, null);
