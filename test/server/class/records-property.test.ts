@@ -84,8 +84,11 @@ class Model {
       expect(await term.book()).toEqual(before);
     },
     upload: async () => {
-      const chosen = this.dice.shuffle(this.students).slice(this.dice.pick([0, 0, 1, 3, 5]));
-      const entries = chosen.map(({ id, name }) => entry(name, id, this.dice.pick([null, `${id}@x.edu`, 'office@x.edu'])));
+      const chosen = this.dice.shuffled(this.students).slice(this.dice.pick([0, 0, 1, 3, 5]));
+      // Some share an address, but never two namesakes: that would look like one student whose id was corrected.
+      const entries = chosen.map(({ id, name }) =>
+        entry(name, id, this.dice.pick([null, `${id}@x.edu`, Number(id) % 2 ? 'office@x.edu' : null])),
+      );
       await this.term.upload(entries, this.dice.pick(['add', 'replace'] as const));
     },
     override: async (student: Student) => {
@@ -117,7 +120,10 @@ class Model {
     const pseudonyms = book.rows.flatMap(({ aliases }) => aliases.map(({ who }) => who));
     expect(pseudonyms.toSorted(), 'each pseudonym is in one row').toEqual([...this.owners.keys()].sort());
     for (const row of book.rows) {
-      const ids = new Set([...row.aliases.map(({ who }) => this.owners.get(who)?.id), ...(row.id === null ? [] : [row.id])]);
+      const ids = new Set([
+        ...row.aliases.map(({ who }) => this.owners.get(who)?.id),
+        ...(row.id === null ? [] : [row.id]),
+      ]);
       expect(ids.size, `${row.name} is one student`).toBe(1);
       for (const [i, { id }] of book.columns.entries()) {
         const own = row.aliases.flatMap(({ who }) => this.earned.get(id)?.get(who) ?? []);
@@ -130,7 +136,10 @@ class Model {
       for (const [column, mark] of given) {
         const i = book.columns.findIndex(({ id }) => id === column);
         const rows = book.rows.filter((row) => this.#isOf(student, row));
-        expect(rows.map((row) => cellOf(book, row, i, 'understanding').grade), 'an override').toContain(mark);
+        expect(
+          rows.map((row) => cellOf(book, row, i, 'understanding').grade),
+          'an override',
+        ).toContain(mark);
       }
     }
     return book;
