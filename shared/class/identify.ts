@@ -154,9 +154,13 @@ export function withRoster(
   const next = withRecords(
     { ...register, numbered },
     [...lines, ...removed.map(({ parts: [own] }) => ({ ...own, line: undefined }))],
-    removed.flatMap(({ pseudonyms, parts }) => (pseudonyms.length === 0 ? parts.map(({ id }) => id) : [])),
+    removed.filter(isUnused).flatMap(({ parts }) => parts.map(({ id }) => id)),
   );
   return withEarlyComers(next, nameOf);
+}
+
+function isUnused({ pseudonyms, adjustments }: StudentRecord): boolean {
+  return pseudonyms.length + Object.keys(adjustments).length === 0;
 }
 
 /** Matches those who came before their roster entry did. An exact name goes first, and an entry takes one attendee. */
@@ -178,7 +182,7 @@ function withEarlyComers(register: Register, nameOf: NameOf): Register {
       if (target === undefined || (attends(target) && attends(record))) return now;
       const [own] = record.parts;
       const [line] = target.parts;
-      const isBlank = target.pseudonyms.length === 0 && line.link === undefined && line.adjustments === undefined;
+      const isBlank = isUnused(target) && line.link === undefined;
       return isBlank
         ? withRecords(now, [{ ...own, entry, line: line.line }], [line.id])
         : withRecords(now, [{ ...own, into: line.id }]);

@@ -180,6 +180,7 @@ export function recordViews(register: Register, nameOf: NameOf, asking: Readonly
       aliases: pseudonyms.map((who) => ({ who, name: nameOf(who) })),
       merged: parts
         .slice(1)
+        .filter((part) => part.pseudonyms.length > 0 || part.entry !== undefined)
         .map((part) => ({ record: part.id, name: nameIn({ listed: null, parts: [part] }, nameOf) })),
       ...(pseudonyms.some((who) => asking.has(who)) && { asksDeletion: true as const }),
     };

@@ -32,12 +32,15 @@ import {
   type UploadMode,
 } from '../../class/roster.ts';
 import { studentWith } from '../../class/state.ts';
+import { rowsOf } from '../../class/stored-records.ts';
 import { MOST_NAMES, sameName } from '../../room/names.ts';
 import { nameTaken, refused, type Refused } from '../../wire/refusal.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames, Newcomer } from './class-names.ts';
 import type { ClassRooms } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
+
+const MOST_CHARACTERS = 8 * 1024 * 1024;
 
 type Edit = (register: Register) => Register;
 
@@ -122,7 +125,10 @@ export class Enrolment {
       record.pseudonyms.find((who) => decided.absent.has(who));
     if (student !== undefined && studentWith(decided, token) === null)
       return this.#log.record({ type: 'rekey', student, token });
-    const arrived = await this.arrive({ name: nameIn(record, this.#names.of) ?? record.id, record }, token, true);
+    const name = nameIn(record, this.#names.of) ?? record.id;
+    if (student === undefined && decided.listedOnly && record.listed === null)
+      return refused('not-on-roster', { name });
+    const arrived = await this.arrive({ name, record }, token, true);
     return typeof arrived === 'string' ? null : arrived;
   }
 
@@ -211,6 +217,7 @@ export class Enrolment {
       );
     switch (command.type) {
       case 'adjust':
+        if (Object.keys(command.adjustment).length > 0 && this.#isFull) return refused('log-full');
         return change((register, current) => adjusted(register, current, command.columns, command.adjustment));
       case 'keep':
         return change((register) => register, { type: 'deletion-declined', students: pseudonyms });
@@ -240,6 +247,12 @@ export class Enrolment {
         return refusal;
       }
     }
+  }
+
+  /** Notes are in no log, so they need a limit of their own. It has room for a note in every cell of a term. */
+  get #isFull(): boolean {
+    const size = [...rowsOf(this.#names.register).values()].reduce((sum, { length }) => sum + length, 0);
+    return size > MOST_CHARACTERS;
   }
 
   async #merge(from: RecordId, into: RecordId): Promise<Refused | null> {

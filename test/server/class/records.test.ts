@@ -126,6 +126,15 @@ describe('the roster', () => {
     ]);
   });
 
+  test('keeps a mark that was given by hand to a student who never came', async () => {
+    await term.upload([ROBERT, ANN]);
+    await term.assign();
+    const record = await term.recordOf('Ann Wu');
+    await term.records({ type: 'adjust', record, columns: ['homework_1'], adjustment: { understanding: 80 } });
+    await term.upload([]);
+    expect(await term.table()).toEqual([['Ann Wu', 'overridden']]);
+  });
+
   test("never gives a removed student's marks to a namesake, and returns them with the entry", async () => {
     await term.upload([ROBERT]);
     await meet({ 'Robert Lee': ALL });
