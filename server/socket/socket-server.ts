@@ -1,6 +1,6 @@
 /** Sets up Socket.IO on the page's HTTP server, and decides which clients may connect. */
-import type { IncomingHttpHeaders, IncomingMessage, Server as HttpServer } from 'node:http';
-import { Server } from 'socket.io';
+import type { IncomingMessage, Server as HttpServer } from 'node:http';
+import { Server, type Socket } from 'socket.io';
 import { OLDEST_WIRE_VERSION, type ClientToServer, type ServerToClient } from '../../shared/wire/wire.ts';
 import { isSameOrigin } from '../limits/same-origin.ts';
 import { askerOf } from '../system/client-address.ts';
@@ -60,7 +60,7 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
   sockets.use((socket, next) => {
     const version: unknown = socket.handshake.auth['version'];
     const isSpoken = typeof version === 'number' && version >= OLDEST_WIRE_VERSION && version <= options.wireVersion;
-    next(isSpoken && !isStalePage(version, socket.handshake.headers) ? undefined : new Error('old-version'));
+    next(isSpoken && !isStalePage(version, socket.handshake) ? undefined : new Error('old-version'));
   });
   sockets.engine.on('connection', (connection: Handshake) => {
     const { remoteAddress, request } = connection;
@@ -80,11 +80,14 @@ export function createSockets(httpServer: HttpServer, options: SocketsOptions): 
 
 /**
  * True for the web client of a version-1 release. It can't show today's views, its lazy chunks are gone, and it never
- * reloads by itself, but `old-version` makes it ask for a reload. It connects by polling from our own origin, so it has
- * a browser's user agent and no Origin header. Programs, including those in a browser on another origin, are served.
+ * reloads by itself, but `old-version` makes it ask for a reload. Every program must be served, and a program may
+ * send any user agent, so this also needs the header with which a browser marks a request from our own origin. Over
+ * plain HTTP there is none, and the page is known by its socket's address together with the reader's language.
  */
-function isStalePage(version: number, { origin, 'user-agent': agent = '' }: IncomingHttpHeaders): boolean {
-  return version === 1 && origin === undefined && agent.startsWith('Mozilla/');
+function isStalePage(version: number, { headers, query }: Socket['handshake']): boolean {
+  const { origin, 'user-agent': agent = '', 'accept-language': language = '' } = headers;
+  if (version !== 1 || origin !== undefined || !agent.startsWith('Mozilla/')) return false;
+  return headers['sec-fetch-site'] === 'same-origin' || ('home' in query && 'version' in query && /^\w/.test(language));
 }
 
 function showLife(connection: Handshake): void {

@@ -39,6 +39,8 @@ export type Homework =
       readonly lesson: Lesson;
       /** The lesson is the class's own, not a built-in one. */
       readonly own: boolean;
+      /** The version-1 lesson of the same id, once a client that can't play scenes has attempted it. */
+      readonly script?: Lesson;
     }
   | {
       readonly task: Task;
@@ -68,6 +70,8 @@ export interface Attempt {
   readonly role: Role;
   /** Milliseconds since 1970. */
   readonly at: number;
+  /** It plays the assignment's `script`. */
+  readonly scripted?: true;
   /** Null until its game has begun. */
   readonly session: string | null;
   /** Null until the attempt is over. An abandoned attempt never gets a result. */
@@ -82,6 +86,13 @@ export function assignmentIn({ assignments }: Assigning, number: number): Assign
   return found === undefined || found.gone ? null : found;
 }
 
+/** The lesson that an attempt plays and is marked by. Null if its assignment has no lesson. */
+export function lessonOf({ assignments }: Assigning, { assignment: number, scripted }: Attempt): Lesson | null {
+  const assignment = assignments[number - 1];
+  if (assignment === undefined || 'task' in assignment) return null;
+  return (scripted && assignment.script) ?? assignment.lesson;
+}
+
 export function questionCount(lesson: Lesson): number {
   return (lesson.scene === undefined ? (lesson.questions ?? []) : askingSteps(lesson.scene)).length;
 }
@@ -91,14 +102,14 @@ export function attemptsAt({ attempts }: Assigning, assignment: number): readonl
 }
 
 export function evolveAttempts(state: ClassState, event: Extract<ClassEvent, { type: 'attempted' }>): ClassState {
-  const { assignment, person, token, room, role, at } = event;
+  const { assignment, person, token, room, role, at, scripted } = event;
   const byPerson = state.attemptRooms.get(assignment);
   const rooms = byPerson?.get(person) ?? [];
   const number = Math.max(0, ...rooms.map((one) => state.attempts.get(one)?.number ?? 0)) + 1;
   const attempt: Attempt = { assignment, person, number, token, room, role, at, session: null, result: null };
   return {
     ...state,
-    attempts: withEntry(state.attempts, room, attempt),
+    attempts: withEntry(state.attempts, room, scripted ? { ...attempt, scripted } : attempt),
     attemptRooms: withEntry(state.attemptRooms, assignment, withEntry(byPerson, person, [...rooms, room])),
     people: Math.max(state.people, Number(person.slice(1))),
   };

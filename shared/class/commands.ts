@@ -44,6 +44,8 @@ export type ClassCommand =
       readonly type: 'assign';
       readonly lesson: string;
       readonly own: boolean;
+      /** Stands in for the built-in lesson. The server adds it for a version-1 client. */
+      readonly script?: Lesson | undefined;
       readonly title: string | null;
       readonly until: number | null;
     }
@@ -109,7 +111,12 @@ export type InternalClassCommand =
   | NextMission
   /** These students have become these members of a room. */
   | { readonly type: 'enrol'; readonly room: string; readonly members: Readonly<Record<Member, Student>> }
-  | (Attempting & { readonly type: 'attempt'; readonly token: string; readonly room: string })
+  | (Attempting & {
+      readonly type: 'attempt';
+      readonly token: string;
+      readonly room: string;
+      readonly script?: Lesson | undefined;
+    })
   | BeginWorksheet
   /** The games that the last question was about are over. */
   | { readonly type: 'reveal' }

@@ -68,8 +68,11 @@ export function decideClassInternal(
       // A retry after a lost response refers to the same attempt.
       if (attemptWith(state, command.token) !== null) return done();
       const reason = againstAttempt(state, command);
-      const { assignment, person, token, room, role, at } = command;
-      return reason === null ? done({ type: 'attempted', assignment, person, token, room, role, at }) : refuse(reason);
+      if (reason !== null) return refuse(reason);
+      const { assignment, person, token, room, role, at, script } = command;
+      const isKept = 'script' in (state.assignments[assignment - 1] ?? {});
+      const scripted = script && ({ scripted: true, ...(!isKept && { script }) } as const);
+      return done({ type: 'attempted', assignment, person, token, room, role, at, ...scripted });
     }
     case 'begin-worksheet':
       return decideBeginWorksheet(state, command);

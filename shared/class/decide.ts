@@ -215,7 +215,7 @@ function assign(state: ClassState, command: Extract<ClassCommand, { type: 'assig
   const homework =
     'task' in command
       ? ({ task: command.task, uniform: true } as const)
-      : lessonToAssign(state, command.lesson, command.own);
+      : lessonToAssign(state, command);
   if (homework === null) return refuse('unknown-lesson');
   const assignment = state.assignments.length + 1;
   const kept = state.assignments.filter(({ gone }) => !gone).length;
@@ -223,7 +223,10 @@ function assign(state: ClassState, command: Extract<ClassCommand, { type: 'assig
   return done({ type: 'assigned', assignment, ...homework, title: command.title, until: command.until });
 }
 
-function lessonToAssign({ lessons }: ClassState, id: string, own: boolean): Homework | null {
-  const lesson = (own ? lessons.get(id) : lessonWith(id)) ?? null;
+function lessonToAssign(
+  { lessons }: ClassState,
+  { lesson: id, own, script }: Extract<ClassCommand, { own: boolean }>,
+): Homework | null {
+  const lesson = (own ? lessons.get(id) : (script ?? lessonWith(id))) ?? null;
   return lesson && { lesson, own };
 }

@@ -162,6 +162,9 @@ export type ClassEvent =
       readonly room: string;
       readonly role: Role;
       readonly at: number;
+      readonly scripted?: true;
+      /** Only the assignment's first scripted attempt carries the lesson. */
+      readonly script?: Lesson;
     }
   | WorksheetEvent
   | QuizEvent

@@ -93,7 +93,9 @@ export function answersOf(student: Student | null, asks: readonly Asked[]): Pick
 }
 
 /** `best`: the result of the best attempt, or null if none is finished. `lasted`: the total of all attempts. */
-export function assignmentGrade(attempts: number, best: Result | null, questions: number, lasted: number): Grade {
+export function assignmentGrade(attempts: number, best: Result | null, assigned: number, lasted: number): Grade {
+  // A version-1 client's lesson may have other questions than the assigned one.
+  const questions = best?.answers.length ?? assigned;
   const goals = best?.goals ?? [];
   const reached = goals.filter(Boolean).length;
   const right = best?.answers.filter((mark) => mark === 'right').length ?? 0;

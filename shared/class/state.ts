@@ -285,8 +285,10 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       return withAssignment(state, event.assignment, { open: event.open, until: event.until });
     case 'assignment-dropped':
       return withAssignment(state, event.assignment, { open: false, gone: true });
-    case 'attempted':
-      return evolveAttempts(state, event);
+    case 'attempted': {
+      const { assignment, script } = event;
+      return evolveAttempts(script ? withAssignment(state, assignment, { script }) : state, event);
+    }
     case 'worksheet-begun':
     case 'solved':
       return evolveWorksheets(state, event);
@@ -370,7 +372,11 @@ function seatedIn(students: ClassState['students'], room: RoomSettings): ClassSt
   );
 }
 
-function withAssignment(state: ClassState, number: number, change: Partial<AssignmentTerms>): ClassState {
+function withAssignment(
+  state: ClassState,
+  number: number,
+  change: Partial<AssignmentTerms & { script: Lesson }>,
+): ClassState {
   const assignments = state.assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one));
   return { ...state, assignments };
 }

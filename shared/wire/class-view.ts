@@ -136,6 +136,8 @@ export interface AttemptView {
   readonly begun: number;
   /** Null while it is not over. */
   readonly result: Result | null;
+  /** The lesson that was played, if a version-1 client got an earlier one than the assignment's. */
+  readonly lesson?: LessonAssignmentView['lesson'];
 }
 
 /** A request to rejoin as this student, for example from another browser or phone. */

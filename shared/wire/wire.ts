@@ -29,6 +29,8 @@ import type { PatchFrame } from './view-patches.ts';
  */
 export const WIRE_VERSION = 4;
 export const OLDEST_WIRE_VERSION = 1;
+/** The first version whose clients can answer the questions of a scene. */
+export const SCENES_SINCE = 2;
 /** The first version whose clients know that a room names its protocol. */
 export const PROTOCOLS_SINCE = 3;
 /** The first version whose clients can say which of the roster's namesakes they are. */

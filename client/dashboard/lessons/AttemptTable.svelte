@@ -94,7 +94,7 @@
             <td>
               {m.assign_of({ count: result.goals.filter(Boolean).length, all: result.goals.length })}
               <ul class="muted">
-                {#each assignment.lesson.goals as goal, at (at)}
+                {#each (attempt.lesson ?? assignment.lesson).goals as goal, at (at)}
                   {@const reached = result.goals[at] === true}
                   <li class:reached>
                     <Icon name={reached ? 'check' : 'close'} /><span class="hidden">
@@ -115,7 +115,7 @@
               <td>
                 {m.assign_of({
                   count: result.answers.filter((mark) => mark === 'right').length,
-                  all: assignment.lesson.questions,
+                  all: result.answers.length,
                 })}
               </td>
             {/if}

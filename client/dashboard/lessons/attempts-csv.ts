@@ -31,8 +31,12 @@ export function attemptsCsv(
   );
 }
 
-function cellsOf({ assignment, title, lesson }: LessonAssignmentView, attempt: AttemptView, best: boolean): Cells {
-  const { result } = attempt;
+function cellsOf(
+  { assignment, title, lesson: assigned }: LessonAssignmentView,
+  attempt: AttemptView,
+  best: boolean,
+): Cells {
+  const { result, lesson = assigned } = attempt;
   const names = lesson.goals.map(goalName);
   const rules = (root: boolean): string =>
     (result?.broken ?? [])

@@ -6,22 +6,25 @@ import { type Caller } from '../../../shared/host/class/attempts.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { worksheetView, worksheetWith } from '../../../shared/class/worksheets.ts';
 import { assignmentCard, attemptViews, worksheetResults } from '../../../shared/host/class/assignment-views.ts';
+import { scriptAt } from '../../lessons/version-1.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused, type Refused } from '../../../shared/wire/refusal.ts';
 import type { Requests } from '../../../shared/wire/schemas.ts';
-import type { Answer } from '../../../shared/wire/wire.ts';
+import { SCENES_SINCE, type Answer } from '../../../shared/wire/wire.ts';
 import type { Handlers, Session } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
 
 export const ASSIGNMENT = {
-  assignment: withClassCode((classroom, { assignment: number, as }) => {
+  assignment: withClassCode((classroom, { assignment: number, as }, { version }) => {
     const { state, names } = classroom;
     const assignment = assignmentIn(state, number);
     if (assignment === null) return refused('unknown-assignment');
     const holder = as === undefined ? null : classroom.enrolment.holderOf(as);
     const record = holder === null || 'ok' in holder ? null : holder;
     const now = classroom.now();
-    const card = assignmentCard(number, assignment, now, extensionOf(record, number));
+    const script = scriptAt(version, assignment);
+    const shown = script ? { ...assignment, lesson: script } : assignment;
+    const card = assignmentCard(number, shown, now, extensionOf(record, number));
     const isExtended = (one: StudentRecord): boolean => now < (extensionOf(one, number) ?? 0);
     return {
       ok: true,
@@ -39,7 +42,9 @@ export const ASSIGNMENT = {
     if ('ok' in caller) return caller;
     const tokenHash = hashOf(token);
     const begin = async (): Promise<Answer<'attempt'>> => {
-      const begun = await classroom.attempts.begin({ assignment, caller, role, tokenHash });
+      const script = scriptAt(session.version, assignmentIn(classroom.state, assignment));
+      const knowsScenes = session.version >= SCENES_SINCE;
+      const begun = await classroom.attempts.begin({ assignment, caller, role, tokenHash, script, knowsScenes });
       if ('ok' in begun) return begun;
       const label = numberedAs(classroom.names.of(begun.person), 'name' in caller ? caller.name : '');
       return { ok: true, code: begun.room, token, number: begun.number, ...label };

@@ -4,13 +4,17 @@ import { sheetViews } from '../../../shared/class/progress-sheets.ts';
 import { findGame } from '../../../shared/class/state.ts';
 import type { RuleBreak } from '../../../shared/class/violations-by-person.ts';
 import { carriedOut } from '../../../shared/host/requests/result.ts';
+import { scriptFor } from '../../lessons/version-1.ts';
 import { hashOf } from '../../system/random-ids.ts';
 import { refused } from '../../../shared/wire/refusal.ts';
 import type { Handlers } from '../session.ts';
 import { asInstructor } from './preconditions.ts';
 
 export const INSTRUCTOR_ONLY = {
-  teach: asInstructor((classroom, { id, command }) => carriedOut((answer) => classroom.teach(id, command, answer))),
+  teach: asInstructor((classroom, { id, command }, { version }) => {
+    const script = command.type === 'assign' && 'lesson' in command && scriptFor(version, command.lesson);
+    return carriedOut((answer) => classroom.teach(id, script ? { ...command, script } : command, answer));
+  }),
 
   relink: asInstructor((classroom, { token }) =>
     carriedOut((answer) => {

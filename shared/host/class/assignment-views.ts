@@ -3,11 +3,13 @@ import { assignmentIn, attemptsAt, isTaking, questionCount, type Assignment } fr
 import { findGame, type ClassState } from '../../class/state.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import { forPlayers } from '../../lessons/for-players.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
 import { worksheetsAt, worksheetScore } from '../../class/worksheets.ts';
 import type {
   AssignmentCard,
   AssignmentView,
   AttemptView,
+  LessonAssignmentView,
   OpenHomework,
   WorksheetResult,
 } from '../../wire/class-view.ts';
@@ -33,16 +35,19 @@ export function assignmentViews(state: ClassState): readonly AssignmentView[] {
     }
     const { lesson } = assignment;
     const attempts = attemptsAt(state, i + 1);
-    const questions = questionCount(lesson);
     return [
       {
         ...terms,
-        lesson: { id: lesson.id, title: lesson.title, goals: lesson.goals, questions },
+        lesson: summaryOf(lesson),
         attempts: attempts.length,
         scored: attempts.filter(({ result }) => result !== null).length,
       },
     ];
   });
+}
+
+function summaryOf(lesson: Lesson): LessonAssignmentView['lesson'] {
+  return { id: lesson.id, title: lesson.title, goals: lesson.goals, questions: questionCount(lesson) };
 }
 
 export function assignmentCard(
@@ -56,7 +61,8 @@ export function assignmentCard(
   const terms = { assignment: number, title, until, open: isTaking(assignment, now, extension) };
   if ('task' in assignment) return { ...terms, task: assignment.task };
   const { lesson } = assignment;
-  return { ...terms, lesson: forPlayers(examOf(lesson, null)), seats: lesson.seats };
+  // Version-1 clients expect `questions` in every lesson.
+  return { ...terms, lesson: { questions: [], ...forPlayers(examOf(lesson, null)) }, seats: lesson.seats };
 }
 
 /** An extension never shortens a student's time. */
@@ -93,7 +99,9 @@ export function worksheetResults({ state, names }: NamedClass, number: number): 
 
 /** The attempts in the order they started. Null if there is no such assignment. */
 export function attemptViews({ state, names }: NamedClass, number: number): readonly AttemptView[] | null {
-  if (assignmentIn(state, number) === null) return null;
+  const assignment = assignmentIn(state, number);
+  if (assignment === null) return null;
+  const script = 'task' in assignment ? undefined : assignment.script;
   return attemptsAt(state, number).map((attempt): AttemptView => ({
     person: attempt.person,
     ...names.participant(attempt.person),
@@ -104,5 +112,6 @@ export function attemptViews({ state, names }: NamedClass, number: number): read
     kept: attempt.session !== null && findGame(state, attempt.session) !== null,
     begun: attempt.at,
     result: attempt.result,
+    ...(attempt.scripted && script && { lesson: summaryOf(script) }),
   }));
 }

@@ -7,6 +7,7 @@ import {
   assignmentIn,
   attemptsAt,
   attemptWith,
+  lessonOf,
   spareAttempt,
   type Attempt,
   type Person,
@@ -21,6 +22,7 @@ import { marksIn, worksheetWith, type Worksheet } from '../../class/worksheets.t
 import { hasActed } from '../../lessons/decisions.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import type { Role } from '../../lessons/goals.ts';
+import type { Lesson } from '../../lessons/lesson.ts';
 import { resultOf } from '../../lessons/result.ts';
 import { markScene } from '../../lessons/scene-questions.ts';
 import { settingsOf } from '../../lessons/settings-of.ts';
@@ -47,6 +49,10 @@ export interface AttemptRequest {
   readonly caller: Caller;
   readonly role: Role;
   readonly tokenHash: string;
+  /** The version-1 lesson to play instead of the assigned one. */
+  readonly script?: Lesson | undefined;
+  /** The client has today's built-in lessons, so it must be sent an earlier one like a custom lesson. */
+  readonly knowsScenes?: boolean;
 }
 
 export class Attempts {
@@ -65,7 +71,8 @@ export class Attempts {
   }
 
   /** A retry with the same token, after a lost response, returns the same attempt. */
-  async begin({ assignment: number, caller, role, tokenHash: token }: AttemptRequest): Promise<Attempt | Refused> {
+  async begin(request: AttemptRequest): Promise<Attempt | Refused> {
+    const { assignment: number, caller, role, tokenHash: token, script, knowsScenes = true } = request;
     const { rooms, wallTime } = this.#deps;
     if (attemptWith(this.#log.state, token) === null) {
       const expected = this.#whoIs(caller, number);
@@ -78,7 +85,8 @@ export class Attempts {
       if (reason !== null || assignment === null || 'task' in assignment)
         return refused(reason ?? 'unknown-assignment');
       const { link, code } = this.#log.state;
-      const settings = settingsOf(examOf(assignment.lesson, role), assignment.own);
+      const lesson = script ?? assignment.lesson;
+      const settings = settingsOf(examOf(lesson, role), assignment.own || (knowsScenes && lesson.scene === undefined));
       const room = await rooms.open(settings, { code, link, attempt: number });
       // Somebody else may have taken the last free attempt meanwhile.
       if (againstAttempt(this.#log.decided, wish) === 'attempts-used') this.#makeRoom(number);
@@ -92,6 +100,7 @@ export class Attempts {
         person,
         token,
         room: room.code,
+        script,
       });
       if (refusal !== null) return refusal;
     }
@@ -235,11 +244,10 @@ export class Attempts {
     const attempt = this.#log.state.attempts.get(room.code);
     const { session, phase, replies } = room.state;
     if (attempt?.result !== null || session === null || phase !== 'over') return;
-    const assignment = this.#log.state.assignments[attempt.assignment - 1];
-    const lesson = assignment !== undefined && 'lesson' in assignment ? assignment.lesson : undefined;
+    const lesson = lessonOf(this.#log.state, attempt);
     const judged = await verdicts.on(session);
     const read = readRecord(await verdicts.record(session));
-    if (lesson === undefined || judged === null || !read.ok) return;
+    if (lesson === null || judged === null || !read.ok) return;
     const answers =
       'scene' in lesson
         ? markScene(read.record, attempt.role)

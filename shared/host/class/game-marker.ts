@@ -8,6 +8,7 @@ import { readRecord } from '../../judge/judge.ts';
 import { partOf } from '../../protocols.ts';
 import type { Played } from '../../class/state.ts';
 import { hasActed } from '../../lessons/decisions.ts';
+import { lessonOf } from '../../class/assignments.ts';
 import { lessonWith } from '../../lessons/built-in.ts';
 import type { Member } from '../../room/events.ts';
 import { sightsIn, type RoomState, type Sight } from '../../room/state.ts';
@@ -102,11 +103,10 @@ export class GameMarker {
 
   /** Understanding comes from a person's first attempt that shows anything. Later ones are practice. */
   #atHome(scope: { readonly assignment: number }, record: SessionRecord, room: RoomState): readonly EvidenceEvent[] {
-    const { attempts, assignments, portfolio } = this.#log.decided;
+    const { attempts, portfolio } = this.#log.decided;
     const attempt = attempts.get(room.code);
-    const assignment = assignments[scope.assignment - 1];
-    if (attempt === undefined || assignment === undefined || 'task' in assignment) return [];
-    const { lesson } = assignment;
+    const lesson = attempt && lessonOf(this.#log.decided, attempt);
+    if (!attempt || !lesson) return [];
     const { person: who, role } = attempt;
     const [own = NOBODY] = evidenceIn(record, room.aids, lesson.decisions ?? []).values();
     const replied = partOf(record.header, 'teaching').gradeReplies?.(record, role, lesson, room.replies);

@@ -77,12 +77,20 @@ const CONNECTED = /^40\{"sid":/;
 
 test.each([
   ['an unknown version of the wire is told so', 999, {}, REFUSED],
-  ['a page of a version-1 release is told to reload', 1, BROWSER, REFUSED],
-  ['a page of version 2 connects', 2, BROWSER, CONNECTED],
+  ['a page of a version-1 release is told to reload', 1, { ...BROWSER, 'Sec-Fetch-Site': 'same-origin' }, REFUSED],
+  [
+    'so is one on plain HTTP, which has no such header',
+    1,
+    { ...BROWSER, 'Accept-Language': 'zh' },
+    REFUSED,
+    '&home=&version=1',
+  ],
+  ['a page of version 2 connects', 2, BROWSER, CONNECTED, '&version=2'],
   ['a version-1 program connects', 1, {}, CONNECTED],
+  ['so does one that calls itself a browser', 1, BROWSER, CONNECTED, '&home=&version=1'],
   ['a version-1 program in a browser connects', 1, { ...BROWSER, Origin: 'https://play.example.org' }, CONNECTED],
-])('%s', async (_what, version, headers, response) => {
-  const ws = new WebSocket(`ws://${host}${PATH}websocket`, { headers });
+])('%s', async (_what, version, headers, response, query = '') => {
+  const ws = new WebSocket(`ws://${host}${PATH}websocket${query}`, { headers });
   const frames: string[] = [];
   await new Promise<void>((resolve) => {
     ws.on('message', (data: Buffer) => {

@@ -1,0 +1,20 @@
+/**
+ * The built-in lessons as release 50e81d61 shipped them: scripts with fixed questions. A client of wire version 1 can't
+ * answer the questions of a scene, so these are the lessons that it assigns and gets as homework. They never change.
+ */
+import type { Assignment } from '../../shared/class/assignments.ts';
+import type { Lesson } from '../../shared/lessons/lesson.ts';
+import { SCENES_SINCE } from '../../shared/wire/wire.ts';
+import lessons from './version-1.json' with { type: 'json' };
+
+/** Undefined if the client can play today's lesson, or if the lesson is newer than the client. */
+export function scriptFor(wireVersion: number, id: string): Lesson | undefined {
+  return wireVersion < SCENES_SINCE ? (lessons as unknown as Lesson[]).find((one) => one.id === id) : undefined;
+}
+
+/** The lesson that this client plays instead of the assigned one, if any. */
+export function scriptAt(wireVersion: number, assignment: Assignment | null): Lesson | undefined {
+  if (assignment === null || 'task' in assignment || assignment.own || assignment.lesson.scene === undefined)
+    return undefined;
+  return scriptFor(wireVersion, assignment.lesson.id);
+}
