@@ -87,10 +87,10 @@ export class Driver {
     }
   }
 
-  async #send({ who, request, payload, noCallback }: Action): Promise<unknown> {
+  async #send({ who, request, payload, noCallback, agent }: Action): Promise<unknown> {
     const [method = '', route] = request.split(' ');
     if (route !== undefined) return this.#fetch(method, route, payload);
-    const socket = this.#sockets.get(who) ?? (await this.#connect(who));
+    const socket = this.#sockets.get(who) ?? (await this.#connect(who, agent));
     if (!noCallback) return socket.timeout(PATIENCE_MS).emitWithAck(request, payload);
     socket.emit(request, payload);
     await flush(socket);
@@ -110,10 +110,11 @@ export class Driver {
     return { status, metrics: Object.fromEntries(metrics) as object };
   }
 
-  async #connect(who: string): Promise<Socket> {
+  async #connect(who: string, agent: string | undefined): Promise<Socket> {
     const socket = io(this.origin, {
       auth: { version: this.#wireVersion },
       transports: ['websocket'],
+      extraHeaders: agent === undefined ? {} : { 'User-Agent': agent },
       forceNew: true,
       reconnection: false,
       timeout: PATIENCE_MS,

@@ -54,6 +54,15 @@ const GRADED_BY_QUESTIONS: readonly KnownDifference[] = [
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
   '6bffcfcf': [RANDOM_SHEET_KEY, ...GRADED_BY_QUESTIONS],
   '50e81d61': [LONGER_CLASSES],
+  'shared-identifiers': [LONGER_CLASSES],
+  namesakes: [
+    LONGER_CLASSES,
+    {
+      checks: ['wire'],
+      at: /\.students\.0\.listed$/,
+      reason: "A namesake's marks went to the last entry of that name. Now the instructor says whose they are.",
+    },
+  ],
   '56be35dc': [
     LONGER_CLASSES,
     {

@@ -5,45 +5,29 @@
  * release that is already recorded, it only writes supplement.json.
  */
 import { execFileSync } from 'node:child_process';
-import { once } from 'node:events';
 import * as fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { isDeepStrictEqual } from 'node:util';
-import { Worker } from 'node:worker_threads';
-import type { sheetsCsv } from '../../client/dashboard/lessons/sheets-csv.ts';
-import type { configFrom } from '../../server/config.ts';
-import type { backUp } from '../../server/store/backup.ts';
-import type { openDatabase } from '../../server/store/open-postgres.ts';
-import type { sqliteStore } from '../../server/store/sqlite-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
-import type { builtInLessons, lessonWith } from '../../shared/lessons/built-in.ts';
-import type { settingsOf } from '../../shared/lessons/settings-of.ts';
-import type { startServer } from '../support/live-server.ts';
 import { PATIENCE_MS } from '../support/patience.ts';
 import { newCluster } from '../support/postgres.ts';
 import { commandsIn } from './commands.ts';
-import { Driver, FIRST_VISIT, RETURN_VISIT, SEED } from './driver.ts';
-import { answerIn, exportsOf, type ExportCode } from './exports.ts';
-import type { Recording, Reply } from './recording.ts';
-import { SCENE_LESSON } from './scenario-term.ts';
-import { CUSTOM_LESSON, firstVisit, returnVisit } from './scenario.ts';
-import { kindOf, parseLines, RELEASES_FOLDER, type Manifest, type Step, type Supplement } from './transcript.ts';
+import { FIRST_VISIT, RETURN_VISIT } from './driver.ts';
+import { answerIn, exportsOf } from './exports.ts';
+import { firstVisit, returnVisit } from './scenario.ts';
+import { parseLines, RELEASES_FOLDER, type Manifest, type Step, type Supplement } from './transcript.ts';
+import {
+  existing,
+  loadRelease,
+  output,
+  record,
+  requestsOf,
+  root,
+  scratch,
+  source,
+  storage,
+  type ReleaseCode,
+} from './release.ts';
 
-/** The modules that the recorder takes from a release, under every path that they have had. */
-const MODULES = [
-  ...['test/support/live-server.ts', 'server/config.ts', 'shared/wire/wire.ts', 'shared/wire/schemas.ts'],
-  ...['server/store/sqlite.ts', 'server/store/sqlite-store.ts', 'server/store/backup.ts'],
-  ...['server/store/open-postgres.ts', 'client/lessons/progress.svelte.ts', 'shared/game/record.ts'],
-  ...['shared/class/acts.ts', 'shared/class/acts-spreadsheet.ts'],
-  ...['client/desk/sessions/csv.ts', 'client/dashboard/sessions/acts-csv.ts'],
-  ...['client/desk/lessons/attempts-csv.ts', 'client/dashboard/lessons/attempts-csv.ts'],
-  ...['client/dashboard/results/grade-rows.ts', 'client/dashboard/results/grade-files.ts'],
-  ...['client/desk/lessons/sheets-csv.ts', 'client/dashboard/lessons/sheets-csv.ts', 'shared/lessons/ladder.ts'],
-  ...['shared/protocols.ts', 'shared/judge/judge.ts', 'shared/lessons/built-in.ts', 'shared/lessons/settings-of.ts'],
-  ...['shared/puzzles/puzzles.ts', 'client/dashboard/term/gradebook-files.ts', 'shared/course/course.ts'],
-];
 /** Scripts that only npm itself runs. */
 const NPM_HOOKS = ['prepack', 'prepare'];
 const PAGE_LISTS = ['shared/wire/page-addresses.ts', 'server/app.ts'];
@@ -63,172 +47,8 @@ const SAMPLE_VARIABLES: Readonly<Record<string, string>> = {
   CLASS_PASSWORD: 'example',
 };
 
-/** Room and class codes, sessions, tokens, links and letter ids. */
-const RANDOM_ID = /"([A-Z0-9]{6})"|"(?:session|token|link)":"([^"]+)"|"(?:id|letter)":"([0-9a-z]{12})"/g;
-
-/** The parts of a Valibot schema that lead to the types of commands. */
-interface Schema {
-  readonly entries: { readonly command?: Schema; readonly type: { literal?: string; options?: string[] } };
-  readonly options: readonly Schema[];
-  readonly getter?: () => Schema;
-  readonly wrapped?: Schema;
-}
-
-type Method = (...args: unknown[]) => void;
-
-interface ReleaseCode extends ExportCode {
-  readonly WIRE_VERSION: number;
-  readonly REQUESTS: Readonly<Record<string, Schema>>;
-  readonly startServer: typeof startServer;
-  readonly configFrom: typeof configFrom;
-  readonly sqliteStore: typeof sqliteStore;
-  readonly sheetsCsv?: typeof sheetsCsv;
-  readonly loadAllProtocols?: () => Promise<void>;
-  readonly OUTLINES?: readonly { readonly id: string }[];
-  readonly partOf: (named: { protocol: string }, part: 'hosting') => { readonly move: Schema };
-  readonly builtInLessons?: typeof builtInLessons;
-  readonly lessonWith: (id: string) => NonNullable<ReturnType<typeof lessonWith>>;
-  readonly settingsOf: typeof settingsOf;
-  readonly shortestSolution: (puzzle: string) => readonly string[];
-  readonly ITEMS?: readonly { readonly kind: string; readonly id: string }[];
-  readonly LADDER: readonly { readonly id: string }[];
-  readonly LESSONS?: readonly { readonly id: string }[];
-  readonly backUp?: typeof backUp;
-  readonly openDatabase?: typeof openDatabase;
-  readonly progress: Record<'note' | 'showed' | 'practised', Method> & Partial<Record<'finish' | 'answered', Method>>;
-}
-
 const [, , commit] = process.argv;
 if (commit === undefined) throw new Error('Usage: npx tsx test/compat/record.ts COMMIT');
-const root = path.join(import.meta.dirname, '../..');
-const scratch = fs.mkdtempSync(path.join(tmpdir(), 'three-armies-release-'));
-const output = path.join(scratch, 'output');
-const source = path.join(scratch, 'source');
-const existing = (files: readonly string[]) => files.map((file) => path.join(source, file)).filter(fs.existsSync);
-const storage = new Map<string, string>();
-const seenIds = new Set<string>();
-const postMessage = Reflect.get(Worker.prototype, 'postMessage');
-
-async function loadRelease(name: string): Promise<ReleaseCode> {
-  fs.mkdirSync(source);
-  execFileSync('git', ['archive', '--output', `${source}.tar`, name], { cwd: root });
-  execFileSync('tar', ['-xf', `${source}.tar`, '-C', source]);
-  fs.symlinkSync(path.join(root, 'node_modules'), path.join(source, 'node_modules'));
-  // Just enough of a browser and of Svelte for the page's export and progress modules.
-  const browser = {
-    navigator: { language: 'en' },
-    document: { documentElement: { dataset: {} } },
-    localStorage: { getItem: (key: string) => storage.get(key) ?? null, setItem: storage.set.bind(storage) },
-    addEventListener: () => undefined,
-    $state: Object.assign((value: unknown) => value, { raw: (value: unknown) => value }),
-  };
-  for (const [key, value] of Object.entries(browser)) Object.defineProperty(globalThis, key, { value });
-  const modules = existing(MODULES).map((file) => import(pathToFileURL(file).href) as Promise<object>);
-  const code = Object.assign({}, ...(await Promise.all(modules))) as Record<string, unknown>;
-  const release = { actRows: code['actsOf'], ...code } as ReleaseCode;
-  await release.loadAllProtocols?.();
-  return release;
-}
-
-function requestsOf({ REQUESTS, OUTLINES = [], partOf }: ReleaseCode): string[] {
-  const kindsIn = (name: string, schema: Schema) =>
-    (schema.getter?.() ?? schema.wrapped ?? schema).options
-      .flatMap(({ entries: { type } }) => type.options ?? [type.literal])
-      .map((type) => `${name} ${type}`);
-  const requests = Object.entries(REQUESTS).flatMap(
-    ([
-      name,
-      {
-        entries: { command },
-      },
-    ]) => (command ? kindsIn(name, command) : [name]),
-  );
-  const moves = OUTLINES.flatMap(({ id }) => kindsIn('act', partOf({ protocol: id }, 'hosting').move));
-  return [...new Set([...requests, ...moves])];
-}
-
-/** Drops the views and fields that are the same as in the previous step. */
-function changedViews({ views = {} }: Step, previous: Step | undefined): Step['views'] {
-  const changed: Step['views'] = {};
-  for (const [who, byCode] of Object.entries(views)) {
-    for (const [code, view] of Object.entries(byCode)) {
-      for (const [field, value] of Object.entries(view)) {
-        if (isDeepStrictEqual(value, previous?.views?.[who]?.[code]?.[field])) continue;
-        ((changed[who] ??= {})[code] ??= {})[field] = value;
-      }
-    }
-  }
-  return changed;
-}
-
-/** Returns the ids that the server generated in this step, as opposed to those that it was sent or had sent before. */
-function newIds({ payload = null, ...received }: Step): string[] {
-  const idsIn = (value: unknown) =>
-    [...JSON.stringify(value).replaceAll('\\"', '"').matchAll(RANDOM_ID)].map((match) => match.slice(1).join(''));
-  for (const id of idsIn(payload)) seenIds.add(id);
-  return idsIn(received).filter((id) => !seenIds.has(id) && seenIds.add(id));
-}
-
-function transcriptOf(steps: readonly Step[]): string {
-  const compact = (key: string, value: unknown): unknown => {
-    if (typeof value !== 'object' || value === null) return value;
-    if (['frames', 'views', 'ids'].includes(key) && Object.keys(value).length === 0) return undefined;
-    // Built-in lessons may be rewritten at any time, so only their ids are recorded.
-    if (!('title' in value && 'id' in value)) return value;
-    return value.id === CUSTOM_LESSON.id || value.id === SCENE_LESSON.id ? value : { id: value.id };
-  };
-  const lines = steps.map((step, i) => ({ ...step, views: changedViews(step, steps[i - 1]), ids: newIds(step) }));
-  return lines.map((line) => `${JSON.stringify(line, compact)}\n`).join('');
-}
-
-/** Starts the release's server on the store, plays one part of the scenario, and writes its transcript. */
-async function record<Result>(
-  code: ReleaseCode,
-  { file, start, store }: { file: string; start: number; store: Store },
-  play: (recording: Recording) => Promise<Result>,
-): Promise<{ steps: readonly Step[]; result: Result }> {
-  const driver = new Driver(start, code.WIRE_VERSION);
-  const { clock, wallTime } = driver;
-  // The PostgreSQL store takes no clock as an argument.
-  Date.now = wallTime;
-  // Nor can the judge be replaced in every release, so each message to its thread is tracked until the reply.
-  Worker.prototype.postMessage = function (message) {
-    void driver.track(once(this, 'message'));
-    postMessage.call(this, message);
-  };
-  const firstReleaseOptions = { calendar: wallTime, newSeed: () => SEED };
-  const options = { clock, wallTime, ids: { seed: () => SEED }, store: driver.tracked(store) };
-  const server = await code.startServer({ ...options, ...firstReleaseOptions });
-  driver.origin = server.origin;
-  const steps: Step[] = [];
-  try {
-    const result = await play({
-      wireVersion: code.WIRE_VERSION,
-      lessonSettings: (id) => code.settingsOf(code.lessonWith(id), false),
-      solution: code.shortestSolution,
-      offers: (kind) => requestsOf(code).includes(kind),
-      lastLetter: (who) => {
-        const logs = steps.map((step) => [step.who === who && step.answer, step.frames?.[who]]);
-        return [...JSON.stringify(logs).matchAll(/"letter":(?:\{"id":)?"(\w+)"/g)].at(-1)?.[1] ?? '';
-      },
-      perform: async (action, refusal) => {
-        const step = await driver.perform(action);
-        steps.push(step);
-        const answer = (step.answer ?? {}) as Reply & { readonly ok?: boolean };
-        if ((answer.ok === false ? answer.code : undefined) === refusal) return answer;
-        throw new Error(`Unexpected answer to "${kindOf(action)}" in step ${steps.length}: ${JSON.stringify(answer)}`);
-      },
-    });
-    fs.writeFileSync(path.join(output, file), transcriptOf(steps));
-    return { steps, result };
-  } finally {
-    // The server stops first, as it would in an upgrade.
-    await server.close();
-    driver.close();
-    Worker.prototype.postMessage = postMessage;
-  }
-}
-
 /** Sends every call to both stores, so that one pair of transcripts describes both databases. */
 function mirrored(first: Store, second: Store): Store {
   const call = (store: Store, name: string, args: unknown[]) =>

@@ -70,11 +70,14 @@ export interface Replayed {
   readonly differences: readonly Difference[];
 }
 
-/** Closes the store when the test ends. */
-export async function replay(
-  transcript: readonly Step[],
-  { store, start, wireVersion }: { store: (wallTime: () => number) => Store; start: number; wireVersion: number },
-): Promise<Replayed> {
+interface Visit {
+  readonly store: (wallTime: () => number) => Store;
+  readonly start: number;
+  readonly wireVersion: number;
+}
+
+/** Starts today's server as the recorder starts a release's. Closes it and its store when the test ends. */
+export async function drive({ store, start, wireVersion }: Visit): Promise<Driver> {
   const driver = new Driver(start, wireVersion);
   const server = await startServer({
     store: driver.tracked(store(driver.wallTime)),
@@ -88,7 +91,11 @@ export async function replay(
     driver.close();
     await server.close();
   });
+  return driver;
+}
 
+export async function replay(transcript: readonly Step[], visit: Visit): Promise<Replayed> {
+  const driver = await drive(visit);
   const ids = new IdMap();
   const views: Step['views'] = {};
   const steps: Step[] = [];

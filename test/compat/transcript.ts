@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 export const RELEASES_FOLDER = path.join(import.meta.dirname, 'releases');
+export const CASES_FOLDER = path.join(import.meta.dirname, 'cases');
 
 /** One action of one client. */
 export interface Action {
@@ -13,6 +14,8 @@ export interface Action {
   readonly payload?: unknown;
   /** Sends the socket request without an acknowledgement callback. */
   readonly noCallback?: true;
+  /** The `User-Agent` of the socket, if this action opens it. */
+  readonly agent?: string;
 }
 
 /** Values by client, then by frame name or by the code of a room or class. */

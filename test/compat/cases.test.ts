@@ -1,0 +1,112 @@
+/** Single cases that the scenario misses, each compared with what release 50e81d61 did. See README.md in this folder. */
+import { cpSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
+import { cellOf } from '../../shared/class/gradebook.ts';
+import { judgeGame } from '../../shared/host/base/judge-game.ts';
+import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import { lessonWith } from '../../shared/lessons/built-in.ts';
+import { instructorAt } from '../support/live-class.ts';
+import { startServer } from '../support/live-server.ts';
+import { isLong } from '../support/seeds.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { FIRST_VISIT, RETURN_VISIT, type Driver } from './driver.ts';
+import { ask, assign, doHomework, type Homework } from './homework.ts';
+import { unexplained } from './known-differences.ts';
+import { tokenOf } from './recording.ts';
+import { differences, drive, replay } from './replay.ts';
+import { CASES_FOLDER, parseLines, type Step } from './transcript.ts';
+
+const read = (file: string): string => readFileSync(path.join(CASES_FOLDER, file), 'utf8');
+const VERSION_1 = { store: memoryStore, start: FIRST_VISIT, wireVersion: 1 };
+
+test.each(['namesakes', 'shared-identifiers', 'user-agents'])(
+  'a version-1 client gets the same answers: %s',
+  async (name) => {
+    const replayed = await replay(parseLines(read(`${name}.jsonl`)) as Step[], VERSION_1);
+    expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
+  },
+);
+
+describe('a built-in lesson as homework', () => {
+  const recorded = parseLines(read('homework.jsonl')) as (Homework & { readonly id: string })[];
+  const roles = isLong ? Infinity : 1;
+
+  /** Today's page assigns the lesson, and the version-1 client `teacher` enters its class. */
+  async function assignedToday({ origin }: Driver, lesson: string) {
+    const instructor = instructorAt({ origin });
+    await instructor.openClass();
+    await instructor.teach({ type: 'assign', lesson, own: false, title: null, until: null });
+    return instructor;
+  }
+
+  test.each(recorded)('a version-1 client gets the card and the results of $id', async ({ id, card, results }) => {
+    const driver = await drive(VERSION_1);
+    const instructor = await assignedToday(driver, id);
+    const { code, token } = instructor;
+    await ask(driver, 'teacher', 'enterClass', { code, token });
+    const expected = { card, results: Object.fromEntries(Object.entries(results).slice(0, roles)) };
+    expect(differences(expected, await doHomework(driver, code, roles), id)).toEqual([]);
+  });
+
+  test('the gradebook marks each attempt by the lesson that it played', async () => {
+    const driver = await drive(VERSION_1);
+    const instructor = await assignedToday(driver, 'one-general');
+    const { code, token } = instructor;
+    await ask(driver, 'teacher', 'enterClass', { code, token });
+    await doHomework(driver, code);
+    const answer = await instructor.request('gradebook', {});
+    expect(answer).toMatchObject({ gradebook: { rows: [{ marks: [{ participation: 100, understanding: 100 }] }] } });
+    expect(await instructor.request('results', { assignment: 1 })).toMatchObject({
+      attempts: [{ lesson: { goals: { length: 3 }, questions: 0 }, result: { goals: [true, true, true] } }],
+    });
+    expect(await instructor.request('assignment', { code, assignment: 1 })).toMatchObject({
+      assignment: { lesson: { goals: lessonWith('one-general')?.goals } },
+    });
+  });
+
+  test('a version-1 instructor assigns the lesson that it knows, and today’s page is sent its questions', async () => {
+    const driver = await drive(VERSION_1);
+    const code = await assign(driver, 'crossing');
+    const { card, results } = recorded.find(({ id }) => id === 'crossing') as Homework;
+    expect(await doHomework(driver, code, 1)).toMatchObject({ card, results: { P1: results['P1'] } });
+    expect(await ask(driver, 'teacher', 'enterClass', { code, token: tokenOf('teacher-crossing') })).toMatchObject({
+      class: { assignments: [{ lesson: { goals: card.lesson.goals, questions: card.lesson.questions.length } }] },
+    });
+
+    const [page, token] = [instructorAt(driver), tokenOf('page')];
+    const begun = await page.request('attempt', { code, assignment: 1, name: 'Ida', role: 'P1', token });
+    const entered = await page.request('enter', { code: begun.ok ? begun.code : '', token, session: null, have: 0 });
+    expect(entered).toMatchObject({ room: { lesson: { own: { questions: card.lesson.questions } } } });
+  });
+});
+
+test.each(['apostrophes.db', 'apostrophes-6bffcfcf.db'])(
+  'names that differ only in the apostrophe keep their own grades: %s',
+  async (file) => {
+    const { code, grades } = JSON.parse(read('apostrophes.json')) as { code: string; grades: object };
+    const folder = temporaryFolder();
+    cpSync(path.join(CASES_FOLDER, file), fileIn(folder));
+    // The second start reads whatever the first one stored.
+    for (const start of ['first start', 'second start']) {
+      const store = await openFolder(folder, console);
+      if (typeof store === 'string') throw new Error(store);
+      const server = await startServer({
+        store,
+        wallTime: () => RETURN_VISIT,
+        judge: (text) => Promise.resolve(judgeGame(text)),
+      });
+      const instructor = Object.assign(instructorAt(server), { code });
+      await instructor.enterClass(tokenOf('teacher'));
+      const answer = await instructor.request('gradebook', {});
+      await server.close();
+      if (!answer.ok) throw new Error(answer.code);
+      const book = answer.gradebook;
+      const columns = ['meeting_1', 'homework_1'].map((wanted) => book.columns.findIndex(({ id }) => id === wanted));
+      const rows = book.rows.filter(({ name }) => name !== 'Zoe');
+      const given = rows.map((row) => [row.id, columns.map((i) => cellOf(book, row, i, 'understanding').grade ?? 0)]);
+      expect(Object.fromEntries(given), start).toEqual(grades);
+    }
+  },
+);
