@@ -22,7 +22,7 @@ function packagesIn(file) {
 }
 
 /** npm writes what it really installed to node_modules/.package-lock.json; another platform's packages are not in it. */
-function upToDate() {
+export function hasAllPackages() {
   const wanted = packagesIn('package-lock.json');
   const present = packagesIn('node_modules/.package-lock.json');
   if (wanted === null || present === null) return false;
@@ -34,7 +34,7 @@ function upToDate() {
 
 /** All npm output goes to stderr, so that a script's own output stays clean. */
 export function install() {
-  if (upToDate()) return;
+  if (hasAllPackages()) return;
   console.error('Installing packages (npm ci). If the SQLite driver has to be compiled, this takes a few minutes…');
   const npm = process.env['npm_execpath'];
   const [command, ...first] = npm === undefined ? ['npm'] : [process.execPath, npm];
