@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fc, test as property } from '@fast-check/vitest';
 import { describe, expect, test } from 'vitest';
+import { lessonWith } from '../../shared/lessons/built-in.ts';
 import { checkLesson, LARGEST_LESSON, parseLesson } from '../../shared/paxos/lessons/files/check.ts';
 import type { LessonFault } from '../../shared/paxos/lessons/files/fault.ts';
 import { LESSONS } from '../support/built-in-lessons.ts';
@@ -537,3 +538,12 @@ function leavesOf(value: Loose): readonly Leaf[] {
     ...(typeof inner === 'object' && inner !== null ? leavesOf(inner as Loose) : []),
   ]);
 }
+
+test('the size limit counts a lesson’s content, not its spaces or escapes', () => {
+  const lesson = lessonWith('crossing');
+  const text = JSON.stringify(lesson, null, '\t');
+  const escaped = text.replaceAll(/[^\t-~]/g, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  for (const padded of [text.padEnd(1_000_000), text.replaceAll('\t', ' '.repeat(500)), escaped])
+    expect(parseLesson(padded)).toEqual({ ok: true, lesson });
+  expect(parseLesson(text.replace('"en": "', `$&${' '.repeat(990_000)}`)).ok).toBe(false);
+});

@@ -15,11 +15,12 @@ export type CheckedLesson =
 
 /** The maximum size of a lesson as JSON without spaces, in bytes. A lesson is sent with its room. */
 export const LARGEST_LESSON = 12 * 1024;
-/** Longer text is refused without parsing. The limit is far more than a lesson needs, even with spaces. */
-const LONGEST_TEXT = 64 * 1024;
+/** JSON can write a character as a six-byte escape. A text with more than that, besides its spaces, isn't parsed. */
+const LONGEST_TEXT = 6 * LARGEST_LESSON;
 
 export function parseLesson(text: string): CheckedLesson {
-  if (text.length > LONGEST_TEXT) return { ok: false, faults: [tooBig(text.length)] };
+  const dense = text.replaceAll(/[ \t\n\r]+/g, '');
+  if (dense.length > LONGEST_TEXT) return { ok: false, faults: [tooBig(utf8ToBytes(dense).length)] };
   const wrong = faultInJson(text);
   if (wrong !== null) return { ok: false, faults: [{ path: '', code: 'not-json', params: { ...wrong } }] };
   return checkLesson(JSON.parse(text));
