@@ -9,8 +9,8 @@ import { ROOT } from './command.ts';
 
 /** The folder of the innermost package that a module belongs to. */
 const PACKAGE = /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/;
-/** Code that reaches the page without being imported: the bundlers' helpers, and the parser copied into read-excel-file. */
-const UNIMPORTED = ['vite', 'rolldown', 'saxen'].map((name) => path.join(ROOT, 'node_modules', name));
+/** Code that reaches the page without being imported: the bundlers' helpers. */
+const UNIMPORTED = ['vite', 'rolldown'].map((name) => path.join(ROOT, 'node_modules', name));
 
 function noticeOf(folder: string): string {
   const read = (file: string): string => readFileSync(path.join(folder, file), 'utf8');

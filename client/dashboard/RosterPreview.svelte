@@ -24,6 +24,8 @@
     id: m.roster_role_id,
     email: m.roster_role_email,
     username: m.roster_role_username,
+    canvasId: m.roster_role_canvas_id,
+    section: m.roster_role_section,
     none: m.roster_role_none,
   };
 </script>

@@ -17,6 +17,7 @@
     garbled: m.roster_doubt_garbled,
     'extra-cells': m.roster_doubt_cells,
     namesake: m.roster_doubt_namesake,
+    'shared-id': m.roster_doubt_shared_id,
     'no-id': m.roster_doubt_no_id,
   };
   const SKIPS: Readonly<Record<Skipped['what'], (remark: Omit<Skipped, 'what'>) => string>> = {
@@ -28,7 +29,6 @@
     unreadable: m.class_roster_unreadable,
     'too-long': m.desk_roster_long,
     duplicate: m.desk_roster_duplicate,
-    'id-taken': m.roster_skip_id_taken,
   };
   /** How much of a skipped row is quoted. */
   const QUOTED = 80;

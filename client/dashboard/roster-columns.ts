@@ -1,6 +1,6 @@
 /** Finds a roster's heading row, and guesses the role of each column from its heading or its content. */
 
-export const ROLES = ['name', 'first', 'last', 'id', 'email', 'username', 'none'] as const;
+export const ROLES = ['name', 'first', 'last', 'id', 'email', 'username', 'canvasId', 'section', 'none'] as const;
 export type Role = (typeof ROLES)[number];
 
 export type Cells = readonly string[];
@@ -142,15 +142,20 @@ export function guessRoles(head: Cells | null, body: readonly Cells[], isSheet: 
     if (column !== undefined && withRole(role) === undefined) column.role = role;
   };
 
-  // Canvas's own ID is useless elsewhere, and its import works better without it.
+  // Canvas's own ID is useless elsewhere, so it is kept apart from the school's. Its import expects it back.
   const keys = columns.map(({ heading }) => keyOf(heading));
   const ofCanvas =
-    keys.includes('sisloginid') || (keys[0] === 'student' && keys[1] === 'id' && keys.includes('section'));
+    keys.includes('sisloginid') ||
+    (keys.includes('id') && keys.includes('sisuserid')) ||
+    (keys.join().includes('student,id,') && keys.includes('section'));
+  if (ofCanvas) {
+    give('canvasId', columns[keys.indexOf('id')]);
+    give('section', columns[keys.indexOf('section')]);
+  }
   const rank = ({ meaning, cells }: Column): number => (cells.length === 0 ? 1000 : (meaning?.rank ?? 0));
   for (const column of columns.toSorted((a, b) => rank(a) - rank(b))) {
     const { heading, meaning, cells } = column;
-    if (meaning === null) continue;
-    if (ofCanvas && keyOf(heading) === 'id') continue;
+    if (meaning === null || column.role !== 'none') continue;
     if (HEADINGS[meaning.rank % HEADINGS.length]?.[1] === NUMBERS && isRowNumbers(cells)) continue;
     if (meaning.role === 'name' && mostly(cells, (cell) => /^\d+$/.test(cell))) continue;
     // In Japanese, 名字 beside 名前 is the family name.

@@ -1,7 +1,7 @@
 /** Opens a roster file by its content, because the name says little: an ".xls" is often text or a web page. */
 import { sizeFault } from '../../shared/files/text-file.ts';
 import { decodeText, guessEncoding, type Encoding } from './roster-encoding.ts';
-import { sheetText } from './roster-table.ts';
+import { MOST_CELLS, SheetWriter, TooLarge } from './roster-table.ts';
 
 export interface Sheet {
   readonly name: string;
@@ -36,7 +36,7 @@ export async function openRoster(file: Blob, chosen?: Encoding): Promise<RosterF
   const start = String.fromCharCode(...bytes.subarray(0, 8));
   if (start.startsWith('PK\x03\x04')) {
     const { readWorkbook } = await import('./roster-xlsx.ts');
-    const sheets = await readWorkbook(bytes);
+    const sheets = readWorkbook(bytes);
     return 'refused' in sheets ? sheets : opened(sheets, null);
   }
   if (start.startsWith('\xD0\xCF\x11\xE0')) return compoundFile(bytes);
@@ -51,7 +51,12 @@ export async function openRoster(file: Blob, chosen?: Encoding): Promise<RosterF
   const encoding = chosen ?? guessed;
   const text = decodeText(bytes, encoding);
   const isPage = /^\s*<[!?a-z]/i.test(text) && /<(html|table)\b/i.test(text);
-  return opened(isPage ? tablesIn(text) : [{ name: '', text }], encoding);
+  try {
+    return opened(isPage ? tablesIn(text) : [{ name: '', text }], encoding);
+  } catch (error) {
+    if (error instanceof TooLarge) return { refused: 'unpacks-too-large' };
+    throw error;
+  }
 }
 
 const TEXT_FORMATS: readonly (readonly [Format, RegExp])[] = [
@@ -79,25 +84,28 @@ const WIDEST_SPAN = 100;
 /** The innermost tables of a web page. The parsed document is inert: it runs no script and loads nothing. */
 function tablesIn(html: string): readonly Sheet[] {
   // The page's security policy would report every inline style, even in an inert document.
-  const plain = html.replaceAll(/<style\b[^]*?<\/style>|\sstyle=/gi, ' ').replaceAll(/<br\b[^>]*>/gi, ' ');
+  const plain = html.replaceAll(/<style\b[^]*?(<\/style>|$)|\sstyle=/gi, ' ').replaceAll(/<br\b[^<>]*>/gi, ' ');
   const tables = [...new DOMParser().parseFromString(plain, 'text/html').querySelectorAll('table')];
+  const writer = new SheetWriter();
+  let covered = 0;
   return tables
     .filter((table) => table.querySelector('table') === null)
     .map((table, i) => {
       /** For each column, the first row that no merged cell above covers. */
       const freeFrom: number[] = [];
-      const grid = [...table.querySelectorAll('tr')].map((row, at) => {
-        const cells: string[] = [];
+      for (const [at, row] of [...table.querySelectorAll('tr')].entries()) {
+        let column = 0;
         for (const cell of row.querySelectorAll('td, th')) {
           const span = (way: string): number => Math.max(1, Number(cell.getAttribute(way)) || 1);
-          while ((freeFrom[cells.length] ?? 0) > at) cells.push('');
-          for (let part = 0; part < Math.min(span('colspan'), WIDEST_SPAN); part += 1) {
-            freeFrom[cells.length] = at + span('rowspan');
-            cells.push(part === 0 ? cell.textContent : '');
-          }
+          while ((freeFrom[column] ?? 0) > at) column += 1;
+          writer.put(at, column, cell.textContent);
+          const end = column + Math.min(span('colspan'), WIDEST_SPAN);
+          for (; column < end; column += 1) freeFrom[column] = at + span('rowspan');
+          // Empty merged cells cost time too.
+          if (covered + column > MOST_CELLS) throw new TooLarge();
         }
-        return cells;
-      });
-      return { name: String(i + 1), text: sheetText(grid) };
+        covered += column;
+      }
+      return { name: String(i + 1), text: writer.finish() };
     });
 }

@@ -1,5 +1,6 @@
 /** Splits the text of a roster into rows and cells, whatever separates them. */
 import Papa from 'papaparse';
+import { sizeFault } from '../../shared/files/text-file.ts';
 import { headingsIn, isCjk, isId, isMail, isWords, type Cells } from './roster-columns.ts';
 
 export interface Row {
@@ -20,10 +21,48 @@ function rowsOf(grid: readonly Cells[]): readonly Row[] {
   );
 }
 
-/** A sheet as it would be pasted: one line for each row, with tabs between the cells. */
-export function sheetText(grid: readonly Cells[]): string {
-  const rows = grid.map((cells) => cells.map((cell) => cell.replaceAll(/\s+/g, ' ').trim()));
-  return Papa.unparse(rows, { delimiter: '\t', newline: '\n' });
+/** The limit for all sheets of a file together. It counts the empty cells before the last row and column in use. */
+export const MOST_CELLS = 2_000_000;
+
+/** A small file describes more cells or text than any roster has. */
+export class TooLarge extends Error {}
+
+/** Writes the sheets of one file as they would be pasted: a line for each row, with tabs between the cells. */
+export class SheetWriter {
+  #rows = new Map<number, string[]>();
+  #height = 0;
+  #width = 0;
+  /** What the finished sheets span. */
+  #cells = 0;
+  #characters = 0;
+
+  /** Rows and columns count from 0. */
+  put(row: number, column: number, content: string): void {
+    if (!Number.isInteger(row) || row < 0) throw new RangeError('A cell has no row.');
+    // Many cells can share one long text, so this is checked before any work on it.
+    this.#characters += content.length;
+    if (sizeFault('unpackedRoster', this.#characters) !== null) throw new TooLarge();
+    const text = content.replaceAll(/\s+/g, ' ').trim();
+    if (text === '') return;
+    [this.#height, this.#width] = [Math.max(this.#height, row + 1), Math.max(this.#width, column + 1)];
+    if (this.#cells + this.#height * this.#width > MOST_CELLS) throw new TooLarge();
+    const cells = this.#rows.get(row) ?? [];
+    while (cells.length < column) cells.push('');
+    cells[column] = text;
+    this.#rows.set(row, cells);
+  }
+
+  /** Returns the sheet's text, and begins the next sheet. */
+  finish(): string {
+    const lines = Array.from({ length: this.#height }, (_, row) => {
+      const cells = this.#rows.get(row) ?? [];
+      const quoted = cells.map((cell) => (cell.includes('"') ? `"${cell.replaceAll('"', '""')}"` : cell));
+      return cells.length === 0 ? '' : quoted.join('\t') + '\t'.repeat(this.#width - cells.length);
+    });
+    this.#cells += this.#height * this.#width;
+    [this.#rows, this.#height, this.#width] = [new Map<number, string[]>(), 0, 0];
+    return lines.join('\n');
+  }
 }
 
 /** Removes what spreadsheets put around a number to keep it as text: ="0012" and '0012. */

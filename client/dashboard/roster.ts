@@ -1,6 +1,13 @@
 /** Reads the students from a pasted or exported roster. Every row is a student or a heading, or has a remark. */
-import { LONGEST_EMAIL, LONGEST_ID, sameStudent, type RosterEntry } from '../../shared/class/roster.ts';
-import { LONGEST_NAME, MOST_NAMES, nameKey, tidyName, tidyText } from '../../shared/room/names.ts';
+import {
+  identifierKey,
+  IDENTIFIERS,
+  LONGEST_EMAIL,
+  LONGEST_ID,
+  sameStudent,
+  type RosterEntry,
+} from '../../shared/class/roster.ts';
+import { LONGEST_NAME, MOST_NAMES, nameKey, sameName, tidyName, tidyText } from '../../shared/room/names.ts';
 import {
   findHeadings,
   guessRoles,
@@ -16,9 +23,9 @@ import {
 import { splitText, type Row } from './roster-table.ts';
 
 /** Why a row was skipped. */
-type Skip = 'blank' | 'no-student' | 'test-student' | 'nameless' | 'unreadable' | 'too-long' | 'duplicate' | 'id-taken';
+type Skip = 'blank' | 'no-student' | 'test-student' | 'nameless' | 'unreadable' | 'too-long' | 'duplicate';
 /** Why a student who is on the roster needs a second look. */
-type Doubt = 'rounded-id' | 'long-id' | 'bad-email' | 'garbled' | 'extra-cells' | 'namesake' | 'no-id';
+type Doubt = 'rounded-id' | 'long-id' | 'bad-email' | 'garbled' | 'extra-cells' | 'namesake' | 'shared-id' | 'no-id';
 
 export interface RosterRemark<What = Skip | Doubt> {
   readonly line: number;
@@ -125,6 +132,8 @@ interface Line extends Row {
   readonly id: string;
   readonly email: string;
   readonly username: string;
+  readonly canvasId: string;
+  readonly section: string;
 }
 
 /** What people write for "none". Two students who have it must not count as one. */
@@ -147,7 +156,9 @@ function lineOf({ line, cells }: Row, roles: readonly Role[]): Line {
   const [email, username] = [address ?? identifier('email'), identifier('username')];
   const parts = roles.includes('name') ? partsOf(before ?? label ?? cell('name')) : [cell('first'), cell('last')];
   const hasNames = roles.some((role) => role === 'name' || role === 'first' || role === 'last');
-  return { line, cells, name: hasNames ? joined(parts) : username || email || id, id, email, username };
+  const [canvasId, section] = [plainNumber(identifier('canvasId')), cell('section')];
+  const name = hasNames ? joined(parts) : username || email || id || canvasId;
+  return { line, cells, name, id, email, username, canvasId, section };
 }
 
 /** Undoes a spreadsheet's number format where no digit was lost: 20240041.0, 20,240,041 and 2.0240041E+07. */
@@ -221,12 +232,9 @@ function sorted(
       remarks.push(remark(line, 'test-student', name));
     else {
       const entry = entryOf(one, name);
-      const before = kept.find((other) => sameStudent(other.entry, entry));
+      const before = kept.find((other) => sameStudent(other.entry, entry) && sameName(other.entry.name, name));
       if (before === undefined) kept.push({ ...one, entry });
-      else
-        remarks.push(
-          remark(line, nameKey(before.entry.name) === nameKey(name) ? 'duplicate' : 'id-taken', name, before.line),
-        );
+      else remarks.push(remark(line, 'duplicate', name, before.line));
     }
     if (kept.length > MOST_NAMES) break;
   }
@@ -234,28 +242,39 @@ function sorted(
 }
 
 /** A rounded id would send the grade to nobody, or to somebody else, so the student has none instead. */
-function entryOf({ id, email, username }: Line, name: string): RosterEntry {
+function entryOf({ id, email, username, ...ofCanvas }: Line, name: string): RosterEntry {
+  const canvasId = isScientific(ofCanvas.canvasId) ? null : tidyText(ofCanvas.canvasId, LONGEST_ID);
+  const section = tidyText(ofCanvas.section, LONGEST_EMAIL);
   return {
     name,
     id: isScientific(id) ? null : tidyText(id, LONGEST_ID),
     email: isMail(email) ? tidyText(email, LONGEST_EMAIL) : null,
     username: isScientific(username) ? null : tidyText(username, LONGEST_EMAIL),
+    ...(canvasId !== null && { canvasId }),
+    ...(section !== null && { section }),
   };
 }
 
 /** What is left of a name that was saved or opened in the wrong encoding, or copied with its markup. */
 const GARBLED = /[?\uFFFD]|[ÃÂ][\u0080-\u00BF]|<\/\w+>|&#?\w+;|\*\*|\[\d+m/;
 
+const FIELDS = [...IDENTIFIERS, 'canvasId'] as const;
+
 function doubtsAbout(kept: readonly Kept[], head: Cells | null): readonly RosterRemark<Doubt>[] {
-  const isIdentified = ({ entry }: Kept): boolean => (entry.id ?? entry.email ?? entry.username) !== null;
+  const isIdentified = ({ entry }: Kept): boolean =>
+    (entry.id ?? entry.canvasId ?? entry.email ?? entry.username) !== null;
   const mostAreIdentified = mostly(kept, isIdentified);
   const keys = kept.map(({ entry }) => nameKey(entry.name));
+  const identifiers = kept.map(({ entry }) => FIELDS.map((field) => identifierKey(entry[field] ?? '')));
   return kept.flatMap((one, i) => {
-    const { line, cells, id, email, username, entry } = one;
+    const { line, cells, id, email, username, canvasId, entry } = one;
     const namesake = kept.find(
       (other, at) => at < i && keys[at] === keys[i] && !(isIdentified(one) && isIdentified(other)),
     );
-    const isRounded = isScientific(id) || isScientific(username);
+    const isShared = identifiers.some(
+      (others, at) => at !== i && others.some((key, field) => key !== '' && key === identifiers[i]?.[field]),
+    );
+    const isRounded = [id, username, canvasId].some(isScientific);
     const checks: readonly (readonly [Doubt, boolean])[] = [
       ['rounded-id', isRounded],
       ['long-id', id.length > LONGEST_ID || username.length > LONGEST_EMAIL],
@@ -263,7 +282,8 @@ function doubtsAbout(kept: readonly Kept[], head: Cells | null): readonly Roster
       ['garbled', GARBLED.test(one.name)],
       ['extra-cells', head !== null && cells.slice(head.length).some((cell) => cell !== '')],
       ['namesake', namesake !== undefined],
-      ['no-id', mostAreIdentified && id + email + username === ''],
+      ['shared-id', isShared],
+      ['no-id', mostAreIdentified && id + email + username + canvasId === ''],
     ];
     return checks.flatMap(([what, holds]) =>
       holds ? [remark(line, what, entry.name, what === 'namesake' ? namesake?.line : line)] : [],

@@ -5,7 +5,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { Encoding } from '../../client/dashboard/roster-encoding.ts';
 import { openRoster } from '../../client/dashboard/roster-file.ts';
 import { likeliestSheet, parseRoster } from '../../client/dashboard/roster.ts';
-import { workbook } from '../support/workbook.ts';
+import { relationship, workbook, workbookOf } from '../support/workbook.ts';
 
 async function read(content: Uint8Array | string, encoding?: Encoding) {
   const file = await openRoster(new Blob([content]), encoding);
@@ -43,6 +43,92 @@ describe('xlsx', () => {
     new DataView(bytes.buffer).setUint32(Buffer.from(bytes).lastIndexOf('PK\x01\x02') + 24, 30_000_001, true);
     expect(await read(bytes)).toEqual({ refused: 'unpacks-too-large' });
     expect(await read(workbook({ A1: 'Ida', XFD1048576: 'x' }))).toEqual({ refused: 'unpacks-too-large' });
+  });
+});
+
+describe('unusual workbooks', () => {
+  const text = (content: string, at = '') => `<c ${at && `r="${at}"`} t="inlineStr"><is><t>${content}</t></is></c>`;
+  const HEAD = `<row>${text('Name')}${text('ID')}</row>`;
+  const IDA = `<row>${text('Ida Moss')}<c><v>7001</v></c></row>`;
+  const SHEET = `<worksheet><sheetData>${HEAD}${IDA}</sheetData></worksheet>`;
+  const BOOK = '<workbook><sheets><sheet name="Chart" r:id="chart"/><sheet name="List" r:id="r0"/></sheets></workbook>';
+  const links = (...all: string[]) => `<Relationships>${all.join('')}</Relationships>`;
+  const RELS = 'xl/_rels/workbook.xml.rels';
+
+  test.each<[string, string, Parameters<typeof workbookOf>[1]?]>([
+    ['rows and cells without addresses', HEAD + IDA],
+    ['only some addresses', `<row r="3">${text('Name', 'C3')}${text('ID')}</row><row><c/><c/>${IDA.slice(5)}`],
+    ['an empty row and a formatted cell far away', `${HEAD}${IDA}<row r="1048576"><c r="XFD1048576" s="1"/></row>`],
+    ['formulas', `${HEAD}<row><c t="str"><f>C2</f><v>Ida Moss</v></c><c><f>7000+1</f><v>7001</v></c></row>`],
+    ['an error and a truth value', `${HEAD}${IDA.slice(0, -6)}<c t="e"><v>#REF!</v></c><c t="b"><v>1</v></c></row>`],
+    ['CDATA and escapes', `${HEAD}<row>${text('<![CDATA[Ida]]>_x000D_&#77;oss')}<c><v>7001</v></c></row>`],
+    [
+      'a chart sheet',
+      HEAD + IDA,
+      {
+        'xl/workbook.xml': BOOK,
+        [RELS]: links(
+          relationship('chart', 'chartsheet', 'chart.xml'),
+          relationship('r0', 'worksheet', 'worksheets/0.xml'),
+        ),
+      },
+    ],
+    [
+      'parts in other places',
+      '',
+      {
+        '_rels/.rels': links(relationship('book', 'officeDocument', '/Book/main.xml')),
+        'Book/main.xml': BOOK,
+        'Book/_rels/main.xml.rels': links(relationship('r0', 'worksheet', '../my%20list.xml')),
+        'My List.xml': SHEET,
+      },
+    ],
+    ['namespace prefixes', '', { 'xl/worksheets/0.xml': SHEET.replaceAll(/<\/?/g, '$&x:') }],
+    ['indentation', '', { 'xl/worksheets/0.xml': SHEET.replaceAll('><', '>\r\n  <') }],
+    ['UTF-16', '', { 'xl/worksheets/0.xml': Buffer.from(`\uFEFF${SHEET}`, 'utf16le') }],
+    [
+      'rich text with a pronunciation',
+      `${HEAD}<row><c t="s"><v>1</v></c><c><v>7001</v></c></row>`,
+      {
+        'xl/sharedStrings.xml':
+          '<sst><si/><si><r><t>Ida</t></r><r><t> </t></r><r><t>Moss</t></r><rPh><t>アイダ</t></rPh></si></sst>',
+      },
+    ],
+  ])('%s', async (_, rows, parts) => {
+    expect(await read(workbookOf([rows], parts))).toMatchObject({ students: ['Ida Moss 7001'] });
+  });
+
+  test('a rare Chinese character that is written as a reference', async () => {
+    expect(await read(workbookOf([`<row>${text('&#x20BB7;&#30000;')}</row>`]))).toMatchObject({
+      students: ['𠮷田 null'],
+    });
+  });
+
+  test('dates are not taken for ids', async () => {
+    const rows = ['Ida', 'Raj'].map((name, i) => `<row>${text(name)}<c s="1"><v>3900${i}</v></c></row>`).join('');
+    const styles = '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>';
+    expect(await read(workbookOf([rows], { 'xl/styles.xml': styles }))).toMatchObject({
+      students: ['Ida null', 'Raj null'],
+    });
+  });
+
+  const LONG = { 'xl/sharedStrings.xml': `<sst><si><t>${'x'.repeat(1_000_000)}</t></si></sst>` };
+  test.each([
+    ['many wide and long sheets', workbookOf(Array<string>(40).fill(`${IDA}<row>${text('x', 'CV20000')}</row>`))],
+    ['a far row without cell addresses', workbookOf([`<row r="4000000000">${text('x')}</row>`])],
+    ['one long text in many cells', workbookOf(['<row><c t="s"><v>0</v></c></row>'.repeat(1000)], LONG)],
+    [
+      'a web page of merged cells',
+      `<table><tr>${'<td colspan="100" rowspan="999"></td>'.repeat(300)}</tr>${'<tr><td></td></tr>'.repeat(99)}</table>`,
+    ],
+  ])('%s would expand too much', async (_, content) => {
+    expect(await read(content)).toEqual({ refused: 'unpacks-too-large' });
+  });
+
+  test('a sheet that is cut off is damaged', async () => {
+    expect(await read(workbookOf([''], { 'xl/worksheets/0.xml': SHEET.slice(0, -40) }))).toEqual({
+      refused: 'damaged',
+    });
   });
 });
 

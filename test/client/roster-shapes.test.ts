@@ -4,7 +4,11 @@ import { parseRoster, type Roster } from '../../client/dashboard/roster.ts';
 
 const summary = ({ students }: Roster): string =>
   students
-    .map(({ name, id, email, username }) => [name, id, email, username && `~${username}`].filter(Boolean).join(' '))
+    .map(({ name, id, email, username, canvasId, section }) =>
+      [name, id, email, username && `~${username}`, canvasId && `#${canvasId}`, section && `§${section}`]
+        .filter(Boolean)
+        .join(' '),
+    )
     .join('; ');
 const told = (remarks: Roster['remarks'] | Roster['doubts']): string =>
   remarks.map(({ line, what }) => `${line} ${what}`).join('; ');
@@ -95,14 +99,22 @@ describe('exports', () => {
     [
       'Canvas with split names',
       'LastName,FirstName,ID,SIS User ID,SIS Login ID,Section,Quiz (1) / ,,,,,,Manual Posting /     Points Possible,,,,,,10 / Moss,Ida,51,7001,imoss,A,7 / Student,Test,53,,9f3c,A,',
-      'Ida Moss 7001 ~imoss',
+      'Ida Moss 7001 ~imoss #51 §A',
       '2 no-student; 3 no-student; 5 test-student',
     ],
     [
       'Canvas with addresses as logins',
       'Student,ID,SIS Login ID,Section / "Moss, Ida",5001,ida@x.edu,A / "Rao, Raj",5002,raj@x.edu,A',
-      MAILS,
+      'Ida Moss ida@x.edu #5001 §A; Raj Rao raj@x.edu #5002 §A',
     ],
+    [
+      'Canvas with namesakes that only its own ID tells apart',
+      'Student,ID,Section /     Points Possible,, / "Li, Wei",51,CS 101 / "Li, Wei",52,CS 102 / "Li, Wei",52,CS 102',
+      'Wei Li #51 §CS 101; Wei Li #52 §CS 102',
+      '2 no-student; 5 duplicate',
+    ],
+    ['Canvas without logins', 'Student,ID,SIS User ID / "Moss, Ida",51,7001', 'Ida Moss 7001 #51'],
+    ['an ID and a section that are not from Canvas', 'Name,ID,Section / Ida Moss,7001,A / Raj Rao,7002,A', TWO],
     [
       'Blackboard',
       '"Last Name"\t"First Name"\t"Username"\t"Student ID"\t"Last Access"\t"Total [Total Pts: 10] |61" / "Moss"\t"Ida"\t"imoss"\t"7001"\t""\t"" / "Wu_PreviewUser"\t"Li"\t"wu_previewuser"\t""\t""\t""',
@@ -160,8 +172,16 @@ describe('ids', () => {
     [
       'a repeated student counts once',
       'Name,ID / Ida Moss,7001 / ida moss,7001 / Raj Rao,7001',
-      'Ida Moss 7001',
-      '3 duplicate; 4 id-taken',
+      'Ida Moss 7001; Raj Rao 7001',
+      '3 duplicate',
+      '2 shared-id; 4 shared-id',
+    ],
+    [
+      'two students with one address',
+      'Name,ID,Email / Ida Moss,7001,home@x.edu / Raj Moss,7002,Home@x.edu',
+      'Ida Moss 7001 home@x.edu; Raj Moss 7002 Home@x.edu',
+      '',
+      '2 shared-id; 3 shared-id',
     ],
     ['placeholders are no ids', 'Name,ID / Ida Moss,N/A / Raj Rao,N/A', NAMES],
     [

@@ -14,13 +14,29 @@ export function workbook(cells: Readonly<Record<string, Cell>>): Uint8Array {
     rows.set(row, `${rows.get(row) ?? ''}<c r="${at}"${rest}</c>`);
   }
   const data = [...rows].map(([row, xml]) => `<row r="${row}">${xml}</row>`).join('');
-  return zipSync({
-    'xl/workbook.xml': strToU8(
-      `<workbook xmlns:r="${RELATIONS}"><sheets><sheet name="A" r:id="a"/></sheets></workbook>`,
+  return workbookOf([data]);
+}
+
+/** A workbook with the rows of each sheet as XML. `parts` adds files to the archive, or replaces them. */
+export function workbookOf(
+  sheets: readonly string[],
+  parts: Readonly<Record<string, string | Uint8Array>> = {},
+): Uint8Array {
+  const each = (xml: (i: number) => string): string => sheets.map((_, i) => xml(i)).join('');
+  const all = {
+    'xl/workbook.xml': `<workbook xmlns:r="${RELATIONS}"><sheets>${each((i) => `<sheet name="S${i}" r:id="r${i}"/>`)}</sheets></workbook>`,
+    'xl/_rels/workbook.xml.rels': `<Relationships>${each((i) => relationship(`r${i}`, 'worksheet', `worksheets/${i}.xml`))}</Relationships>`,
+    ...Object.fromEntries(
+      sheets.map((rows, i) => [`xl/worksheets/${i}.xml`, `<worksheet><sheetData>${rows}</sheetData></worksheet>`]),
     ),
-    'xl/_rels/workbook.xml.rels': strToU8(
-      `<Relationships><Relationship Id="a" Type="${RELATIONS}/worksheet" Target="worksheets/a.xml"/></Relationships>`,
-    ),
-    'xl/worksheets/a.xml': strToU8(`<worksheet><sheetData>${data}</sheetData></worksheet>`),
-  });
+    ...parts,
+  };
+  const files = Object.entries<string | Uint8Array>(all);
+  return zipSync(
+    Object.fromEntries(files.map(([name, part]) => [name, typeof part === 'string' ? strToU8(part) : part])),
+  );
+}
+
+export function relationship(id: string, type: string, target: string): string {
+  return `<Relationship Id="${id}" Type="${RELATIONS}/${type}" Target="${target}"/>`;
 }

@@ -1,0 +1,9 @@
+/** The part of saxen that reads workbooks. The package has no types. */
+declare module 'saxen' {
+  export class Parser {
+    on(event: 'openTag', listener: (name: string, attributes: () => Readonly<Record<string, string>>) => void): this;
+    on(event: 'closeTag' | 'text' | 'cdata', listener: (value: string) => void): this;
+    /** Throws if the text is not well-formed. */
+    parse(xml: string): void;
+  }
+}
