@@ -260,9 +260,14 @@
                   {/snippet}
                 </Later>
               {:else}
-                <Later part={() => import('../dashboard/term/TermResults.svelte')}>
-                  {#snippet children(TermResults)}
-                    <TermResults {model} {view} onstarted={() => showTab('now')} />
+                <Later part={() => import('../dashboard/gradebook/Gradebook.svelte')}>
+                  {#snippet children(Gradebook)}
+                    <Gradebook {model} {view} />
+                  {/snippet}
+                </Later>
+                <Later part={() => import('../dashboard/term/NextMeeting.svelte')}>
+                  {#snippet children(NextMeeting)}
+                    <NextMeeting {model} {view} onstarted={() => showTab('now')} />
                   {/snippet}
                 </Later>
                 <Later part={() => import('../dashboard/sessions/SessionsBoard.svelte')}>

@@ -1,7 +1,7 @@
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
-import { bestAttempts, byPerson, mistakesIn, peopleDone } from '../../client/dashboard/results/best-attempts.ts';
+import { bestAttempts, byPerson, mistakesIn, peopleDone, withStudents } from '../../client/dashboard/lessons/best-attempts.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 import type { LessonAssignmentView, AttemptView } from '../../shared/wire/class-view.ts';
 
@@ -92,6 +92,17 @@ describe('the best attempt', () => {
     expect(best(RESULT, { ...RESULT })).toEqual([1]);
     expect(best(better({ goals: [true, true, true] }), better({ broken: [] }))).toEqual([1]);
     expect(best(null)).toEqual([]);
+  });
+
+  test('pseudonyms of one record share one, under the record’s name and identifiers', () => {
+    const ann = { record: 'r1', name: 'Ann Lee', id: '0012', email: null, username: null };
+    const students = new Map(['p1', 'p3'].map((who) => [who, ann]));
+    const all = [attempt('p1', 1, RESULT, 'Annie'), attempt('p2', 1, RESULT, 'Bo'), attempt('p3', 1, RESULT, '0012')];
+    expect(cells(attemptsCsv(ASSIGNMENT, byPerson(withStudents(all, students)), true))).toMatchObject([
+      { person: 'p1', name: 'Ann Lee', id: '0012', best: 'yes' },
+      { person: 'p3', name: 'Ann Lee', id: '0012', best: 'no' },
+      { person: 'p2', name: 'Bo', id: '', best: 'yes' },
+    ]);
   });
 
   test('each person has their own, and their attempts stand together', () => {

@@ -212,7 +212,7 @@ describe('saving', () => {
       .map((line) => `${JSON.stringify(line)}\n`)
       .join('');
     // Its room is closed, and so the page holds none.
-    open(desk({ played: played(1), rooms: [], students: [student('s7', 'Ada')] }));
+    open(desk({ played: played(1), rooms: [] }));
     await answerAll(() => ({ ...judged('g1'), text, players: { m2: 's7' } }));
     const box = screen.getByRole<HTMLInputElement>('checkbox', {
       name: 'Include names alongside pseudonyms in the CSV',
@@ -221,12 +221,13 @@ describe('saving', () => {
     await press('All moves (CSV)');
     await settled();
     await fireEvent.click(box);
+    await answerAll(() => ({ ok: true, records: [{ record: 'r1', name: 'Ada', id: '0012', aliases: [{ who: 's7' }] }] }));
     await press('All moves (CSV)');
     await settled();
     const [without, withNames] = await Promise.all(saved.map(({ blob }) => blob.text()));
     expect(without).toContain(',m2,s7,');
     expect(without).not.toContain('Ada');
-    expect(withNames).toContain(',m2,s7,Ada,');
+    expect(withNames).toMatch(/,m2,s7,Ada,.*,0012\r/);
   });
 });
 

@@ -1,9 +1,9 @@
 import { unzipSync } from 'fflate';
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
-import { csvOf, type NameOf } from '../../client/dashboard/sessions/acts-csv.ts';
+import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import { actsCsv, nameFor, zipOf, type JudgedGame } from '../../client/dashboard/sessions/exports.ts';
-import { namesOf } from '../../client/dashboard/sessions/current-names.ts';
+import type { Students } from '../../client/dashboard/gradebook/students.ts';
 import { actRows, type ActRow } from '../../shared/class/acts-spreadsheet.ts';
 import { writeRecord } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
@@ -20,7 +20,9 @@ const WROTE: ActRow = {
 const cells = (csv: string) =>
   Papa.parse<Record<string, string>>(csv.replace(/^\uFEFF/, ''), { header: true, skipEmptyLines: true }).data;
 
-const csvOfRows = (rows: readonly ActRow[], nameOf: NameOf | null = null) => csvOf([[SETTING, rows]], nameOf);
+const csvOfRows = (rows: readonly ActRow[], students: Students | null = null) => csvOf([[SETTING, rows]], students);
+const named = (names: Record<string, string | null>): Students =>
+  new Map(Object.entries(names).map(([who, name]) => [who, { record: who, name, id: null, email: null, username: null }]));
 
 function game(session = 'abc', seed = 'keep'): JudgedGame {
   const { header, events } = playWithBots(newPlay(headerFor(seed)), { until: 60_000 });
@@ -81,7 +83,7 @@ describe('the acts as CSV', () => {
 
   test.each(['Ada', '王小明', 'a, "b"\nc', ' =1+1', "'=1", '', '🦊', 'x\r\ny'])('%j comes back as it was', (name) => {
     expect(cells(csvOfRows([{ ...WROTE, player: name }]))[0]?.['player']).toBe(name);
-    expect(cells(csvOfRows([WROTE], () => name))[0]?.['name']).toBe(name);
+    expect(cells(csvOfRows([WROTE], named({ s7: name })))[0]?.['name']).toBe(name);
   });
 
   test.each(['=1+1', '+1', '-1', '@SUM(A1)', '\t=1', '\r=1', '\n=1', '＝1', '＋1', '－1', '＠a', '=1,"2"', '-x\r\n=1'])(
@@ -127,7 +129,7 @@ describe('the acts as CSV', () => {
   test('names are in it only when they are asked for', () => {
     expect(cells(csvOfRows([WROTE]))[0]).not.toHaveProperty('name');
     expect(csvOfRows([WROTE])).not.toContain('name');
-    const csv = csvOfRows([WROTE, { ...WROTE, player: null }], (student) => `name of ${student}`);
+    const csv = csvOfRows([WROTE, { ...WROTE, player: null }], named({ s7: 'name of s7' }));
     expect(cells(csv).map(({ name }) => name)).toEqual(['name of s7', '']);
   });
 
@@ -175,10 +177,7 @@ describe('the archive', () => {
 describe('who acted', () => {
   const who = (csv: string) =>
     cells(csv).map(({ room, seat, player, student, name, bot }) => [room, seat, player, student, name, bot]);
-  const nameOf = namesOf([
-    { student: 's1', name: 'Ada' },
-    { student: 's2', name: null },
-  ]);
+  const students = named({ s1: 'Ada', s2: null });
 
   test('is the student on whose seat it was done, in whichever room, round and seat, and nobody for a bot', () => {
     const first = { round: 1, room: 'OLD', session: 'a', lesson: null, players: { m2: 's1', m3: 's2', m4: 's9' } };
@@ -189,7 +188,7 @@ describe('who acted', () => {
         [first, [row('A1', 'm2'), row('A1', 'm2', true), row('A2', 'm3'), row('A3', 'm4'), row('A3', 'm5')]],
         [second, [row('P1', 'm2'), row('P2', 'm3'), row('P3', null, true), row('A1', 'constructor')]],
       ],
-      nameOf,
+      students,
     );
     expect(who(csv)).toEqual([
       ['OLD', 'A1', 'm2', 's1', 'Ada', 'no'],
@@ -218,7 +217,7 @@ describe('who acted', () => {
     const text = [header, ...all.map((event, i) => ({ ...event, seq: i + 1 }))]
       .map((one) => `${JSON.stringify(one)}\n`)
       .join('');
-    const csv = actsCsv([{ ...game(), text, players: { m2: 's1', m3: 's2' } }], nameOf);
+    const csv = actsCsv([{ ...game(), text, players: { m2: 's1', m3: 's2' } }], students);
     const acts = cells(csv).filter(({ seat }) => seat === 'P1');
     expect(acts.length).toBeGreaterThan(1);
     for (const { event, student } of acts) expect(student, event).toBe(Number(event) <= half + 1 ? 's1' : 's2');

@@ -4,13 +4,13 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts';
+import { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
+import { byAlias } from '../../client/dashboard/gradebook/students.ts';
 import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
 import { sheetsCsv } from '../../client/dashboard/lessons/sheets-csv.ts';
-import { peopleDone } from '../../client/dashboard/results/best-attempts.ts';
-import { canvasCsv, gradesCsv, moodleCsv } from '../../client/dashboard/results/grade-files.ts';
-import { assignmentRows, classRows, withMarks, worksheetRows } from '../../client/dashboard/results/grade-rows.ts';
+import { peopleDone, withStudents } from '../../client/dashboard/lessons/best-attempts.ts';
 import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
-import { forImport, gradebookCsv } from '../../client/dashboard/term/gradebook-files.ts';
 import { progressIn } from '../../client/lessons/stored-progress.ts';
 import { configFrom } from '../../server/config.ts';
 import { restore } from '../../server/store/backup.ts';
@@ -18,6 +18,7 @@ import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
 import { openDatabase } from '../../server/store/open-postgres.ts';
 import { sqliteStore } from '../../server/store/sqlite-store.ts';
 import { actRows } from '../../shared/class/acts-spreadsheet.ts';
+import { countedColumns } from '../../shared/class/gradebook.ts';
 import { itemWith } from '../../shared/course/course.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
@@ -25,6 +26,7 @@ import { sessionStream } from '../../shared/host/base/stream-names.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
 import { lessonWith } from '../../shared/lessons/built-in.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
+import { WIRE_VERSION } from '../../shared/wire/wire.ts';
 import { hasPostgres } from '../../tools/local-postgres.ts';
 import { eventually } from '../support/eventually.ts';
 import { instructorAt } from '../support/live-class.ts';
@@ -33,18 +35,17 @@ import { PATIENCE_MS } from '../support/patience.ts';
 import { newDatabase, sql } from '../support/postgres.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { commandsIn } from './commands.ts';
-import { FIRST_VISIT, RETURN_VISIT } from './driver.ts';
+import { Driver, FIRST_VISIT, RETURN_VISIT } from './driver.ts';
 import { answerIn, exportsOf } from './exports.ts';
 import { unexplained } from './known-differences.ts';
 import { differences, replay } from './replay.ts';
-import { kindOf, readReleases } from './transcript.ts';
+import { kindOf, readReleases, type Action } from './transcript.ts';
 
 const ROOT = path.join(import.meta.dirname, '../..');
 
 const EXPORT_CODE = {
   ...{ readRecord, actRows, csvOf, attemptsCsv },
-  ...{ classRows, assignmentRows, gradesCsv, moodleCsv, canvasCsv },
-  ...{ worksheetRows, withMarks, gradebookCsv, forImport },
+  ...{ withStudents, byAlias, countedColumns, fetchDetails, gradeFile },
 };
 
 /** Rows are keyed by column name, so a file may gain columns. */
@@ -65,7 +66,7 @@ describe.each(readReleases())('release $name', (release) => {
   const { name, wireVersion } = release;
   const fixture = (file: string) => path.join(release.folder, file);
 
-  /** Old tokens and links show the same rooms, games and class, exports match, and a paused game can be finished. */
+  /** Old tokens and links show the same rooms, games and class, and a paused game can be finished. */
   async function expectStoredData(opened: Store | string): Promise<void> {
     if (typeof opened === 'string') throw new Error(opened);
     const replayed = await replay(release.returnVisit, { store: () => opened, start: RETURN_VISIT, wireVersion });
@@ -73,16 +74,10 @@ describe.each(readReleases())('release $name', (release) => {
 
     vi.stubGlobal('navigator', { language: 'en' });
     onTestFinished(() => void vi.unstubAllGlobals());
-    const exported = exportsOf(EXPORT_CODE, replayed.steps);
-    expect(differences(tablesOf(release.exports), tablesOf(exported), 'exports')).toEqual([]);
     if (release.sheets !== null) expect(sheetsCsv(answerIn(replayed.steps, 'sheets').sheets)).toBe(release.sheets);
 
     // The first attempt reached every goal. The second has no moves, whichever goals the release gave it.
-    const { attempts } = answerIn(replayed.steps, 'results');
-    const { assignments } = answerIn(replayed.steps, 'enterClass').class as DeskView;
-    const rows = assignments.flatMap((assignment) => assignmentRows([], assignment, attempts));
-    expect(Object.fromEntries(rows.map((row) => [row.name, row.grade.grade]))).toEqual({ Ada: 100, 王本: 0 });
-    expect(peopleDone(attempts)).toBe(1);
+    expect(peopleDone(answerIn(replayed.steps, 'results').attempts)).toBe(1);
   }
 
   test('its requests still get the same answers and frames', async () => {
@@ -100,6 +95,28 @@ describe.each(readReleases())('release $name', (release) => {
     const folder = temporaryFolder();
     cpSync(fixture('sqlite'), folder, { recursive: true });
     await expectStoredData(await openFolder(folder, console));
+  });
+
+  test('its CSV files are still exported, with the same columns and grades', async () => {
+    const folder = temporaryFolder();
+    cpSync(fixture('sqlite'), folder, { recursive: true });
+    const store = await openFolder(folder, console);
+    if (typeof store === 'string') throw new Error(store);
+    const driver = new Driver(RETURN_VISIT, WIRE_VERSION);
+    const server = await startServer({ store: driver.tracked(store), clock: driver.clock, wallTime: driver.wallTime });
+    driver.origin = server.origin;
+    vi.stubGlobal('navigator', { language: 'en' });
+    onTestFinished(async () => {
+      vi.unstubAllGlobals();
+      driver.close();
+      await server.close();
+    });
+    const ask = async (action: Action) => (await driver.perform(action)).answer;
+    const exported = await exportsOf(EXPORT_CODE, release.returnVisit, ask);
+    const found = differences(tablesOf(release.exports), tablesOf(exported), 'exports');
+    expect(unexplained(name, 'exports', found)).toEqual([]);
+    const homework = Papa.parse<{ name: string; grade: string }>(exported['assignmentGrades'] ?? '', { header: true });
+    expect(homework.data.find((row) => row.name === 'Ada')?.grade).toBe('100');
   });
 
   const { classGrades } = release.exports;

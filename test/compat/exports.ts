@@ -1,15 +1,17 @@
-/** Builds the dashboard's CSV files from the answers of a return visit, with the code of any release. */
+/** Builds the dashboard's CSV files from a release's stored classes, as the instructor's buttons do. */
+import type { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts';
+import type { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
+import type { byAlias } from '../../client/dashboard/gradebook/students.ts';
 import type { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
-import type { canvasCsv, gradesCsv, moodleCsv } from '../../client/dashboard/results/grade-files.ts';
-import type { assignmentRows, classRows, withMarks, worksheetRows } from '../../client/dashboard/results/grade-rows.ts';
+import type { withStudents } from '../../client/dashboard/lessons/best-attempts.ts';
 import type { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
-import type { forImport, gradebookCsv } from '../../client/dashboard/term/gradebook-files.ts';
 import type { actRows } from '../../shared/class/acts-spreadsheet.ts';
+import type { countedColumns } from '../../shared/class/gradebook.ts';
 import type { readRecord } from '../../shared/judge/judge.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
-import type { RequestName } from '../../shared/wire/schemas.ts';
+import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { Answer } from '../../shared/wire/wire.ts';
-import type { Step } from './transcript.ts';
+import type { Action, Step } from './transcript.ts';
 
 declare global {
   /** The CSV writer takes its separator from the browser's language. Callers of `exportsOf` provide it. */
@@ -21,16 +23,15 @@ export interface ExportCode {
   readonly actRows: typeof actRows;
   readonly csvOf: typeof csvOf;
   readonly attemptsCsv: typeof attemptsCsv;
-  readonly classRows: typeof classRows;
-  readonly assignmentRows: typeof assignmentRows;
-  readonly worksheetRows: typeof worksheetRows;
-  readonly withMarks: typeof withMarks;
-  readonly gradebookCsv: typeof gradebookCsv;
-  readonly forImport: typeof forImport;
-  readonly gradesCsv: typeof gradesCsv;
-  readonly moodleCsv: typeof moodleCsv;
-  readonly canvasCsv: typeof canvasCsv;
+  readonly withStudents: typeof withStudents;
+  readonly byAlias: typeof byAlias;
+  readonly countedColumns: typeof countedColumns;
+  readonly fetchDetails: typeof fetchDetails;
+  readonly gradeFile: typeof gradeFile;
 }
+
+/** Sends a request to a server that has the release's stored data, and returns the answer. */
+type Ask = (action: Action) => Promise<unknown>;
 
 /** The first successful answer to this request. */
 export function answerIn<Name extends RequestName>(steps: readonly Step[], name: Name) {
@@ -40,58 +41,62 @@ export function answerIn<Name extends RequestName>(steps: readonly Step[], name:
     .find((answer) => answer.ok) as Extract<Answer<Name>, { ok: true }>;
 }
 
-export function exportsOf(code: ExportCode, steps: readonly Step[]): Record<string, string> {
-  const answerTo = <Name extends RequestName>(name: Name) => answerIn(steps, name);
-  const desk = answerTo('enterClass').class as DeskView;
-  const { attempts } = answerTo('results');
-  const { text, verdict, players } = answerTo('session');
-  const [game] = desk.played;
-  const [assignment] = desk.assignments;
-  const read = code.readRecord(text);
-  if (!game || !assignment || 'task' in assignment || !verdict || !read.ok)
-    throw new Error('The class has lost its game or its assignment.');
-
-  const nameOf = (id: string) => desk.students.find(({ student }) => student === id)?.name ?? null;
-  const files = {
-    acts: code.csvOf([[{ ...game, players }, code.actRows(read.record, verdict.verdict.violations)]], nameOf),
-    attempts: code.attemptsCsv(assignment, attempts, true),
+/** Opens the dashboard that `who` opened in the return visit. Null if the release had no such class. */
+async function dashboardOf(code: ExportCode, steps: readonly Step[], ask: Ask, who: string) {
+  const own = steps.filter((step) => step.who === who && (step.answer as { ok?: boolean } | undefined)?.ok);
+  const entry = own.find((step) => step.request === 'enterClass');
+  if (entry === undefined) return null;
+  const request = async <Name extends RequestName>(name: Name, payload: Requests[Name]) => {
+    const answer = (await ask({ who, request: name, payload })) as Answer<Name>;
+    if (!answer.ok) throw new Error(`${name}: ${JSON.stringify(answer)}`);
+    return answer as Extract<Answer<Name>, { ok: true }>;
   };
-  // The first release had no grades.
-  if (!steps.some(({ request }) => request === 'deeds')) return files;
-  const activity = answerTo('deeds').games[game.session] ?? [];
-  const rows = code.classRows(desk, [{ round: game.round, activity }]);
-  const hasMarks = steps.some(({ request }) => request === 'marks');
-  const grades = hasMarks ? code.withMarks(rows, answerTo('marks'), desk.marking.gradeBy) : rows;
-  return {
-    ...files,
-    ...(hasMarks &&
-      termExportsOf(
-        code,
-        steps.filter(({ who }) => who === 'professor'),
-      )),
-    classGrades: code.gradesCsv(grades, ['part', 'answers', 'rules']),
-    assignmentGrades: code.gradesCsv(code.assignmentRows(desk.roster, assignment, attempts), ['goals', 'answers']),
-    moodle: code.moodleCsv(grades, 'Paxos'),
-    canvas: code.canvasCsv(grades, 'Paxos'),
-  };
-}
-
-/** The files of the class that met twice: its last game is of two-phase commit, and it has homework and a gradebook. */
-function termExportsOf(code: ExportCode, steps: readonly Step[]): Record<string, string> {
-  const desk = answerIn(steps, 'enterClass').class as DeskView;
-  const { text, verdict, players } = answerIn(steps, 'session');
+  const desk = (await request('enterClass', entry.payload as Requests['enterClass'])).class as DeskView;
+  const { gradebook } = await request('gradebook', {});
+  const { text, verdict, players } = answerIn(own, 'session');
   const game = desk.played.find(({ session }) => session === verdict?.session);
   const read = code.readRecord(text);
   if (!game || !verdict || !read.ok) throw new Error('The class has lost its game.');
-  const setting = { ...game, protocol: 'two-phase-commit', players };
-  const sheets = code.worksheetRows(desk.roster, 'answers', answerIn(steps, 'results').worksheets ?? []);
-  const { gradebook } = answerIn(steps, 'gradebook');
-  const { rows, titles } = code.forImport(gradebook, 'understanding', desk.code);
+  const moves = code.actRows(read.record, verdict.verdict.violations);
+  const detailed = async (id: string): Promise<string> => {
+    const column = gradebook.columns.find((one) => one.id === id);
+    const details = column && (await code.fetchDetails(request, desk, column));
+    if (!details?.ok) throw new Error(`The class has lost ${id}.`);
+    return code.gradeFile(gradebook, { format: 'spreadsheet', code: desk.code, columns: [id], details }).text;
+  };
+  return { desk, gradebook, request, detailed, game: { ...game, players }, moves };
+}
+
+/** `steps`: the release's return visit. */
+export async function exportsOf(code: ExportCode, steps: readonly Step[], ask: Ask): Promise<Record<string, string>> {
+  const first = await dashboardOf(code, steps, ask, 'teacher');
+  const [assignment] = first?.desk.assignments ?? [];
+  if (!first || !assignment || 'task' in assignment) throw new Error('The class has lost its assignment.');
+  const students = code.byAlias((await first.request('records', {})).records);
+  const { attempts } = await first.request('results', { assignment: assignment.assignment });
+  const meeting = { code: first.desk.code, columns: ['meeting_1'], title: 'Paxos' };
+  const files = {
+    acts: code.csvOf([[first.game, first.moves]], students),
+    attempts: code.attemptsCsv(assignment, code.withStudents(attempts, students), true),
+    classGrades: await first.detailed('meeting_1'),
+    assignmentGrades: await first.detailed('homework_1'),
+    moodle: code.gradeFile(first.gradebook, { ...meeting, format: 'moodle' }).text,
+    canvas: code.gradeFile(first.gradebook, { ...meeting, format: 'canvas' }).text,
+  };
+
+  // This class met twice: its last game is of two-phase commit, and it has homework.
+  const term = await dashboardOf(code, steps, ask, 'professor');
+  if (term === null) return files;
+  const book = { ...term.gradebook, gradeBy: 'understanding' } as const;
+  const ids = book.columns.map(({ id }) => id);
+  const counted = { code: term.desk.code, columns: code.countedColumns(book, book.gradeBy).map((i) => ids[i] ?? '') };
+  const sheet = { format: 'spreadsheet', code: term.desk.code, columns: ids } as const;
   return {
-    commitActs: code.csvOf([[setting, code.actRows(read.record, verdict.verdict.violations)]], null),
-    worksheetGrades: code.gradesCsv(code.withMarks(sheets, answerIn(steps, 'marks'), 'understanding'), ['answers']),
-    gradebook: code.gradebookCsv(gradebook, 'participation'),
-    termMoodle: code.moodleCsv(rows, ...titles),
-    termCanvas: code.canvasCsv(rows, ...titles),
+    ...files,
+    commitActs: code.csvOf([[{ ...term.game, protocol: 'two-phase-commit' }, term.moves]], null),
+    worksheetGrades: await term.detailed('homework_1'),
+    gradebook: code.gradeFile({ ...book, gradeBy: 'participation' }, sheet).text,
+    termMoodle: code.gradeFile(book, { ...counted, format: 'moodle' }).text,
+    termCanvas: code.gradeFile(book, { ...counted, format: 'canvas' }).text,
   };
 }

@@ -1,7 +1,7 @@
 /** Where today's code is meant to differ from a release. Any other difference fails the tests. */
 import type { Difference } from './replay.ts';
 
-type Check = 'wire' | 'stored' | 'progress';
+type Check = 'wire' | 'stored' | 'exports' | 'progress';
 
 interface KnownDifference {
   readonly checks: readonly Check[];

@@ -78,7 +78,7 @@ async function recordFirstVisit(code: ReleaseCode, sqlite: Store) {
   }
 }
 
-function manifestOf(code: ReleaseCode, returned: readonly Step[]): Manifest {
+function manifestOf(code: ReleaseCode, exports: Manifest['exports']): Manifest {
   const variables: Record<string, string> = {};
   const sample = (_env: object, name: string) => {
     if (SAMPLE_VARIABLES[name] === undefined) throw new Error(`Add ${name} to SAMPLE_VARIABLES.`);
@@ -104,7 +104,7 @@ function manifestOf(code: ReleaseCode, returned: readonly Step[]): Manifest {
     pages: fs.readFileSync(pageList, 'utf8').match(/(?<=^ {2}')\/.*(?=',$)/gm) ?? [],
     variables,
     limits: code.configFrom({}, source).limits,
-    exports: exportsOf(code, returned),
+    exports,
     progress: storage.get('progress') ?? '',
   };
 }
@@ -139,7 +139,12 @@ async function recordVisits(code: ReleaseCode, folder: string): Promise<void> {
   if (failure) throw new Error(failure);
   const visit = { file: 'return-visit.jsonl', start: RETURN_VISIT, store: storeIn(copy) };
   const { steps } = await record(code, visit, (recording) => returnVisit(recording, stored));
-  fs.writeFileSync(path.join(output, 'manifest.json'), `${JSON.stringify(manifestOf(code, steps), null, 2)}\n`);
+  // The return visit finishes games, so the files are exported from another copy.
+  const unvisited = path.join(scratch, 'unvisited');
+  fs.cpSync(data, unvisited, { recursive: true });
+  const exporting = { file: null, start: RETURN_VISIT, store: storeIn(unvisited) };
+  const { result: files } = await record(code, exporting, ({ perform }) => exportsOf(code, steps, perform));
+  fs.writeFileSync(path.join(output, 'manifest.json'), `${JSON.stringify(manifestOf(code, files), null, 2)}\n`);
   fs.cpSync(output, folder, { recursive: true });
 }
 

@@ -31,10 +31,11 @@ const MODULES = [
   ...['shared/class/acts.ts', 'shared/class/acts-spreadsheet.ts'],
   ...['client/desk/sessions/csv.ts', 'client/dashboard/sessions/acts-csv.ts'],
   ...['client/desk/lessons/attempts-csv.ts', 'client/dashboard/lessons/attempts-csv.ts'],
-  ...['client/dashboard/results/grade-rows.ts', 'client/dashboard/results/grade-files.ts'],
+  ...['grade-files', 'column-details', 'students'].map((file) => `client/dashboard/gradebook/${file}.ts`),
+  ...['client/dashboard/lessons/best-attempts.ts', 'shared/class/gradebook.ts'],
   ...['client/desk/lessons/sheets-csv.ts', 'client/dashboard/lessons/sheets-csv.ts', 'shared/lessons/ladder.ts'],
   ...['shared/protocols.ts', 'shared/judge/judge.ts', 'shared/lessons/built-in.ts', 'shared/lessons/settings-of.ts'],
-  ...['shared/puzzles/puzzles.ts', 'client/dashboard/term/gradebook-files.ts', 'shared/course/course.ts'],
+  ...['shared/puzzles/puzzles.ts', 'shared/course/course.ts'],
 ];
 
 /** Room and class codes, sessions, tokens, links and letter ids. */
@@ -157,7 +158,7 @@ function transcriptOf(steps: readonly Step[]): string {
 /** Starts the release's server on the store, plays one part of the scenario, and writes its transcript. */
 export async function record<Result>(
   code: ReleaseCode,
-  { file, start, store }: { file: string; start: number; store: Store },
+  { file, start, store }: { file: string | null; start: number; store: Store },
   play: (recording: Recording, driver: Driver) => Promise<Result>,
 ): Promise<{ steps: readonly Step[]; result: Result }> {
   const driver = new Driver(start, code.WIRE_VERSION);
@@ -197,7 +198,7 @@ export async function record<Result>(
       },
       driver,
     );
-    fs.writeFileSync(path.join(output, file), transcriptOf(steps));
+    if (file !== null) fs.writeFileSync(path.join(output, file), transcriptOf(steps));
     return { steps, result };
   } finally {
     // The server stops first, as it would in an upgrade.

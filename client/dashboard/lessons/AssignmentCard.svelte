@@ -1,7 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import type { AssignmentView, AttemptView, DeskView, WorksheetResult } from '../../../shared/wire/class-view.ts';
-  import type { Requests } from '../../../shared/wire/schemas.ts';
+  import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { deadlineWords } from '../../words/dates.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -10,45 +8,45 @@
   import { refusalWords } from '../../words/refusals.ts';
   import Icon from '../../parts/Icon.svelte';
   import SureButton from '../../parts/SureButton.svelte';
-  import { withRetry } from '../../net/retry-when-busy.ts';
   import { toPractise } from '../../lessons/recommendation.ts';
   import Said from '../../lessons/Said.svelte';
   import Fold from '../../parts/Fold.svelte';
-  import { entriesOfPeople } from '../../words/identities.ts';
-  import { assignmentRows, worksheetRows } from '../results/grade-rows.ts';
-  import GradeTable from '../results/GradeTable.svelte';
+  import { Fetched } from '../gradebook/fetched.svelte.ts';
+  import Gradebook from '../gradebook/Gradebook.svelte';
+  import type { Students } from '../gradebook/students.ts';
   import { attemptsCsv } from './attempts-csv.ts';
   import AssignmentLink from './AssignmentLink.svelte';
   import DeadlineDialog from './DeadlineDialog.svelte';
-  import WorksheetList from './WorksheetList.svelte';
   import AttemptTable from './AttemptTable.svelte';
-  import { mistakesIn, peopleDone } from '../results/best-attempts.ts';
+  import { mistakesIn, ownerOf, peopleDone, withStudents } from './best-attempts.ts';
 
   interface Props {
     model: ClassModel;
     view: DeskView;
     assignment: AssignmentView;
+    students: Students;
     /** Receives the assignment's title. */
     ondrop: (title: string) => void;
   }
-  let { model, view, assignment, ondrop }: Props = $props();
+  let { model, view, assignment, students, ondrop }: Props = $props();
 
   const uid = $props.id();
 
-  /** Null until the attempts are loaded. */
-  let attempts = $state.raw<readonly AttemptView[] | null>(null);
-  let worksheets = $state.raw<readonly WorksheetResult[]>([]);
-  let error = $state.raw<(() => string) | null>(null);
+  /** The assignment's view changes whenever an attempt is begun, scored or deleted. */
+  const results = new Fetched(
+    () => model.request('results', { assignment: assignment.assignment }),
+    () => ('lesson' in assignment ? JSON.stringify(assignment) : null),
+  );
+  const attempts = $derived(withStudents(results.answer?.attempts ?? [], students));
   let nameless = $state(false);
   let editing = $state(false);
 
   const title = $derived(homeworkTitle(assignment));
   const number = $derived(assignment.assignment);
   const about = $derived((what: string): string => m.assign_about({ what, title }));
-  const people = $derived(new Set(attempts?.map(({ person }) => person)).size);
-  const entries = $derived(entriesOfPeople(view.roster, attempts ?? []));
-  const done = $derived(peopleDone(attempts ?? []));
-  const practise = $derived('lesson' in assignment ? toPractise(mistakesIn(assignment.lesson, attempts ?? [])) : null);
+  const people = $derived(new Set(attempts.map(ownerOf)).size);
+  const done = $derived(peopleDone(attempts));
+  const practise = $derived('lesson' in assignment ? toPractise(mistakesIn(assignment.lesson, attempts)) : null);
   /** The page uses its own clock to detect that the deadline has passed. */
   let now = $state(Date.now());
   const over = $derived(assignment.until !== null && assignment.until <= now);
@@ -59,30 +57,6 @@
     const timer = setInterval(() => (now = Date.now()), 10_000);
     return () => clearInterval(timer);
   });
-
-  /** Changes whenever an attempt is begun, scored or deleted, and when the roster's keys may have changed. */
-  const stand = $derived(JSON.stringify([assignment, view.roster]));
-  $effect(() => {
-    void stand;
-    untrack(() => void fetch());
-  });
-
-  let asked = 0;
-  async function fetch(): Promise<void> {
-    asked += 1;
-    const mine = asked;
-    const reply = await withRetry(() => model.request('results', { assignment: number }));
-    // Use only the response to the latest request.
-    if (mine !== asked) return;
-    if (reply.ok) [attempts, worksheets] = [reply.attempts, reply.worksheets ?? []];
-    error = reply.ok || reply.code === 'unknown-assignment' ? null : () => refusalWords(reply);
-  }
-
-  async function rename(request: Requests['nameStudent']): Promise<void> {
-    const reply = await model.request('nameStudent', request);
-    if (reply.ok) await fetch();
-    else error = () => refusalWords(reply);
-  }
 </script>
 
 <article class="card stack-3 pad-4" aria-labelledby="{uid}-title">
@@ -138,37 +112,11 @@
       ? m.assign_sheet_counts({ people: assignment.attempts, done: assignment.scored })
       : m.assign_counts({ people, attempts: assignment.attempts, over: assignment.scored, done })}
   </p>
-  {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
-  {#if 'task' in assignment}
-    {#if worksheets.length > 0}
-      {@const isPuzzles = assignment.task.kind === 'puzzles'}
-      {@const part = isPuzzles ? 'goals' : 'answers'}
-      <div class="stack-3 grades">
-        <GradeTable
-          {model}
-          {view}
-          scope={{ assignment: number }}
-          people={worksheetRows(view.roster, part, worksheets)}
-          onname={(student: string, name: string, key: string) => void rename({ student, name, key })}
-          parts={[part]}
-          rule={isPuzzles ? m.assign_rule_puzzles() : `${m.marks_understanding_rule()} ${m.assign_rule_questions()}`}
-          {title}
-          about={title}
-          file={`assignment-${number}`}
-        />
-      </div>
-      <WorksheetList {worksheets} onforget={(student: string) => void rename({ student, name: null })} />
-    {/if}
-  {:else if attempts !== null && attempts.length > 0}
-    <AttemptTable
-      {model}
-      code={view.code}
-      {assignment}
-      {attempts}
-      {title}
-      onforget={(one: string) => void rename({ student: one, name: null })}
-      {entries}
-    />
+  {#if results.refusal !== null && results.refusal.code !== 'unknown-assignment'}
+    <p class="fault-text" role="alert">{refusalWords(results.refusal)}</p>
+  {/if}
+  {#if 'lesson' in assignment && attempts.length > 0}
+    <AttemptTable {model} code={view.code} {assignment} {attempts} {title} />
     {#if practise !== null}
       <p>
         <b>{m.assign_practise()}</b>
@@ -179,21 +127,6 @@
           </a>{/if}
       </p>
     {/if}
-    <Fold heading={m.grades_heading()}>
-      <div class="stack-3 grades">
-        <GradeTable
-          {model}
-          {view}
-          scope={{ assignment: number }}
-          people={assignmentRows(view.roster, assignment, attempts)}
-          onname={(student: string, name: string, key: string) => void rename({ student, name, key })}
-          parts={assignment.lesson.questions > 0 ? ['goals', 'answers'] : ['goals']}
-          {title}
-          about={title}
-          file={`assignment-${number}`}
-        />
-      </div>
-    </Fold>
     <div class="line-2">
       <button
         class="button"
@@ -201,7 +134,7 @@
         onclick={() =>
           saveFile(
             `assignment-${number}.csv`,
-            attemptsCsv(assignment, attempts ?? [], !nameless, entries),
+            attemptsCsv(assignment, attempts ?? [], !nameless),
             FILE_TYPES.csv,
           )}
       >
@@ -212,12 +145,10 @@
       </label>
     </div>
   {/if}
+  <Fold heading={m.grades_heading()}><Gradebook {model} {view} only={{ assignment: number }} /></Fold>
 </article>
 
 <style>
-  .grades {
-    grid-template-columns: minmax(0, 1fr);
-  }
   header {
     justify-content: space-between;
   }

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { severityOf } from '../../../shared/protocols.ts';
-  import type { LessonAssignmentView, AttemptView, RosterEntry } from '../../../shared/wire/class-view.ts';
+  import type { LessonAssignmentView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { dateWords } from '../../words/dates.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -15,8 +15,7 @@
   import { goToReplay } from '../../browser/navigation.ts';
   import { withRetry } from '../../net/retry-when-busy.ts';
   import { withIdentifier } from '../../words/identities.ts';
-  import { bestAttempts, byPerson } from '../results/best-attempts.ts';
-  import DeleteName from './DeleteName.svelte';
+  import { bestAttempts, byPerson, ownerOf, type Attempt } from './best-attempts.ts';
   import { protocolOfLesson } from '../../../shared/course/lesson-outlines.ts';
   import { classPart } from '../../class/load-parts.ts';
 
@@ -24,13 +23,10 @@
     model: Pick<ClassModel, 'request'>;
     code: string;
     assignment: LessonAssignmentView;
-    attempts: readonly AttemptView[];
-    /** The roster entries, by person. */
-    entries?: ReadonlyMap<string, RosterEntry>;
+    attempts: readonly Attempt[];
     title: string;
-    onforget: (person: string) => void;
   }
-  let { model, code, assignment, attempts, entries, title, onforget }: Props = $props();
+  let { model, code, assignment, attempts, title }: Props = $props();
 
   const rows = $derived(byPerson(attempts));
   const best = $derived(bestAttempts(attempts));
@@ -39,8 +35,8 @@
   const named = $derived(protocolOfLesson(assignment.lesson.id));
   const outcomes = $derived(classPart(named, 'dashboard')?.outcomes);
 
-  function tries(person: string): number {
-    return rows.filter((one) => one.person === person).length;
+  function tries(attempt: Attempt): number {
+    return rows.filter((one) => ownerOf(one) === ownerOf(attempt)).length;
   }
 
   async function replay(session: string, room: string): Promise<void> {
@@ -72,15 +68,15 @@
     </thead>
     <tbody>
       {#each rows as attempt, i (attempt.room)}
-        {@const { person, name, number, role, result, session, kept } = attempt}
-        {@const first = rows[i - 1]?.person !== person}
+        {@const { person, student, name, number, role, result, session, kept } = attempt}
+        {@const before = rows[i - 1]}
+        {@const first = before === undefined || ownerOf(before) !== ownerOf(attempt)}
         {@const who = m.assign_who({ name: name ?? person, number })}
         <tr class:first>
           {#if first}
-            <th scope="rowgroup" rowspan={tries(person)}>
+            <th scope="rowgroup" rowspan={tries(attempt)}>
               <PersonName {name} />
-              <span class="small quiet breaks">{withIdentifier(person, entries?.get(person))}</span>
-              <DeleteName {name} ondelete={() => onforget(person)} />
+              <span class="small quiet breaks">{withIdentifier(person, student)}</span>
             </th>
           {/if}
           <td>

@@ -5,7 +5,13 @@
   import { zoneWords } from '../../words/dates.ts';
 
   /** An optional deadline, entered in the browser's time zone. Times are milliseconds since 1970. */
-  let { initial = null }: { initial?: number | null } = $props();
+  interface Props {
+    initial?: number | null;
+    /** For an extension: the deadline that it must come after. */
+    after?: number | null;
+    label?: string;
+  }
+  let { initial = null, after = null, label }: Props = $props();
 
   const uid = $props.id();
 
@@ -28,7 +34,10 @@
     const until = text === '' ? null : new Date(text).getTime();
     // A half-filled field has an empty value, just like a blank one.
     if (input?.validity.badInput === true || Number.isNaN(until)) error = m.assign_until_incomplete;
-    else error = until !== null && until <= Date.now() ? m.assign_until_past : null;
+    // A deadline that has passed can stay as it is.
+    else if (initial !== null && text === localText(initial)) return initial;
+    else if (until !== null && until <= Date.now()) error = m.assign_until_past;
+    else error = until !== null && after !== null && until <= after ? m.assign_until_not_later : null;
     if (error === null) return until;
     input?.focus();
     return 'invalid';
@@ -38,7 +47,7 @@
 <div class="stack-1" bind:this={container}>
   <TextField
     id={uid}
-    label={m.assign_until()}
+    label={label ?? m.assign_until()}
     type="datetime-local"
     max={LATEST}
     bind:value={text}

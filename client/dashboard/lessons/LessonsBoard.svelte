@@ -3,12 +3,22 @@
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import { Fetched } from '../gradebook/fetched.svelte.ts';
+  import { byAlias } from '../gradebook/students.ts';
   import AssignForm from './AssignForm.svelte';
   import AssignmentCard from './AssignmentCard.svelte';
   import StoredSheets from './StoredSheets.svelte';
 
   /** Assignments: lessons that students play outside the class's rounds. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  /** Only the attempts at lessons are listed by name. */
+  const records = new Fetched(
+    () => model.request('records', {}),
+    () => (view.assignments.some((one) => 'lesson' in one && one.attempts > 0) ? view.records.changes : null),
+    { pause: () => 1000 },
+  );
+  const students = $derived(byAlias(records.answer?.records ?? []));
 
   let heading = $state<HTMLElement>();
   let said = $state.raw<() => string>(() => '');
@@ -28,7 +38,7 @@
   <AssignForm {model} {view} />
   <p class="no-gap" role="status">{said()}</p>
   {#each view.assignments.toReversed() as assignment (assignment.assignment)}
-    <AssignmentCard {model} {view} {assignment} ondrop={(title: string) => void drop(assignment.assignment, title)} />
+    <AssignmentCard {model} {view} {assignment} {students} ondrop={(title: string) => void drop(assignment.assignment, title)} />
   {/each}
   {#if view.sheets.count > 0}<StoredSheets {model} count={view.sheets.count} />{/if}
 </section>

@@ -1,9 +1,9 @@
 /** Exports an assignment's attempts as CSV, one per row. docs/grades.md describes the columns. */
 import type { Goal } from '../../../shared/lessons/lesson.ts';
-import type { LessonAssignmentView, AttemptView, RosterEntry } from '../../../shared/wire/class-view.ts';
+import type { LessonAssignmentView, AttemptView } from '../../../shared/wire/class-view.ts';
 import { csvText } from '../csv-text.ts';
-import { identifierCells, identifierColumns } from '../../words/identities.ts';
-import { bestAttempts } from '../results/best-attempts.ts';
+import { identifierCells, identifierColumns } from '../gradebook/students.ts';
+import { bestAttempts, type Attempt } from './best-attempts.ts';
 
 const COLUMNS = [
   ...['assignment', 'title', 'lesson', 'person', 'name', 'attempt', 'best', 'seat', 'begun', 'ended', 'seconds'],
@@ -13,20 +13,20 @@ const COLUMNS = [
 type Column = (typeof COLUMNS)[number];
 type Cells = Readonly<Record<Column, string | number>>;
 
-/** If `named` is false, the file has neither names nor identifiers. `entries`: the roster entries, by person. */
+/** If `named` is false, the file has neither names nor identifiers. */
 export function attemptsCsv(
   assignment: LessonAssignmentView,
-  attempts: readonly AttemptView[],
+  attempts: readonly Attempt[],
   named: boolean,
-  entries: ReadonlyMap<string, RosterEntry> = new Map(),
 ): string {
-  const columns = named ? [...COLUMNS, ...identifierColumns(entries)] : COLUMNS.filter((column) => column !== 'name');
+  const identifiers = identifierColumns(attempts.map(({ student }) => student));
+  const columns = named ? [...COLUMNS, ...identifiers] : COLUMNS.filter((column) => column !== 'name');
   const best = bestAttempts(attempts);
   return csvText<string>(
     columns,
     attempts.map((attempt) => ({
       ...cellsOf(assignment, attempt, best.has(attempt)),
-      ...identifierCells(entries.get(attempt.person)),
+      ...identifierCells(attempt.student),
     })),
   );
 }

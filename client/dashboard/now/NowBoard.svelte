@@ -87,9 +87,9 @@
   <NextMeeting {model} {view} />
   {@render access()}
   {#if view.ticket.revisit.length > 0}{@render ticket()}{/if}
-  <Later part={() => import('../results/GradeBook.svelte')}>
-    {#snippet children(GradeBook)}
-      <GradeBook {model} {view} />
+  <Later part={() => import('../gradebook/Gradebook.svelte')}>
+    {#snippet children(Gradebook)}
+      <Gradebook {model} {view} only={{ meeting: view.meeting }} />
     {/snippet}
   </Later>
 {/if}

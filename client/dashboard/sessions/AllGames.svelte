@@ -4,7 +4,7 @@
   import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
   import Icon from '../../parts/Icon.svelte';
   import SureButton from '../../parts/SureButton.svelte';
-  import type { NameOf } from './acts-csv.ts';
+  import type { Students } from '../gradebook/students.ts';
   import { actsCsv, zipOf, type JudgedGame } from './exports.ts';
   import type { Refusal } from '../../net/retry-when-busy.ts';
   import type { GamesCache } from './games-cache.svelte.ts';
@@ -18,11 +18,11 @@
     more: boolean;
     /** The number of games deleted because their retention period ended. */
     gone: number;
-    nameOf: NameOf | null;
+    students: Students | null;
     remove: (game: PlayedGame) => Promise<Refusal | null>;
     onremoved: () => void;
   }
-  let { cache, games, more, gone, nameOf, remove, onremoved }: Props = $props();
+  let { cache, games, more, gone, students, remove, onremoved }: Props = $props();
 
   /** The progress of the running bulk action. */
   let progress = $state.raw<{ readonly done: number; readonly count: number } | null>(null);
@@ -75,14 +75,14 @@
     <button
       class="button primary"
       disabled={progress !== null}
-      onclick={() => void save('three-armies.zip', FILE_TYPES.zip, (kept) => zipOf(kept, nameOf))}
+      onclick={() => void save('three-armies.zip', FILE_TYPES.zip, (kept) => zipOf(kept, students))}
     >
       <Icon name="save" />{m.keep_all_zip()}
     </button>
     <button
       class="button"
       disabled={progress !== null}
-      onclick={() => void save('acts.csv', FILE_TYPES.csv, (kept) => actsCsv(kept, nameOf))}
+      onclick={() => void save('acts.csv', FILE_TYPES.csv, (kept) => actsCsv(kept, students))}
     >
       <Icon name="save" />{m.keep_all_csv()}
     </button>

@@ -16,7 +16,7 @@
   import SureButton from '../../parts/SureButton.svelte';
   import { goToReplay } from '../../browser/navigation.ts';
   import GoalMark from '../rooms/GoalMark.svelte';
-  import type { NameOf } from './acts-csv.ts';
+  import type { Students } from '../gradebook/students.ts';
   import { actsCsv, nameFor } from './exports.ts';
   import type { CachedGame } from './games-cache.svelte.ts';
   import { valleyWords } from './valley-words.ts';
@@ -33,7 +33,7 @@
     entry: CachedGame | undefined;
     /** True while the game is being played. */
     on: boolean;
-    nameOf: NameOf | null;
+    students: Students | null;
     /** The title of the game's lesson; null if it had no lesson. */
     lesson: string | null;
     /** That lesson's goals. */
@@ -42,7 +42,7 @@
     onagain: () => void;
     ondelete: () => void;
   }
-  let { game, number, code, entry, on, nameOf, lesson, goals, onlead, onagain, ondelete }: Props = $props();
+  let { game, number, code, entry, on, students, lesson, goals, onlead, onagain, ondelete }: Props = $props();
 
   const uid = $props.id();
 
@@ -123,7 +123,7 @@
         <button
           class="button"
           aria-label={named(m.keep_csv())}
-          onclick={() => saveFile(`${nameFor(game)}.csv`, actsCsv([kept], nameOf), FILE_TYPES.csv)}
+          onclick={() => saveFile(`${nameFor(game)}.csv`, actsCsv([kept], students), FILE_TYPES.csv)}
         >
           <Icon name="save" />{m.keep_csv()}
         </button>

@@ -8,8 +8,8 @@
   import AllGames from './AllGames.svelte';
   import RetentionChoice from './RetentionChoice.svelte';
   import type { SessionsModel } from './sessions-model.ts';
-  import { allStudents, entriesOfStudents } from '../../words/identities.ts';
-  import { namesOf } from './current-names.ts';
+  import { Fetched } from '../gradebook/fetched.svelte.ts';
+  import { byAlias } from '../gradebook/students.ts';
   import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
   import SessionRow from './SessionRow.svelte';
   import WorthShowing from './WorthShowing.svelte';
@@ -41,7 +41,11 @@
   const latest = $derived(inRounds.filter(({ round }) => round === inRounds[0]?.round).toReversed());
 
   let named = $state(false);
-  const nameOf = $derived(named ? namesOf(allStudents(view), entriesOfStudents(view)) : null);
+  const records = new Fetched(
+    () => model.request('records', {}),
+    () => (named ? view.records.changes : null),
+  );
+  const students = $derived(named && records.answer !== null ? byAlias(records.answer.records) : null);
 
   let deleted = $state.raw<PlayedGame | null>(null);
   let error = $state.raw<(() => string) | null>(null);
@@ -91,7 +95,7 @@
       games={over}
       more={over.length < kept.length}
       gone={newest.length - kept.length}
-      {nameOf}
+      {students}
       {remove}
       onremoved={focusHeading}
     />
@@ -101,6 +105,7 @@
           <input class="tick-box" type="checkbox" bind:checked={named} aria-describedby="names-words" />{m.keep_names()}
         </label>
         <p class="small quiet" id="names-words">{m.keep_names_words()}</p>
+        {#if named && records.refusal !== null}<p class="fault-text" role="alert">{refusalWords(records.refusal)}</p>{/if}
       </div>
       <ol class="stack-3" aria-labelledby="sessions-heading">
         {#each listed as game (game.session)}
@@ -110,7 +115,7 @@
             code={view.code}
             entry={cache.entries.get(game.session)}
             on={isOn(game)}
-            {nameOf}
+            {students}
             onlead={onlead && (() => onlead(game.session))}
             lesson={game.lesson === null ? null : titleWith(game.lesson, view.lessons)}
             goals={goalsOf(game.lesson, model.rooms)}

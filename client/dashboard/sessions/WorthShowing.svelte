@@ -4,7 +4,6 @@
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import GoalMark from '../rooms/GoalMark.svelte';
-  import { namesOf } from './current-names.ts';
   import type { Mistake } from '../../class/protocol-parts.ts';
   import { castHere } from '../../parts/cast.ts';
   import type { GamesCache } from './games-cache.svelte.ts';
@@ -55,12 +54,11 @@
     const timer = setTimeout(() => onlead(best.session, best.from), shows);
     return () => clearTimeout(timer);
   });
-  const nameOf = $derived(namesOf(view.students));
 
   /** The student's name, or the seat's label if the name is unknown. */
   function who({ player, by }: Mistake, players: Readonly<Record<string, string>>): string {
     const student = player !== null && Object.hasOwn(players, player) ? players[player] : undefined;
-    return (student === undefined ? null : nameOf(student)) ?? cast.label(by);
+    return view.students.find((one) => one.student === student)?.name ?? cast.label(by);
   }
 </script>
 

@@ -1,9 +1,8 @@
 /** Acts as comma-separated values for a spreadsheet. */
 import type { ActRow, Broken } from '../../../shared/class/acts-spreadsheet.ts';
-import type { RosterEntry } from '../../../shared/class/roster.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { csvText } from '../csv-text.ts';
-import { identifierCells, identifierColumns } from '../../words/identities.ts';
+import { identifierCells, identifierColumns, type Students } from '../gradebook/students.ts';
 import { letterSentBy, type GameEvent } from '../../../shared/game/events.ts';
 import { OUTLINES, partOf, protocolIdOf, type Named } from '../../../shared/protocols.ts';
 
@@ -18,13 +17,6 @@ export interface Setting extends Named {
   readonly players: Players;
 }
 
-/** Returns a student's name; null if it is unknown or must not be shown. */
-export interface NameOf {
-  (student: string): string | null;
-  /** The roster entries, by student. */
-  readonly entries?: ReadonlyMap<string, RosterEntry>;
-}
-
 const COLUMNS = [
   ...['round', 'room', 'session', 'lesson', 'event', 'seconds', 'seat', 'player', 'student', 'name', 'bot', 'act'],
   ...['letter', 'letter_id', 'answers', 'to'],
@@ -33,26 +25,28 @@ const RULE_COLUMNS = ['broken_roots', 'broken_consequences'];
 
 type Cells = Readonly<Record<string, string | number>>;
 
-/** The games' protocols must have loaded their `teaching` parts. A second protocol's columns follow the first's rules. */
-export function csvOf(games: readonly (readonly [Setting, readonly ActRow[]])[], nameOf: NameOf | null): string {
-  const entries = nameOf?.entries ?? new Map<string, RosterEntry>();
+/**
+ * The games' protocols must have loaded their `teaching` parts. A second protocol's columns follow the first's rules.
+ * Without `students`, the file has only pseudonyms.
+ */
+export function csvOf(games: readonly (readonly [Setting, readonly ActRow[]])[], students: Students | null): string {
   const played = OUTLINES.filter(({ id }) => games.some(([setting]) => protocolIdOf(setting) === id));
   const [own = [], ...others] = (games.length === 0 ? [{}] : played.map(({ id }) => ({ protocol: id }))).map(
     (named) => partOf(named, 'teaching').columns.names,
   );
   const all = [...COLUMNS, ...own, ...RULE_COLUMNS, ...others.flat()];
-  const columns = all.filter((column) => column !== 'name' || nameOf !== null);
+  const columns = all.filter((column) => column !== 'name' || students !== null);
   const blank = Object.fromEntries(all.map((column) => [column, '']));
   const data = games.flatMap(([setting, rows]) =>
-    rows.map((row): Cells => ({ ...blank, ...cellsOf(setting, row, nameOf) })),
+    rows.map((row): Cells => ({ ...blank, ...cellsOf(setting, row, students) })),
   );
   return csvText<string>(
-    [...columns, ...identifierColumns(entries)],
-    data.map((cells) => ({ ...cells, ...identifierCells(entries.get(String(cells['student']))) })),
+    [...columns, ...identifierColumns([...(students?.values() ?? [])])],
+    data.map((cells) => ({ ...cells, ...identifierCells(students?.get(String(cells['student']))) })),
   );
 }
 
-function cellsOf(setting: Setting, row: ActRow, nameOf: NameOf | null): Cells {
+function cellsOf(setting: Setting, row: ActRow, students: Students | null): Cells {
   const { round, room, session, lesson, players } = setting;
   const { player } = row;
   const event = row.event as GameEvent;
@@ -63,7 +57,7 @@ function cellsOf(setting: Setting, row: ActRow, nameOf: NameOf | null): Cells {
     ...{ round, room, session, lesson: lesson ?? '', event: row.seq, seconds: row.at / 1000, seat: row.seat },
     player: player ?? '',
     student: student ?? '',
-    name: (student === null ? null : nameOf?.(student)) ?? '',
+    name: (student === null ? null : students?.get(student)?.name) ?? '',
     bot: row.bot ? 'yes' : 'no',
     act: event.type,
     letter: letter?.kind ?? '',

@@ -7,7 +7,8 @@ import { protocolField, type RuleId } from '../../../shared/protocols.ts';
 import type { PlayedGame } from '../../../shared/wire/class-view.ts';
 import type { Players } from '../../../shared/wire/wire.ts';
 import { safeName } from '../../browser/save-file.ts';
-import { csvOf, type NameOf } from './acts-csv.ts';
+import type { Students } from '../gradebook/students.ts';
+import { csvOf } from './acts-csv.ts';
 
 export interface JudgedGame {
   readonly game: PlayedGame;
@@ -23,7 +24,7 @@ export function nameFor({ round, room, session }: PlayedGame): string {
 }
 
 /** An unreadable record gives no acts. The server does not send such records. */
-export function actsCsv(games: readonly JudgedGame[], nameOf: NameOf | null): string {
+export function actsCsv(games: readonly JudgedGame[], students: Students | null): string {
   return csvOf(
     games.map(({ game, text, verdict, players }) => {
       const read = readRecord(text);
@@ -32,13 +33,13 @@ export function actsCsv(games: readonly JudgedGame[], nameOf: NameOf | null): st
         read.ok ? actRows(read.record, verdict.violations as readonly Violation<RuleId>[]) : [],
       ];
     }),
-    nameOf,
+    students,
   );
 }
 
 /** A zip file with one folder per game, plus a table of all acts. */
-export function zipOf(games: readonly JudgedGame[], nameOf: NameOf | null): Uint8Array<ArrayBuffer> {
-  const files: Zippable = { 'acts.csv': strToU8(actsCsv(games, nameOf)) };
+export function zipOf(games: readonly JudgedGame[], students: Students | null): Uint8Array<ArrayBuffer> {
+  const files: Zippable = { 'acts.csv': strToU8(actsCsv(games, students)) };
   for (const { game, text, verdict } of games) {
     files[`${nameFor(game)}/record.jsonl`] = strToU8(text);
     files[`${nameFor(game)}/verdict.json`] = strToU8(`${JSON.stringify(verdict)}\n`);

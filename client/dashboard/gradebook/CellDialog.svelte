@@ -1,0 +1,202 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { cellOf, type Gradebook, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
+  import { MARK_KINDS, type MarkKind } from '../../../shared/class/marks.ts';
+  import { LONGEST_NOTE, type Adjustment } from '../../../shared/class/records.ts';
+  import type { Concept } from '../../../shared/questions/concepts.ts';
+  import { plainText } from '../../../shared/room/typed-text.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import EvidenceList from '../../class/EvidenceList.svelte';
+  import { m } from '../../i18n/generated/messages.js';
+  import { withRetry } from '../../net/retry-when-busy.ts';
+  import Dialog from '../../parts/Dialog.svelte';
+  import TextField from '../../parts/TextField.svelte';
+  import { conceptWords } from '../../questions/words.ts';
+  import { deadlineWords } from '../../words/dates.ts';
+  import { markWords } from '../../words/marks.ts';
+  import { refusalWords } from '../../words/refusals.ts';
+  import DeadlineField from '../lessons/DeadlineField.svelte';
+  import AssignPractice from './AssignPractice.svelte';
+  import { scopeOf } from './column-details.ts';
+  import { cellWords, columnWords } from './words.ts';
+
+  /** One student's meeting or homework: the computed marks, the instructor's adjustments, and the evidence. */
+  interface Props {
+    model: Pick<ClassModel, 'request' | 'teach' | 'view'>;
+    book: Gradebook;
+    row: GradebookRow;
+    column: GradebookColumn;
+    /** Puts the evidence first, and only that for this concept. */
+    concept?: Concept | undefined;
+    onsaved: () => Promise<unknown>;
+    onclose: () => void;
+  }
+  let { model, book, row, column, concept, onsaved, onclose }: Props = $props();
+
+  const uid = $props.id();
+
+  const cellAt = (one: GradebookColumn, kind: MarkKind = 'understanding') =>
+    cellOf(book, row, book.columns.indexOf(one), kind);
+  const stored = untrack(() => cellAt(column).adjustment);
+  const work = untrack(() => withRetry(() => model.request('evidence', { scope: scopeOf(column), who: row.record })));
+
+  let typed = $state({
+    understanding: String(stored.understanding ?? ''),
+    participation: String(stored.participation ?? ''),
+  });
+  let excused = $state(stored.excused === true);
+  let withEarlier = $state(false);
+  let note = $state(stored.note ?? '');
+  let invalid = $state<MarkKind | null>(null);
+  let error = $state.raw<(() => string) | null>(null);
+  let deadline = $state<DeadlineField>();
+  let form = $state<HTMLFormElement>();
+
+  /**
+   * The earlier columns that can be excused along with this one, or whose excuse can be withdrawn with it. A column
+   * with an override or an extension is never among them, because an adjustment replaces the one before.
+   */
+  const earlier = $derived(
+    book.columns.filter((one) => {
+      if (!isBefore(one, column)) return false;
+      const { state, adjustment } = cellAt(one);
+      const others = Object.keys(adjustment).filter((field) => field !== 'excused' && field !== 'note');
+      if (others.length > 0) return false;
+      if (!excused) return stored.excused === true && state === 'excused';
+      const isMissed = state === 'incomplete' || cellAt(one, 'participation').state === 'missing';
+      return isMissed && adjustment.note === undefined;
+    }),
+  );
+
+  /** A meeting and a homework are ordered by their dates, or by their numbers if one has no date. */
+  function isBefore(one: GradebookColumn, other: GradebookColumn): boolean {
+    if ('meeting' in one === 'meeting' in other) return book.columns.indexOf(one) < book.columns.indexOf(other);
+    const dateOf = (its: GradebookColumn) => ('meeting' in its ? its.began : its.until);
+    const [from, to] = [dateOf(one), dateOf(other)];
+    const placeOf = (its: GradebookColumn) => ('meeting' in its ? its.meeting : its.assignment + 0.5);
+    return from !== null && to !== null ? from < to : placeOf(one) < placeOf(other);
+  }
+
+  /** What the cell would show without the instructor's adjustments. */
+  function computedWords(kind: MarkKind): string {
+    const index = book.columns.indexOf(column);
+    return cellWords(cellOf(book, { ...row, adjustments: {} }, index, kind), column);
+  }
+
+  async function save(changes: readonly (readonly [readonly GradebookColumn[], Adjustment])[]): Promise<void> {
+    error = null;
+    for (const [columns, adjustment] of changes.filter(([some]) => some.length > 0)) {
+      const command = { type: 'adjust', record: row.record, columns: columns.map(({ id }) => id), adjustment } as const;
+      const reply = await withRetry(() => model.request('records', { command }));
+      if (!reply.ok) return void (error = () => refusalWords(reply));
+    }
+    await onsaved();
+    // Closing the element, unlike removing it, returns the focus to the cell.
+    form?.closest('dialog')?.close();
+  }
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    const marks = MARK_KINDS.map((kind) => [kind, plainText(typed[kind]).trim()] as const).filter(
+      ([, text]) => text !== '' && !excused,
+    );
+    invalid = marks.find(([, text]) => !/^\d+$/.test(text) || Number(text) > 100)?.[0] ?? null;
+    if (invalid !== null) return document.getElementById(`${uid}-${invalid}`)?.focus();
+    const until = deadline ? deadline.read() : (stored.until ?? null);
+    if (until === 'invalid') return;
+    const common = { ...(excused && { excused: true as const }), ...(note.trim() !== '' && { note: note.trim() }) };
+    const overrides = Object.fromEntries(marks.map(([kind, text]) => [kind, Number(text)]));
+    void save([
+      [[column], { ...overrides, ...common, ...(until !== null && { until }) }],
+      [withEarlier ? earlier : [], excused ? common : {}],
+    ]);
+  }
+</script>
+
+{#snippet evidence()}
+  <section class="stack-2">
+    <h3 class="heading-3">{concept === undefined ? m.book_evidence() : conceptWords(concept)}</h3>
+    {#if concept !== undefined}<AssignPractice {model} {concept} />{/if}
+    {#await work}
+      <p class="quiet">{m.keep_coming()}</p>
+    {:then reply}
+      {#if !reply.ok}
+        <p class="fault-text" role="alert">{refusalWords(reply)}</p>
+      {:else if reply.evidence.length === 0}
+        <p class="quiet">{m.book_no_evidence()}</p>
+      {:else}
+        <EvidenceList evidence={reply.evidence.filter((one) => concept === undefined || one.concept === concept)} />
+      {/if}
+    {/await}
+  </section>
+{/snippet}
+
+<Dialog
+  title={m.assign_about({ what: row.name ?? m.room_nameless(), title: columnWords(column) })}
+  close={m.desk_close()}
+  {onclose}
+>
+  {#if concept !== undefined}{@render evidence()}{/if}
+  <form class="stack-2" novalidate bind:this={form} onsubmit={submit}>
+    <div class="marks">
+      {#each MARK_KINDS as kind (kind)}
+        <div class="stack-1">
+          <p id="{uid}-{kind}-computed"><b>{markWords(kind)}</b><br />{m.book_computed({ mark: computedWords(kind) })}</p>
+          <TextField
+            id="{uid}-{kind}"
+            label={m.book_override()}
+            aria-label={m.assign_about({ what: m.book_override(), title: markWords(kind) })}
+            note="{uid}-{kind}-computed"
+            inputmode="numeric"
+            autocomplete="off"
+            disabled={excused}
+            bind:value={typed[kind]}
+            error={invalid === kind ? m.book_override_invalid() : null}
+          />
+        </div>
+      {/each}
+    </div>
+    <label class="option">
+      <input class="tick-box" type="checkbox" bind:checked={excused} onchange={() => (withEarlier = false)} />
+      {m.book_excuse()}
+    </label>
+    {#if earlier.length > 0}
+      {@const columns = earlier.map(columnWords).join(m.list_comma())}
+      <label class="option">
+        <input class="tick-box" type="checkbox" bind:checked={withEarlier} />
+        {excused ? m.book_excuse_earlier({ columns }) : m.book_unexcuse_earlier({ columns })}
+      </label>
+    {/if}
+    {#if 'assignment' in column && (column.until !== null || column.open !== true || stored.until !== undefined)}
+      {@const due = column.until}
+      <DeadlineField
+        bind:this={deadline}
+        initial={stored.until ?? null}
+        after={due}
+        label={due === null ? m.book_extend() : m.book_extend_from({ time: deadlineWords(due) })}
+      />
+    {/if}
+    <TextField id="{uid}-note" label={m.book_note()} maxlength={LONGEST_NOTE} autocomplete="off" bind:value={note} />
+    {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+    <p class="line-2">
+      <button class="button primary">{m.book_save()}</button>
+      {#if Object.keys(stored).length > 0}
+        <button class="button" type="button" onclick={() => void save([[[column], {}]])}>{m.book_undo()}</button>
+        <span class="small quiet">{m.book_undo_one()}</span>
+      {/if}
+    </p>
+  </form>
+  {#if concept === undefined}{@render evidence()}{/if}
+</Dialog>
+
+<style>
+  .marks {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    align-items: start;
+    gap: var(--s-3);
+  }
+  .marks :global(input:disabled) {
+    opacity: 0.5;
+  }
+</style>

@@ -1,0 +1,112 @@
+<script lang="ts">
+  import { cellOf, type Gradebook, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
+  import { MARK_KINDS } from '../../../shared/class/marks.ts';
+  import { ALL_CONCEPTS, type Concept } from '../../../shared/questions/concepts.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { conceptWords } from '../../questions/words.ts';
+  import { markWords } from '../../words/marks.ts';
+  import { refusalWords } from '../../words/refusals.ts';
+  import AssignPractice from './AssignPractice.svelte';
+  import { marksFor, scopeOf } from './column-details.ts';
+  import { Fetched } from './fetched.svelte.ts';
+  import MarkCell from './MarkCell.svelte';
+  import MarksGrid from './MarksGrid.svelte';
+  import { columnWords } from './words.ts';
+
+  /** One column of the gradebook: both marks, and the diagnosis by concept. */
+  interface Props {
+    model: Pick<ClassModel, 'request' | 'teach' | 'view'>;
+    view: Pick<DeskView, 'assignments'>;
+    book: Gradebook;
+    column: GradebookColumn;
+    /** The rows that pass the filter. */
+    rows: readonly GradebookRow[];
+    oncell: (row: GradebookRow, column: GradebookColumn, concept?: Concept) => void;
+    onstudent: (row: GradebookRow) => void;
+  }
+  let { model, view, book, column, rows, oncell, onstudent }: Props = $props();
+
+  /** The concepts are fetched with each new gradebook, so they keep its pace. */
+  const fetched = new Fetched(
+    () => model.request('marks', { scope: scopeOf(column) }),
+    () => book,
+  );
+
+  const index = $derived(book.columns.indexOf(column));
+  const diagnosis = (row: GradebookRow) => (fetched.answer === null ? undefined : marksFor(fetched.answer, row));
+  const everyone = $derived(book.rows.flatMap((row) => diagnosis(row) ?? []));
+  const concepts = $derived(ALL_CONCEPTS.filter((concept) => everyone.some(({ byConcept }) => concept in byConcept)));
+  const [weakest] = $derived(
+    concepts
+      .map((concept) => ({ concept, count: everyone.filter((marks) => marks.weakest.includes(concept)).length }))
+      .filter(({ count }) => count > 0)
+      .toSorted((one, other) => other.count - one.count),
+  );
+  const homework = $derived(view.assignments.find((one) => 'assignment' in column && one.assignment === column.assignment));
+
+  function understandingRule(): string {
+    if (homework === undefined) return m.marks_understanding_rule();
+    if ('lesson' in homework) return `${m.marks_understanding_rule()} ${m.marks_first_attempt()}`;
+    if (homework.task.kind === 'puzzles') return m.assign_rule_puzzles();
+    return `${m.marks_understanding_rule()} ${m.assign_rule_questions()}`;
+  }
+</script>
+
+{#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+{#if weakest !== undefined}
+  <div class="line-2">
+    <p>{m.marks_class_weakest({ concept: conceptWords(weakest.concept), count: weakest.count })}</p>
+    {#key weakest.concept}<AssignPractice {model} concept={weakest.concept} />{/key}
+  </div>
+{/if}
+<MarksGrid label={m.assign_about({ what: m.grades_heading(), title: columnWords(column) })} {rows} {onstudent}>
+  {#snippet headings()}
+    {#each MARK_KINDS as kind (kind)}<th scope="col">{markWords(kind)}</th>{/each}
+    {#each concepts as concept (concept)}<th class="concept" scope="col">{conceptWords(concept)}</th>{/each}
+  {/snippet}
+  {#snippet cells(row: GradebookRow)}
+    {@const marks = diagnosis(row)}
+    {#each MARK_KINDS as kind (kind)}
+      <MarkCell cell={cellOf(book, row, index, kind)} {column} onclick={() => oncell(row, column)} />
+    {/each}
+    {#each concepts as concept (concept)}
+      {@const count = marks?.byConcept[concept]}
+      {@const weak = marks?.weakest.includes(concept) === true}
+      <td class:weak={weak && count !== undefined}>
+        {#if count !== undefined}
+          {@const said = { ...count, name: row.name ?? '', concept: conceptWords(concept) }}
+          <button
+            tabindex="-1"
+            aria-label={weak ? m.marks_cell_weakest(said) : m.marks_cell(said)}
+            onclick={() => oncell(row, column, concept)}
+          >
+            {count.right}/{count.asked}
+          </button>
+        {/if}
+      </td>
+    {/each}
+  {/snippet}
+</MarksGrid>
+{#if concepts.length > 0}<p class="readable small muted">{m.marks_cells()}</p>{/if}
+<p class="readable small muted">
+  {#if fetched.answer?.legacy === true && !('part' in column && column.part === 'continued')}
+    {m.marks_legacy()}
+  {:else}
+    <b>{m.marks_understanding_label()}</b>
+    {understandingRule()}
+    <b>{m.marks_participation_label()}</b>
+    {homework === undefined ? m.marks_participation_rule() : m.marks_participation_homework()}
+  {/if}
+</p>
+
+<style>
+  .concept {
+    max-width: 5rem;
+  }
+  td.weak {
+    box-shadow: inset 0 0 0 2px var(--ink-2);
+    font-weight: 700;
+  }
+</style>

@@ -1,0 +1,177 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { countedColumns, type Gradebook, type GradebookColumn } from '../../../shared/class/gradebook.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import Choice from '../../parts/Choice.svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import { withIdentifier } from '../../words/identities.ts';
+  import { markWords } from '../../words/marks.ts';
+  import { refusalWords } from '../../words/refusals.ts';
+  import { fetchDetails } from './column-details.ts';
+  import { gradeFile, itemTitle, type FileOptions, type Omission } from './grade-files.ts';
+  import { columnDetail, columnWords } from './words.ts';
+
+  /** Chooses a format and columns, says who would be left out, and downloads the file. */
+  interface Props {
+    model: Pick<ClassModel, 'request'>;
+    view: DeskView;
+    book: Gradebook;
+    /** The id of the column to start with, if it was opened from one. */
+    only: string | undefined;
+    /** Fetches the gradebook again. Resolves to null if that fails. */
+    refresh: () => Promise<Gradebook | null>;
+    onclose: () => void;
+  }
+  let { model, view, book, only, refresh, onclose }: Props = $props();
+
+  const FORMATS = [
+    ['spreadsheet', m.book_spreadsheet],
+    ['moodle', () => 'Moodle'],
+    ['canvas', () => 'Canvas'],
+  ] as const;
+  const OMISSIONS = {
+    unlisted: m.book_omit_unlisted,
+    missing: m.book_omit_missing,
+    shared: m.book_omit_shared,
+    unsafe: m.book_omit_unsafe,
+    blanked: m.book_omit_blanked,
+  } as const satisfies Record<Omission['why'], unknown>;
+
+  let format = $state<FileOptions['format']>('spreadsheet');
+  /** Null until the instructor has chosen. */
+  let picked = $state.raw(untrack(() => (only === undefined ? null : [only])));
+  let isDetailed = $state(untrack(() => only !== undefined));
+  let hasEarlierTitle = $state(false);
+  let isBusy = $state(false);
+  let isSaved = $state(false);
+  let error = $state.raw<(() => string) | null>(null);
+
+  onMount(() => void refresh());
+
+  const isSheet = $derived(format === 'spreadsheet');
+  const chosen = $derived.by(() => {
+    const counted = countedColumns(book, book.gradeBy);
+    return book.columns.filter(({ id }, i) => picked?.includes(id) ?? (isSheet || counted.includes(i)));
+  });
+  const ids = $derived(chosen.map(({ id }) => id));
+  const single = $derived(chosen.length === 1 ? chosen[0] : undefined);
+  const earlierTitle = $derived(single && earlierTitleOf(single));
+  const options = $derived({ format, code: view.code, columns: ids, title: hasEarlierTitle ? earlierTitle : undefined });
+  /** Who is in the file doesn't depend on its columns. */
+  const preview = $derived(gradeFile(book, { format, code: view.code, columns: [] }));
+  const hasRoster = $derived(book.rows.some(({ key }) => key !== undefined));
+  const canSave = $derived(chosen.length > 0 && preview.students > 0 && !isBusy);
+
+  /** The name that this column had when earlier releases exported it alone, if that was different. */
+  function earlierTitleOf(column: GradebookColumn): string | undefined {
+    if ('assignment' in column) return columnDetail(column, view);
+    return column.meeting === 1 ? `Three Armies ${view.code}` : undefined;
+  }
+
+  function fileName(column: GradebookColumn | undefined): string {
+    const what = isSheet ? 'grades' : format;
+    if (column === undefined) return `three-armies-${view.code}-term-${what}.csv`;
+    if ('assignment' in column) return `assignment-${column.assignment}-${what}.csv`;
+    return `three-armies-${view.code}${column.id === 'meeting_1' ? '' : `-${column.id.replaceAll('_', '-')}`}-${what}.csv`;
+  }
+
+  async function download(): Promise<void> {
+    if (!canSave) return;
+    [isBusy, isSaved, error] = [true, false, null];
+    const column = isSheet && !isDetailed ? undefined : single;
+    const [asked, name] = [options, fileName(column)];
+    const details = isSheet && column ? await fetchDetails(model.request, view, column) : undefined;
+    const current = await refresh();
+    isBusy = false;
+    if (details?.ok === false) error = () => refusalWords(details);
+    else if (current === null) error = m.book_export_failed;
+    else {
+      saveFile(name, gradeFile(current, { ...asked, details }).text, FILE_TYPES.csv);
+      isSaved = true;
+    }
+  }
+</script>
+
+<Dialog title={m.grades_save()} close={m.desk_close()} {onclose}>
+  <Choice
+    legend={m.book_format()}
+    options={FORMATS.map(([one, label]) => ({
+      ...{ label: label(), hint: null, chosen: one === format },
+      choose: () => ([format, isSaved] = [one, false]),
+    }))}
+  />
+  {#if !isSheet && !hasRoster}
+    <p role="alert">{m.book_needs_roster()}</p>
+  {:else if preview.students === 0 && preview.omissions.every(({ why }) => why === 'missing' || why === 'unlisted')}
+    <p role="alert">{m.grades_moodle_needs()}</p>
+  {:else}
+    <fieldset>
+      <legend class="legend">{m.book_columns({ mark: markWords(book.gradeBy) })}</legend>
+      <div class="columns">
+        {#each book.columns as column (column.id)}
+          <label class="option">
+            <input
+              class="tick-box"
+              type="checkbox"
+              checked={ids.includes(column.id)}
+              onchange={({ currentTarget }) =>
+                (picked = currentTarget.checked ? [...ids, column.id] : ids.filter((id) => id !== column.id))}
+            />{columnWords(column)}
+          </label>
+        {/each}
+      </div>
+      {#if book.columns.length > 2}
+        <button class="button" onclick={() => (picked = ids.length > 0 ? [] : book.columns.map(({ id }) => id))}>
+          {ids.length > 0 ? m.book_select_none() : m.book_select_all()}
+        </button>
+      {/if}
+    </fieldset>
+    {#if single && isSheet}
+      <label class="option">
+        <input class="tick-box" type="checkbox" bind:checked={isDetailed} />{m.book_detailed()}
+      </label>
+    {:else if single && earlierTitle !== undefined}
+      <label class="option breaks">
+        <input class="tick-box" type="checkbox" bind:checked={hasEarlierTitle} />
+        {m.book_earlier_title({ earlier: earlierTitle, title: itemTitle(view.code, single.id) })}
+      </label>
+    {/if}
+    {#each Object.entries(OMISSIONS) as [why, words] (why)}
+      {@const names = preview.omissions.flatMap(({ row, why: its }) =>
+        its === why ? [withIdentifier(row.name ?? m.room_nameless(), row)] : [],
+      )}
+      {#if names.length > 0}<p class="small fault-text breaks">{words({ names: names.join(m.list_comma()) })}</p>{/if}
+    {/each}
+    {#if !isSheet}<p class="small">{format === 'moodle' ? m.book_moodle_blanks() : m.book_canvas_blanks()}</p>{/if}
+    {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+    <p class="line-2">
+      <button class="button primary" aria-disabled={!canSave} onclick={() => void download()}>
+        <Icon name="save" />{m.book_download()}
+      </button>
+      <span class="small" role="status">
+        {isBusy ? m.keep_coming() : isSaved ? m.book_saved({ count: preview.students }) : ''}
+      </span>
+    </p>
+    {#if preview.mapBy !== undefined}
+      <p class="small muted">{m.grades_moodle_how({ column: preview.mapBy })}</p>
+    {:else if format === 'canvas'}
+      <p class="small muted">{m.grades_canvas_how()}</p>
+    {/if}
+  {/if}
+</Dialog>
+
+<style>
+  .columns {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(8.5rem, 1fr));
+  }
+  @media (pointer: fine) {
+    .columns .option {
+      min-height: 2rem;
+    }
+  }
+</style>

@@ -1,0 +1,212 @@
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import { scopeKey, type Scope } from '../../../shared/class/evidence.ts';
+  import { averageOf, cellOf, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
+  import { MARK_KINDS } from '../../../shared/class/marks.ts';
+  import { identifiersOf } from '../../../shared/class/roster.ts';
+  import type { Concept } from '../../../shared/questions/concepts.ts';
+  import { plainKey } from '../../../shared/room/names.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import Choice from '../../parts/Choice.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import { markWords } from '../../words/marks.ts';
+  import { refusalWords } from '../../words/refusals.ts';
+  import StudentDialog from '../students/StudentDialog.svelte';
+  import CellDialog from './CellDialog.svelte';
+  import { scopeOf } from './column-details.ts';
+  import ConceptGrid from './ConceptGrid.svelte';
+  import ExportDialog from './ExportDialog.svelte';
+  import { Fetched } from './fetched.svelte.ts';
+  import MarkCell from './MarkCell.svelte';
+  import MarksGrid from './MarksGrid.svelte';
+  import { byName } from './students.ts';
+  import { columnDetail, columnWords } from './words.ts';
+
+  /** Every student's marks for the term. A column opens by concept. With `only`, just that column is shown. */
+  let { model, view, only }: { model: ClassModel; view: DeskView; only?: Scope } = $props();
+
+  const uid = $props.id();
+
+  const fetched = new Fetched(
+    () => model.request('gradebook', {}),
+    // Joined into one string, because the view is replaced much more often than any of these changes.
+    () => JSON.stringify([view.marking, view.records.changes, view.meeting, view.assignments, model.status.state]),
+    {
+      // Marks change with every answer during a meeting. The pause keeps the traffic near 50 kB a second.
+      pause: ({ gradebook: { rows, columns } }) => Math.max(1000, rows.length * columns.length),
+      staleIn: ({ gradebook }) => gradebook.staleIn,
+    },
+  );
+
+  let section = $state<HTMLElement>();
+  let filter = $state('');
+  let openedId = $state<string | null>(null);
+  let cell = $state.raw<{ record: string; column: string; concept: Concept | undefined } | null>(null);
+  let student = $state<string | null>(null);
+  let isExporting = $state(false);
+
+  const book = $derived(fetched.answer?.gradebook ?? null);
+  const opened = $derived(
+    book?.columns
+      .filter((column) => (only ? scopeKey(scopeOf(column)) === scopeKey(only) : column.id === openedId))
+      .at(-1),
+  );
+  const sorted = $derived(book?.rows.toSorted(byName) ?? []);
+  const rows = $derived.by(() => {
+    const wanted = plainKey(filter);
+    const namesOf = (row: GradebookRow) => [row.name, ...identifiersOf(row), ...row.aliases.map(({ name }) => name)];
+    return wanted === '' ? sorted : sorted.filter((row) => plainKey(namesOf(row).join(' ')).includes(wanted));
+  });
+  const unlisted = $derived(sorted.filter((row) => row.unlisted !== undefined).length);
+  const isInCard = untrack(() => only !== undefined && 'assignment' in only);
+
+  /** The pressed button disappears, so the focus moves to its counterpart. */
+  async function open(id: string | null): Promise<void> {
+    const before = openedId;
+    openedId = id;
+    await tick();
+    section?.querySelector<HTMLElement>(id === null ? `[data-column="${before ?? ''}"]` : 'h2')?.focus();
+  }
+
+  function openCell({ record }: GradebookRow, { id }: GradebookColumn, concept?: Concept): void {
+    cell = { record, column: id, concept };
+  }
+
+  async function teach(command: Parameters<ClassModel['teach']>[0]): Promise<void> {
+    await model.teach(command);
+    await fetched.refresh();
+  }
+
+  async function closeStudent(): Promise<void> {
+    student = null;
+    await fetched.refresh();
+    await tick();
+    // The row may have been merged or deleted.
+    if (document.activeElement === document.body) section?.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
+  }
+</script>
+
+<section class="stack-2" aria-labelledby={isInCard ? null : uid} bind:this={section}>
+  {#if !isInCard}
+    <div class="line-2">
+      <h2 class="heading-5 no-outline breaks" id={uid} tabindex="-1">
+        {only ? m.grades_heading() : opened ? columnWords(opened) : m.term_gradebook()}
+        {#if opened}<span class="heading-3 muted">{columnDetail(opened, view)}</span>{/if}
+      </h2>
+      {#if opened && !only}<button class="button" onclick={() => void open(null)}>{m.book_back()}</button>{/if}
+    </div>
+  {/if}
+  {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+  {#if book === null}
+    {#if fetched.refusal === null}<p class="quiet" role="status">{m.keep_coming()}</p>{/if}
+  {:else if sorted.length === 0}
+    <p class="quiet">{m.grades_nobody()}</p>
+  {:else if only ? opened === undefined : book.columns.length === 0}
+    <p class="quiet">{m.term_gradebook_empty()}</p>
+  {:else}
+    {@const shown = book}
+    {@const kind = shown.gradeBy}
+    <div class="line-2">
+      <input class="select" type="search" aria-label={m.book_find()} placeholder={m.book_find()} bind:value={filter} />
+      <span class="small muted" aria-hidden="true">{m.marks_grade_by()}</span>
+      <Choice
+        inline
+        legend={m.marks_grade_by()}
+        options={MARK_KINDS.map((mark) => ({
+          ...{ label: markWords(mark), hint: null, chosen: mark === kind },
+          choose: () => void teach({ type: 'grade-by', mark }),
+        }))}
+      />
+      <button class="button" onclick={() => (isExporting = true)}><Icon name="save" />{m.grades_save()}</button>
+      {#if opened}
+        {@const { id, leftOut } = opened}
+        <label class="option">
+          <input
+            class="tick-box"
+            type="checkbox"
+            checked={leftOut !== true}
+            onchange={({ currentTarget }) => void teach({ type: 'count-column', column: id, on: currentTarget.checked })}
+          />{m.book_counts()}
+        </label>
+      {/if}
+    </div>
+    {#if unlisted > 0}<p class="small fault-text">{m.book_unlisted({ count: unlisted })}</p>{/if}
+    <p class="small no-gap" role="status">{filter === '' ? '' : m.book_found({ count: rows.length })}</p>
+    {#if opened}
+      {#key opened.id}
+        <ConceptGrid
+          {model}
+          {view}
+          book={shown}
+          column={opened}
+          {rows}
+          oncell={openCell}
+          onstudent={({ record }: GradebookRow) => (student = record)}
+        />
+      {/key}
+    {:else}
+      <MarksGrid label={m.term_gradebook_table()} {rows} onstudent={({ record }: GradebookRow) => (student = record)}>
+        {#snippet headings()}
+          <th scope="col">{m.term_average()}</th>
+          {#each shown.columns as column (column.id)}
+            <th scope="col">
+              <button class="column" tabindex="-1" data-column={column.id} onclick={() => void open(column.id)}>
+                <u>{columnWords(column)}</u>
+                <span data-cuts>{column.leftOut ? m.book_left_out() : columnDetail(column, view)}</span>
+              </button>
+            </th>
+          {/each}
+        {/snippet}
+        {#snippet cells(row: GradebookRow)}
+          <td class="bold">{averageOf(shown, row, kind) ?? '–'}</td>
+          {#each shown.columns as column, i (column.id)}
+            <MarkCell cell={cellOf(shown, row, i, kind)} {column} onclick={() => openCell(row, column)} />
+          {/each}
+        {/snippet}
+      </MarksGrid>
+      <p class="readable small muted">{m.book_help()}</p>
+    {/if}
+    {#if cell !== null}
+      {@const { record, column: id, concept } = cell}
+      {@const row = shown.rows.find((one) => one.record === record)}
+      {@const column = shown.columns.find((one) => one.id === id)}
+      {#if row && column}
+        <CellDialog {model} book={shown} {row} {column} {concept} onsaved={fetched.refresh} onclose={() => (cell = null)} />
+      {/if}
+    {/if}
+    {#if isExporting}
+      <ExportDialog
+        {model}
+        {view}
+        book={shown}
+        only={opened?.id}
+        refresh={async () => (await fetched.refresh())?.gradebook ?? null}
+        onclose={() => (isExporting = false)}
+      />
+    {/if}
+  {/if}
+  {#if student !== null}<StudentDialog {model} record={student} onclose={() => void closeStudent()} />{/if}
+</section>
+
+<style>
+  section {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  input[type='search'] {
+    width: 11rem;
+  }
+  th .column {
+    padding: 0;
+    white-space: nowrap;
+  }
+  .column span {
+    display: block;
+    max-width: 5rem;
+    min-height: 1.2em;
+    margin: auto;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+</style>

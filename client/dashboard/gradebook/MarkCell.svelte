@@ -1,0 +1,28 @@
+<script lang="ts">
+  import type { Cell, GradebookColumn } from '../../../shared/class/gradebook.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { cellWords } from './words.ts';
+
+  let { cell, column, onclick }: { cell: Cell; column: GradebookColumn; onclick: () => void } = $props();
+
+  const isNumber = $derived(cell.state === 'marked' || cell.state === 'overridden');
+</script>
+
+<td class:small={!isNumber} class:muted={!isNumber} class:bold={cell.state === 'overridden'}>
+  <button tabindex="-1" {onclick}>
+    {cellWords(cell, column)}
+    {#if cell.state === 'overridden'}
+      <span class="hidden">{m.book_instead_of()}</span>
+      <s class="small quiet">{cell.computed ?? 0}</s>
+    {/if}
+    {#if cell.adjustment.note !== undefined}
+      <span aria-hidden="true">*</span><span class="hidden">{m.book_has_note()}</span>
+    {/if}
+  </button>
+</td>
+
+<style>
+  s {
+    font-weight: 400;
+  }
+</style>

@@ -1,0 +1,177 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { GradebookRow } from '../../../shared/class/gradebook.ts';
+  import { identifiersOf } from '../../../shared/class/roster.ts';
+  import { keyOf } from '../../browser/keyboard.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import PersonName from '../../room/PersonName.svelte';
+
+  /**
+   * A table with a row for each student. Names and headings stay in view while it scrolls. It is one tab stop, and the
+   * arrow keys move among its buttons, which must all have a `tabindex` of -1.
+   */
+  interface Props {
+    label: string;
+    rows: readonly GradebookRow[];
+    /** The headings and cells that follow the name. */
+    headings: Snippet;
+    cells: Snippet<[GradebookRow]>;
+    onstudent: (row: GradebookRow) => void;
+  }
+  let { label, rows, headings, cells, onstudent }: Props = $props();
+
+  /** Rows down and columns to the right. A move stops at the edge. */
+  const MOVES: Readonly<Record<string, readonly [down: number, right: number]>> = {
+    ...{ ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] },
+    ...{ PageUp: [-15, 0], PageDown: [15, 0], Home: [0, -Infinity], End: [0, Infinity] },
+  };
+
+  let table: HTMLTableElement;
+  /** Set by hand, so that a key press doesn't update thousands of cells. */
+  let tabStop: HTMLElement | null = null;
+
+  function makeTabStop(button: EventTarget | null): void {
+    if (!(button instanceof HTMLButtonElement)) return;
+    if (tabStop !== null) tabStop.tabIndex = -1;
+    tabStop = button;
+    button.tabIndex = 0;
+  }
+
+  $effect(() => {
+    void rows;
+    if (tabStop?.isConnected !== true) makeTabStop(table.querySelector('button'));
+  });
+
+  function move(event: KeyboardEvent): void {
+    const [down, right] = MOVES[keyOf(event)] ?? [];
+    const from = (event.target as Element).closest<HTMLTableCellElement>('td, th');
+    if (down === undefined || right === undefined || from === null || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    const row = from.parentElement as HTMLTableRowElement;
+    const [line, at] =
+      down === 0
+        ? [[...row.cells], from.cellIndex]
+        : [[...table.rows].map((one) => one.cells[from.cellIndex]), row.rowIndex];
+    const ahead = down + right > 0 ? line.slice(at + 1) : line.slice(0, at).reverse();
+    const buttons = ahead.flatMap((cell) => cell?.querySelector('button') ?? []);
+    (buttons[Math.abs(down + right) - 1] ?? buttons.at(-1))?.focus();
+  }
+</script>
+
+<div class="scrolls">
+  <table
+    role="grid"
+    aria-label={label}
+    bind:this={table}
+    onkeydown={move}
+    onfocusin={({ target }) => makeTabStop(target)}
+  >
+    <thead>
+      <tr>
+        <th scope="col">{m.assign_person()}</th>
+        {@render headings()}
+      </tr>
+    </thead>
+    <tbody>
+      {#each rows as row (row.record)}
+        <tr>
+          <th scope="row">
+            <button tabindex="-1" onclick={() => onstudent(row)}>
+              <PersonName name={row.name} />
+              {#if row.unlisted !== undefined}
+                <span class="small fault-text">{m.desk_unlisted()}</span>
+              {:else}
+                <span class="small quiet breaks">{identifiersOf(row)[0] ?? ''}</span>
+              {/if}
+            </button>
+          </th>
+          {@render cells(row)}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+</div>
+
+<style>
+  .scrolls {
+    --row: 1.5rem;
+    position: relative;
+    justify-self: start;
+    max-width: 100%;
+    max-height: calc(100vh - 2rem);
+    overflow-y: auto;
+    /* Keeps the focused cell clear of the headings and the names. */
+    scroll-padding: 4.5rem 0 0 min(17rem, 38vw);
+    background: var(--raised);
+  }
+  @media (pointer: coarse) {
+    .scrolls {
+      --row: var(--touch);
+      max-height: 70vh;
+    }
+  }
+  table {
+    border-collapse: separate;
+    border-spacing: 0;
+    font-variant-numeric: tabular-nums;
+    line-height: 1.2;
+    text-align: center;
+  }
+  table :global(:where(th, td)) {
+    padding: 0;
+    font-weight: 400;
+  }
+  table :global(td) {
+    white-space: nowrap;
+  }
+  table :global(button) {
+    display: block;
+    width: 100%;
+    min-height: var(--row);
+    padding: 0 var(--s-2);
+    border: 0;
+    outline-offset: -3px;
+    background: none;
+    font: inherit;
+    cursor: pointer;
+  }
+  table :global(button:hover) {
+    text-decoration: underline;
+  }
+  tbody tr {
+    --paper: var(--raised);
+    background: var(--paper);
+  }
+  tbody tr:nth-child(even) {
+    --paper: var(--sunk);
+  }
+  thead :global(th) {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    min-width: 4.25rem;
+    padding: var(--s-1);
+    border-bottom: 1px solid var(--line);
+    background: var(--raised);
+    color: var(--ink-2);
+    font-size: var(--text-1);
+    vertical-align: top;
+  }
+  thead th:first-child {
+    left: 0;
+    z-index: 2;
+    padding-inline: var(--s-2);
+    text-align: start;
+  }
+  tbody th {
+    position: sticky;
+    left: 0;
+    background: var(--paper);
+  }
+  tbody th button {
+    width: max-content;
+    min-width: 100%;
+    max-width: min(17rem, 38vw);
+    text-align: start;
+  }
+</style>

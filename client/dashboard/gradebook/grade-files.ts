@@ -1,0 +1,203 @@
+/**
+ * The exporter: turns chosen columns of the gradebook into a file. Every grade in it comes from `cellOf`. Column names
+ * are not translated, so that a later import finds the same grade items. docs/grades.md describes the formats.
+ */
+import Papa from 'papaparse';
+import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../shared/class/gradebook.ts';
+import { MARK_KINDS } from '../../../shared/class/marks.ts';
+import { identifierKey } from '../../../shared/class/roster.ts';
+import { nameKey } from '../../../shared/room/names.ts';
+import { csvText, FORMULA } from '../csv-text.ts';
+import { byName, identifierCells } from './students.ts';
+
+type Cells = Readonly<Record<string, string | number>>;
+
+/** The extra columns of the spreadsheet for one meeting or homework. */
+export interface Details {
+  readonly columns: readonly string[];
+  readonly cellsOf: (row: GradebookRow) => Cells;
+}
+
+export interface FileOptions {
+  readonly format: 'spreadsheet' | 'moodle' | 'canvas';
+  /** The class code. */
+  readonly code: string;
+  /** The ids of the columns to export. */
+  readonly columns: readonly string[];
+  /** Replaces the name of a single column in Moodle and Canvas. */
+  readonly title?: string | undefined;
+  /** Makes the spreadsheet of a single column the detailed one. */
+  readonly details?: Details | undefined;
+}
+
+/** A student who is left out of the file. With `blanked` they are in it, but without a name or identifier of theirs. */
+export interface Omission {
+  readonly row: GradebookRow;
+  readonly why: 'unlisted' | 'missing' | 'shared' | 'unsafe' | 'blanked';
+}
+
+export interface GradeFile {
+  readonly text: string;
+  /** How many students are in it. */
+  readonly students: number;
+  readonly omissions: readonly Omission[];
+  /** The heading of the column by which Moodle identifies students. */
+  readonly mapBy?: string;
+}
+
+interface Item {
+  readonly id: string;
+  readonly index: number;
+  /** Its name in Moodle and Canvas. */
+  readonly title: string;
+}
+
+export function itemTitle(code: string, column: string): string {
+  return `Three Armies ${code} ${column.replaceAll('_', ' ')}`;
+}
+
+export function gradeFile(book: Gradebook, { format, code, columns, title, details }: FileOptions): GradeFile {
+  const items = book.columns.flatMap(({ id }, index) =>
+    columns.includes(id) ? [{ id, index, title: (columns.length === 1 ? title : null) ?? itemTitle(code, id) }] : [],
+  );
+  const rows = book.rows.toSorted(byName);
+  if (format === 'spreadsheet') {
+    const [only] = items;
+    const text = details && only ? detailSheet(book, rows, only.index, details) : termSheet(book, rows, items);
+    return { text, students: rows.length, omissions: [] };
+  }
+  const listed = rows.filter(({ key }) => key !== undefined);
+  const file = (format === 'moodle' ? moodleFile : canvasFile)(book, listed, items);
+  const unlisted = rows.flatMap((row) => (row.key === undefined ? [{ row, why: 'unlisted' } as const] : []));
+  return { ...file, omissions: [...file.omissions, ...unlisted] };
+}
+
+/** One cell as a spreadsheet has it. `grade` is what counts, so it is 0 for missed work, where both marks are blank. */
+function sheetCells(book: Gradebook, row: GradebookRow, index: number) {
+  const { grade, state, computed, adjustment } = cellOf(book, row, index, book.gradeBy);
+  const [understanding = '', participation = ''] = MARK_KINDS.map((kind) => {
+    const cell = cellOf(book, row, index, kind);
+    return cell.state === 'missing' ? '' : (cell.grade ?? '');
+  });
+  const note = adjustment.note ?? '';
+  return { grade: grade ?? '', understanding, participation, status: state, computed: computed ?? '', note };
+}
+
+/** What a spreadsheet says about each grade, after all the marks. */
+const REMARKS = ['status', 'computed', 'note'] as const;
+
+function termSheet(book: Gradebook, rows: readonly GradebookRow[], items: readonly Item[]): string {
+  const fields = ([['grade'], MARK_KINDS, REMARKS] as const).flatMap((group) =>
+    items.flatMap(({ id }, at) => group.map((field) => ({ name: field === 'grade' ? id : `${id}_${field}`, at, field }))),
+  );
+  return csvText<string>(
+    ['name', 'id', 'email', 'username', 'grade', ...fields.map(({ name }) => name)],
+    rows.map((row) => {
+      const cells = items.map(({ index }) => sheetCells(book, row, index));
+      return {
+        ...{ name: row.name ?? '', ...identifierCells(row), grade: averageOf(book, row, book.gradeBy) ?? '' },
+        ...Object.fromEntries(fields.map(({ name, at, field }) => [name, cells[at]?.[field] ?? ''])),
+      };
+    }),
+  );
+}
+
+function detailSheet(book: Gradebook, rows: readonly GradebookRow[], index: number, details: Details): string {
+  return csvText<string>(
+    ['name', 'id', 'email', 'grade', ...details.columns, ...REMARKS],
+    rows.map((row) => ({
+      ...{ name: row.name ?? '', ...identifierCells(row) },
+      ...details.cellsOf(row),
+      ...sheetCells(book, row, index),
+    })),
+  );
+}
+
+type Flaw = 'missing' | 'shared' | 'unsafe';
+
+/**
+ * Tells why a value can't identify one of these students. An importer would not recognise it with the apostrophe that
+ * guards a formula, and would give the grades of all who share it to one of them.
+ */
+function flawAmong(values: readonly (string | null | undefined)[], keyOf = identifierKey) {
+  const counts = new Map<string, number>();
+  for (const key of values.map((value) => keyOf(value ?? ''))) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return (value: string | null = null): Flaw | null => {
+    if (value === null) return 'missing';
+    if (FORMULA.test(value)) return 'unsafe';
+    return counts.get(keyOf(value)) === 1 ? null : 'shared';
+  };
+}
+
+/** Moodle's user identifiers, as the "Map to" list of its import form names them. The first one wins a tie. */
+const MOODLE = [
+  ['email', 'Email address'],
+  ['id', 'ID number'],
+  ['username', 'Username'],
+] as const;
+
+/** Uses the identifier that works for the most students, because one that Moodle doesn't know aborts the import. */
+function moodleFile(book: Gradebook, rows: readonly GradebookRow[], items: readonly Item[]): GradeFile {
+  const choices = MOODLE.map(([field, mapBy]) => {
+    const flawOf = flawAmong(rows.map((row) => row[field]));
+    const judged = rows.map((row) => ({ row, why: flawOf(row[field]) }));
+    const kept = judged.flatMap(({ row, why }) => (why === null ? [row] : []));
+    return { field, mapBy, kept, omissions: judged.flatMap(({ row, why }) => (why === null ? [] : [{ row, why }])) };
+  });
+  const { field, mapBy, kept, omissions } = choices.reduce((best, one) =>
+    one.kept.length > best.kept.length ? one : best,
+  );
+  const lines = kept.map((row) => [row[field] ?? '', ...gradesOf(book, row, items, '')]);
+  const text = importText([[mapBy, ...items.map(({ title }) => title)], ...lines]);
+  return { text, students: kept.length, omissions, mapBy };
+}
+
+/** Canvas takes any row whose name contains this for the maximum scores. */
+const POINTS_POSSIBLE = 'Points Possible';
+
+/** Canvas matches by `ID`, then by the two SIS ids, and then by name. */
+function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: readonly Item[]): GradeFile {
+  const idsOf = ({ canvasId, id, username, email }: GradebookRow) => [canvasId ?? null, id, username ?? email ?? id];
+  const flaws = [0, 1, 2].map((i) => flawAmong(rows.map((row) => idsOf(row)[i])));
+  const nameFlaw = flawAmong(
+    rows.map(({ name }) => name),
+    nameKey,
+  );
+  const omissions: Omission[] = [];
+  const lines = rows.flatMap((row) => {
+    const ids = idsOf(row).map((id, i) => (flaws[i]?.(id) === null ? id : null));
+    const isIdentified = ids.some((id) => id !== null);
+    const flaw = row.name?.includes(POINTS_POSSIBLE) === true ? 'unsafe' : nameFlaw(row.name);
+    const isNameless = flaw === 'unsafe' || flaw === 'missing';
+    if (isNameless && !isIdentified) {
+      omissions.push({ row, why: flaw });
+      return [];
+    }
+    if (isNameless || idsOf(row).some((id, i) => id !== ids[i])) omissions.push({ row, why: 'blanked' });
+    // By name alone, Canvas would give this grade to the first namesake. It asks about a name that it doesn't know.
+    const name = flaw === 'shared' && !isIdentified ? `${row.name ?? ''} (?)` : row.name;
+    const section = FORMULA.test(row.section ?? '') ? null : row.section;
+    const who = [isNameless ? null : name, ...ids, section].map((cell) => cell ?? '');
+    return [[...who, ...gradesOf(book, row, items, 'EX')]];
+  });
+  // Canvas would read a trailing "(12)" as the number of another assignment.
+  const titles = items.map(({ title }) => title.replace(/\((\d+)\)$/, '$1'));
+  const text = importText([
+    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', ...titles],
+    [`    ${POINTS_POSSIBLE}`, '', '', '', '', ...items.map(() => 100)],
+    ...lines,
+  ]);
+  return { text, students: lines.length, omissions };
+}
+
+function gradesOf(book: Gradebook, row: GradebookRow, items: readonly Item[], excused: string): (string | number)[] {
+  return items.map(({ index }) => {
+    const { state, grade } = cellOf(book, row, index, book.gradeBy);
+    return state === 'excused' ? excused : (grade ?? '');
+  });
+}
+
+/** Writes no byte order mark, because it would become part of the first column's name. */
+function importText(lines: (string | number)[][]): string {
+  return Papa.unparse(lines, { escapeFormulae: FORMULA });
+}

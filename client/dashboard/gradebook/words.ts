@@ -1,0 +1,38 @@
+/** Names the gradebook's columns and the states of its cells. */
+import type { Cell, GradebookColumn } from '../../../shared/class/gradebook.ts';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
+import { m } from '../../i18n/generated/messages.js';
+import { dayWords } from '../../words/dates.ts';
+import { homeworkTitle } from '../../words/homework.ts';
+
+export function columnWords(column: GradebookColumn): string {
+  if ('assignment' in column) return m.term_homework({ number: column.assignment });
+  const { meeting, part } = column;
+  return part === 'continued' ? m.book_continued({ meeting }) : m.term_meeting({ meeting });
+}
+
+/** A meeting's day or a homework's title. */
+export function columnDetail(column: GradebookColumn, { assignments }: Pick<DeskView, 'assignments'>): string {
+  if ('meeting' in column) return column.began === null ? '' : dayWords(column.began);
+  const assignment = assignments.find((one) => one.assignment === column.assignment);
+  return assignment ? homeworkTitle(assignment) : '';
+}
+
+/** The mark, or else the reason why there is none. */
+export function cellWords({ state, grade, adjustment }: Cell, column: GradebookColumn): string {
+  switch (state) {
+    case 'marked':
+    case 'overridden':
+      return String(grade);
+    case 'missing':
+      return 'meeting' in column ? m.grades_absent() : m.book_missing();
+    case 'pending':
+      return adjustment.until === undefined ? m.book_pending() : m.book_extended();
+    case 'excused':
+      return m.book_excused();
+    case 'incomplete':
+      return m.book_incomplete();
+    case 'ungraded':
+      return m.book_ungraded();
+  }
+}
