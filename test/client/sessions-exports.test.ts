@@ -102,7 +102,7 @@ describe('the acts as CSV', () => {
       };
       const csv = csvOf(
         [[{ round: 1, room: evil, session: evil, lesson: evil, players: { [evil]: evil } }, [row]]],
-        () => evil,
+        named({ [evil]: evil }),
       );
       const [only, ...others] = cells(csv);
       expect(others).toEqual([]);
