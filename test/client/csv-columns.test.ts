@@ -2,10 +2,13 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts';
+import { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
 import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
-import { gradesCsv } from '../../client/dashboard/results/grade-files.ts';
 import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import type { LessonAssignmentView } from '../../shared/wire/class-view.ts';
+import { deskView } from './support/dashboard.ts';
+import { bookOf, homework, meeting } from './support/gradebook.ts';
 
 const docs = readFileSync(path.join(import.meta.dirname, '../../docs/grades.md'), 'utf8');
 /** The columns of each table that explains an export. */
@@ -17,13 +20,20 @@ const tables = docs
     return rows.flatMap((row) => [...(row.split('|')[1] ?? '').matchAll(/`(\w+)`/g)].map(([, column]) => column));
   });
 
+const book = bookOf([], [meeting(1), homework(1)]);
+const sheet = (column: string, details?: object) =>
+  gradeFile(book, { format: 'spreadsheet', code: 'C', columns: [column], details }).text;
+const request = () => Promise.resolve({ ok: true, marks: {}, sessions: [], attempts: [] });
+const desk = deskView({ assignments: [{ assignment: 1, lesson: { questions: 1 } }] });
+const detailed = await Promise.all(book.columns.map(async (one) => sheet(one.id, await fetchDetails(request, desk, one))));
+
 test.each([
   ['attempts', attemptsCsv({} as LessonAssignmentView, [], true)],
-  ['acts', csvOf([], () => null)],
-  ['grades of a class', gradesCsv([], ['part', 'answers', 'rules'])],
-  ['grades of an assignment', gradesCsv([], ['goals', 'answers'])],
+  ['acts', csvOf([], new Map())],
+  ['term', sheet('meeting_1')],
+  ['meeting or homework', detailed.join(',')],
 ])('every column of the exported %s is explained, and no other', (_, csv) => {
-  const columns = csv.replace('\uFEFF', '').trim().split(',').sort();
+  const columns = [...new Set(csv.match(/\w+/g))].sort();
   // The roster's identifiers are exported only if it has them.
   const isExported = (column = '') => columns.includes(column) || !['id', 'email', 'username'].includes(column);
   expect(tables.map((table) => table.filter(isExported).sort())).toContainEqual(columns);

@@ -4,165 +4,139 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
-import { canvasCsv, gradesCsv, moodleBy, moodleCsv } from '../../client/dashboard/results/grade-files.ts';
-import { assignmentRows, classRows, withMarks, type GradeRow } from '../../client/dashboard/results/grade-rows.ts';
+import { fetchDetails } from '../../client/dashboard/gradebook/column-details.ts';
+import { gradeFile, type FileOptions } from '../../client/dashboard/gradebook/grade-files.ts';
+import type { Gradebook, GradebookRow } from '../../shared/class/gradebook.ts';
 import { marksOf } from '../../shared/class/marks.ts';
 import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
-import type { RosterEntry } from '../../shared/class/roster.ts';
-import type { Result } from '../../shared/lessons/result.ts';
-import type { LessonAssignmentView, AttemptView, StudentOfClass } from '../../shared/wire/class-view.ts';
-import { listed } from '../support/listed.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { deskView } from './support/dashboard.ts';
+import { bookOf, homework, meeting, row, TERM } from './support/gradebook.ts';
 
-const ROSTER: readonly RosterEntry[] = [
-  { name: '王小明', id: '0012', email: 'wang@x.edu', username: null },
-  { name: 'Ann "Q", Smith', id: '0013', email: null, username: null },
-  { name: 'Zoe', id: null, email: null, username: null },
-];
-const student = (id: string, name: string | null): StudentOfClass => ({
-  ...{ student: id, name, place: null, is: 'here', awayFor: 0, listed: true },
-});
-const activity = { acted: true, broken: 1, lasted: 90_000 };
-const ROWS = classRows(
-  {
-    roster: ROSTER,
-    students: [student('s1', '王小明'), student('s2', '=1+1'), student('s3', 'ZOE'), student('s4', null)],
-    asks: [],
-  },
-  [
-    {
-      round: 1,
-      activity: [
-        { ...activity, student: 's1' },
-        { ...activity, student: 's2', acted: false },
-      ],
-    },
-  ],
-);
-const CLASS_PARTS = ['part', 'answers', 'rules'] as const;
-const said = (rows: readonly GradeRow[]) => rows.map(({ name, grade }) => [name, grade.grade, grade.standing]);
+const fileOf = (format: FileOptions['format'], book: Gradebook, rest: Partial<FileOptions> = {}) =>
+  gradeFile(book, { format, code: 'C', columns: book.columns.map(({ id }) => id), ...rest });
 const cells = (csv: string) => Papa.parse<string[]>(csv.replace(/^\uFEFF/, '')).data;
+const records = (csv: string) => Papa.parse<Record<string, string>>(csv.slice(1), { header: true }).data;
 
-test('each student has a row: of the roster or not, who did nothing and who never came', () => {
-  expect(said(ROWS)).toEqual([
-    ['=1+1', 0, 'idle'],
-    ['王小明', 92, 'active'],
-    ['Ann "Q", Smith', 0, 'absent'],
-    ['Zoe', 0, 'unseated'],
-    [null, 0, 'unseated'],
-  ]);
-});
-
-test('an attempt at home counts for whoever wrote down their name, id or e-mail', () => {
-  const result: Result = {
-    ended: 0,
-    lasted: 1000,
-    outcome: 'consensus',
-    goals: [true],
-    broken: [],
-    answers: [],
-    acted: true,
-  };
-  const attempt = (person: string, name: string, its: Result | null): AttemptView => ({
-    ...{ person, name, number: 1, role: 'P1', room: person, session: null, kept: true, begun: 0, result: its },
-  });
-  const rows = assignmentRows(ROSTER, { lesson: { questions: 0 } } as LessonAssignmentView, [
-    attempt('p1', 'WANG@x.edu', null),
-    attempt('p2', '0012', result),
-    attempt('p3', 'Mallory', null),
-  ]);
-  expect(said(rows)).toEqual([
-    ['王小明', 100, 'active'],
-    ['Ann "Q", Smith', 0, 'absent'],
-    ['Mallory', 0, 'open'],
-    ['Zoe', 0, 'absent'],
-  ]);
-});
+/** The students' lines, and who is left out and why. */
+function exported(format: 'moodle' | 'canvas', ...rows: readonly GradebookRow[]) {
+  const { text, omissions } = fileOf(format, bookOf(rows));
+  const lines = text.split('\r\n').slice(format === 'canvas' ? 2 : 1);
+  return { lines, omitted: omissions.map(({ row: { name }, why }) => `${name}: ${why}`) };
+}
 
 describe('for Moodle', () => {
-  test('by whatever more students have; who has none is left out, and known', () => {
-    const { by, without } = moodleBy(ROWS);
-    expect([by, without.map(({ name }) => name)]).toEqual(['id', ['=1+1', 'Zoe', null]]);
-    expect(moodleCsv(ROWS, 'Three Armies K7Q4MX')).toBe('ID number,Three Armies K7Q4MX\r\n0012,92\r\n0013,0');
-  });
-
-  test('by e-mail where as many have one', () => {
-    const rows = ROWS.filter(({ email }) => email !== null);
-    expect(moodleCsv(rows, 'Week 3')).toBe('Email address,Week 3\r\nwang@x.edu,92');
-  });
-});
-
-describe('identifiers in the files', () => {
-  const rowsOf = (...roster: readonly Partial<RosterEntry>[]) =>
-    classRows(
-      { roster: roster.map((entry) => ({ ...listed('Li')[0], ...entry }) as RosterEntry), students: [], asks: [] },
-      [],
-    );
-
-  test('usernames go to Moodle as usernames, and to Canvas as login ids', () => {
-    const rows = rowsOf({ username: 'li1' }, { username: 'li2', email: 'li@x.edu' });
-    expect(moodleCsv(rows, 'Week 3')).toBe('Username,Week 3\r\nli1,0\r\nli2,0');
-    expect(cells(canvasCsv(rows, 'Week 3')).slice(2)).toEqual([
-      ['Li', '', '', 'li1', '', '0'],
-      ['Li', '', '', 'li2', '', '0'],
+  test('overrides count, missed work is 0, and excused, ungraded or pending work is blank', () => {
+    expect(fileOf('moodle', TERM).text.split('\r\n')).toEqual([
+      'ID number,Three Armies C meeting 1,Three Armies C meeting 2,Three Armies C meeting 3,Three Armies C homework 1',
+      '0012,90,,,80',
+      '0014,0,0,,',
     ]);
-    expect(cells(gradesCsv(rows, CLASS_PARTS)).map((row) => row[14])).toEqual(['username', 'li1', 'li2']);
   });
 
-  test('an address that two students share is not used for Moodle', () => {
-    const rows = rowsOf({ id: '1', email: 'home@x.edu' }, { id: '2', email: 'HOME@x.edu' });
-    expect(moodleCsv(rows, 'Week 3')).toBe('ID number,Week 3\r\n1,0\r\n2,0');
+  test('only the chosen columns are exported, under the same name unless an earlier one is asked for', () => {
+    const one = { columns: ['homework_1'] };
+    expect(fileOf('moodle', TERM, one).text).toBe('ID number,Three Armies C homework 1\r\n0012,80\r\n0014,');
+    expect(cells(fileOf('moodle', TERM, { ...one, title: '18 questions' }).text)[0]?.[1]).toBe('18 questions');
+    expect(fileOf('moodle', TERM, { title: '18 questions' }).text).not.toContain('questions');
   });
 
-  test('Canvas cannot mistake a student without identifiers for their namesake', () => {
-    const names = cells(canvasCsv(rowsOf({ id: '1' }, {}), 'Week 3')).map(([name]) => name);
-    expect(names.slice(2)).toEqual(['Li', 'Li (?)']);
+  test('the identifier is the one that works for the most students, and the email address in a tie', () => {
+    const by = (...rows: GradebookRow[]) => fileOf('moodle', bookOf(rows)).mapBy;
+    expect(by(row('A', { id: '1', email: 'a@x.edu' }))).toBe('Email address');
+    expect(by(row('A', { username: 'a' }), row('B', { username: 'b', email: 'b@x.edu' }))).toBe('Username');
+    expect(by(row('A', { id: '1', email: 'home@x.edu' }), row('B', { id: '2', email: 'HOME@x.edu' }))).toBe('ID number');
+    expect(by(row('A', { id: '1', email: '+a@x.edu' }))).toBe('ID number');
   });
 
-  test('namesakes get their own grades', () => {
-    const roster = ['1', '2'].map((id) => ({ name: '王伟', id, email: null, username: null }));
-    const students = [
-      { ...student('s1', '王伟'), key: 'id:2' },
-      { ...student('s2', '王伟 (2)'), key: 'id:1' },
-    ];
-    const games = [
+  test('a student whom Moodle could not identify is left out, with the reason', () => {
+    const emails = { A: 'a@x.edu', B: '+b@x.edu', C: null, D: 'home@x.edu', E: 'HOME@x.edu' };
+    const rows = Object.entries(emails).map(([name, email]) => row(name, { email }));
+    expect(exported('moodle', ...rows, row('F', { key: undefined }))).toEqual({
+      lines: ['a@x.edu,50'],
+      omitted: ['B: unsafe', 'C: missing', 'D: shared', 'E: shared', 'F: unlisted'],
+    });
+  });
+});
+
+describe('for Canvas', () => {
+  test('it has the points possible, only the roster, and EX for excused work', () => {
+    expect(cells(fileOf('canvas', TERM, { columns: ['meeting_2'], title: 'Week 3 (12)' }).text)).toEqual([
+      ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', 'Week 3 12'],
+      ['    Points Possible', '', '', '', '', '100'],
+      ['Ann', '', '0012', '0012', '', 'EX'],
+      ['Zoe', '', '0014', '0014', '', '0'],
+    ]);
+  });
+
+  test('namesakes get back the identifiers that came in, and one without any cannot be mistaken for another', () => {
+    const rows = [{ canvasId: '7', section: 'A' }, { canvasId: '8', section: '=B' }, { username: 'li1', email: 'li@x.edu' }, {}];
+    expect(exported('canvas', ...rows.map((rest) => row('Li', rest)))).toEqual({
+      lines: ['Li,7,,,A,50', 'Li,8,,,,50', 'Li,,,li1,,50', 'Li (?),,,,,50'],
+      omitted: [],
+    });
+  });
+
+  test.each(['Points Possible', 'Mr Points Possible Jr', '=1+1'])('the name %j is never written', (name) => {
+    expect(exported('canvas', row(name))).toEqual({ lines: [], omitted: [`${name}: unsafe`] });
+    expect(exported('canvas', row(name, { canvasId: '7' }))).toEqual({ lines: [',7,,,,50'], omitted: [`${name}: blanked`] });
+  });
+
+  test('an identifier that is shared or begins like a formula is left blank, with a warning', () => {
+    const rows = [row('A', { id: '1', email: '+a@x.edu' }), ...['B', 'C'].map((id) => row(id, { id, email: 'home@x.edu' }))];
+    expect(exported('canvas', ...rows)).toEqual({
+      lines: ['A,,1,,,50', 'B,,B,,,50', 'C,,C,,,50'],
+      omitted: ['A: blanked', 'B: blanked', 'C: blanked'],
+    });
+  });
+});
+
+describe('as a spreadsheet', () => {
+  test('the term has everyone, with the average, both marks, the states and the notes', () => {
+    expect(records(fileOf('spreadsheet', TERM).text)).toMatchObject([
       {
-        round: 1,
-        activity: [
-          { ...activity, student: 's1' },
-          { ...activity, student: 's2', broken: 0 },
-        ],
+        ...{ name: 'Ann', id: '0012', grade: '85', meeting_1: '90', meeting_1_participation: '100' },
+        ...{ meeting_1_status: 'overridden', meeting_1_computed: '33', meeting_1_note: "'=Regraded" },
+        ...{ meeting_2: '', meeting_2_status: 'excused', meeting_3_status: 'ungraded' },
       },
-    ];
-    expect(moodleCsv(classRows({ roster, students, asks: [] }, games), 'A')).toBe('ID number,A\r\n1,100\r\n2,92');
+      { name: 'Bob', grade: '0', meeting_1: '0', meeting_1_status: 'incomplete', homework_1: '' },
+      { name: 'Cy', homework_1_understanding: '', homework_1_status: 'pending' },
+      { name: 'Zoe', meeting_1: '0', meeting_1_understanding: '', meeting_1_status: 'missing' },
+    ]);
   });
-});
 
-test('for Canvas: its own columns, and the points that are possible', () => {
-  expect(cells(canvasCsv(ROWS, 'Week 3 (12)'))).toEqual([
-    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', 'Week 3 12'],
-    ['    Points Possible', '', '', '', '', '100'],
-    ["'=1+1", '', '', '', '', '0'],
-    ['王小明', '', '0012', 'wang@x.edu', '', '92'],
-    ['Ann "Q", Smith', '', '0013', '0013', '', '0'],
-    ['Zoe', '', '', '', '', '0'],
-  ]);
-});
+  async function detailed(book: Gradebook, answers: Record<string, object>, desk = deskView()) {
+    const request = (name: string) => Promise.resolve({ ok: true, ...answers[name] });
+    const details = await fetchDetails(request, desk, book.columns[0]);
+    return records(fileOf('spreadsheet', book, { columns: [book.columns[0]?.id], details }).text);
+  }
 
-test('as a table: how each grade came about', () => {
-  const byConcept = { choosing: { asked: 4, right: 3, wrong: 1, helped: 0 } };
-  const marks = {
-    s1: { ...marksOf(), understanding: 67, participation: 50, byConcept, weakest: ['choosing'] },
-  } as const;
-  const marked = withMarks(ROWS, { marks, legacy: true, sessions: [] }, 'understanding');
-  const [head = [], ...rows] = cells(gradesCsv(marked, CLASS_PARTS));
-  expect(head.slice(13, 16)).toEqual(['seconds', 'participation', 'understanding']);
-  expect(Object.fromEntries(head.map((column, i) => [column, rows[1]?.[i]]))).toEqual({
-    ...{ name: '王小明', id: '0012', email: 'wang@x.edu', grade: '92', state: 'active', seconds: '90' },
-    ...Object.fromEntries(CONCEPTS.map((concept) => [concept, ''])),
-    ...{ participation: '50', understanding: '67', weakest: 'choosing', choosing: '75' },
-    ...{ part_points: '67', rounds_acted: '1', rounds: '1', answers_points: '0', answers_right: '0', answers: '0' },
-    ...{ rules_points: '25', rules_broken: '1' },
+  test('one meeting has the gradebook’s marks, the concepts, and how the earlier rule counts its games', async () => {
+    const byConcept = { choosing: { asked: 4, right: 3, wrong: 1, helped: 0 } };
+    const marks = { s1: { ...marksOf(), activities: { done: 1, offered: 1 }, byConcept, weakest: ['choosing'] } };
+    const answers = {
+      marks: { marks, counted: { 'r-Ann': 's1' }, sessions: ['a', 'unreadable'] },
+      deeds: { games: { a: [{ student: 's1', acted: true, broken: 1, lasted: 90_000 }], unreadable: null } },
+    };
+    const [ann, , , zoe] = await detailed(TERM, answers, deskView({ played: [{ session: 'a', round: 1 }] }));
+    expect(ann).toEqual({
+      ...{ name: 'Ann', id: '0012', email: '', grade: '90', state: 'active', seconds: '90' },
+      ...Object.fromEntries(CONCEPTS.map((concept) => [concept, ''])),
+      ...{ participation: '100', understanding: '90', weakest: 'choosing', choosing: '75' },
+      ...{ part_points: '67', rounds_acted: '1', rounds: '1', answers_points: '0', answers_right: '0', answers: '0' },
+      ...{ rules_points: '25', rules_broken: '1', status: 'overridden', computed: '33', note: "'=Regraded" },
+    });
+    expect(zoe).toMatchObject({ grade: '0', state: 'absent', status: 'missing' });
+  });
+
+  test('one homework joins the attempts of all of a record’s pseudonyms', async () => {
+    const result = { lasted: 1000, goals: [true], broken: [], answers: [], acted: true };
+    const attempts = [null, result, null].map((its, i) => ({ person: `p${i + 1}`, result: its }));
+    const aliases = (...all: string[]) => ({ aliases: all.map((who) => ({ who, name: who })) });
+    const book = bookOf([row('A', aliases('p1', 'p2')), row('B', aliases('p3')), row('C')], [homework(1)]);
+    const desk = deskView({ assignments: [{ assignment: 1, lesson: { questions: 0 } }] });
+    const sheet = await detailed(book, { marks: { marks: {}, counted: {} }, results: { attempts } }, desk);
+    expect(sheet.map((one) => `${one['state']} ${one['goals_points']}`)).toEqual(['active 100', 'open 0', 'absent 0']);
   });
 });
 
@@ -173,11 +147,10 @@ describe.skipIf(!office)(
   () => {
     test('in all three', () => {
       const folder = temporaryFolder();
-      const files = {
-        'moodle.csv': moodleCsv(ROWS, 'Three Armies'),
-        'canvas.csv': canvasCsv(ROWS, 'Three Armies'),
-        'grades.csv': gradesCsv(ROWS, CLASS_PARTS),
-      };
+      const names = ['王小明', 'Ann "Q", Smith', '=1+1'];
+      const book = bookOf(names.map((name, i) => row(name, { id: `001${i}` })), [meeting(1)]);
+      const formats = ['moodle', 'canvas', 'spreadsheet'] as const;
+      const files = Object.fromEntries(formats.map((format) => [`${format}.csv`, fileOf(format, book).text]));
       for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text);
       // In UTF-8, and every column as text: an id may begin with zeros.
       const columns = Array.from({ length: 20 }, (_, i) => `${i + 1}/2`).join('/');

@@ -69,16 +69,25 @@ test('two meetings and a homework, from the home page to the gradebook', async (
 
   await test.step('the gradebook keeps the three apart', async () => {
     await instructor.tab('Results');
-    await page.getByRole('radio', { name: 'Participation' }).click();
-    const cells = (name: string) => page.getByRole('row', { name: new RegExp(`^${name} `) }).getByRole('cell');
-    await expect(page.getByRole('columnheader')).toContainText(['Meeting 1', 'Meeting 2', 'Homework 1', 'Average']);
-    await expect(cells('Ada')).toHaveText(['100', 'Absent', /^[1-9]/, /\d/]);
-    await expect(cells('Bo')).toHaveText(['0', '100', 'Still open', '50']);
+    await page.getByRole('group', { name: 'Grade by' }).getByText('Participation').click();
+    const cells = (name: string) => page.getByRole('row', { name: new RegExp(`^${name} `) }).getByRole('gridcell');
+    await expect(page.getByRole('columnheader')).toContainText(['Average', 'Meeting 1', 'Meeting 2', 'Homework 1']);
+    await expect(cells('Ada')).toHaveText(['50', '100', 'Absent', 'Started']);
+    await expect(cells('Bo')).toHaveText(['50', '0', '100', 'Not due']);
     await look(page, 'term-gradebook', 'laptop');
+  });
+
+  await test.step('the instructor excuses Ada by keyboard, and the export agrees', async () => {
+    await page.getByRole('button', { name: 'Absent', exact: true }).press('Enter');
+    await page.getByLabel(/^Excuse/).check();
     await page.setViewportSize(PHONE.viewport);
+    await look(page, 'term-cell', 'phone');
+    await page.getByLabel(/^Note/).press('Enter');
+    await expect(page.getByRole('button', { name: 'Excused' })).toBeFocused();
     await look(page, 'term-gradebook', 'phone');
+    await instructor.button('Export grades').click();
     const download = page.waitForEvent('download');
-    await instructor.button('For Canvas: Gradebook').click();
-    expect(await readFile(await (await download).path(), 'utf8')).toContain('\r\nBo,,,,,0,100,');
+    await instructor.button('Download CSV').click();
+    expect(await readFile(await (await download).path(), 'utf8')).toContain('\r\nAda,,,,100,100,,,');
   });
 });

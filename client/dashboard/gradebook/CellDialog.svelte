@@ -80,7 +80,10 @@
   /** What the cell would show without the instructor's adjustments. */
   function computedWords(kind: MarkKind): string {
     const index = book.columns.indexOf(column);
-    return cellWords(cellOf(book, { ...row, adjustments: {} }, index, kind), column);
+    const { computed = row.marks[index] ?? null } = row.adjusted?.[column.id] ?? {};
+    const cell = cellOf(book, { ...row, adjusted: { [column.id]: { adjustment: {}, computed } } }, index, kind);
+    const words = cellWords(cell, column);
+    return cell.state === 'marked' || cell.computed === null ? words : m.book_so_far({ words, mark: cell.computed });
   }
 
   async function save(changes: readonly (readonly [readonly GradebookColumn[], Adjustment])[]): Promise<void> {

@@ -2,7 +2,6 @@
   import { cellOf, type Gradebook, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
   import { MARK_KINDS } from '../../../shared/class/marks.ts';
   import { ALL_CONCEPTS, type Concept } from '../../../shared/questions/concepts.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { conceptWords } from '../../questions/words.ts';
@@ -18,7 +17,6 @@
   /** One column of the gradebook: both marks, and the diagnosis by concept. */
   interface Props {
     model: Pick<ClassModel, 'request' | 'teach' | 'view'>;
-    view: Pick<DeskView, 'assignments'>;
     book: Gradebook;
     column: GradebookColumn;
     /** The rows that pass the filter. */
@@ -26,7 +24,7 @@
     oncell: (row: GradebookRow, column: GradebookColumn, concept?: Concept) => void;
     onstudent: (row: GradebookRow) => void;
   }
-  let { model, view, book, column, rows, oncell, onstudent }: Props = $props();
+  let { model, book, column, rows, oncell, onstudent }: Props = $props();
 
   /** The concepts are fetched with each new gradebook, so they keep its pace. */
   const fetched = new Fetched(
@@ -44,7 +42,7 @@
       .filter(({ count }) => count > 0)
       .toSorted((one, other) => other.count - one.count),
   );
-  const homework = $derived(view.assignments.find((one) => 'assignment' in column && one.assignment === column.assignment));
+  const homework = $derived('what' in column ? column.what : undefined);
 
   function understandingRule(): string {
     if (homework === undefined) return m.marks_understanding_rule();

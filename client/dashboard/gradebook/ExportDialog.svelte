@@ -68,7 +68,7 @@
 
   /** The name that this column had when earlier releases exported it alone, if that was different. */
   function earlierTitleOf(column: GradebookColumn): string | undefined {
-    if ('assignment' in column) return columnDetail(column, view);
+    if ('assignment' in column) return columnDetail(column);
     return column.meeting === 1 ? `Three Armies ${view.code}` : undefined;
   }
 

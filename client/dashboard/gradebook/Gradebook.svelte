@@ -93,7 +93,7 @@
     <div class="line-2">
       <h2 class="heading-5 no-outline breaks" id={uid} tabindex="-1">
         {only ? m.grades_heading() : opened ? columnWords(opened) : m.term_gradebook()}
-        {#if opened}<span class="heading-3 muted">{columnDetail(opened, view)}</span>{/if}
+        {#if opened}<span class="heading-3 muted">{columnDetail(opened)}</span>{/if}
       </h2>
       {#if opened && !only}<button class="button" onclick={() => void open(null)}>{m.book_back()}</button>{/if}
     </div>
@@ -138,7 +138,6 @@
       {#key opened.id}
         <ConceptGrid
           {model}
-          {view}
           book={shown}
           column={opened}
           {rows}
@@ -151,10 +150,11 @@
         {#snippet headings()}
           <th scope="col">{m.term_average()}</th>
           {#each shown.columns as column (column.id)}
+            {@const isLeftOut = column.leftOut === true || ('unmarked' in column && column.open !== true)}
             <th scope="col">
               <button class="column" tabindex="-1" data-column={column.id} onclick={() => void open(column.id)}>
                 <u>{columnWords(column)}</u>
-                <span data-cuts>{column.leftOut ? m.book_left_out() : columnDetail(column, view)}</span>
+                <span data-cuts>{isLeftOut ? m.book_left_out() : columnDetail(column)}</span>
               </button>
             </th>
           {/each}

@@ -13,7 +13,7 @@
     {cellWords(cell, column)}
     {#if cell.state === 'overridden'}
       <span class="hidden">{m.book_instead_of()}</span>
-      <s class="small quiet">{cell.computed ?? 0}</s>
+      <s class="small quiet">{cell.computed ?? '–'}</s>
     {/if}
     {#if cell.adjustment.note !== undefined}
       <span aria-hidden="true">*</span><span class="hidden">{m.book_has_note()}</span>

@@ -1,6 +1,5 @@
 /** Names the gradebook's columns and the states of its cells. */
 import type { Cell, GradebookColumn } from '../../../shared/class/gradebook.ts';
-import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { dayWords } from '../../words/dates.ts';
 import { homeworkTitle } from '../../words/homework.ts';
@@ -12,14 +11,13 @@ export function columnWords(column: GradebookColumn): string {
 }
 
 /** A meeting's day or a homework's title. */
-export function columnDetail(column: GradebookColumn, { assignments }: Pick<DeskView, 'assignments'>): string {
+export function columnDetail(column: GradebookColumn): string {
   if ('meeting' in column) return column.began === null ? '' : dayWords(column.began);
-  const assignment = assignments.find((one) => one.assignment === column.assignment);
-  return assignment ? homeworkTitle(assignment) : '';
+  return homeworkTitle({ ...column, ...column.what });
 }
 
 /** The mark, or else the reason why there is none. */
-export function cellWords({ state, grade, adjustment }: Cell, column: GradebookColumn): string {
+export function cellWords({ state, grade, computed, adjustment }: Cell, column: GradebookColumn): string {
   switch (state) {
     case 'marked':
     case 'overridden':
@@ -27,7 +25,8 @@ export function cellWords({ state, grade, adjustment }: Cell, column: GradebookC
     case 'missing':
       return 'meeting' in column ? m.grades_absent() : m.book_missing();
     case 'pending':
-      return adjustment.until === undefined ? m.book_pending() : m.book_extended();
+      if (adjustment.until !== undefined) return m.book_extended();
+      return computed === null ? m.book_pending() : m.book_started();
     case 'excused':
       return m.book_excused();
     case 'incomplete':

@@ -1,0 +1,204 @@
+import { fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import Gradebook from '../../client/dashboard/gradebook/Gradebook.svelte';
+import { language } from '../../client/i18n/language.svelte.ts';
+import type { Evidence, Scope } from '../../shared/class/evidence.ts';
+import { marksOf } from '../../shared/class/marks.ts';
+import { workView } from '../../shared/wire/marks-view.ts';
+import { deskView, fakeModel } from './support/dashboard.ts';
+import { bookOf, row, TERM } from './support/gradebook.ts';
+import { begin, end, press, saved } from './support/sessions-board.ts';
+
+afterEach(end);
+
+const proposal = (rule: 'O3' | null): Evidence => ({
+  ...{ concept: 'choosing', right: rule === null, helped: false },
+  source: {
+    ...{ kind: 'move', session: 'c', seq: 9, seat: 'P1', decision: 'move 3', rule, stopped: rule !== null },
+    command: { type: 'accept', to: ['A1'], n: 1, value: '06:00' },
+  },
+});
+const ANN = { evidence: [proposal(null), proposal('O3')], activities: { ticket: true } };
+
+async function open(gradebook = TERM, only?: Scope) {
+  begin();
+  const view = deskView();
+  const { model, request, taught } = fakeModel(view);
+  const answers: Record<string, object> = {
+    gradebook: { gradebook },
+    marks: { marks: { s1: marksOf(ANN) }, counted: { 'r-Ann': 's1' }, legacy: false, sessions: [] },
+    evidence: workView(ANN),
+  };
+  request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
+  const { rerender, unmount } = render(Gradebook, { model, view, only });
+  await vi.waitFor(() => screen.getByRole('grid'));
+  const sent = (name: string) => request.mock.calls.filter(([one]) => one === name).map(([, payload]) => payload);
+  const change = (changes: number) => rerender({ view: { ...view, marking: { ...view.marking, changes } } });
+  return { answers, sent, taught, change, unmount };
+}
+
+const lines = () => [...screen.getByRole<HTMLTableElement>('grid').rows];
+const table = () => lines().map((line) => [...line.cells].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim()));
+const at = (line: number, column: number) => lines()[line]?.cells[column]?.querySelector('button') as HTMLElement;
+const type = (label: RegExp | string, value: string) => fireEvent.input(screen.getByLabelText(label), { target: { value } });
+const tick = (label: RegExp | string) => fireEvent.click(screen.getByLabelText(label));
+
+test('every state has its own words, and an override stands beside the computed mark', async () => {
+  await open();
+  expect(table()).toEqual([
+    ['Student', 'Average', 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
+    ['Ann 0012', '85', '90 instead of 33 *with a note', 'Excused', 'Ungraded', '80'],
+    ['Bob not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'Started'],
+    ['Cy not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'Started'],
+    ['Zoe 0014', '0', 'Absent', 'Absent', 'Ungraded', 'Not due'],
+  ]);
+});
+
+test('it is one tab stop, the arrow keys move through it, and a filter finds names, aliases and IDs', async () => {
+  await open();
+  at(1, 0).focus();
+  for (const key of ['ArrowRight', 'ArrowDown', 'End', 'PageDown', 'ArrowLeft'])
+    await fireEvent.keyDown(document.activeElement as Element, { key });
+  expect(document.activeElement).toBe(at(4, 4));
+  expect([...document.querySelectorAll('table [tabindex="0"]')]).toEqual([at(4, 4)]);
+  for (const text of ['ánn', 'annie', '0012']) {
+    await type('Find a student', text);
+    expect(table().map(([name]) => name)).toEqual(['Student', 'Ann 0012']);
+  }
+  expect(document.querySelectorAll('table [tabindex="0"]')).toHaveLength(1);
+});
+
+test('a heading opens its column by concept, with the evidence, practice, and the choice to leave it out', async () => {
+  const { taught, sent } = await open();
+  await press('Meeting 1');
+  await fireEvent.click(await screen.findByRole('button', { name: /^Ann, Picking the time: 1 of 2 right, weakest/ }));
+  const dialog = within(screen.getByRole('dialog'));
+  expect(await dialog.findAllByText(/wrote “accept #1, 06:00”/)).toHaveLength(2);
+  expect(sent('evidence')).toEqual([{ scope: { meeting: 1 }, who: 'r-Ann' }]);
+  await fireEvent.click(dialog.getByRole('button', { name: 'Assign practice: Picking the time' }));
+  await tick('Count in the average');
+  await tick('Participation');
+  expect(taught).toMatchObject([
+    { type: 'assign', title: 'Practice: Picking the time', task: { kind: 'questions', concepts: ['choosing'] } },
+    { type: 'count-column', column: 'meeting_1', on: false },
+    { type: 'grade-by', mark: 'participation' },
+  ]);
+});
+
+describe('a cell’s dialog', () => {
+  async function adjust(line: number, column: number, edit: () => Promise<unknown>, button = 'Save') {
+    const { sent } = await open();
+    await fireEvent.click(at(line, column));
+    await edit();
+    await press(button);
+    await waitFor(() => expect(sent('gradebook')).toHaveLength(2));
+    return sent('records').map(({ command }) => [command.record, command.columns, command.adjustment]);
+  }
+
+  test('overrides a mark with a note, after refusing a number out of range', async () => {
+    const sent = await adjust(1, 2, async () => {
+      screen.getByText(/Computed: 33/);
+      await type(/^Override.*Participation/, '101');
+      await press('Save');
+      screen.getByText(/^Enter a whole number/);
+      await type(/^Override.*Participation/, '０');
+      await type(/^Override.*Understanding/, '');
+    });
+    expect(sent).toEqual([['r-Ann', ['meeting_1'], { participation: 0, note: '=Regraded' }]]);
+  });
+
+  test('excuses a late student from everything that they missed', async () => {
+    const sent = await adjust(4, 4, async () => {
+      await tick(/^Excuse/);
+      await tick('Also excuse what they missed earlier: Meeting 1, Meeting 2');
+    });
+    expect(sent).toEqual([
+      ['r-Zoe', ['meeting_3'], { excused: true }],
+      ['r-Zoe', ['meeting_1', 'meeting_2'], { excused: true }],
+    ]);
+  });
+
+  test('extends a deadline, but not to an earlier time', async () => {
+    const sent = await adjust(4, 5, async () => {
+      await type(/^Extend/, '2097-01-01T08:00');
+      await press('Save');
+      screen.getByText(/^Choose a time after the class’s deadline/);
+      await type(/^Extend/, '2099-01-01T08:00');
+    });
+    expect(sent).toEqual([['r-Zoe', ['homework_1'], { until: new Date('2099-01-01T08:00').getTime() }]]);
+  });
+
+  test('undoes everything', async () => {
+    expect(await adjust(1, 2, () => Promise.resolve(), 'Undo all changes')).toEqual([['r-Ann', ['meeting_1'], {}]]);
+  });
+});
+
+test('it follows changes at a limited pace, and a deadline, but only while it is shown', async () => {
+  vi.useFakeTimers();
+  const { sent, change, unmount } = await open({ ...TERM, staleIn: 60_000 });
+  const after = async (ms: number) => (await vi.advanceTimersByTimeAsync(ms), sent('gradebook').length);
+  for (const changes of [1, 2, 3]) await change(changes);
+  expect([await after(0), await after(1000), await after(50_000), await after(11_000)]).toEqual([1, 2, 2, 3]);
+  const hidden = vi.spyOn(document, 'hidden', 'get').mockReturnValue(true);
+  await change(4);
+  expect(await after(5000)).toBe(3);
+  hidden.mockReturnValue(false);
+  document.dispatchEvent(new Event('visibilitychange'));
+  expect(await after(0)).toBe(4);
+  unmount();
+  expect(await after(120_000)).toBe(4);
+});
+
+describe('the export dialog', () => {
+  async function download(name = 'Download CSV') {
+    const before = saved.length;
+    await press(name);
+    await waitFor(() => expect(saved).toHaveLength(before + 1));
+    return [saved[before]?.name, await saved[before]?.blob.text()];
+  }
+
+  test('exports the current grades in the counted columns, and says who is left out', async () => {
+    const { answers } = await open();
+    await press('Export grades');
+    await tick('Moodle');
+    screen.getByText('Left out because they aren’t on the roster: Bob, Cy');
+    screen.getByText(/set both “Map from” and “Map to” to “ID number”.*“New grade item”/);
+    await tick('Meeting 2');
+    answers['gradebook'] = { gradebook: { ...TERM, rows: TERM.rows.map((one) => ({ ...one, pending: [] })) } };
+    expect(await download()).toEqual([
+      'three-armies-K7Q4MX-term-moodle.csv',
+      'ID number,Three Armies K7Q4MX meeting 1,Three Armies K7Q4MX homework 1\r\n0012,90,80\r\n0014,0,0',
+    ]);
+  });
+
+  test('a homework’s column has one name in every language, and its earlier name on request', async () => {
+    await open(TERM, { assignment: 1 });
+    await press('Export grades');
+    await tick('Canvas');
+    await language.choose('zh');
+    await screen.findByText('下载 CSV');
+    expect(await download('下载 CSV')).toEqual(['assignment-1-canvas.csv', expect.stringContaining('Section,Three Armies K7Q4MX homework 1\r')]);
+    await tick(/^沿用旧版本的列名/);
+    expect((await download('下载 CSV'))[1]).toMatch(/Section,\d+ 道练习题\r/);
+  });
+
+  test('saves nothing if the current grades cannot be loaded', async () => {
+    const { answers } = await open();
+    await press('Export grades');
+    answers['gradebook'] = { ok: false, code: 'not-instructor', params: {} };
+    await press('Download CSV');
+    await screen.findByText(/so nothing was downloaded/);
+    expect(saved).toEqual([]);
+  });
+
+  test.each([
+    [row('Ann', { key: undefined }), /^Only students on the roster are exported/],
+    [row('Ann'), /Upload a roster that includes one of these/],
+  ])('explains what Moodle needs: %#', async (student, words) => {
+    await open(bookOf([student]));
+    await press('Export grades');
+    await tick('Moodle');
+    screen.getByText(words);
+    expect(screen.queryByRole('button', { name: 'Download CSV' })).toBeNull();
+  });
+});
