@@ -1,7 +1,13 @@
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
-import { bestAttempts, byPerson, mistakesIn, peopleDone, withStudents } from '../../client/dashboard/lessons/best-attempts.ts';
+import {
+  bestAttempts,
+  byPerson,
+  mistakesIn,
+  peopleDone,
+  withStudents,
+} from '../../client/dashboard/lessons/best-attempts.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 import type { LessonAssignmentView, AttemptView } from '../../shared/wire/class-view.ts';
 

@@ -25,7 +25,9 @@ const sheet = (column: string, details?: object) =>
   gradeFile(book, { format: 'spreadsheet', code: 'C', columns: [column], details }).text;
 const request = () => Promise.resolve({ ok: true, marks: {}, sessions: [], attempts: [] });
 const desk = deskView({ assignments: [{ assignment: 1, lesson: { questions: 1 } }] });
-const detailed = await Promise.all(book.columns.map(async (one) => sheet(one.id, await fetchDetails(request, desk, one))));
+const detailed = await Promise.all(
+  book.columns.map(async (one) => sheet(one.id, await fetchDetails(request, desk, one))),
+);
 
 test.each([
   ['attempts', attemptsCsv({} as LessonAssignmentView, [], true)],

@@ -45,7 +45,9 @@ describe('for Moodle', () => {
     const by = (...rows: GradebookRow[]) => fileOf('moodle', bookOf(rows)).mapBy;
     expect(by(row('A', { id: '1', email: 'a@x.edu' }))).toBe('Email address');
     expect(by(row('A', { username: 'a' }), row('B', { username: 'b', email: 'b@x.edu' }))).toBe('Username');
-    expect(by(row('A', { id: '1', email: 'home@x.edu' }), row('B', { id: '2', email: 'HOME@x.edu' }))).toBe('ID number');
+    expect(by(row('A', { id: '1', email: 'home@x.edu' }), row('B', { id: '2', email: 'HOME@x.edu' }))).toBe(
+      'ID number',
+    );
     expect(by(row('A', { id: '1', email: '+a@x.edu' }))).toBe('ID number');
   });
 
@@ -70,7 +72,12 @@ describe('for Canvas', () => {
   });
 
   test('namesakes get back the identifiers that came in, and one without any cannot be mistaken for another', () => {
-    const rows = [{ canvasId: '7', section: 'A' }, { canvasId: '8', section: '=B' }, { username: 'li1', email: 'li@x.edu' }, {}];
+    const rows = [
+      { canvasId: '7', section: 'A' },
+      { canvasId: '8', section: '=B' },
+      { username: 'li1', email: 'li@x.edu' },
+      {},
+    ];
     expect(exported('canvas', ...rows.map((rest) => row('Li', rest)))).toEqual({
       lines: ['Li,7,,,A,50', 'Li,8,,,,50', 'Li,,,li1,,50', 'Li (?),,,,,50'],
       omitted: [],
@@ -79,11 +86,17 @@ describe('for Canvas', () => {
 
   test.each(['Points Possible', 'Mr Points Possible Jr', '=1+1'])('the name %j is never written', (name) => {
     expect(exported('canvas', row(name))).toEqual({ lines: [], omitted: [`${name}: unsafe`] });
-    expect(exported('canvas', row(name, { canvasId: '7' }))).toEqual({ lines: [',7,,,,50'], omitted: [`${name}: blanked`] });
+    expect(exported('canvas', row(name, { canvasId: '7' }))).toEqual({
+      lines: [',7,,,,50'],
+      omitted: [`${name}: blanked`],
+    });
   });
 
   test('an identifier that is shared or begins like a formula is left blank, with a warning', () => {
-    const rows = [row('A', { id: '1', email: '+a@x.edu' }), ...['B', 'C'].map((id) => row(id, { id, email: 'home@x.edu' }))];
+    const rows = [
+      row('A', { id: '1', email: '+a@x.edu' }),
+      ...['B', 'C'].map((id) => row(id, { id, email: 'home@x.edu' })),
+    ];
     expect(exported('canvas', ...rows)).toEqual({
       lines: ['A,,1,,,50', 'B,,B,,,50', 'C,,C,,,50'],
       omitted: ['A: blanked', 'B: blanked', 'C: blanked'],
@@ -148,7 +161,10 @@ describe.skipIf(!office)(
     test('in all three', () => {
       const folder = temporaryFolder();
       const names = ['王小明', 'Ann "Q", Smith', '=1+1'];
-      const book = bookOf(names.map((name, i) => row(name, { id: `001${i}` })), [meeting(1)]);
+      const book = bookOf(
+        names.map((name, i) => row(name, { id: `001${i}` })),
+        [meeting(1)],
+      );
       const formats = ['moodle', 'canvas', 'spreadsheet'] as const;
       const files = Object.fromEntries(formats.map((format) => [`${format}.csv`, fileOf(format, book).text]));
       for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text);

@@ -3,8 +3,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import Gradebook from '../../client/dashboard/gradebook/Gradebook.svelte';
 import { language } from '../../client/i18n/language.svelte.ts';
 import type { Evidence, Scope } from '../../shared/class/evidence.ts';
-import { marksOf } from '../../shared/class/marks.ts';
-import { workView } from '../../shared/wire/marks-view.ts';
+import { marksOf, outcomeOf } from '../../shared/class/marks.ts';
 import { deskView, fakeModel } from './support/dashboard.ts';
 import { bookOf, row, TERM } from './support/gradebook.ts';
 import { begin, end, press, saved } from './support/sessions-board.ts';
@@ -27,7 +26,7 @@ async function open(gradebook = TERM, only?: Scope) {
   const answers: Record<string, object> = {
     gradebook: { gradebook },
     marks: { marks: { s1: marksOf(ANN) }, counted: { 'r-Ann': 's1' }, legacy: false, sessions: [] },
-    evidence: workView(ANN),
+    evidence: { evidence: ANN.evidence.map((one) => ({ ...one, outcome: outcomeOf(one), misconception: null })) },
   };
   request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
   const { rerender, unmount } = render(Gradebook, { model, view, only });
@@ -38,9 +37,11 @@ async function open(gradebook = TERM, only?: Scope) {
 }
 
 const lines = () => [...screen.getByRole<HTMLTableElement>('grid').rows];
-const table = () => lines().map((line) => [...line.cells].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim()));
+const table = () =>
+  lines().map((line) => [...line.cells].map((cell) => cell.textContent.replaceAll(/\s+/g, ' ').trim()));
 const at = (line: number, column: number) => lines()[line]?.cells[column]?.querySelector('button') as HTMLElement;
-const type = (label: RegExp | string, value: string) => fireEvent.input(screen.getByLabelText(label), { target: { value } });
+const type = (label: RegExp | string, value: string) =>
+  fireEvent.input(screen.getByLabelText(label), { target: { value } });
 const tick = (label: RegExp | string) => fireEvent.click(screen.getByLabelText(label));
 
 test('every state has its own words, and an override stands beside the computed mark', async () => {
@@ -177,7 +178,10 @@ describe('the export dialog', () => {
     await tick('Canvas');
     await language.choose('zh');
     await screen.findByText('下载 CSV');
-    expect(await download('下载 CSV')).toEqual(['assignment-1-canvas.csv', expect.stringContaining('Section,Three Armies K7Q4MX homework 1\r')]);
+    expect(await download('下载 CSV')).toEqual([
+      'assignment-1-canvas.csv',
+      expect.stringContaining('Section,Three Armies K7Q4MX homework 1\r'),
+    ]);
     await tick(/^沿用旧版本的列名/);
     expect((await download('下载 CSV'))[1]).toMatch(/Section,\d+ 道练习题\r/);
   });

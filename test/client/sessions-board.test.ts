@@ -221,7 +221,10 @@ describe('saving', () => {
     await press('All moves (CSV)');
     await settled();
     await fireEvent.click(box);
-    await answerAll(() => ({ ok: true, records: [{ record: 'r1', name: 'Ada', id: '0012', aliases: [{ who: 's7' }] }] }));
+    await answerAll(() => ({
+      ok: true,
+      records: [{ record: 'r1', name: 'Ada', id: '0012', aliases: [{ who: 's7' }] }],
+    }));
     await press('All moves (CSV)');
     await settled();
     const [without, withNames] = await Promise.all(saved.map(({ blob }) => blob.text()));

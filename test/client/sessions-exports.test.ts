@@ -22,7 +22,9 @@ const cells = (csv: string) =>
 
 const csvOfRows = (rows: readonly ActRow[], students: Students | null = null) => csvOf([[SETTING, rows]], students);
 const named = (names: Record<string, string | null>): Students =>
-  new Map(Object.entries(names).map(([who, name]) => [who, { record: who, name, id: null, email: null, username: null }]));
+  new Map(
+    Object.entries(names).map(([who, name]) => [who, { record: who, name, id: null, email: null, username: null }]),
+  );
 
 function game(session = 'abc', seed = 'keep'): JudgedGame {
   const { header, events } = playWithBots(newPlay(headerFor(seed)), { until: 60_000 });

@@ -51,9 +51,24 @@ const GRADED_BY_QUESTIONS: readonly KnownDifference[] = [
   },
 ];
 
+const NOT_YET_DUE: KnownDifference = {
+  checks: ['exports'],
+  at: /^exports\.(assignmentGrades\.[02]|worksheetGrades\.1)\.grade$/,
+  reason: 'Homework that is not done is blank until it is due, in every file.',
+};
+
 const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
-  '6bffcfcf': [RANDOM_SHEET_KEY, ...GRADED_BY_QUESTIONS],
-  '50e81d61': [LONGER_CLASSES],
+  '6bffcfcf': [
+    RANDOM_SHEET_KEY,
+    ...GRADED_BY_QUESTIONS,
+    NOT_YET_DUE,
+    {
+      checks: ['exports'],
+      at: /^exports\.assignmentGrades\.1\.(participation|understanding|promising|knowing)$/,
+      reason: "The recorder left the marks out of this file. The release's dashboard included them.",
+    },
+  ],
+  '50e81d61': [LONGER_CLASSES, NOT_YET_DUE],
   'shared-identifiers': [LONGER_CLASSES],
   namesakes: [
     LONGER_CLASSES,

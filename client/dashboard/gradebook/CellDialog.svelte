@@ -144,7 +144,9 @@
     <div class="marks">
       {#each MARK_KINDS as kind (kind)}
         <div class="stack-1">
-          <p id="{uid}-{kind}-computed"><b>{markWords(kind)}</b><br />{m.book_computed({ mark: computedWords(kind) })}</p>
+          <p id="{uid}-{kind}-computed">
+            <b>{markWords(kind)}</b><br />{m.book_computed({ mark: computedWords(kind) })}
+          </p>
           <TextField
             id="{uid}-{kind}"
             label={m.book_override()}

@@ -60,7 +60,12 @@
   const ids = $derived(chosen.map(({ id }) => id));
   const single = $derived(chosen.length === 1 ? chosen[0] : undefined);
   const earlierTitle = $derived(single && earlierTitleOf(single));
-  const options = $derived({ format, code: view.code, columns: ids, title: hasEarlierTitle ? earlierTitle : undefined });
+  const options = $derived({
+    format,
+    code: view.code,
+    columns: ids,
+    title: hasEarlierTitle ? earlierTitle : undefined,
+  });
   /** Who is in the file doesn't depend on its columns. */
   const preview = $derived(gradeFile(book, { format, code: view.code, columns: [] }));
   const hasRoster = $derived(book.rows.some(({ key }) => key !== undefined));

@@ -13,7 +13,6 @@
   import Icon from '../../parts/Icon.svelte';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import StudentDialog from '../students/StudentDialog.svelte';
   import CellDialog from './CellDialog.svelte';
   import { scopeOf } from './column-details.ts';
   import ConceptGrid from './ConceptGrid.svelte';
@@ -127,7 +126,8 @@
             class="tick-box"
             type="checkbox"
             checked={leftOut !== true}
-            onchange={({ currentTarget }) => void teach({ type: 'count-column', column: id, on: currentTarget.checked })}
+            onchange={({ currentTarget }) =>
+              void teach({ type: 'count-column', column: id, on: currentTarget.checked })}
           />{m.book_counts()}
         </label>
       {/if}
@@ -173,7 +173,15 @@
       {@const row = shown.rows.find((one) => one.record === record)}
       {@const column = shown.columns.find((one) => one.id === id)}
       {#if row && column}
-        <CellDialog {model} book={shown} {row} {column} {concept} onsaved={fetched.refresh} onclose={() => (cell = null)} />
+        <CellDialog
+          {model}
+          book={shown}
+          {row}
+          {column}
+          {concept}
+          onsaved={fetched.refresh}
+          onclose={() => (cell = null)}
+        />
       {/if}
     {/if}
     {#if isExporting}
@@ -187,7 +195,6 @@
       />
     {/if}
   {/if}
-  {#if student !== null}<StudentDialog {model} record={student} onclose={() => void closeStudent()} />{/if}
 </section>
 
 <style>

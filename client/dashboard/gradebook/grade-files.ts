@@ -88,7 +88,9 @@ const REMARKS = ['status', 'computed', 'note'] as const;
 
 function termSheet(book: Gradebook, rows: readonly GradebookRow[], items: readonly Item[]): string {
   const fields = ([['grade'], MARK_KINDS, REMARKS] as const).flatMap((group) =>
-    items.flatMap(({ id }, at) => group.map((field) => ({ name: field === 'grade' ? id : `${id}_${field}`, at, field }))),
+    items.flatMap(({ id }, at) =>
+      group.map((field) => ({ name: field === 'grade' ? id : `${id}_${field}`, at, field })),
+    ),
   );
   return csvText<string>(
     ['name', 'id', 'email', 'username', 'grade', ...fields.map(({ name }) => name)],

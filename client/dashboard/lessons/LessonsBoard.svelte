@@ -38,7 +38,13 @@
   <AssignForm {model} {view} />
   <p class="no-gap" role="status">{said()}</p>
   {#each view.assignments.toReversed() as assignment (assignment.assignment)}
-    <AssignmentCard {model} {view} {assignment} {students} ondrop={(title: string) => void drop(assignment.assignment, title)} />
+    <AssignmentCard
+      {model}
+      {view}
+      {assignment}
+      {students}
+      ondrop={(title: string) => void drop(assignment.assignment, title)}
+    />
   {/each}
   {#if view.sheets.count > 0}<StoredSheets {model} count={view.sheets.count} />{/if}
 </section>

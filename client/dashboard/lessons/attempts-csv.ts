@@ -14,11 +14,7 @@ type Column = (typeof COLUMNS)[number];
 type Cells = Readonly<Record<Column, string | number>>;
 
 /** If `named` is false, the file has neither names nor identifiers. */
-export function attemptsCsv(
-  assignment: LessonAssignmentView,
-  attempts: readonly Attempt[],
-  named: boolean,
-): string {
+export function attemptsCsv(assignment: LessonAssignmentView, attempts: readonly Attempt[], named: boolean): string {
   const identifiers = identifierColumns(attempts.map(({ student }) => student));
   const columns = named ? [...COLUMNS, ...identifiers] : COLUMNS.filter((column) => column !== 'name');
   const best = bestAttempts(attempts);

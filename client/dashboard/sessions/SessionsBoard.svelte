@@ -105,7 +105,9 @@
           <input class="tick-box" type="checkbox" bind:checked={named} aria-describedby="names-words" />{m.keep_names()}
         </label>
         <p class="small quiet" id="names-words">{m.keep_names_words()}</p>
-        {#if named && records.refusal !== null}<p class="fault-text" role="alert">{refusalWords(records.refusal)}</p>{/if}
+        {#if named && records.refusal !== null}<p class="fault-text" role="alert">
+            {refusalWords(records.refusal)}
+          </p>{/if}
       </div>
       <ol class="stack-3" aria-labelledby="sessions-heading">
         {#each listed as game (game.session)}

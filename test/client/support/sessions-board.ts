@@ -67,6 +67,7 @@ export const desk = (rest: Partial<DeskView> = {}): DeskView => ({
     plan: FIRST_STEP,
     claims: [],
     roster: [],
+    records: { changes: 0, requests: 0, unlisted: 0 },
     rosterOnly: false,
     recoverable: false,
   },
