@@ -1,15 +1,8 @@
-/** Tells students apart on the dashboard and in exports, by their identifiers on the roster. */
+/** Tells students apart on the dashboard, by their identifiers on the roster. */
 import type { RecordView } from '../../shared/class/records.ts';
-import {
-  grouped,
-  IDENTIFIERS,
-  identifiersOf,
-  keysOf,
-  type Identifiers,
-  type RosterEntry,
-} from '../../shared/class/roster.ts';
+import { grouped, identifiersOf, keysOf, type Identifiers, type RosterEntry } from '../../shared/class/roster.ts';
 import { plainKey } from '../../shared/room/names.ts';
-import type { DeskView, Student } from '../../shared/wire/class-view.ts';
+import type { DeskView } from '../../shared/wire/class-view.ts';
 import { m } from '../i18n/generated/messages.js';
 
 /** Adds the first identifier, if there is one: "Wang Wei · 0012". */
@@ -58,37 +51,4 @@ export function attendanceOf(view: Pick<DeskView, 'roster' | 'students' | 'absen
 /** Everyone who has joined the class, including those who are absent from this meeting. */
 export function allStudents({ students, absent }: Pick<DeskView, 'students' | 'absent'>): DeskView['absent'] {
   return [...students, ...absent];
-}
-
-/** The roster entries of the students who have joined. */
-export function entriesOfStudents(
-  view: Pick<DeskView, 'roster' | 'students' | 'absent'>,
-): ReadonlyMap<Student, RosterEntry> {
-  return entriesOfPeople(
-    view.roster,
-    allStudents(view).map((one) => ({ ...one, person: one.student })),
-  );
-}
-
-/** The roster entries of the people who made these attempts. */
-export function entriesOfPeople(
-  roster: readonly RosterEntry[],
-  attempts: readonly { readonly person: string; readonly key?: string }[],
-): ReadonlyMap<string, RosterEntry> {
-  const entries = rosterByKey(roster);
-  return new Map(
-    attempts.flatMap(({ person, key }) => {
-      const entry = entries.get(key);
-      return entry === undefined ? [] : [[person, entry] as const];
-    }),
-  );
-}
-
-/** The identifiers that any of these entries has. They become the last columns of an export. */
-export function identifierColumns(entries: ReadonlyMap<string, RosterEntry>): readonly string[] {
-  return IDENTIFIERS.filter((field) => [...entries.values()].some((entry) => entry[field] !== null));
-}
-
-export function identifierCells(entry: RosterEntry | undefined): Readonly<Record<string, string>> {
-  return Object.fromEntries(IDENTIFIERS.map((field) => [field, entry?.[field] ?? '']));
 }

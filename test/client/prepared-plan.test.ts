@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import NotesNow from '../../client/dashboard/now/NotesNow.svelte';
-import { attendanceOf } from '../../client/words/identities.ts';
+import { attendanceOf, rollOf } from '../../client/words/identities.ts';
 import { nextPress, skipAhead, stepBack } from '../../client/dashboard/plan/next-press.ts';
 import PlanEditor from '../../client/dashboard/plan/PlanEditor.svelte';
 import PlanSheet from '../../client/dashboard/plan/PlanSheet.svelte';
@@ -114,4 +114,14 @@ test('attendance counts the roster and those who are not on it, and a student wh
   ] as const;
   const roster = ['Ada', 'Bo', 'Cy'].map((name) => ({ name, id: null, email: null, username: null }));
   expect(attendanceOf({ roster, students })).toEqual({ here: 2, all: 4 });
+});
+
+test('the roll shows who has joined, and tells namesakes apart', () => {
+  const roster = ['Ann', 'Li', 'Li'].map((name, i) => ({ name, id: `${i}`, email: null, username: null }));
+  const students = [student('s1', 'ANN', null, { key: 'id:0' }), student('s2', 'Li', null, { key: 'id:2' })];
+  expect(rollOf({ roster, students }).map((one) => [one.label, one.students[0]?.student])).toEqual([
+    ['Ann', 's1'],
+    ['Li · 1', undefined],
+    ['Li · 2', 's2'],
+  ]);
 });

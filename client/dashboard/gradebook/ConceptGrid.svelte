@@ -45,6 +45,8 @@
   const homework = $derived('what' in column ? column.what : undefined);
 
   function understandingRule(): string {
+    if (everyone.some(({ graded }) => graded !== undefined))
+      return `${homework === undefined ? m.book_ticket_rule() : ''} ${m.marks_graded_rule()}`;
     if (homework === undefined) return m.marks_understanding_rule();
     if ('lesson' in homework) return `${m.marks_understanding_rule()} ${m.marks_first_attempt()}`;
     if (homework.task.kind === 'puzzles') return m.assign_rule_puzzles();
@@ -91,7 +93,7 @@
 <p class="readable small muted">
   {#if fetched.answer?.legacy === true && !('part' in column && column.part === 'continued')}
     {m.marks_legacy()}
-  {:else}
+  {:else if everyone.length > 0}
     <b>{m.marks_understanding_label()}</b>
     {understandingRule()}
     <b>{m.marks_participation_label()}</b>

@@ -3,9 +3,7 @@
   import { scopeKey, type Scope } from '../../../shared/class/evidence.ts';
   import { averageOf, cellOf, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
   import { MARK_KINDS } from '../../../shared/class/marks.ts';
-  import { identifiersOf } from '../../../shared/class/roster.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
-  import { plainKey } from '../../../shared/room/names.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -13,6 +11,8 @@
   import Icon from '../../parts/Icon.svelte';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
+  import { byName, fitsSearch } from '../students/search.ts';
+  import StudentDialog from '../students/StudentDialog.svelte';
   import CellDialog from './CellDialog.svelte';
   import { scopeOf } from './column-details.ts';
   import ConceptGrid from './ConceptGrid.svelte';
@@ -20,7 +20,6 @@
   import { Fetched } from './fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
-  import { byName } from './students.ts';
   import { columnDetail, columnWords } from './words.ts';
 
   /** Every student's marks for the term. A column opens by concept. With `only`, just that column is shown. */
@@ -53,11 +52,7 @@
       .at(-1),
   );
   const sorted = $derived(book?.rows.toSorted(byName) ?? []);
-  const rows = $derived.by(() => {
-    const wanted = plainKey(filter);
-    const namesOf = (row: GradebookRow) => [row.name, ...identifiersOf(row), ...row.aliases.map(({ name }) => name)];
-    return wanted === '' ? sorted : sorted.filter((row) => plainKey(namesOf(row).join(' ')).includes(wanted));
-  });
+  const rows = $derived(filter === '' ? sorted : sorted.filter((row) => fitsSearch(row, filter)));
   const unlisted = $derived(sorted.filter((row) => row.unlisted !== undefined).length);
   const isInCard = untrack(() => only !== undefined && 'assignment' in only);
 
@@ -195,6 +190,7 @@
       />
     {/if}
   {/if}
+  {#if student !== null}<StudentDialog {model} record={student} onclose={() => void closeStudent()} />{/if}
 </section>
 
 <style>

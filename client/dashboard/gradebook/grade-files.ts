@@ -8,7 +8,8 @@ import { MARK_KINDS } from '../../../shared/class/marks.ts';
 import { identifierKey } from '../../../shared/class/roster.ts';
 import { nameKey } from '../../../shared/room/names.ts';
 import { csvText, FORMULA } from '../csv-text.ts';
-import { byName, identifierCells } from './students.ts';
+import { byName } from '../students/search.ts';
+import { identifierCells } from './students.ts';
 
 type Cells = Readonly<Record<string, string | number>>;
 

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { Fetched } from '../gradebook/fetched.svelte.ts';
+  import { watchRecords } from '../students/records.svelte.ts';
   import { byAlias } from '../gradebook/students.ts';
   import AssignForm from './AssignForm.svelte';
   import AssignmentCard from './AssignmentCard.svelte';
@@ -13,12 +13,11 @@
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   /** Only the attempts at lessons are listed by name. */
-  const records = new Fetched(
-    () => model.request('records', {}),
-    () => (view.assignments.some((one) => 'lesson' in one && one.attempts > 0) ? view.records.changes : null),
-    { pause: () => 1000 },
+  const records = watchRecords(
+    untrack(() => model),
+    () => view.assignments.some((one) => 'lesson' in one && one.attempts > 0),
   );
-  const students = $derived(byAlias(records.answer?.records ?? []));
+  const students = $derived(byAlias(records.all ?? []));
 
   let heading = $state<HTMLElement>();
   let said = $state.raw<() => string>(() => '');

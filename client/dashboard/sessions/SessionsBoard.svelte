@@ -8,7 +8,7 @@
   import AllGames from './AllGames.svelte';
   import RetentionChoice from './RetentionChoice.svelte';
   import type { SessionsModel } from './sessions-model.ts';
-  import { Fetched } from '../gradebook/fetched.svelte.ts';
+  import { watchRecords } from '../students/records.svelte.ts';
   import { byAlias } from '../gradebook/students.ts';
   import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
   import SessionRow from './SessionRow.svelte';
@@ -41,11 +41,11 @@
   const latest = $derived(inRounds.filter(({ round }) => round === inRounds[0]?.round).toReversed());
 
   let named = $state(false);
-  const records = new Fetched(
-    () => model.request('records', {}),
-    () => (named ? view.records.changes : null),
+  const records = watchRecords(
+    untrack(() => model),
+    () => named,
   );
-  const students = $derived(named && records.answer !== null ? byAlias(records.answer.records) : null);
+  const students = $derived(named && records.all !== null ? byAlias(records.all) : null);
 
   let deleted = $state.raw<PlayedGame | null>(null);
   let error = $state.raw<(() => string) | null>(null);

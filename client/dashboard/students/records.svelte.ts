@@ -49,10 +49,11 @@ class Records {
 const byModel = new WeakMap<Source, Records>();
 
 /** Keeps the records current until the calling component is destroyed. */
-export function watchRecords(model: Source): Records {
+export function watchRecords(model: Source, isWanted = (): boolean => true): Records {
   const records = byModel.get(model) ?? new Records(model);
   byModel.set(model, records);
   $effect(() => {
+    if (!isWanted()) return;
     void records.changes;
     untrack(() => void records.refresh());
   });

@@ -46,6 +46,10 @@ export function likelyMatches(record: RecordView, others: readonly RecordView[])
     .map(({ other }) => other);
 }
 
-export function byName(a: RecordView, b: RecordView): number {
-  return (a.name ?? '').localeCompare(b.name ?? '');
+/** Sorts Chinese names by pronunciation, as class lists do. Rows without a name come last. */
+const COLLATOR = new Intl.Collator(['zh-CN', 'en'], { numeric: true });
+
+export function byName({ name: one }: Pick<RecordView, 'name'>, { name: other }: Pick<RecordView, 'name'>): number {
+  if (one === null || other === null) return Number(one === null) - Number(other === null);
+  return COLLATOR.compare(one, other);
 }

@@ -90,7 +90,9 @@ export class GameMarker {
     const counted = activityByStudent(activity, students, sights).filter(({ acted }) => acted || !isCutShort);
     // A player who was stopped at every attempt has no move in the record, and neither has one who only had hunches.
     const hunches = isGradedByTicket(this.#log.decided, scope.meeting) ? room.hunches : [];
-    const tried = new Set([...room.aids.filter(({ aid }) => aid.type === 'stopped'), ...hunches].map(({ member }) => students.get(member)));
+    const tried = new Set(
+      [...room.aids.filter(({ aid }) => aid.type === 'stopped'), ...hunches].map(({ member }) => students.get(member)),
+    );
     const participated = counted.map(({ student, acted }): EvidenceEvent => ({
       type: 'participated',
       scope,

@@ -94,6 +94,8 @@ function keeper(...rooms: readonly RoomView[]): SessionsModel {
       asked.push({ name, request, answer: resolve });
     });
   return {
+    view: desk(),
+    status: { state: 'online' },
     request: request as SessionsModel['request'],
     teach: (command) => {
       taught.push(command);
