@@ -8,7 +8,7 @@ import PlanSheet from '../../client/dashboard/plan/PlanSheet.svelte';
 import { lecture } from '../../client/paxos/class/lecture.ts';
 import SlideRound from '../../client/paxos/class/SlideRound.svelte';
 import { PLANS, SLIDES, type PlanStep } from '../../shared/class/plan.ts';
-import { deskView, fakeModel } from './support/dashboard.ts';
+import { deskView, fakeModel, student } from './support/dashboard.ts';
 import { FIRST_STEP } from './support/plan.ts';
 
 afterEach(() => {
