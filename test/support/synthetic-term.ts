@@ -22,6 +22,9 @@ export interface TermShape {
   readonly isUntidy: boolean;
 }
 
+/** Games are deleted after this many weeks. */
+const KEPT_WEEKS = 4;
+
 type Batch = readonly ClassEvent[];
 
 export function syntheticTerm(seed: string, shape: TermShape): readonly Batch[] {
@@ -115,10 +118,15 @@ export function syntheticTerm(seed: string, shape: TermShape): readonly Batch[] 
     }
   }
 
+  const sessions: (readonly string[])[] = [];
   const dropped = new Set<string>();
   for (let week = 1; week <= weeks; week += 1) {
+    const before = batches.length;
     meet(week);
     (week % lessons.every === 0 ? setLesson : setQuestions)(week);
+    sessions.push(batches.slice(before).flat().flatMap((event) => (event.type === 'played' ? [event.session] : [])));
+    for (const session of sessions[week - 1 - KEPT_WEEKS] ?? [])
+      batches.push([{ type: 'erased', session, due: true }]);
     // Nobody works after being deleted, or on an assignment that was removed.
     const isPossible = (batch: Batch) => ![...dropped].some((text) => JSON.stringify(batch).includes(text));
     if (week > 2) batches.push(...late.splice(0, dice.below(late.length + 1)).filter(isPossible));
