@@ -1,6 +1,5 @@
 /** Makes the requests of an instructor's dashboard that stays on its Now tab: it enters the class and every room. */
 import { roundOf } from '../../shared/class/discussion.ts';
-import { SESSIONS_AT_ONCE } from '../../shared/class/violations-by-person.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { RoomView } from '../../shared/wire/room-view.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
@@ -9,7 +8,7 @@ import type { Answer } from '../../shared/wire/wire.ts';
 import type { Line, Message } from './in-process-server.ts';
 
 /** As in DiscussNow.svelte. */
-const NOTES_MS = 2000;
+const NOTES_MS = { busy: 2000, quiet: 10_000 };
 
 export class SimulatedDashboard {
   readonly received: Message[] = [];
@@ -18,9 +17,7 @@ export class SimulatedDashboard {
   /** The game whose log is followed in each room that was entered. */
   readonly #sessions = new Map<string, string | null>();
   #last: LastViews | null = null;
-  #notesAt = 0;
-  #marksSeen = -1;
-  readonly #gamesSeen = new Set<string>();
+  readonly #fetched = new Map<string, { readonly text: string; readonly at: number }>();
 
   constructor(line: Line, place: { readonly code: string; readonly token: string }) {
     this.#line = line;
@@ -58,17 +55,24 @@ export class SimulatedDashboard {
 
   /** Fetches what is in no view: the votes by name during a discussion, and the marks at the last step. */
   async refetch(now: number): Promise<void> {
-    const { discussion, plan, marking, meeting } = this.view;
-    if (discussion !== null && roundOf(discussion.stage) !== null && now - this.#notesAt >= NOTES_MS) {
-      this.#notesAt = now;
-      await this.ask('discussion', {});
+    const { discussion, plan, marking, meeting, students } = this.view;
+    if (discussion !== null) {
+      const { number, stage, voted } = discussion;
+      const quiet = roundOf(stage) === null ? 0 : Math.floor(now / NOTES_MS.quiet);
+      if (this.#isDue('notes', [number, stage, voted, quiet], now, NOTES_MS.busy)) await this.ask('discussion', {});
     }
-    if (plan.steps[plan.at]?.kind !== 'end' || marking.changes === this.#marksSeen) return;
-    this.#marksSeen = marking.changes;
-    const { sessions } = await this.ask('marks', { scope: { meeting } });
-    const unseen = sessions.filter((session) => !this.#gamesSeen.has(session));
-    for (const session of unseen) this.#gamesSeen.add(session);
-    while (unseen.length > 0) await this.ask('deeds', { sessions: unseen.splice(0, SESSIONS_AT_ONCE) });
+    // The page pauses for a millisecond for each cell of the gradebook.
+    const pause = Math.max(1000, students.length * (2 * meeting - 1));
+    if (plan.steps[plan.at]?.kind !== 'end' || !this.#isDue('marks', marking, now, pause)) return;
+    await this.ask('gradebook', {});
+    await this.ask('marks', { scope: { meeting } });
+  }
+
+  #isDue(what: string, inputs: unknown, now: number, pause: number): boolean {
+    const [last, text] = [this.#fetched.get(what), JSON.stringify(inputs)];
+    if (last !== undefined && (last.text === text || now < last.at + pause)) return false;
+    this.#fetched.set(what, { text, at: now });
+    return true;
   }
 
   #enterRooms(): void {

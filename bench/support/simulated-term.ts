@@ -101,7 +101,7 @@ export class SimulatedTerm {
     if (isLesson) this.#pages = this.#names.map((name) => this.#lessonPage(name, assignment));
     else this.#attend(`homework ${assignment}`, 60);
     const isDone = () => this.desk.view.assignments.at(-1)?.scored === this.#names.length;
-    for (let seconds = 0; seconds < HOMEWORK_SECONDS && !isDone(); seconds += 10) await this.#pass(10);
+    for (let seconds = 0; seconds < HOMEWORK_SECONDS && !isDone(); seconds += 10) await this.#pass(10, false);
   }
 
   /** A week passes, in which the server restarts and deletes what has expired. Then the next meeting is prepared. */
@@ -216,7 +216,7 @@ export class SimulatedTerm {
     }
   }
 
-  async #pass(seconds: number): Promise<void> {
+  async #pass(seconds: number, isWatched = true): Promise<void> {
     const { clock } = this.server;
     for (let slice = 0; slice < seconds * this.#slices; slice += 1) {
       clock.advance(1000 / this.#slices);
@@ -225,7 +225,7 @@ export class SimulatedTerm {
       for (let i = slice % this.#slices; i < this.#pages.length; i += this.#slices)
         void this.#pages[i]?.tick(clock.now());
       await this.server.settle();
-      await this.desk.refetch(clock.now());
+      if (isWatched) await this.desk.refetch(clock.now());
     }
   }
 }

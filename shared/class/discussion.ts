@@ -6,6 +6,7 @@ import type { ClassCommand } from './commands.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import type { Evidence } from './evidence.ts';
+import { memo } from './memo.ts';
 import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
 
@@ -220,10 +221,14 @@ function anonymous({ session, seq, at, seat, what, rule, similar }: Origin): Omi
   return { session, seq, at, seat, what, rule, similar };
 }
 
+const TALLIES = memo<VoteTally>();
+
 function tallyOf(votes: Votes): VoteTally {
-  const tally: Record<string, number> = {};
-  for (const option of votes.values()) tally[option] = (tally[option] ?? 0) + 1;
-  return tally;
+  return TALLIES([votes], () => {
+    const tally: Record<string, number> = {};
+    for (const option of votes.values()) tally[option] = (tally[option] ?? 0) + 1;
+    return tally;
+  });
 }
 
 export function studentDiscussion(state: ClassState, student: Student): StudentDiscussion | null {

@@ -1,6 +1,7 @@
 /** A student's two marks, computed from their stored work. docs/grades.md explains the rule to instructors. */
 import { ALL_CONCEPTS, type Concept } from '../questions/concepts.ts';
 import { isUnanswered, NO_WORK, type Evidence, type Work } from './evidence.ts';
+import { memo } from './memo.ts';
 
 /** The mark that the `grade` column of an export carries. */
 export const MARK_KINDS = ['understanding', 'participation'] as const;
@@ -72,7 +73,13 @@ export function gradedMarks(
  * The marks where every attempt counts. Every concept weighs the same, so that many routine moves on one concept cannot
  * outweigh the others.
  */
-export function marksOf({ evidence, activities, shelved }: Work = NO_WORK): Marks {
+export function marksOf(work: Work = NO_WORK): Marks {
+  return MARKS([work], () => countMarks(work));
+}
+
+const MARKS = memo<Marks>();
+
+function countMarks({ evidence, activities, shelved }: Work): Marks {
   const counts = ALL_CONCEPTS.map((concept) => [concept, countOf(evidence, concept)] as const).filter(
     ([, { asked }]) => asked > 0,
   );

@@ -11,6 +11,7 @@ import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from './evidence.ts';
 import { isGradedByTicket } from './meetings.ts';
+import { memo } from './memo.ts';
 import { nextConcept } from './next-concept.ts';
 import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
@@ -108,7 +109,7 @@ export function decideQuiz(state: ClassState, quiz: Quiz | null, command: QuizCo
   const asked = posed[index];
   if (asked === undefined) return { ok: false, code: 'not-offered' };
   if (!isWaiting || index < posed.length - 1) return { ok: true, events: [] };
-  const question = generateQuestion(asked.concept, asked.seed);
+  const question = questionOf(asked);
   if (!question.options.some(({ id }) => id === command.option)) return { ok: false, code: 'not-offered' };
   const { purpose, scope, who } = quiz;
   const answer = answerEvidence(question, asked.concept, asked.seed, command.option);
@@ -154,8 +155,7 @@ export function closeTicket(state: ClassState): readonly ClassEvent[] {
   return [...unanswered, { type: 'participated', scope, who, activity: 'ticket', done: false }];
 }
 
-/** Every change in a class rebuilds every view, so each list's last question is generated only once. */
-const LATEST = new WeakMap<readonly Posed[], Question>();
+const LATEST = memo<Question>();
 
 export function quizView(state: ClassState, quiz: Quiz): QuizView {
   const posed = posedIn(state, quiz);
@@ -164,8 +164,7 @@ export function quizView(state: ClassState, quiz: Quiz): QuizView {
   const counts = { purpose, size, answered: answers.length, right: answers.filter(({ right }) => right).length };
   const last = posed.at(-1);
   if (last === undefined) return { ...counts, current: null };
-  const question = LATEST.get(posed) ?? generateQuestion(last.concept, last.seed);
-  LATEST.set(posed, question);
+  const question = LATEST([posed], () => questionOf(last));
   const id = questionId(quiz, posed.length - 1);
   const source = answers[posed.length - 1]?.source;
   const answer = source?.kind === 'question' ? source.option : null;
@@ -174,13 +173,21 @@ export function quizView(state: ClassState, quiz: Quiz): QuizView {
   return { ...counts, current: { id, question: { concept, prompt, position, options }, answer } };
 }
 
+const TICKETS = memo<TicketView>();
+
 export function ticketView(state: ClassState): TicketView {
+  const { students, portfolio, meeting, settings } = state;
+  return TICKETS([students, workIn(portfolio, { meeting }), settings, ticketSize(state)], () => countTickets(state));
+}
+
+function countTickets(state: ClassState): TicketView {
   const byStudent = [...state.students.keys()].map((student) => answersTo(state, ticketOf(state, student)));
+  const all = byStudent.flat();
   const revisit = conceptsOf(state.settings.room).map((concept) => {
-    const answers = byStudent.flat().filter((one) => one.concept === concept);
+    const answers = all.filter((one) => one.concept === concept);
     const beliefs = answers.flatMap(({ misconception }) => misconception ?? []);
     const count = (belief: Misconception): number => beliefs.filter((one) => one === belief).length;
-    const [misconception = null] = beliefs.toSorted((a, b) => count(b) - count(a));
+    const [misconception = null] = [...new Set(beliefs)].sort((a, b) => count(b) - count(a));
     return { concept, answered: answers.length, wrong: answers.filter(({ right }) => !right).length, misconception };
   });
   return {
@@ -231,11 +238,16 @@ function evidenceOf(state: ClassState, { scope, who }: Quiz, seed: string): Evid
 
 /** In the order of the questions. */
 function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
-  const seeds = new Set(posedIn(state, quiz).map(({ seed }) => seed));
-  return evidenceIn(state, quiz.scope, quiz.who).filter(
-    (one) => one.source.kind === 'question' && seeds.has(one.source.seed) && !isUnanswered(one),
-  );
+  const posed = posedIn(state, quiz);
+  if (posed.length === 0) return [];
+  const evidence = evidenceIn(state, quiz.scope, quiz.who);
+  return ANSWERS([posed, evidence], () => {
+    const seeds = new Set(posed.map(({ seed }) => seed));
+    return evidence.filter((one) => one.source.kind === 'question' && seeds.has(one.source.seed) && !isUnanswered(one));
+  });
 }
+
+const ANSWERS = memo<readonly Evidence[]>();
 
 /** The question after `posed`. Its seed is derived from the hash of the instructor's token, which no view contains. */
 function draw(state: ClassState, quiz: Quiz, posed: readonly Posed[]): Posed {
@@ -250,6 +262,18 @@ function draw(state: ClassState, quiz: Quiz, posed: readonly Posed[]): Posed {
   }
 }
 
+/** A question is needed to draw it, to show it, to mark it and to draw the next, and generating it takes a millisecond. */
+const RECENT = new Map<string, Question>();
+const MOST_RECENT = 1000;
+
+function questionOf({ concept, seed }: Posed): Question {
+  const key = `${concept} ${seed}`;
+  const question = RECENT.get(key) ?? generateQuestion(concept, seed);
+  const [oldest = ''] = RECENT.set(key, question).keys();
+  if (RECENT.size > MOST_RECENT) RECENT.delete(oldest);
+  return question;
+}
+
 /** Hashes that two questions share if they differ only in the order of their options, or only in seats and letters. */
 type Likeness = Readonly<Record<keyof typeof TRIES, string>>;
 
@@ -259,7 +283,7 @@ const LIKENESSES = new WeakMap<Posed, Likeness>();
 function likenessOf(posed: Posed): Likeness {
   const known = LIKENESSES.get(posed);
   if (known !== undefined) return known;
-  const { prompt, position, key, explanation } = generateQuestion(posed.concept, posed.seed);
+  const { prompt, position, key, explanation } = questionOf(posed);
   const likeness = {
     situation: hashOf(`${prompt.form} ${explanation.reason.code} ${key}`),
     question: hashOf(JSON.stringify([prompt, position])),

@@ -4,6 +4,8 @@ import { outlineOf } from '../protocols.ts';
 import { seatingFor } from '../room/seating.ts';
 import type { RoomSettings } from '../room/settings.ts';
 import type { SeatPlace, Student } from './events.ts';
+import { memo } from './memo.ts';
+import type { ClassState } from './state.ts';
 
 export interface SeatingRules {
   readonly seats: readonly Seat[];
@@ -139,4 +141,30 @@ export function seatCompany(
       return student === null ? [] : [[student, slot] as const];
     }),
   );
+}
+
+interface Seated {
+  readonly student: Student;
+  readonly token: string;
+  readonly place: SeatPlace;
+}
+
+interface Places {
+  readonly waiting: number;
+  /** Each room's students, in order of arrival. */
+  readonly byRoom: ReadonlyMap<string, readonly Seated[]>;
+}
+
+const PLACES = memo<Places>();
+
+export function placesOf({ students }: Pick<ClassState, 'students'>): Places {
+  return PLACES([students], () => {
+    const byRoom = new Map<string, readonly Seated[]>();
+    let waiting = 0;
+    for (const [student, { token, place }] of students) {
+      if (place === null) waiting += 1;
+      else byRoom.set(place.room, [...(byRoom.get(place.room) ?? []), { student, token, place }]);
+    }
+    return { waiting, byRoom };
+  });
 }

@@ -27,8 +27,10 @@
     ['first', m.discuss_first],
     ['second', m.discuss_second],
   ] as const;
-  /** The notes are in no view, so they are fetched again at this interval while students may vote. */
+  /** The notes are in no view, so they are fetched again at this interval while new votes come in. */
   const REFRESH_MS = 2000;
+  /** A changed vote doesn't show in the view's count, so they are also fetched after this many intervals. */
+  const QUIET_INTERVALS = 5;
 
   let fetched = $state.raw<DiscussionNotes | null>(null);
   let open = $state(true);
@@ -36,7 +38,10 @@
   const { number, stage, question } = $derived(discussion);
   const round = $derived(roundOf(stage));
   const notes = $derived(fetched?.number === number ? fetched : null);
-  const isStale = $derived(notes === null || round !== null);
+  const isStale = $derived(
+    notes === null ||
+      (round !== null && notes.votes.filter((vote) => vote[round] !== null).length !== discussion.voted[round]),
+  );
   const missing = $derived(
     view.students.filter(
       ({ student, is }) =>
@@ -69,8 +74,10 @@
   $effect(() => {
     void [number, stage];
     untrack(() => void refresh());
+    let intervals = 0;
     const timer = setInterval(() => {
-      if (isStale) void refresh();
+      intervals += 1;
+      if (isStale || (round !== null && intervals % QUIET_INTERVALS === 0)) void refresh();
     }, REFRESH_MS);
     return () => clearInterval(timer);
   });

@@ -1,5 +1,7 @@
 /** Views of assignments, for the instructor and for anybody with the link. */
 import { assignmentIn, attemptsAt, isTaking, questionCount, type Assignment } from '../../class/assignments.ts';
+import { scopeKey } from '../../class/evidence.ts';
+import { memo } from '../../class/memo.ts';
 import { findGame, type ClassState } from '../../class/state.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import { forPlayers } from '../../lessons/for-players.ts';
@@ -20,30 +22,33 @@ interface NamedClass {
   readonly names: ClassNames;
 }
 
+const VIEWS = memo<AssignmentView>();
+
 export function assignmentViews(state: ClassState): readonly AssignmentView[] {
-  return state.assignments.flatMap((assignment, i): AssignmentView[] => {
-    const { title, until, open, gone } = assignment;
-    if (gone) return [];
-    const terms = { assignment: i + 1, title, until, open };
-    if ('task' in assignment) {
-      const { task } = assignment;
-      const scores = worksheetsAt(state, i + 1).map((sheet) => worksheetScore(state, task, sheet));
-      const scored = scores.filter(({ done, size }) => done === size).length;
-      return [
-        { ...terms, task, attempts: scores.length, scored, done: scores.reduce((sum, { done }) => sum + done, 0) },
-      ];
-    }
-    const { lesson } = assignment;
-    const attempts = attemptsAt(state, i + 1);
-    return [
-      {
-        ...terms,
-        lesson: summaryOf(lesson),
-        attempts: attempts.length,
-        scored: attempts.filter(({ result }) => result !== null).length,
-      },
-    ];
+  return state.assignments.flatMap((assignment, i) => {
+    if (assignment.gone) return [];
+    const work = 'task' in assignment ? state.portfolio.get(scopeKey({ assignment: i + 1 })) : state.attempts;
+    return VIEWS([assignment, i, state.worksheets.get(i + 1), work], () => assignmentView(state, assignment, i + 1));
   });
+}
+
+function assignmentView(state: ClassState, assignment: Assignment, number: number): AssignmentView {
+  const { title, until, open } = assignment;
+  const terms = { assignment: number, title, until, open };
+  if ('task' in assignment) {
+    const { task } = assignment;
+    const scores = worksheetsAt(state, number).map((sheet) => worksheetScore(state, task, sheet));
+    const scored = scores.filter(({ done, size }) => done === size).length;
+    return { ...terms, task, attempts: scores.length, scored, done: scores.reduce((sum, { done }) => sum + done, 0) };
+  }
+  const { lesson } = assignment;
+  const attempts = attemptsAt(state, number);
+  return {
+    ...terms,
+    lesson: summaryOf(lesson),
+    attempts: attempts.length,
+    scored: attempts.filter(({ result }) => result !== null).length,
+  };
 }
 
 function summaryOf(lesson: Lesson): LessonAssignmentView['lesson'] {

@@ -11,8 +11,9 @@ import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
 import type { ClassDeps } from './deps.ts';
 import type { Attempt } from '../../class/assignments.ts';
+import { isSameJson } from '../../wire/json-patch.ts';
 import type { Refused } from '../../wire/refusal.ts';
-import { isSeatedByCompany, settingsIn } from '../../class/seating.ts';
+import { isSeatedByCompany, placesOf, settingsIn } from '../../class/seating.ts';
 import type { RoomSettings } from '../../room/settings.ts';
 
 /** A value that matches no token's hash. */
@@ -21,14 +22,43 @@ const NOBODY = '';
 /** Milliseconds for the last orders, if a game is still running when the class moves on. */
 const LAST_ORDERS = 30_000;
 
-export function settingsFor({ settings, students }: ClassState, room: string): RoomSettings {
-  return settingsIn(settings.room, students.values(), room);
+export function settingsFor(state: ClassState, room: string): RoomSettings {
+  return settingsIn(state.settings.room, placesOf(state).byRoom.get(room) ?? [], room);
 }
 
 /** Whether a replay could give away the answer to a discussion's vote or to a pause's question. */
 function isQuestionOpen(state: ClassState): boolean {
   const ask = state.asks.at(-1);
   return isAnswerSecret(state) || (ask !== undefined && ask.on && !ask.shown);
+}
+
+/** Everything that `settle` reads from the class's state, apart from a room's students. */
+function inputsOf(state: ClassState, room: string): readonly unknown[] {
+  const { link, settings, plan, round, rooms, asks, missions } = state;
+  const { on, closed, shown } = asks.at(-1) ?? {};
+  return [
+    link,
+    settings,
+    plan,
+    round,
+    rooms,
+    asks.length,
+    on,
+    closed,
+    shown,
+    isAnswerSecret(state),
+    missions.get(room),
+  ];
+}
+
+/** Most changes are answers and votes, which concern no room. */
+function concerns(room: string, before: ClassState, after: ClassState): boolean {
+  const inputs = inputsOf(before, room);
+  return (
+    inputsOf(after, room).some((input, i) => input !== inputs[i]) ||
+    !isSameJson(placesOf(before).byRoom.get(room), placesOf(after).byRoom.get(room)) ||
+    after.played.slice(before.played.length).some((game) => game.room === room)
+  );
 }
 
 export class ClassRooms {
@@ -87,9 +117,12 @@ export class ClassRooms {
     if (decision.ok && decision.events.length > 0) this.#log.runInternal(command);
   }
 
-  /** Reconciles every room with the durable state of the class. `before` is the previous state. */
+  /** Reconciles the rooms that a change concerns with the durable state of the class. `before` is the previous state. */
   async settleAll(before: ClassState): Promise<void> {
-    for (const code of new Set([...before.rooms, ...this.#log.state.rooms])) await this.settle(code);
+    const { state } = this.#log;
+    for (const code of new Set([...before.rooms, ...state.rooms])) {
+      if (this.unreadable.has(code) || concerns(code, before, state)) await this.settle(code);
+    }
   }
 
   async settle(code: string): Promise<void> {
@@ -117,9 +150,8 @@ export class ClassRooms {
       const isResized = isSeatedByCompany(settings) && isSeatedByCompany(room.state.settings);
       room.classControl.settle(isResized ? { ...room.state.settings, armies: settings.armies } : settings);
     }
-    const wanted = [...state.students].flatMap(([student, { token, place }]) =>
-      place?.room === code ? [{ student, token, as: place.role, seat: place.seat }] : [],
-    );
+    const seated = placesOf(state).byRoom.get(code) ?? [];
+    const wanted = seated.map(({ student, token, place }) => ({ student, token, as: place.role, seat: place.seat }));
     // A student with a new token stays the same member, on the same seat.
     for (const [member, student] of decided.members.get(code) ?? []) {
       const token = wanted.find((one) => one.student === student)?.token;

@@ -1,10 +1,12 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
-import { workIn } from '../../class/evidence.ts';
+import { NO_WORK, workIn } from '../../class/evidence.ts';
 import { deskDiscussion, isAnswerSecret, studentDiscussion } from '../../class/discussion.ts';
 import type { Student } from '../../class/events.ts';
 import { conceptsToRevisit, meetingMarks } from '../../class/meetings.ts';
+import { memo } from '../../class/memo.ts';
 import { isPlayStep, sceneOf } from '../../class/plan.ts';
 import { handedIn } from '../../class/progress-sheets.ts';
+import { placesOf } from '../../class/seating.ts';
 import type { Ask, ClassState } from '../../class/state.ts';
 import type { AskView, DeskView, PlanView, StudentAsk, StudentView, Tally } from '../../wire/class-view.ts';
 import { askingIn } from '../../class/departures.ts';
@@ -29,6 +31,11 @@ interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stall
   readonly now: () => number;
 }
 
+const PLAYED = memo<DeskView['played']>();
+const REVISIT = memo<DeskView['revisit']>();
+const OWN_MARKS = memo<StudentView['marks']>();
+const TALLIES = memo<Tally>();
+
 export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const { code, state, unreadable, names, presence, claims, keeping, stalled } = classroom;
   const students = [...state.students].map(([student, { place }]) => ({
@@ -42,7 +49,10 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     code,
     meeting: state.meeting,
     absent: [...state.absent.keys()].map((student) => ({ student, ...names.participant(student) })),
-    revisit: state.plan.since === null ? conceptsToRevisit(state) : [],
+    revisit:
+      state.plan.since === null
+        ? REVISIT([workIn(state.portfolio, { meeting: state.meeting - 1 })], () => conceptsToRevisit(state))
+        : [],
     round: state.round,
     locked: state.locked,
     settings: state.settings,
@@ -56,7 +66,9 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
     // An unfinished or abandoned attempt is listed only with its assignment.
-    played: state.played.filter(({ room }) => state.attempts.get(room)?.result !== null),
+    played: PLAYED([state.played, state.attempts], () =>
+      state.played.filter(({ room }) => state.attempts.get(room)?.result !== null),
+    ),
     lessons: [...state.lessons.values()].map(({ id, title }) => ({ id, title })),
     assignments: assignmentViews(state),
     warmUp: warmUpView(state, (student) => names.of(student)),
@@ -111,14 +123,11 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
   if (enrolled === undefined) return null;
   const { place } = enrolled;
   const { rooms } = state;
-  const partners = [...state.students].filter(
-    ([other, { place: theirs }]) =>
-      other !== student &&
-      place !== null &&
-      place.seat !== null &&
-      theirs?.room === place.room &&
-      theirs.seat === place.seat,
+  const { waiting, byRoom } = placesOf(state);
+  const partners = (place?.seat ? (byRoom.get(place.room) ?? []) : []).filter(
+    (other) => other.student !== student && other.place.seat === place?.seat,
   );
+  const work = workIn(state.portfolio, { meeting: state.meeting }).get(student) ?? NO_WORK;
   const quiz = quizAtStep(state, student, classroom.now());
   return {
     role: 'student',
@@ -131,15 +140,15 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     more: state.plan.steps.slice(state.plan.at + 1).some(({ kind }) => isPlayStep(kind)),
     place,
     roomNumber: place === null ? null : rooms.indexOf(place.room) + 1,
-    waiting: [...state.students.values()].filter(({ place: theirs }) => theirs === null).length,
-    partners: partners.flatMap(([other]) => names.of(other) ?? []),
+    waiting,
+    partners: partners.flatMap((other) => names.of(other.student) ?? []),
     warmUp: ownWarmUp(state, student),
     quiz: quiz && quizView(state, quiz),
     homework: openHomework(state, classroom.now(), (number) => extensionOf(names.recordOf(student), number)),
-    marks: {
+    marks: OWN_MARKS([work, state.term, state.meeting], () => ({
       meeting: state.meeting,
-      ...meetingMarks(state, state.meeting, workIn(state.portfolio, { meeting: state.meeting }).get(student)),
-    },
+      ...meetingMarks(state, state.meeting, work),
+    })),
     collecting: state.sheets.collecting,
     handedIn: handedIn(state.sheets, code, enrolled.token),
     ask: askOf(state, student),
@@ -162,7 +171,7 @@ function askOf({ asks, students, settings }: ClassState, student: Student): Stud
     armies: settings.room.armies,
     seat: place.seat,
     guess,
-    outcome: ask.shown ? { truth, tally: tallyOf(ask), grades } : null,
+    outcome: ask.shown ? { truth, tally: TALLIES([ask], () => tallyOf(ask)), grades } : null,
   };
 }
 

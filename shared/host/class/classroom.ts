@@ -239,9 +239,9 @@ export class Classroom implements Running {
   /** Runs after a durable change. Deletes what the log no longer refers to, and reconciles the rooms. */
   #changedFrom(before: ClassState): void {
     const { state } = this;
-    const students = everyStudent(state);
-    for (const [student, token] of everyStudent(before)) {
-      const now = students.get(student);
+    const isSamePeople = state.students === before.students && state.absent === before.absent;
+    for (const [student, token] of isSamePeople ? [] : everyStudent(before)) {
+      const now = state.students.get(student)?.token ?? state.absent.get(student);
       if (now !== token) this.claims.drop(student);
       // This runs before the rooms are reconciled, so the old connections learn why they were dismissed.
       if (now !== undefined && now !== token) this.presence.dismissStudent(student);
