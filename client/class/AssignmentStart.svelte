@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { Role } from '../../shared/lessons/goals.ts';
+  import { sameName } from '../../shared/room/names.ts';
   import type { AssignmentCard } from '../../shared/wire/class-view.ts';
   import { deadlineWords } from '../words/dates.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -39,19 +40,21 @@
   const hasLink = place !== null && isPersonalLink(place);
 
   const title = $derived(homeworkTitle(card));
-  /** An earlier attempt from this browser may still be running. */
-  const before = $derived(recallAttempt(code, card.assignment));
 
   // A different assignment creates a new component.
   let role = $state.raw<Role | null>(untrack(() => ('seats' in card ? (card.seats[0] ?? null) : null)));
   const sheetKey = untrack(() => `worksheet/${code}/${card.assignment}${as === null ? '' : `/${as}`}`);
   /** The token of the open worksheet. It survives a reload, but not the tab, because computers are shared. */
   let token = $state(tabMemory.recall(sheetKey));
-  /** Somebody has said that they aren't the student whom the browser knows. */
-  let switched = $state(untrack(() => place === null && classCredentials.all(code).length > 0));
-  /** The last person who began an attempt from this browser. Null once somebody else takes over. */
-  let last = $state(untrack(() => (switched ? null : recallPerson(code))));
-  let name = $state(untrack(() => (switched ? '' : (last ?? recallName()))));
+  /** The name under which homework was last begun in this browser. Null once somebody else takes over. */
+  let last = $state(untrack(() => recallPerson(code)));
+  /** The name that the browser remembers may be that of the student who has just made way. */
+  let name = $state(untrack(() => last ?? (classCredentials.all(code).length > 0 ? '' : recallName())));
+  /** This student's earlier attempt from this browser, which may still be running. */
+  const before = $derived.by(() => {
+    const isOwn = card.name === undefined ? last !== null : last === null || sameName(last, card.name);
+    return isOwn ? recallAttempt(code, card.assignment) : null;
+  });
   const door = new Door(() => name);
   let error = $state.raw<(() => string) | null>(null);
   let beginning = $state(false);
@@ -99,7 +102,7 @@
   }
 
   function switchPerson(): void {
-    [last, name, switched] = [null, '', true];
+    [last, name] = [null, ''];
     document.getElementById('name')?.focus();
   }
 </script>
@@ -129,7 +132,7 @@
   {/if}
   {#if !card.open && (as !== null || card.extended !== true)}
     <p class="item-line bold" role="status"><Icon name="close" />{m.refusal_assignment_closed()}</p>
-    {#if before !== null && !switched}<p>{m.assignment_finish()}</p>{/if}
+    {#if before !== null}<p>{m.assignment_finish()}</p>{/if}
   {:else if card.linksOnly === true && as === null}
     <p class="item-line bold" role="status"><Icon name="person" />{m.assignment_link_needed()}</p>
   {:else}
@@ -180,7 +183,7 @@
       <p class="no-gap" role="status">{beginning ? m.home_opening() : ''}</p>
     </form>
   {/if}
-  {#if before !== null && !switched}<a class="button" href="/room/{before}">{m.assignment_before()}</a>{/if}
+  {#if before !== null}<a class="button" href="/room/{before}">{m.assignment_before()}</a>{/if}
   {#if as !== null}<p><a class="button" href="/class/{code}">{m.assignment_class()}</a></p>{/if}
 {/snippet}
 

@@ -1,11 +1,17 @@
 <script lang="ts">
-  import { cellOf, type Gradebook, type GradebookColumn, type GradebookRow } from '../../shared/class/gradebook.ts';
+  import {
+    cellOf,
+    type Cell,
+    type Gradebook,
+    type GradebookColumn,
+    type GradebookRow,
+  } from '../../shared/class/gradebook.ts';
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import { withRetry } from '../net/retry-when-busy.ts';
   import Fold from '../parts/Fold.svelte';
-  import { dayWords, deadlineWords } from '../words/dates.ts';
-  import { homeworkTitle } from '../words/homework.ts';
+  import { deadlineWords } from '../words/dates.ts';
+  import { cellWords, columnDetail, columnWords } from '../words/gradebook.ts';
   import { markWords } from '../words/marks.ts';
   import { refusalWords } from '../words/refusals.ts';
   import type { ClassModel } from './class-model.svelte.ts';
@@ -29,30 +35,16 @@
   /** The explanations could give away the answer to a question that is being asked. */
   const isAsked = $derived(view.discussion !== null || view.quiz?.purpose === 'ticket');
 
-  const [heading, detail] = $derived.by(() => {
-    if ('assignment' in column) {
-      const { assignment, what } = column;
-      return [m.term_homework({ number: assignment }), homeworkTitle({ ...column, ...what })];
-    }
-    const { meeting, began, part } = column;
-    return [m.term_meeting({ meeting }), part === 'continued' ? m.term_continued() : began && dayWords(began)];
-  });
-
-  function stateWords({ state, computed }: (typeof cells)[number]): string {
-    return {
-      marked: () => '',
-      overridden: () => (computed === null ? m.own_term_set() : m.own_term_changed({ computed })),
-      excused: m.own_term_excused,
-      incomplete: m.own_term_incomplete,
-      missing: 'assignment' in column ? m.own_term_missing : m.grades_absent,
-      pending: m.own_term_pending,
-      ungraded: m.own_term_ungraded,
-    }[state]();
+  function stateWords(cell: Cell): string {
+    const { state, computed } = cell;
+    if (state === 'overridden') return computed === null ? m.own_term_set() : m.own_term_changed({ computed });
+    if (state === 'incomplete') return m.own_term_incomplete();
+    return state === 'marked' ? '' : cellWords(cell, column);
   }
 </script>
 
 <li class="stack-2">
-  <h3 class="heading-4 breaks">{heading} <span class="small muted">{detail}</span></h3>
+  <h3 class="heading-4 breaks">{columnWords(column)} <span class="small muted">{columnDetail(column)}</span></h3>
   {#if column.leftOut || ('unmarked' in column && !('open' in column))}<p class="muted small">
       {m.own_term_left_out()}
     </p>{/if}

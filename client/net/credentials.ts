@@ -174,13 +174,14 @@ export function rememberAttempt(code: string, assignment: number, room: string):
   remember(`attempt/${code}/${assignment}`, room);
 }
 
-/** The name of the last person who began an attempt in this class from this browser. */
+/** The name under which homework of this class was last begun in this browser. Null if that student was signed in. */
 export function recallPerson(code: string): string | null {
   return recall(`person/${code}`);
 }
 
-export function rememberPerson(code: string, name: string): void {
-  remember(`person/${code}`, name);
+export function rememberPerson(code: string, name: string | null): void {
+  if (name === null) forget(`person/${code}`);
+  else remember(`person/${code}`, name);
 }
 
 /** What a solo game calls a player without a name, in each language. Earlier releases stored it as the name. */

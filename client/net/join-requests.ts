@@ -205,10 +205,9 @@ export async function beginAttempt(wish: Omit<Requests['attempt'], 'token'>): Pr
     once((connection) => connection.request('attempt', { ...wish, token }), openSocket(code, true)),
   );
   if (!reply.ok) return reply;
-  if (wish.as === undefined) {
-    keep(reply, withoutNumber(name));
-    rememberPerson(code, reply.name ?? name.trim());
-  } else rememberPlace(reply);
+  if (wish.as === undefined) keep(reply, withoutNumber(name));
+  else rememberPlace(reply);
+  rememberPerson(code, wish.as === undefined ? (reply.name ?? name.trim()) : null);
   rememberAttempt(code, assignment, reply.code);
   rememberHome(reply.code, code);
   return reply;
@@ -222,7 +221,7 @@ export async function beginWorksheet(
   const reply = await asking(`${code}/${assignment}`, name, (token) =>
     once((connection) => connection.request('beginWorksheet', { ...wish, token }), openSocket(code, true)),
   );
-  if (reply.ok && wish.as === undefined) rememberPerson(code, reply.name ?? name.trim());
+  if (reply.ok) rememberPerson(code, wish.as === undefined ? (reply.name ?? name.trim()) : null);
   return reply;
 }
 

@@ -1,6 +1,6 @@
 /** This browser's student credentials for classes. A personal link's secret is one of them. */
 import { forget, keysUnder, recall, remember, tabMemory } from '../browser/storage.ts';
-import { credentialsIn, roomCredentials, type Credential } from './credentials.ts';
+import { credentialsIn, rememberPerson, roomCredentials, type Credential } from './credentials.ts';
 
 export const classCredentials = credentialsIn('class');
 
@@ -39,5 +39,5 @@ function forgetHomework(code: string): void {
     forget(key);
   }
   for (const key of keysUnder(`worksheet/${code}/`)) tabMemory.forget(key);
-  forget(`person/${code}`);
+  rememberPerson(code, null);
 }

@@ -52,10 +52,13 @@ test('namesakes on the roster share a computer, in a class and in an assignment 
 
   await instructor.rule({ type: 'assign', lesson: 'one-officer', own: false, title: null, until: null });
   await tab.goto(`/class/${code}/assignment/1`);
+  await expect(tab.getByText('Continue as Wang Wei')).toBeVisible();
+  await press(tab, 'Not you? Switch');
   await tab.getByLabel('Your name or student number').fill('Ann');
   await tab.keyboard.press('Enter');
   await tab.waitForURL(/\/room\//);
   tab = await reopen(tab, `/class/${code}/assignment/1`);
+  await press(tab, 'Not you? Switch');
   await expect(tab.getByText('Last played in this browser by Ann')).toBeVisible();
   await look(tab, 'door-assignment-last', 'phone-light-en');
   await press(tab, 'Not you? Switch');

@@ -18,7 +18,7 @@
   import DeadlineField from '../lessons/DeadlineField.svelte';
   import AssignPractice from './AssignPractice.svelte';
   import { scopeOf } from './column-details.ts';
-  import { cellWords, columnWords } from './words.ts';
+  import { cellWords, columnWords } from '../../words/gradebook.ts';
 
   /** One student's meeting or homework: the computed marks, the instructor's adjustments, and the evidence. */
   interface Props {

@@ -12,7 +12,7 @@
   import { Fetched } from './fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
-  import { columnWords } from './words.ts';
+  import { columnWords } from '../../words/gradebook.ts';
 
   /** One column of the gradebook: both marks, and the diagnosis by concept. */
   interface Props {

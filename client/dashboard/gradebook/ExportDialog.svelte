@@ -13,7 +13,7 @@
   import { refusalWords } from '../../words/refusals.ts';
   import { fetchDetails } from './column-details.ts';
   import { gradeFile, itemTitle, type FileOptions, type Omission } from './grade-files.ts';
-  import { columnDetail, columnWords } from './words.ts';
+  import { columnDetail, columnWords } from '../../words/gradebook.ts';
 
   /** Chooses a format and columns, says who would be left out, and downloads the file. */
   interface Props {

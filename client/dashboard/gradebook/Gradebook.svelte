@@ -20,7 +20,7 @@
   import { Fetched } from './fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
-  import { columnDetail, columnWords } from './words.ts';
+  import { columnDetail, columnWords } from '../../words/gradebook.ts';
 
   /** Every student's marks for the term. A column opens by concept. With `only`, just that column is shown. */
   let { model, view, only }: { model: ClassModel; view: DeskView; only?: Scope } = $props();

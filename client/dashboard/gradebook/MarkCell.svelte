@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Cell, GradebookColumn } from '../../../shared/class/gradebook.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { cellWords } from './words.ts';
+  import { cellWords } from '../../words/gradebook.ts';
 
   let { cell, column, onclick }: { cell: Cell; column: GradebookColumn; onclick: () => void } = $props();
 

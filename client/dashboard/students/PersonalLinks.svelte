@@ -69,6 +69,7 @@
     <p>{m.links_no_roster()}</p>
   {:else}
     <p>{m.links_words()}</p>
+    <p class="muted breaks">{personalLink(host, view.code, '…')}</p>
     {#if isOwnMachine(host)}<p class="fault-text">{m.desk_only_here()}</p>{/if}
     {#if hosts.length > 1}<div class="host"><AddressChoice {hosts} bind:host /></div>{/if}
     <div class="wrap-2">

@@ -42,6 +42,11 @@
     outcome?.focus();
     return refusal === null;
   }
+
+  /** The second click of a double click would land on whichever button has taken the first one's place. */
+  function separate({ detail }: MouseEvent, command: RecordCommand, words: () => string): void {
+    if (detail <= 1) void run(command, words);
+  }
 </script>
 
 <Dialog title={student === undefined ? m.student_record() : name} close={m.lesson_close()} {onclose} low>
@@ -77,7 +82,7 @@
             <button
               class="button"
               aria-describedby="{uid}-{who}"
-              onclick={() => void run({ type: 'split', who }, m.student_split_done)}
+              onclick={(event) => separate(event, { type: 'split', who }, m.student_split_done)}
             >
               {m.student_split()}
             </button>
@@ -94,7 +99,7 @@
           <button
             class="button"
             aria-describedby="{uid}-{part.record}"
-            onclick={() => void run({ type: 'unmerge', record: part.record }, m.student_unmerge_done)}
+            onclick={(event) => separate(event, { type: 'unmerge', record: part.record }, m.student_unmerge_done)}
           >
             {m.student_unmerge()}
           </button>

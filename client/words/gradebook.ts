@@ -1,8 +1,8 @@
 /** Names the gradebook's columns and the states of its cells. */
-import type { Cell, GradebookColumn } from '../../../shared/class/gradebook.ts';
-import { m } from '../../i18n/generated/messages.js';
-import { dayWords } from '../../words/dates.ts';
-import { homeworkTitle } from '../../words/homework.ts';
+import type { Cell, GradebookColumn } from '../../shared/class/gradebook.ts';
+import { m } from '../i18n/generated/messages.js';
+import { dayWords } from './dates.ts';
+import { homeworkTitle } from './homework.ts';
 
 export function columnWords(column: GradebookColumn): string {
   if ('assignment' in column) return m.term_homework({ number: column.assignment });

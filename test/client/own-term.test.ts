@@ -1,0 +1,61 @@
+import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
+import { afterEach, expect, test, vi } from 'vitest';
+import OwnTerm from '../../client/class/OwnTerm.svelte';
+import type { Gradebook } from '../../shared/class/gradebook.ts';
+import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
+import type { StudentView } from '../../shared/wire/class-view.ts';
+import { studentDiscussion, studentView } from './support/classes.ts';
+
+afterEach(cleanup);
+
+const task = { kind: 'puzzles', puzzles: [] } as const;
+const computed = { understanding: 40, participation: 100 };
+const gradebook: Gradebook = {
+  gradeBy: 'understanding',
+  staleIn: null,
+  columns: [
+    { id: 'meeting_1', meeting: 1, began: null },
+    { id: 'meeting_2', meeting: 2, began: null },
+    { id: 'homework_1', assignment: 1, title: 'Week 1', what: { task }, until: 0 },
+  ],
+  rows: [
+    {
+      ...{ record: 'r1', name: 'Ann', id: null, email: null, username: null, aliases: [], merged: [] },
+      marks: [{ ...computed, understanding: 80 }, null, null],
+      adjusted: {
+        meeting_1: { adjustment: { understanding: 80, note: 'Your phone died' }, computed },
+        homework_1: { adjustment: { until: Date.UTC(2040, 5, 15) }, computed: null },
+      },
+      pending: ['homework_1'],
+    },
+  ],
+};
+
+async function show(rest: Partial<StudentView> = {}) {
+  const request = vi.fn().mockResolvedValue({ ok: true, gradebook, evidence: [] });
+  const view = studentView({ homework: [{ assignment: 1, title: 'Week 1', until: null, task }], ...rest });
+  render(OwnTerm, { model: { request }, view });
+  const entries = await screen.findAllByRole('listitem');
+  const fold = screen.getByRole<HTMLDetailsElement>('group');
+  fold.open = true;
+  await fireEvent(fold, new Event('toggle'));
+  return { request, entries };
+}
+
+test('a student sees overrides beside the computed mark, absences, their own deadline and the average', async () => {
+  const { request, entries } = await show();
+  expect(screen.getByText('Average').parentElement?.textContent).toMatch(/40\s*\/ 100/);
+  expect(entries.map((one) => one.textContent)).toEqual([
+    expect.stringMatching(/80 Changed by your instructor from 40.*Your phone died/s),
+    expect.stringMatching(/0 Absent/),
+    expect.stringMatching(/Your extended deadline: .*2040/),
+  ]);
+  expect(within(entries[2] ?? document.body).getByRole('link')).toHaveProperty('text', 'Open homework');
+  expect(request).toHaveBeenCalledWith('evidence', { scope: { meeting: 1 }, who: 'r1' });
+});
+
+test('explanations stay hidden while the class is being asked a question', async () => {
+  const { request } = await show({ discussion: studentDiscussion(generateQuestion('progress', 'a seed')) });
+  expect(screen.getByText(/once the class has finished/)).toBeTruthy();
+  expect(request).toHaveBeenCalledOnce();
+});
