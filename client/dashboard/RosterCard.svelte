@@ -12,7 +12,7 @@
   import { likeliestSheet, parseRoster } from './roster.ts';
   import RosterPreview from './RosterPreview.svelte';
   import RosterRemarks from './RosterRemarks.svelte';
-  import RosterChanges from './students/RosterChanges.svelte';
+  import RosterChanges from './RosterChanges.svelte';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
   import SureButton from '../parts/SureButton.svelte';

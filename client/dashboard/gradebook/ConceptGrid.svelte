@@ -9,7 +9,7 @@
   import { refusalWords } from '../../words/refusals.ts';
   import AssignPractice from './AssignPractice.svelte';
   import { marksFor, scopeOf } from './column-details.ts';
-  import { Fetched } from './fetched.svelte.ts';
+  import { Fetched } from '../fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
   import { columnWords } from '../../words/gradebook.ts';

@@ -11,7 +11,7 @@
   import { toPractise } from '../../lessons/recommendation.ts';
   import Said from '../../lessons/Said.svelte';
   import Fold from '../../parts/Fold.svelte';
-  import { Fetched } from '../gradebook/fetched.svelte.ts';
+  import { Fetched } from '../fetched.svelte.ts';
   import Gradebook from '../gradebook/Gradebook.svelte';
   import type { Students } from '../gradebook/students.ts';
   import { attemptsCsv } from './attempts-csv.ts';

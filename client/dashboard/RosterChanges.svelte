@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { identifiersOf, type RosterChange, type RosterEntry } from '../../../shared/class/roster.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import { withIdentifier } from '../../words/identities.ts';
+  import { identifiersOf, type RosterChange, type RosterEntry } from '../../shared/class/roster.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { withIdentifier } from '../words/identities.ts';
 
   /** What an upload will do to the roster, by name. */
   let { change }: { change: RosterChange } = $props();
