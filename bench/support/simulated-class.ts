@@ -101,7 +101,14 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
   await view();
   const students = new Dice(seed).shuffled(all).map((habit, i) => {
     const name = `Student ${i + 1}`;
-    const options = { code, name, habit: habit === 'leaves' ? 'correct' : habit, token: tokenOf(name), seed: `${seed} ${name}`, pace: () => PACE } as const;
+    const options = {
+      code,
+      name,
+      habit: habit === 'leaves' ? 'correct' : habit,
+      token: tokenOf(name),
+      seed: `${seed} ${name}`,
+      pace: () => PACE,
+    } as const;
     const socket = connect();
     return {
       name,

@@ -29,7 +29,9 @@
       {:else}
         <dd class="heading-6">{marks.understanding}<span class="small quiet"> / 100</span></dd>
         <dd class="small muted readable">
-          {marks.graded ? `${m.marks_graded_right(marks.graded)} ${m.marks_graded_rule()}` : m.marks_understanding_rule()}
+          {marks.graded
+            ? `${m.marks_graded_right(marks.graded)} ${m.marks_graded_rule()}`
+            : m.marks_understanding_rule()}
         </dd>
       {/if}
     </div>

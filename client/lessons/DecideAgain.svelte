@@ -40,7 +40,9 @@
 
 <section class="stack-3" aria-labelledby="again-heading">
   <div>
-    <h3 class="heading-4" id="again-heading">{(practice ? m.marks_own_weakest : m.again_heading)({ concept: conceptWords(concept) })}</h3>
+    <h3 class="heading-4" id="again-heading">
+      {(practice ? m.marks_own_weakest : m.again_heading)({ concept: conceptWords(concept) })}
+    </h3>
     <p class="quiet">{practice ? m.again_practice() : m.again_words()}</p>
   </div>
   <p class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{questionWords(question)}</p>

@@ -148,7 +148,9 @@ class SeatAttempts {
   /** A page reports every objection as a stop. Only the record shows whether the player then made the mistake anyway. */
   #noteInsisting(decision: string, command: Move, seq: number): void {
     const own = this.#evidence.get(this.#player ?? '') ?? [];
-    const index = own.findIndex(({ source }) => source.kind === 'move' && source.stopped && source.decision === decision);
+    const index = own.findIndex(
+      ({ source }) => source.kind === 'move' && source.stopped && source.decision === decision,
+    );
     const first = own[index];
     if (first?.source.kind !== 'move' || first.source.rule !== this.#marking.faultOf(this.view, command)) return;
     const held = this.#held(command, true);

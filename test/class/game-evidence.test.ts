@@ -92,7 +92,12 @@ describe('an officer who is told of an earlier vote', () => {
     table.do(wrong);
     const [{ source }] = found(table, [aid]).evidence;
     expect(source).toMatchObject({ rule: 'O3', stopped: false, warned: true, seq: aid.seq + 1 });
-    expect(source.held.letters).toContainEqual({ kind: 'promise', from: 'A1', n: 2, accepted: { n: 1, value: '06:00' } });
+    expect(source.held.letters).toContainEqual({
+      kind: 'promise',
+      from: 'A1',
+      n: 2,
+      accepted: { n: 1, value: '06:00' },
+    });
   });
 
   test('has left early if the game ends before the proposal', () => {

@@ -326,7 +326,9 @@ test.each([
 });
 
 test('D4: a time that two empty promises allow is sent at once, although a third reports another', async () => {
-  const game = await reported(paxos('P1', { level: 'guided' })).answer('A3').sit();
+  const game = await reported(paxos('P1', { level: 'guided' }))
+    .answer('A3')
+    .sit();
   await tap(ok(4, 1), ok(4, 3), 'Propose 06:00');
   expect(game.broken()).toEqual(['D4']);
   expect(warning()).toContain('That time is safe');

@@ -67,7 +67,8 @@ export function pictureOfMove({ seat, command, letter, stopped }: MoveSource, he
 
 /** Enough of the letter that a move sends to show its face. */
 function letterIn(move: PlayerCommand, answered: Letter | undefined): Letter | null {
-  if (move.type === 'answer') return answered && move.reply && fits(move.reply, answered) ? toReply(move.reply, answered, '') : null;
+  if (move.type === 'answer')
+    return answered && move.reply && fits(move.reply, answered) ? toReply(move.reply, answered, '') : null;
   return 'to' in move ? ({ ...move, kind: move.type } as unknown as Letter) : null;
 }
 
