@@ -54,10 +54,10 @@
       <dd><b>{cell.grade}</b> <span class="muted small">{stateWords(cell)}</span></dd>
     {/each}
   </dl>
-  {#if adjustment?.note}<p class="note breaks">{m.own_term_note()} <bdi>{adjustment.note}</bdi></p>{/if}
+  {#if adjustment.note}<p class="note breaks">{m.own_term_note()} <bdi>{adjustment.note}</bdi></p>{/if}
   {#if 'assignment' in column}
     {@const { assignment } = column}
-    {@const extended = adjustment?.until}
+    {@const extended = adjustment.until}
     {#if extended !== undefined && (column.until === null || extended > column.until)}
       <p class="small">{m.own_term_extended({ time: deadlineWords(extended) })}</p>
     {:else if column.until !== null}
