@@ -60,7 +60,8 @@ export function decideClassInternal(
     case 'next-mission':
       return done(...decideNextMission(state, command));
     case 'play':
-      if (state.played.some(({ session }) => session === command.session)) return done();
+      if (state.expired.has(command.session)) return done();
+      if (state.played.findLast(({ session }) => session === command.session)) return done();
       return state.rooms.includes(command.room) || state.attempts.has(command.room)
         ? done(...adoptTickets(state), { ...command, type: 'played', scope: scopeOfRoom(state, command.room) })
         : refuse('not-in-class');

@@ -21,6 +21,9 @@ import { seatsIn } from './seating.ts';
 
 export const CLASS_DEFAULTS: ClassSettings = { room: ROOM_DEFAULTS, leftovers: 'bots' };
 
+/** How many of the games that retention has deleted stay listed. */
+const LISTED_GONE = 100;
+
 export interface Enrolled {
   /** The hash of the student's token. */
   readonly token: string;
@@ -88,6 +91,8 @@ export interface ClassState {
   /** The current round, counted from 1. New games belong to it. */
   readonly round: number;
   readonly played: readonly Played[];
+  /** The rooms of deleted games that are too old to be listed in `played`, by session. */
+  readonly expired: ReadonlyMap<string, string>;
   /** Each room's current mission, by the room's code. */
   readonly missions: ReadonlyMap<string, MissionSet>;
   /** The class's own lessons, by id. */
@@ -137,6 +142,7 @@ export const NO_CLASS: ClassState = {
   members: new Map(),
   round: 1,
   played: [],
+  expired: new Map(),
   missions: new Map(),
   lessons: new Map(),
   assignments: [],
@@ -221,8 +227,9 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'visited':
     case 'tickets-graded':
     case 'ticket-begun':
-    case 'meeting-ended':
       return evolveMeetings(state, event);
+    case 'meeting-ended':
+      return withoutExpired(evolveMeetings(state, event));
     case 'roomed':
       return { ...state, rooms: [...state.rooms, event.room] };
     case 'unroomed': {
@@ -358,6 +365,15 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'wall-held':
       return { ...state, plan: { ...state.plan, held: event.scene } };
   }
+}
+
+/** Every dashboard is sent the list of games, so it must not grow all term. An earlier release's games decide its grades. */
+function withoutExpired(state: ClassState): ClassState {
+  const gone = state.played.filter(({ session, gone }) => gone && state.marking.games.has(session));
+  const old = new Map(gone.slice(0, -LISTED_GONE).map(({ session, room }) => [session, room]));
+  if (old.size === 0) return state;
+  const played = state.played.filter(({ session }) => !old.has(session));
+  return { ...state, played, expired: new Map([...state.expired, ...old]) };
 }
 
 /** Students on the seats of removed armies go back to waiting. */

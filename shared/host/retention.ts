@@ -114,7 +114,7 @@ async function classesIn(
       if (stored === null) continue;
       const { state, length } = stored;
       const { code, keepDays, played } = state;
-      const rooms = [...state.rooms, ...state.attempts.keys()];
+      const rooms = [...state.rooms, ...state.attempts.keys(), ...state.expired.values()];
       classes.push({
         code,
         keepDays,

@@ -139,7 +139,7 @@ describe('a snapshot', () => {
     const store = memoryStore(() => 0);
     const { whole } = await taught(store);
     const head = (await store.names(snapshotStream('C'))).get('head') ?? '';
-    await store.setName(snapshotStream('C'), 'head', `${head} more`);
+    await store.setName(snapshotStream('C'), 'head', head.replace('"version":"', '"version":"0'));
     expect(textOf((await opened(store)).state)).toBe(textOf(whole));
   });
 
@@ -189,5 +189,5 @@ test('packed text keeps maps and sets at any depth, and text as it was', () => {
   const value = { list: [{ set: new Set(['a']) }, null], outer: new Map([['large', large]]), plain: { one: [1] } };
   const once = unpack(pack(value)) as object;
   expect(textOf(once)).toBe(textOf(value));
-  expect(pack(once)).toBe(pack(value));
+  expect(pack(once)).toEqual(pack(value));
 });

@@ -17,7 +17,7 @@ type Wrapped =
 /** Maps never change, so a map that was read or written before has the same line again. */
 const LINES = new WeakMap<object, string>();
 
-export function pack(value: object): string {
+export function pack(value: object): readonly string[] {
   const lines: string[] = [];
   const wrap = (one: unknown): unknown => {
     if (typeof one !== 'object' || one === null) return one;
@@ -39,11 +39,10 @@ export function pack(value: object): string {
     return { $: 'line', line: lines.push(line), size: map.size };
   };
   const first = JSON.stringify(wrap(value));
-  return [first, ...lines].join('\n');
+  return [first, ...lines];
 }
 
-export function unpack(text: string): unknown {
-  const lines = text.split('\n');
+export function unpack(lines: readonly string[]): unknown {
   return unwrap(JSON.parse(lines[0] ?? ''), lines);
 }
 

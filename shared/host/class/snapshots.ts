@@ -16,8 +16,16 @@ import { pack, unpack } from './packed-text.ts';
 const VERSION = `1 ${Object.keys(NO_CLASS).join(' ')}`;
 /** Characters in one stored row. SQLite reads a whole row of names to compare its key, so a huge row slows every search. */
 const ROW = 16 * 1024;
+const SURROGATE = /[\ud800-\udfff]/g;
 
-export interface Reader {
+/** The first row of a cache: the length of the log when it was written, and the characters of each of its lines. */
+interface Head {
+  readonly version: string;
+  readonly length: number;
+  readonly sizes: readonly number[];
+}
+
+interface Reader {
   readonly store: Store;
   readonly clock: Pick<Clock, 'soon'>;
 }
@@ -112,25 +120,42 @@ export async function removeCaches(store: Store, code: string, scopes: readonly 
 /** A cache is stored as the names of a stream without lines, because every store can replace those atomically. */
 async function writeCache(store: Store, stream: string, value: { readonly length: number }): Promise<number> {
   // A row must not end in the middle of a character.
-  const text = pack(value).replaceAll(/[\ud800-\udfff]/g, (half) => `\\u${half.charCodeAt(0).toString(16)}`);
-  // A repair may find rows of two different writes, so the keys say which write they belong to.
-  const stamp = `${value.length}/${text.length}`;
-  const rows = new Map([['head', `${stamp} ${VERSION}`]]);
-  for (let at = 0; at < text.length; at += ROW) rows.set(`${stamp}/${at}`, text.slice(at, at + ROW));
+  const lines = pack(value).map((line) =>
+    line.replaceAll(SURROGATE, (half) => `\\u${half.charCodeAt(0).toString(16)}`),
+  );
+  const head: Head = { version: VERSION, length: value.length, sizes: lines.map(({ length }) => length) };
+  const rows = new Map([['head', JSON.stringify(head)]]);
+  for (const [i, line] of lines.entries()) {
+    for (let at = 0; at < line.length; at += ROW) rows.set(keyOf(head, i, at), line.slice(at, at + ROW));
+  }
   await store.setNames(stream, rows);
-  return text.length;
+  return bulkOf(head);
 }
 
 /** Null unless it is whole. A store leaves out a row whose checksum is wrong. */
 async function readCache<Value>(store: Store, stream: string): Promise<{ value: Value; bulk: number } | null> {
   try {
     const rows = await store.names(stream);
-    const [stamp = ''] = rows.get('head')?.split(' ', 1) ?? [];
-    if (rows.get('head') !== `${stamp} ${VERSION}`) return null;
-    const bulk = Number(stamp.split('/')[1]);
-    const text = Array.from({ length: Math.ceil(bulk / ROW) }, (_, i) => rows.get(`${stamp}/${i * ROW}`)).join('');
-    return text.length === bulk ? { value: unpack(text) as Value, bulk } : null;
+    const head = JSON.parse(rows.get('head') ?? 'null') as Head | null;
+    if (head?.version !== VERSION) return null;
+    const lines = head.sizes.map((size, i) => {
+      // Unlike `join`, this copies nothing until the line is parsed.
+      let line = '';
+      for (let at = 0; at < size; at += ROW) line += rows.get(keyOf(head, i, at)) ?? '';
+      return line;
+    });
+    const isWhole = lines.every(({ length }, i) => length === head.sizes[i]);
+    return isWhole ? { value: unpack(lines) as Value, bulk: bulkOf(head) } : null;
   } catch {
     return null;
   }
+}
+
+/** A repair may find rows of two different writes, so a key says at what length of the log its row was written. */
+function keyOf({ length }: Head, line: number, at: number): string {
+  return `${length}/${line}/${at}`;
+}
+
+function bulkOf({ sizes }: Head): number {
+  return sizes.reduce((sum, size) => sum + size, 0);
 }
