@@ -24,11 +24,12 @@ interface NamedClass {
 
 const VIEWS = memo<AssignmentView>();
 
-export function assignmentViews(state: ClassState): readonly AssignmentView[] {
+/** `known`: the views of this very state, from its snapshot. They spare a class from reading all its homework to count it. */
+export function assignmentViews(state: ClassState, known: readonly AssignmentView[] = []): readonly AssignmentView[] {
   return state.assignments.flatMap((assignment, i) => {
     if (assignment.gone) return [];
     const work = 'task' in assignment ? state.portfolio.get(scopeKey({ assignment: i + 1 })) : state.attempts;
-    return VIEWS([assignment, i, state.worksheets.get(i + 1), work], () => assignmentView(state, assignment, i + 1));
+    return VIEWS([assignment, i, state.worksheets.get(i + 1), work], () => known.find((one) => one.assignment === i + 1) ?? assignmentView(state, assignment, i + 1));
   });
 }
 

@@ -1,9 +1,10 @@
 /** The limits that a class is approaching, for its dashboard. */
-import { assignmentIn, attemptsAt, MOST_ASSIGNMENTS, MOST_ATTEMPTS } from '../../class/assignments.ts';
+import { MOST_ASSIGNMENTS, MOST_ATTEMPTS } from '../../class/assignments.ts';
 import { MOST_LESSONS } from '../../class/decide.ts';
 import type { ClassState } from '../../class/state.ts';
 import type { LimitWarning } from '../../wire/class-view.ts';
 import type { HostDeps } from '../base/deps.ts';
+import { assignmentViews } from './assignment-views.ts';
 
 const NEAR = 0.8;
 /** A class fills at the start of term and then hardly grows. */
@@ -15,7 +16,7 @@ export function limitWarnings(
   size: number,
   { limits, diskShare }: Pick<HostDeps, 'limits' | 'diskShare'>,
 ): readonly LimitWarning[] {
-  const kept = state.assignments.flatMap((_, i) => (assignmentIn(state, i + 1) === null ? [] : [i + 1]));
+  const kept = assignmentViews(state);
   const percent = (share: number) => ({ used: Math.min(100, Math.floor(100 * share)), most: 100 });
   const all: readonly LimitWarning[] = [
     { limit: 'size', ...percent(size / limits.classLog) },
@@ -23,18 +24,9 @@ export function limitWarnings(
     { limit: 'students', used: state.students.size + state.absent.size, most: limits.students },
     { limit: 'assignments', used: kept.length, most: MOST_ASSIGNMENTS },
     { limit: 'lessons', used: state.lessons.size, most: MOST_LESSONS },
-    ...kept
-      .filter((assignment) => assignmentIn(state, assignment)?.open)
-      .map((assignment) => ({
-        limit: 'attempts' as const,
-        assignment,
-        used: begun(state, assignment),
-        most: MOST_ATTEMPTS,
-      })),
+    ...kept.flatMap(({ assignment, open, attempts: used }) =>
+      open ? [{ limit: 'attempts', assignment, used, most: MOST_ATTEMPTS } as const] : [],
+    ),
   ];
   return all.filter(({ limit, used, most }) => used >= most * (limit === 'students' ? NEAR_FOR_STUDENTS : NEAR));
-}
-
-function begun(state: ClassState, assignment: number): number {
-  return state.worksheets.get(assignment)?.size ?? attemptsAt(state, assignment).length;
 }

@@ -6,13 +6,15 @@ import type { ClassEvent } from '../../class/events.ts';
 import { scopeKey, type Scope } from '../../class/evidence.ts';
 import type { Shelf } from '../../class/shelves.ts';
 import { evolveClass, NO_CLASS, type ClassState } from '../../class/state.ts';
+import type { AssignmentView } from '../../wire/class-view.ts';
 import type { Clock } from '../base/clock.ts';
 import { sizeOf, type Store, type Stretch } from '../base/store.ts';
 import { classStream, shelfStream, snapshotStream } from '../base/stream-names.ts';
 import { inSteps } from '../base/time-slicing.ts';
+import { assignmentViews } from './assignment-views.ts';
 import { pack, unpack } from './packed-text.ts';
 
-/** Raise the number whenever the same log would fold to another state, or be shelved in another way. */
+/** Raise the number whenever the same log would give another state, other shelves or other views of assignments. */
 const VERSION = `1 ${Object.keys(NO_CLASS).join(' ')}`;
 /** Characters in one stored row. SQLite reads a whole row of names to compare its key, so a huge row slows every search. */
 const ROW = 16 * 1024;
@@ -64,10 +66,11 @@ export async function classIn(lines: readonly string[], clock: Reader['clock'], 
 /** Null if there is no such class. */
 export async function readClass(reader: Reader, code: string): Promise<StoredLog | null> {
   const { store } = reader;
-  const cached = await readCache<Snapshot>(store, snapshotStream(code));
+  const cached = await readCache<Snapshot & { readonly homework: readonly AssignmentView[] }>(store, snapshotStream(code));
   if (cached !== null) {
     const { value: snapshot, bulk } = cached;
-    const { length, size, last } = snapshot;
+    const { state, length, size, last, homework } = snapshot;
+    assignmentViews(state, homework);
     const stretches = await store.read(classStream(code), length - 1);
     const [seam, ...lines] = stretches.flatMap((one) => one.lines.slice(Math.max(0, length - 1 - one.after)));
     const commands = stretches.flatMap((one) => (one.after + one.lines.length > length ? one.commands : []));
@@ -98,7 +101,8 @@ async function continued({ clock }: Reader, from: StoredLog, tail: Stretch): Pro
 
 /** Resolves to the snapshot's characters. */
 export function writeSnapshot(store: Store, code: string, snapshot: Snapshot): Promise<number> {
-  return writeCache(store, snapshotStream(code), snapshot);
+  const withViews = { ...snapshot, homework: assignmentViews(snapshot.state) };
+  return writeCache(store, snapshotStream(code), withViews);
 }
 
 /** `length`: the lines that the log had when the shelf was written. */
