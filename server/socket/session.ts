@@ -116,13 +116,15 @@ export class Session implements RoomReader {
 
   subscribe(code: string, member: Member): RoomSocket {
     if (this.#class === null) this.guest.uses(code);
-    return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes, this);
+    return new RoomSocket(this.#socket, code, member, this.deps.limits.waitingBytes * this.#factor, this);
   }
 
   enterClass(classroom: Classroom, who: Who): ClassSubscriber {
     const { waitingBytes, requestsAtOnce } = this.deps.limits;
     this.#leaveClass();
-    const subscriber = classSubscriber(this.#socket, who, waitingBytes, this, () => {
+    // A term's gradebook alone can be larger than all that a player is ever sent.
+    const mostWaiting = waitingBytes * (who === INSTRUCTOR ? INSTRUCTOR_FACTOR : 1);
+    const subscriber = classSubscriber(this.#socket, who, mostWaiting, this, () => {
       if (this.#class?.subscriber === subscriber) this.#class = null;
     });
     this.#class = { classroom, subscriber };
@@ -226,7 +228,7 @@ export class Session implements RoomReader {
   #answer(request: string, acknowledge: Acknowledge | null, answer: Reply<RequestName>): void {
     const refusal = answer instanceof Json || answer.ok ? null : answer;
     if (refusal !== null) this.deps.metrics.refusals.add(refusal.code);
-    if (!canTakeMore(this.#socket, this.deps.limits.waitingBytes)) return;
+    if (!canTakeMore(this.#socket, this.deps.limits.waitingBytes * this.#factor)) return;
     if (acknowledge !== null) acknowledge(answer);
     else if (refusal !== null) {
       this.#socket.emit('refused', { request, code: refusal.code, params: refusal.params });

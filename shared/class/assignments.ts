@@ -111,6 +111,7 @@ export function evolveAttempts(state: ClassState, event: Extract<ClassEvent, { t
     ...state,
     attempts: withEntry(state.attempts, room, scripted ? { ...attempt, scripted } : attempt),
     attemptRooms: withEntry(state.attemptRooms, assignment, withEntry(byPerson, person, [...rooms, room])),
+    unscored: withEntry(state.unscored, room, assignment),
     people: Math.max(state.people, Number(person.slice(1))),
   };
 }

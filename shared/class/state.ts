@@ -103,6 +103,8 @@ export interface ClassState {
   readonly attempts: ReadonlyMap<string, Attempt>;
   /** The rooms of the attempts, by assignment and person. Those of deleted attempts stay listed. */
   readonly attemptRooms: ReadonlyMap<number, ReadonlyMap<Person, readonly string[]>>;
+  /** The rooms of the attempts that have no result, each with its assignment. Those of deleted attempts stay listed. */
+  readonly unscored: ReadonlyMap<string, number>;
   /** By assignment and person. */
   readonly worksheets: ReadonlyMap<number, ReadonlyMap<Person, Worksheet>>;
   readonly quizzes: Quizzes;
@@ -148,6 +150,7 @@ export const NO_CLASS: ClassState = {
   assignments: [],
   attempts: new Map(),
   attemptRooms: new Map(),
+  unscored: new Map(),
   worksheets: new Map(),
   quizzes: new Map(),
   warmUp: NO_WARM_UP,
@@ -305,7 +308,11 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'solution-shown':
       return { ...state, warmUp: evolveWarmUp(state.warmUp, event) };
     case 'scored':
-      return { ...state, attempts: withAttempt(state, event.room, { result: event.result }) };
+      return {
+        ...state,
+        attempts: withAttempt(state, event.room, { result: event.result }),
+        unscored: withoutEntry(state.unscored, event.room),
+      };
     case 'observed':
     case 'participated':
       // A game may end after one of its players was deleted.

@@ -2,10 +2,12 @@
 import type { Result } from '../lessons/result.ts';
 import { attemptsAt, isTaking, questionCount, type Assignment } from './assignments.ts';
 import { askingIn } from './departures.ts';
+import { scopeKey } from './evidence.ts';
 import { assignmentGrade, isBetter } from './grade.ts';
 import type { Gradebook, GradebookColumn, GradebookRow } from './gradebook.ts';
 import { hasLegacyGrades } from './marking.ts';
 import { meetingsOf, type LegacyGrades, type MarkPair, type Meeting } from './meetings.ts';
+import { memo } from './memo.ts';
 import {
   recordsIn,
   recordViews,
@@ -146,10 +148,14 @@ function homeworkColumns(state: ClassState, now: number): readonly Column[] {
   });
 }
 
+/** Every student can ask for their own term, and most of its homework has not changed since the last one did. */
+const HOMEWORK = memo<Meeting['marks']>();
+
 function homeworkMarks(state: ClassState, assignment: Assignment, number: number): Column['marksOf'] {
   const scope = { assignment: number };
   if ('task' in assignment || !hasLegacyGrades(state, scope)) {
-    const all = marksIn(state, scope);
+    const inputs = [assignment, state.portfolio.get(scopeKey(scope)), state.worksheets.get(number)] as const;
+    const all = HOMEWORK(inputs, () => marksIn(state, scope));
     return (record) => {
       const own = all[countedIn(all, record) ?? ''];
       return own === undefined ? null : { participation: own.participation, understanding: own.understanding };

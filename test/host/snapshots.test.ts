@@ -25,7 +25,7 @@ import { systemClock } from '../../server/system/system-clock.ts';
 import { syntheticTerm, type TermShape } from '../support/synthetic-term.ts';
 
 const SHAPE: TermShape = {
-  ...{ code: 'C', link: 'link', students: 5, weeks: 6, games: 2, questions: 4 },
+  ...{ code: 'C', hash: String, students: 5, weeks: 6, games: 2, questions: 4 },
   ...{ lessons: { every: 3, attempts: 2 }, isUntidy: true },
 };
 

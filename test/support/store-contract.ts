@@ -1,5 +1,7 @@
 /** What every store must do, whatever it keeps its streams in. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { NO_CLASS } from '../../shared/class/state.ts';
+import { readClass, writeSnapshot } from '../../shared/host/class/snapshots.ts';
 import type { Append, Store } from '../../shared/host/base/store.ts';
 
 /** An append after so many lines, of lines that each say where they belong. */
@@ -20,6 +22,21 @@ export function storeContract(open: () => Store | Promise<Store>): void {
   });
   afterEach(async () => {
     await store.close();
+  });
+
+  test('a class’s snapshot of many rows is replaced and read back whole, whatever its characters', async () => {
+    const state = (code: string) => ({ ...NO_CLASS, code, absent: new Map([['s1', '营地🏕'.repeat(30_000)]]) });
+    await store.commit([append('class/C', 0, 2), append('class/C', 2)]);
+    for (const [length, code] of [
+      [1, 'older'],
+      [3, 'C'],
+    ] as const) {
+      const last = lineAt('class/C', length - 1);
+      await writeSnapshot(store, 'C', { state: state(code), length, size: 0, last, commands: [] });
+    }
+    const stored = await readClass({ store, clock: { soon: queueMicrotask } }, 'C');
+    expect([stored?.state.code, stored?.length]).toEqual(['C', 3]);
+    expect(stored?.state.absent.get('s1') === state('C').absent.get('s1')).toBe(true);
   });
 
   describe('appending and reading', () => {

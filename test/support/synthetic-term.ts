@@ -10,8 +10,8 @@ import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
 
 export interface TermShape {
   readonly code: string;
-  /** The hash of the instructor's token. */
-  readonly link: string;
+  /** The hash of a token: the instructor's, a student's such as `s1`, a worksheet's such as `p1 2`, or a room's. */
+  readonly hash: (whose: string) => string;
   readonly students: number;
   readonly weeks: number;
   /** Every so many homeworks are a lesson, with this many attempts per student. */
@@ -28,13 +28,14 @@ const KEPT_WEEKS = 4;
 type Batch = readonly ClassEvent[];
 
 export function syntheticTerm(seed: string, shape: TermShape): readonly Batch[] {
-  const { code, link, students, weeks, lessons, games, questions, isUntidy } = shape;
+  const { code, hash, students, weeks, lessons, games, questions, isUntidy } = shape;
   const dice = new Dice(seed);
-  const batches: Batch[] = [[{ type: 'opened', code, link, passphrase: '', settings: CLASS_DEFAULTS }]];
+  const batches: Batch[] = [
+    [{ type: 'opened', code, link: hash('instructor'), passphrase: '', settings: CLASS_DEFAULTS }],
+  ];
   const late: Batch[] = [];
   let numbers = Array.from({ length: students }, (_, i) => i + 1);
   const sometimes = (): boolean => isUntidy && dice.below(4) === 0;
-  const hash = (text: string): string => `${text} `.padEnd(64, '0');
   const outcome = () => ({
     concept: CONCEPTS[dice.below(CONCEPTS.length)] ?? 'choosing',
     right: dice.below(3) > 0,
@@ -124,9 +125,13 @@ export function syntheticTerm(seed: string, shape: TermShape): readonly Batch[] 
     const before = batches.length;
     meet(week);
     (week % lessons.every === 0 ? setLesson : setQuestions)(week);
-    sessions.push(batches.slice(before).flat().flatMap((event) => (event.type === 'played' ? [event.session] : [])));
-    for (const session of sessions[week - 1 - KEPT_WEEKS] ?? [])
-      batches.push([{ type: 'erased', session, due: true }]);
+    sessions.push(
+      batches
+        .slice(before)
+        .flat()
+        .flatMap((event) => (event.type === 'played' ? [event.session] : [])),
+    );
+    for (const session of sessions[week - 1 - KEPT_WEEKS] ?? []) batches.push([{ type: 'erased', session, due: true }]);
     // Nobody works after being deleted, or on an assignment that was removed.
     const isPossible = (batch: Batch) => ![...dropped].some((text) => JSON.stringify(batch).includes(text));
     if (week > 2) batches.push(...late.splice(0, dice.below(late.length + 1)).filter(isPossible));

@@ -29,7 +29,10 @@ export function assignmentViews(state: ClassState, known: readonly AssignmentVie
   return state.assignments.flatMap((assignment, i) => {
     if (assignment.gone) return [];
     const work = 'task' in assignment ? state.portfolio.get(scopeKey({ assignment: i + 1 })) : state.attempts;
-    return VIEWS([assignment, i, state.worksheets.get(i + 1), work], () => known.find((one) => one.assignment === i + 1) ?? assignmentView(state, assignment, i + 1));
+    return VIEWS(
+      [assignment, i, state.worksheets.get(i + 1), work],
+      () => known.find((one) => one.assignment === i + 1) ?? assignmentView(state, assignment, i + 1),
+    );
   });
 }
 

@@ -281,8 +281,10 @@ export class Attempts {
     if (this.#looked) return;
     this.#looked = true;
     const { rooms, verdicts, log } = this.#deps;
-    for (const { room, session, result } of this.#log.state.attempts.values()) {
-      if (result !== null || rooms.running(room) !== null) continue;
+    const { unscored, attempts } = this.#log.state;
+    for (const room of unscored.keys()) {
+      const session = attempts.get(room)?.session;
+      if (session === undefined || rooms.running(room) !== null) continue;
       // Loading a room notifies its class, which scores it. An abandoned room is not loaded.
       const over = session === null || (await verdicts.isOver(session));
       const read = over ? rooms.find(room) : null;

@@ -66,9 +66,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
     // An unfinished or abandoned attempt is listed only with its assignment.
-    played: PLAYED([state.played, state.attempts], () =>
-      state.played.filter(({ room }) => state.attempts.get(room)?.result !== null),
-    ),
+    played: PLAYED([state.played, state.unscored], () => state.played.filter(({ room }) => !state.unscored.has(room))),
     lessons: [...state.lessons.values()].map(({ id, title }) => ({ id, title })),
     assignments: assignmentViews(state),
     warmUp: warmUpView(state, (student) => names.of(student)),

@@ -66,7 +66,10 @@ export async function classIn(lines: readonly string[], clock: Reader['clock'], 
 /** Null if there is no such class. */
 export async function readClass(reader: Reader, code: string): Promise<StoredLog | null> {
   const { store } = reader;
-  const cached = await readCache<Snapshot & { readonly homework: readonly AssignmentView[] }>(store, snapshotStream(code));
+  const cached = await readCache<Snapshot & { readonly homework: readonly AssignmentView[] }>(
+    store,
+    snapshotStream(code),
+  );
   if (cached !== null) {
     const { value: snapshot, bulk } = cached;
     const { state, length, size, last, homework } = snapshot;

@@ -1,8 +1,9 @@
 /** What still goes on once a room or a class has all that its logs may have. */
 import { afterEach, expect, test } from 'vitest';
+import { newToken } from '../../../server/system/random-ids.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import { LivePlayer } from '../../support/live-player.ts';
-import { instructorAt, QUICK, studentsAt } from '../../support/live-class.ts';
+import { instructorAt, LiveStudent, QUICK, studentsAt } from '../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
 import { seatTable } from '../../support/live-table.ts';
 
@@ -35,19 +36,37 @@ test('a full room ends its game and takes no more changes, also after a restart;
   expect(await again.request('record', {})).toMatchObject({ ok: true });
 });
 
-test('a full class takes no more changes, and its question still ends', async () => {
-  server = await startServer({ limits: { classLog: 5000 } });
+test('a full class warns and takes no more work, but its people still get in, and its instructor can tidy up', async () => {
+  server = await startServer({ limits: { classLog: 12_000 } });
   const instructor = instructorAt(server);
-  const [student] = await studentsAt(server, await instructor.openClass(), 2);
+  const code = await instructor.openClass(QUICK, 'a passphrase');
+  const [student, other] = await studentsAt(server, code, 2);
+  if (!student || !other) throw new Error('nobody came');
   await instructor.rule({ type: 'seat', all: true });
   for (const room of instructor.desk.rooms) await instructor.begin(room);
   await instructor.rule({ type: 'freeze', rooms: instructor.desk.rooms });
-  let answer = await instructor.teach({ type: 'lock', on: true });
-  for (let i = 0; answer.ok && i < 200; i += 1) answer = await instructor.teach({ type: 'lock', on: i % 2 === 1 });
-  expect(answer).toMatchObject({ ok: false, code: 'log-full' });
-  expect(await instructor.teach({ type: 'settle', settings: QUICK })).toMatchObject({ ok: false, code: 'log-full' });
+  expect(instructor.desk.warnings).toEqual([]);
+  const assign = { type: 'assign', lesson: 'one-officer', own: false, title: null, until: null } as const;
+  for (let i = 0; i < 20 && (await instructor.teach(assign)).ok; i += 1);
+  expect(await instructor.teach(assign)).toMatchObject({ ok: false, code: 'log-full' });
+  await instructor.until(() => instructor.desk.warnings[0]?.used === 100, 'the warning');
+  expect(instructor.desk.warnings).toEqual([{ limit: 'size', used: 100, most: 100 }]);
+  expect(await other.request('attend', { code, name: 'New', token: newToken() })).toMatchObject({ code: 'log-full' });
+
   expect(await instructor.teach({ type: 'thaw' })).toMatchObject({ ok: true });
-  expect(await student?.request('study', { id: 'a-command', command: { type: 'leave' } })).toMatchObject({ ok: true });
+  expect(await other.request('study', { id: 'a-command', command: { type: 'leave' } })).toMatchObject({ ok: true });
+  student.close();
+  expect(await instructor.teach({ type: 'next-meeting', from: 1 })).toMatchObject({ ok: true });
+  const back = new LiveStudent(server.origin, 'back');
+  await back.enterClass(code, student.token);
+  await instructor.until(() => instructor.desk.meeting === 2 && instructor.desk.students.length === 1, 'the return');
+  expect(await instructor.teach({ type: 'drop-assignment', assignment: 1 })).toMatchObject({ ok: true });
+  expect(await instructor.request('gradebook', {})).toMatchObject({ ok: true });
+  const record = instructor.desk.students[0]?.record ?? '';
+  expect(await instructor.request('records', { command: { type: 'delete', record } })).toMatchObject({ ok: true });
+  expect(await instructor.request('passphrase', { passphrase: 'another one' })).toMatchObject({ ok: true });
+  const recovery = { code, passphrase: 'another one', token: newToken() };
+  expect(await back.request('recover', recovery)).toMatchObject({ ok: true });
 });
 
 test('whoever fills the log of a room, and comes again under other names, ends nobody else’s game', async () => {
