@@ -39,6 +39,12 @@ test('two meetings and a homework, from the home page to the gradebook', async (
 
   await test.step('Ada works in the first meeting and does the homework, and Bo only sits there', async () => {
     await runMeeting(ada);
+    await expect(ada.getByText('You have a few more minutes to finish.')).toBeVisible();
+    for (let i = 2; i <= 5; i += 1) {
+      await ada.getByRole('button', { name: 'Next question' }).click();
+      await ada.locator('[data-option][aria-disabled="false"]').first().click();
+    }
+    await expect(ada.getByText(/^You got \d of 5 questions right/)).toBeVisible();
     await instructor.tab('Lessons');
     await page.getByText('Assign homework', { exact: true }).click();
     await page.getByRole('radio', { name: /questions/i }).check();

@@ -116,7 +116,7 @@
     <p class="fault-text" role="alert">{refusalWords(results.refusal)}</p>
   {/if}
   {#if 'lesson' in assignment && attempts.length > 0}
-    <AttemptTable {model} code={view.code} {assignment} {attempts} {title} />
+    <AttemptTable {assignment} {attempts} {title} />
     {#if practise !== null}
       <p>
         <b>{m.assign_practise()}</b>

@@ -1,36 +1,30 @@
 <script lang="ts">
   import { severityOf } from '../../../shared/protocols.ts';
   import type { LessonAssignmentView } from '../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { dateWords } from '../../words/dates.ts';
   import { m } from '../../i18n/generated/messages.js';
   import RuleMark from '../../parts/RuleMark.svelte';
   import { goalWords, roleWords } from '../../words/lessons.ts';
-  import { keepRecord } from '../../library/store-session.ts';
-  import { library } from '../../library/library.ts';
-  import { refusalWords } from '../../words/refusals.ts';
   import Icon from '../../parts/Icon.svelte';
   import { formatGameTime } from '../../words/events.ts';
   import PersonName from '../../room/PersonName.svelte';
-  import { goToReplay } from '../../browser/navigation.ts';
-  import { withRetry } from '../../net/retry-when-busy.ts';
   import { withIdentifier } from '../../words/identities.ts';
   import { bestAttempts, byPerson, ownerOf, type Attempt } from './best-attempts.ts';
   import { protocolOfLesson } from '../../../shared/course/lesson-outlines.ts';
   import { classPart } from '../../class/load-parts.ts';
+  import { replaysHere } from '../../class/replays.ts';
 
   interface Props {
-    model: Pick<ClassModel, 'request'>;
-    code: string;
     assignment: LessonAssignmentView;
     attempts: readonly Attempt[];
     title: string;
   }
-  let { model, code, assignment, attempts, title }: Props = $props();
+  let { assignment, attempts, title }: Props = $props();
 
   const rows = $derived(byPerson(attempts));
   const best = $derived(bestAttempts(attempts));
-  let error = $state.raw<(() => string) | null>(null);
+  const replays = replaysHere();
+  let error = $state<string | null>(null);
 
   const named = $derived(protocolOfLesson(assignment.lesson.id));
   const outcomes = $derived(classPart(named, 'dashboard')?.outcomes);
@@ -39,15 +33,8 @@
     return rows.filter((one) => ownerOf(one) === ownerOf(attempt)).length;
   }
 
-  async function replay(session: string, room: string): Promise<void> {
-    const reply = await withRetry(
-      () => model.request('session', { session }),
-      (one) => one.ok && one.verdict === null,
-    );
-    error = reply.ok ? null : () => refusalWords(reply);
-    if (!reply.ok || reply.verdict === null) return;
-    const from = { origin: 'class', name: room, codes: [room, code] } as const;
-    await goToReplay(await keepRecord(library, reply.text, reply.verdict, from));
+  async function replay(session: string): Promise<void> {
+    error = (await replays(session)?.(0)) ?? null;
   }
 </script>
 
@@ -127,7 +114,7 @@
               <button
                 class="button"
                 aria-label={m.assign_about({ what: m.library_replay(), title: who })}
-                onclick={() => void replay(session, attempt.room)}
+                onclick={() => void replay(session)}
               >
                 <Icon name="play" />{m.library_replay()}
               </button>
@@ -138,7 +125,7 @@
     </tbody>
   </table>
 </div>
-{#if error !== null}<p class="bad" role="alert">{error()}</p>{/if}
+{#if error !== null}<p class="bad" role="alert">{error}</p>{/if}
 
 <style>
   table {
