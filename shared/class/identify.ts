@@ -16,7 +16,6 @@ import {
   grouped,
   identifierKey,
   identifiersOf,
-  keysOf,
   recognise,
   rosterChange,
   type RosterEntry,
@@ -25,8 +24,6 @@ import {
 
 /** Finds roster entries from what a student has typed. */
 export interface RosterIndex {
-  readonly byKey: ReadonlyMap<string, RosterEntry>; // OLD
-  readonly keys: ReadonlyMap<RosterEntry, string>; // OLD
   /** The entries with this name, or else those that differ from it only in accents, punctuation or word order. */
   readonly called: (name: string) => readonly RosterEntry[];
   /** The entries with this id, e-mail address or username. */
@@ -50,8 +47,7 @@ export function indexRoster(roster: readonly RosterEntry[]): RosterIndex {
     const [entry = null, ...others] = called(typed).length > 0 ? called(typed) : identifiedBy(typed);
     return others.length === 0 ? entry : null;
   };
-  const pairs = keysOf(roster).map((key, i) => [key, roster[i] as RosterEntry] as const); // OLD
-  return { called, identifiedBy, only, byKey: new Map(pairs), keys: new Map(pairs.map(([a, b]) => [b, a])) };
+  return { called, identifiedBy, only };
 }
 
 type Spellings = Readonly<Record<'exact' | 'loose' | 'identifiers', readonly string[]>>;
@@ -187,21 +183,4 @@ function withEarlyComers(register: Register, nameOf: NameOf): Register {
         ? withRecords(now, [{ ...own, entry, line: line.line }], [line.id])
         : withRecords(now, [{ ...own, into: line.id }]);
     }, register);
-}
-
-// OLD: only for pages that still match names.
-export { UNLISTED, type StudentKey } from './roster.ts';
-export interface Participant {
-  readonly name: string | null;
-  readonly key?: string;
-}
-export const whichStudent = (roster: RosterIndex, { key }: Participant): RosterEntry | null =>
-  roster.byKey.get(key ?? '') ?? null;
-export function matchRoster<One extends Participant>(
-  roster: RosterIndex,
-  people: readonly One[],
-): ReadonlyMap<RosterEntry, One> {
-  return new Map(
-    people.flatMap((one) => [whichStudent(roster, one) ?? []].flat().map((entry) => [entry, one] as const)),
-  );
 }

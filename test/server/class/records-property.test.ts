@@ -1,7 +1,9 @@
 /** Whatever happens to a class, no mark is lost, doubled or given to someone else, and every export agrees with the gradebook. */
-import { expect, test } from 'vitest';
+import Papa from 'papaparse';
+import { expect, test, vi } from 'vitest';
+import { gradeFile, itemTitle } from '../../../client/dashboard/gradebook/grade-files.ts';
 import { newToken } from '../../../server/system/random-ids.ts';
-import { cellOf, type Gradebook, type GradebookRow } from '../../../shared/class/gradebook.ts';
+import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../shared/class/gradebook.ts';
 import { Dice } from '../../../shared/game/dice.ts';
 import { seedsFrom } from '../../support/seeds.ts';
 import { accepted, DAY, entry, TermClass, type Said } from '../../support/term-class.ts';
@@ -195,9 +197,36 @@ class Model {
   }
 }
 
+function expectExportsToAgree(book: Gradebook): void {
+  const columns = book.columns.map(({ id }) => id);
+  const titles = columns.map((id) => itemTitle('K7Q4MX', id));
+  const grades = (row: GradebookRow) => columns.map((_, i) => cellOf(book, row, i, book.gradeBy).grade ?? '');
+  const file = (format: 'spreadsheet' | 'moodle' | 'canvas', fields: (mapBy?: string) => readonly string[]) => {
+    const { text, mapBy } = gradeFile(book, { format, code: 'K7Q4MX', columns });
+    const { data } = Papa.parse<Record<string, string>>(text, { header: true, delimiter: ',', skipEmptyLines: true });
+    return data
+      .map((line) =>
+        fields(mapBy)
+          .map((field) => line[field]?.replace('@x.edu', ''))
+          .join(),
+      )
+      .sort();
+  };
+  const all = book.rows.map((row) => [row.id, averageOf(book, row, book.gradeBy), ...grades(row)].join());
+  const listed = book.rows.filter(({ key }) => key !== undefined).map((row) => [row.id, ...grades(row)].join());
+  const maximum = ['', ...columns.map(() => 100)].join();
+  expect(file('spreadsheet', () => ['id', 'grade', ...columns])).toEqual(all.sort());
+  expect(file('canvas', () => ['SIS User ID', ...titles])).toEqual([maximum, ...listed].sort());
+  // Moodle's file has one kind of identifier, and an address that only one student happens to have is as good as an id.
+  const office = book.rows.find(({ email }) => email === 'office@x.edu')?.id ?? '';
+  const moodle = file('moodle', (mapBy = '') => [mapBy, ...titles]).map((line) => line.replace('office', office));
+  expect(moodle.sort()).toEqual(listed.sort());
+}
+
 const COMMON = ['ticket', 'homework', 'merge', 'upload', 'ticket', 'homework'] as const;
 
 test.each(seedsFrom(1, 40))('a random term keeps every mark with its student: seed %i', async (seed) => {
+  vi.stubGlobal('navigator', { language: 'en' });
   const term = await TermClass.open();
   const dice = new Dice(`records ${seed}`);
   const model = new Model(term, dice);
@@ -210,7 +239,7 @@ test.each(seedsFrom(1, 40))('a random term keeps every mark with its student: se
       const [kind, student] = [dice.pick(kinds), dice.pick(model.students)];
       story.push(`${kind} ${student.id}`);
       await model.actions[kind](student);
-      await model.check();
+      expectExportsToAgree(await model.check());
     }
     expect(model.earned.size).toBeGreaterThan(1);
   } catch (error) {
