@@ -1,6 +1,7 @@
 /** Splits the text of a roster into rows and cells, whatever separates them. */
 import Papa from 'papaparse';
 import { sizeFault } from '../../shared/files/text-file.ts';
+import { MOST_NAMES } from '../../shared/room/names.ts';
 import { headingsIn, isCjk, isId, isMail, isWords, type Cells } from './roster-columns.ts';
 
 export interface Row {
@@ -12,13 +13,19 @@ export interface Row {
 /** A gradebook's students are in its first columns, and a line with this many names has too many anyway. */
 const MOST_COLUMNS = 500;
 
-/** Leaves out the empty rows, because a sheet can have a million of them. */
-function rowsOf(grid: readonly Cells[]): readonly Row[] {
-  return grid.flatMap((cells, i) =>
-    cells.some((cell) => cell.trim() !== '')
-      ? [{ line: i + 1, cells: cells.slice(0, MOST_COLUMNS).map(tidyCell) }]
-      : [],
-  );
+/** Leaves room for titles, repeated headings and duplicates. */
+export const MOST_ROWS = 5 * MOST_NAMES;
+/** Far more than any name or identifier. The patterns that read a cell would be slow on a very long one. */
+const LONGEST_CELL = 300;
+
+/** Leaves out the empty rows, because a sheet can have a million of them, and stops at the first row too many. */
+function rowsOf<Line>(lines: readonly Line[], cellsOf: (line: Line) => Cells): readonly Row[] {
+  const rows: Row[] = [];
+  for (let i = 0; i < lines.length && rows.length <= MOST_ROWS; i += 1) {
+    const cells = cellsOf(lines[i] as Line).slice(0, MOST_COLUMNS);
+    if (cells.some((cell) => cell.trim() !== '')) rows.push({ line: i + 1, cells: cells.map(tidyCell) });
+  }
+  return rows;
 }
 
 /** The limit for all sheets of a file together. It counts the empty cells before the last row and column in use. */
@@ -41,8 +48,8 @@ export class SheetWriter {
     if (!Number.isInteger(row) || row < 0) throw new RangeError('A cell has no row.');
     // Many cells can share one long text, so this is checked before any work on it.
     this.#characters += content.length;
-    if (sizeFault('unpackedRoster', this.#characters) !== null) throw new TooLarge();
-    const text = content.replaceAll(/\s+/g, ' ').trim();
+    if (sizeFault('roster', this.#characters) !== null) throw new TooLarge();
+    const text = content.replaceAll(/\s+/g, ' ').trim().slice(0, LONGEST_CELL);
     if (text === '') return;
     [this.#height, this.#width] = [Math.max(this.#height, row + 1), Math.max(this.#width, column + 1)];
     if (this.#cells + this.#height * this.#width > MOST_CELLS) throw new TooLarge();
@@ -70,7 +77,8 @@ function tidyCell(cell: string): string {
   const plain = cell
     .replaceAll(/[\0\u200B\uFEFF]/g, '')
     .replaceAll(/\s+/g, ' ')
-    .trim();
+    .trim()
+    .slice(0, LONGEST_CELL);
   return plain.replace(/^=?"([^"]*)"$|^'(.*)'$|^'(?=\d)/, '$1$2').trim();
 }
 
@@ -93,11 +101,11 @@ export function splitText(raw: string): readonly Row[] {
     .map((line) => line.slice(0, LONGEST_SAMPLE));
   if (sample.every((line) => RECIPIENTS.test(line))) return recipientsIn(lines);
   const separator = declared !== undefined && text.includes(declared) ? declared : separatorOf(sample);
-  if (separator === null) return listed(rowsOf(lines.map(hasSpacedColumns(sample) ? splitAtSpaces : (line) => [line])));
+  if (separator === null) return listed(rowsOf(lines, hasSpacedColumns(sample) ? splitAtSpaces : (line) => [line]));
   const grid = gridOf(text, separator);
   // A spreadsheet that expected another separator saves each line as one quoted cell.
   const isWrapped = sample.length > 1 && grid.every((cells) => cells.length === 1 && !cells[0]?.includes('\n'));
-  return listed(rowsOf(isWrapped ? gridOf(grid.join('\n'), separator) : grid));
+  return listed(rowsOf(isWrapped ? gridOf(grid.join('\n'), separator) : grid, (cells) => cells));
 }
 
 /** A line copied from an email program: "Lee, Bo" <bo@x.edu>; Ann Smith <ann@x.edu>. */
@@ -143,7 +151,8 @@ function hasSpacedColumns(lines: readonly string[]): boolean {
   return spaced.length > lines.length / 2;
 }
 
-function splitAtSpaces(line: string): Cells {
+function splitAtSpaces(whole: string): Cells {
+  const line = whole.slice(0, LONGEST_SAMPLE);
   const words = line.trim().split(/\s+/);
   const headings = line.trim().match(/(?:(?:student|first|last|full) )?\S+(?: (?:number|address))?/gi) ?? [];
   const parts = words.some((word) => isId(word) || isMail(word)) || /^\d+\s/.test(line);
@@ -153,7 +162,8 @@ function splitAtSpaces(line: string): Cells {
   const cells: string[] = [];
   for (const word of words) {
     const last = cells.at(-1);
-    if (last !== undefined && isWords(last) && isWords(word)) cells[cells.length - 1] = `${last} ${word}`;
+    if (last !== undefined && isWords(last.slice(0, LONGEST_CELL)) && isWords(word))
+      cells[cells.length - 1] = `${last} ${word}`;
     else cells.push(word);
   }
   return cells;

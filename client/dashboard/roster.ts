@@ -20,7 +20,7 @@ import {
   type Cells,
   type Role,
 } from './roster-columns.ts';
-import { splitText, type Row } from './roster-table.ts';
+import { MOST_ROWS, splitText, type Row } from './roster-table.ts';
 
 /** Why a row was skipped. */
 type Skip = 'blank' | 'no-student' | 'test-student' | 'nameless' | 'unreadable' | 'too-long' | 'duplicate';
@@ -53,8 +53,8 @@ export interface Roster {
 }
 
 const ROWS_SHOWN = 3;
-/** Leaves room for titles, repeated headings and duplicates. */
-const MOST_ROWS = 5 * MOST_NAMES;
+/** A workbook may have thousands of sheets. The user can still choose a later one. */
+const SHEETS_COMPARED = 20;
 
 /** `chosen`: the roles that the user chose, by column. The other roles are guessed. */
 export function parseRoster(text: string, chosen: ReadonlyMap<number, Role> = new Map()): Roster {
@@ -89,7 +89,7 @@ export function parseRoster(text: string, chosen: ReadonlyMap<number, Role> = ne
 /** The index of the sheet to show first: the one with most students, among those with known headings if there are any. */
 export function likeliestSheet(sheets: readonly { readonly text: string }[]): number {
   if (sheets.length === 1) return 0;
-  const scores = sheets.map(({ text }) => {
+  const scores = sheets.slice(0, SHEETS_COMPARED).map(({ text }) => {
     const { head, students } = parseRoster(text);
     return students.length + (headingsIn(head ?? []) > 1 ? MOST_ROWS : 0);
   });
