@@ -14,8 +14,6 @@ const STUDENTS = Number(process.argv[2] ?? 400);
 const WEEKS = Number(process.argv[3] ?? 15);
 /** The other classes shrink with the term's. */
 const scaled = (students: number): number => Math.max(1, Math.round((students * STUDENTS) / 400));
-/** Spreads the requests so finely that the server's 80 ms between views combines no more of them than in a real class. */
-const FINE_SLICES = 20;
 /** Part of any game: a move came just after the game ended or the messenger arrived, or a seat was still being stored. */
 const RACES = ['act after-end', 'act no-messenger', 'enter moved'];
 
@@ -34,7 +32,7 @@ const ratio = (large: Opening, small: Opening): Opening => ({
 });
 
 async function teachWeeks(students: number, weeks: number) {
-  const term = new SimulatedTerm(students);
+  const term = new SimulatedTerm(students, 'coarse');
   const openings: Opening[] = [];
   await term.open();
   for (let week = 1; week <= weeks; week += 1) {
@@ -79,7 +77,7 @@ async function bytesOf(messages: readonly Message[]) {
 }
 
 async function watchMeeting(students: number): ReturnType<typeof bytesOf> {
-  const term = new SimulatedTerm(students, FINE_SLICES);
+  const term = new SimulatedTerm(students, 'fine');
   await term.open();
   await term.meet();
   return bytesOf(term.desk.received);

@@ -18,8 +18,22 @@ import type { LogFrame } from '../../shared/wire/wire.ts';
 import { InProcessServer } from './in-process-server.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
 
-/** The time that a student takes for a move or an answer, in milliseconds. */
-const PACE = [8000, 25_000] as const;
+interface Rhythm {
+  /** The clock's step, in milliseconds. */
+  readonly step: number;
+  /** Each student looks at their page once in this many steps. */
+  readonly every: number;
+  /** They look at different steps, instead of all at once. */
+  readonly isSpread: boolean;
+  /** Milliseconds of thought for a move or an answer. With the wait for the next look, it takes about 18 seconds. */
+  readonly pace: readonly [number, number];
+}
+
+/** `fine` causes about as many views as a real class. `coarse` causes the same log with fewer views, so it is faster. */
+const RHYTHMS = {
+  fine: { step: 100, every: 10, isSpread: true, pace: [8000, 25_000] },
+  coarse: { step: 1000, every: 5, isSpread: false, pace: [2000, 19_000] },
+} as const satisfies Record<string, Rhythm>;
 /** Half of the students understand, and the others have one misconception each. Nobody is idle. */
 const HABITS: readonly Habit[] = CONCEPTS.flatMap((concept) => ['correct', concept] as const);
 const QUESTIONS_PER_DISCUSSION = 2;
@@ -39,16 +53,16 @@ export class SimulatedTerm {
   readonly server: InProcessServer;
   readonly #seed: string;
   readonly #names: readonly string[];
-  readonly #slices: number;
+  readonly #rhythm: Rhythm;
   #code = '';
   #desk: SimulatedDashboard | null = null;
   #pages: Page[] = [];
   #commands = 0;
+  #steps = 0;
 
-  /** Each second is cut into `slices`, and the students' requests are spread over them. */
-  constructor(students: number, slices = 1) {
+  constructor(students: number, rhythm: keyof typeof RHYTHMS) {
     this.#seed = `term of ${students}`;
-    this.#slices = slices;
+    this.#rhythm = RHYTHMS[rhythm];
     this.#names = Array.from({ length: students }, (_, i) => `Simulated Student ${i + 1}`);
     this.server = new InProcessServer(this.#seed);
   }
@@ -165,7 +179,7 @@ export class SimulatedTerm {
       const from = this.server.clock.now() + dice.below(1000 * seconds);
       const student = new SimulatedStudent(this.server.connect() as StudentSocket, {
         ...{ code: this.#code, name, token: this.#tokenOf(name), habit: HABITS[i % HABITS.length] ?? 'correct' },
-        ...{ seed: `${this.#seed} ${occasion} ${name}`, pace: () => PACE },
+        ...{ seed: `${this.#seed} ${occasion} ${name}`, pace: () => this.#rhythm.pace },
       });
       return { tick: async (now) => (now < from ? undefined : student.tick(now)) };
     });
@@ -176,6 +190,7 @@ export class SimulatedTerm {
     const line = this.server.connect();
     const token = this.#tokenOf(`${name} ${assignment}`);
     const dice = new Dice(token);
+    const [least, most] = this.#rhythm.pace;
     let view: PlayerView | null = null;
     let due = this.server.clock.now() + dice.below(60_000);
     const see = (frame: LogFrame | null): void => {
@@ -194,7 +209,7 @@ export class SimulatedTerm {
     };
     const tick = async (now: number): Promise<void> => {
       if (now < due || view?.ended === true) return;
-      due = now + PACE[0] + dice.below(PACE[1] - PACE[0]);
+      due = now + least + dice.below(most - least);
       if (view === null) return begin();
       const { cue } = view;
       const option = questionAt(view)?.key;
@@ -218,13 +233,15 @@ export class SimulatedTerm {
 
   async #pass(seconds: number, isWatched = true): Promise<void> {
     const { clock } = this.server;
-    for (let slice = 0; slice < seconds * this.#slices; slice += 1) {
-      clock.advance(1000 / this.#slices);
+    const { step, every, isSpread } = this.#rhythm;
+    for (let left = 1000 * seconds; left > 0; left -= step) {
+      clock.advance(step);
       await this.server.settle();
+      this.#steps += 1;
+      const looking = this.#pages.filter((_, i) => (this.#steps + (isSpread ? i : 0)) % every === 0);
       // A request that a rate limit has queued is answered only after more time has passed, so none is awaited.
-      for (let i = slice % this.#slices; i < this.#pages.length; i += this.#slices)
-        void this.#pages[i]?.tick(clock.now());
-      await this.server.settle();
+      for (const page of looking) void page.tick(clock.now());
+      if (looking.length > 0) await this.server.settle();
       if (isWatched) await this.desk.refetch(clock.now());
     }
   }

@@ -12,10 +12,13 @@ export function blueprint(concepts: readonly Concept[], size: number, turn: numb
   const core = concepts.filter(isCore);
   const others = concepts.filter((concept) => !isCore(concept));
   const othersBefore = (round: number): number => Math.round((round * others.length) / CORE_WEIGHT);
-  const rounds = Array.from({ length: size * CORE_WEIGHT }, (_, i) => {
-    const [from, to] = [othersBefore(turn + i), othersBefore(turn + i + 1)];
-    return [...core, ...Array.from({ length: to - from }, (_, k) => others[(from + k) % others.length] ?? [])].flat();
-  });
+  const rounds = Array.from(
+    { length: core.length > 0 ? Math.ceil(size / core.length) : size * CORE_WEIGHT },
+    (_, i) => {
+      const [from, to] = [othersBefore(turn + i), othersBefore(turn + i + 1)];
+      return [...core, ...Array.from({ length: to - from }, (_, k) => others[(from + k) % others.length] ?? [])].flat();
+    },
+  );
   return rounds.flat().slice(0, size);
 }
 

@@ -38,11 +38,6 @@ const TALLIES = memo<Tally>();
 
 export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const { code, state, unreadable, names, presence, claims, keeping, stalled } = classroom;
-  const students = [...state.students].map(([student, { place }]) => ({
-    student,
-    ...names.participant(student),
-    place,
-  }));
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
   return {
     role: 'instructor',
@@ -56,12 +51,15 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     round: state.round,
     locked: state.locked,
     settings: state.settings,
-    students: students.map((one) => ({
-      ...one,
-      listed: Boolean(names.recordOf(one.student)?.listed),
-      ...presence.whereabouts(one.student),
-      ...presence.stuckOn(one.student),
-    })),
+    // Every change rebuilds this list, and `assign` is several times faster than a spread.
+    students: [...state.students].map(([student, { place }]) =>
+      Object.assign(
+        { student, place, listed: Boolean(names.recordOf(student)?.listed) },
+        names.participant(student),
+        presence.whereabouts(student),
+        presence.stuckOn(student),
+      ),
+    ),
     claims: claims.waiting.map(({ whose, ...claim }) => ({ ...claim, student: whose })),
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
