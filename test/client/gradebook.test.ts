@@ -26,7 +26,10 @@ async function open(gradebook = TERM, only?: Scope) {
   const answers: Record<string, object> = {
     gradebook: { gradebook },
     marks: { marks: { s1: marksOf(ANN) }, counted: { 'r-Ann': 's1' }, legacy: false, sessions: [] },
-    evidence: { evidence: ANN.evidence.map((one) => ({ ...one, outcome: outcomeOf(one), misconception: null })) },
+    evidence: {
+      marks: marksOf(ANN),
+      evidence: ANN.evidence.map((one) => ({ ...one, outcome: outcomeOf(one), misconception: null })),
+    },
   };
   request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
   const { rerender, unmount } = render(Gradebook, { model, view, only });

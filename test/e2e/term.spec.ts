@@ -85,10 +85,10 @@ test('two meetings and a homework, from the home page to the gradebook', async (
 
   await test.step('the instructor excuses Ada by keyboard, and the export agrees', async () => {
     await page.getByRole('button', { name: 'Absent', exact: true }).press('Enter');
-    await page.getByLabel(/^Excuse/).check();
+    await page.getByRole('checkbox', { name: /^Excuse/ }).check();
     await page.setViewportSize(PHONE.viewport);
     await look(page, 'term-cell', 'phone');
-    await page.getByLabel(/^Note/).press('Enter');
+    await page.getByLabel(/^Note \(/).press('Enter');
     await expect(page.getByRole('button', { name: 'Excused' })).toBeFocused();
     await look(page, 'term-gradebook', 'phone');
     await instructor.button('Export grades').click();

@@ -128,6 +128,8 @@
       {:else if reply.evidence.length === 0}
         <p class="quiet">{m.book_no_evidence()}</p>
       {:else}
+        {@const { graded } = reply.marks}
+        {#if concept === undefined && graded !== undefined && graded.size > 0}<p>{m.book_graded(graded)}</p>{/if}
         <EvidenceList evidence={reply.evidence.filter((one) => concept === undefined || one.concept === concept)} />
       {/if}
     {/await}

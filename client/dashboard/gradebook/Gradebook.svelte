@@ -53,7 +53,6 @@
   );
   const sorted = $derived(book?.rows.toSorted(byName) ?? []);
   const rows = $derived(filter === '' ? sorted : sorted.filter((row) => fitsSearch(row, filter)));
-  const unlisted = $derived(sorted.filter((row) => row.unlisted !== undefined).length);
   const isInCard = untrack(() => only !== undefined && 'assignment' in only);
 
   /** The pressed button disappears, so the focus moves to its counterpart. */
@@ -127,7 +126,6 @@
         </label>
       {/if}
     </div>
-    {#if unlisted > 0}<p class="small fault-text">{m.book_unlisted({ count: unlisted })}</p>{/if}
     <p class="small no-gap" role="status">{filter === '' ? '' : m.book_found({ count: rows.length })}</p>
     {#if opened}
       {#key opened.id}

@@ -119,6 +119,8 @@
   }
   table :global(:where(th, td)) {
     padding: 0;
+  }
+  table :global(th) {
     font-weight: 400;
   }
   table :global(td) {
