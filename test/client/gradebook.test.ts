@@ -5,7 +5,7 @@ import { language } from '../../client/i18n/language.svelte.ts';
 import type { Evidence, Scope } from '../../shared/class/evidence.ts';
 import { marksOf, outcomeOf } from '../../shared/class/marks.ts';
 import { deskView, fakeModel } from './support/dashboard.ts';
-import { bookOf, row, TERM } from './support/gradebook.ts';
+import { bookOf, meeting, row, TERM } from './support/gradebook.ts';
 import { begin, end, press, saved } from './support/sessions-board.ts';
 
 afterEach(end);
@@ -70,6 +70,19 @@ test('it is one tab stop, the arrow keys move through it, and a filter finds nam
     expect(table().map(([name]) => name)).toEqual(['Student', 'Ann 0012']);
   }
   expect(document.querySelectorAll('table [tabindex="0"]')).toHaveLength(1);
+});
+
+test('a large class is shown a hundred at a time, and the filter searches all of it', async () => {
+  await open(
+    bookOf(
+      Array.from({ length: 102 }, (_, i) => row(`No ${i + 1}`)),
+      [meeting(1)],
+    ),
+  );
+  await tick('101–102');
+  expect(table().map(([name]) => name)).toEqual(['Student', 'No 101', 'No 102']);
+  await type('Find a student', '77');
+  expect(table().map(([name]) => name)).toEqual(['Student', 'No 77']);
 });
 
 test('a heading opens its column by concept, with the evidence, practice, and the choice to leave it out', async () => {

@@ -198,6 +198,10 @@
   input[type='search'] {
     width: 11rem;
   }
+  input::placeholder {
+    color: var(--ink-3);
+    font-weight: 400;
+  }
   th .column {
     padding: 0;
     white-space: nowrap;

@@ -4,6 +4,7 @@
   import { identifiersOf } from '../../../shared/class/roster.ts';
   import { keyOf } from '../../browser/keyboard.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import Choice from '../../parts/Choice.svelte';
   import PersonName from '../../room/PersonName.svelte';
 
   /**
@@ -26,6 +27,14 @@
     ...{ PageUp: [-15, 0], PageDown: [15, 0], Home: [0, -Infinity], End: [0, Infinity] },
   };
 
+  /** With 400 students and 30 columns at once, filtering or opening a dialog takes seconds on a slow machine. */
+  const PAGE = 100;
+
+  let chosenPage = $state(0);
+  const starts = $derived(rows.flatMap((_, i) => (i % PAGE === 0 ? [i] : [])));
+  const start = $derived(starts[chosenPage] ?? 0);
+  const shown = $derived(rows.slice(start, start + PAGE));
+
   let table: HTMLTableElement;
   /** Set by hand, so that a key press doesn't update thousands of cells. */
   let tabStop: HTMLElement | null = null;
@@ -38,7 +47,7 @@
   }
 
   $effect(() => {
-    void rows;
+    void shown;
     if (tabStop?.isConnected !== true) makeTabStop(table.querySelector('button'));
   });
 
@@ -58,6 +67,16 @@
   }
 </script>
 
+{#if starts.length > 1}
+  <Choice
+    inline
+    legend={m.book_rows()}
+    options={starts.map((first, page) => ({
+      ...{ label: `${first + 1}–${Math.min(first + PAGE, rows.length)}`, hint: null, chosen: first === start },
+      choose: () => (chosenPage = page),
+    }))}
+  />
+{/if}
 <div class="scrolls">
   <table
     role="grid"
@@ -73,7 +92,7 @@
       </tr>
     </thead>
     <tbody>
-      {#each rows as row (row.record)}
+      {#each shown as row (row.record)}
         <tr>
           <th scope="row">
             <button tabindex="-1" onclick={() => onstudent(row)}>
