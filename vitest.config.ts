@@ -23,7 +23,7 @@ export default defineConfig({
     hookTimeout: LONGEST_MS,
     // By default one core is left idle: of two that is half.
     maxWorkers: '100%',
-    sequence: { groupOrder: 1 },
+    sequence: { groupOrder: 2 },
     projects: [
       {
         extends: true,
@@ -44,8 +44,8 @@ export default defineConfig({
           name: 'server',
           environment: 'node',
           include: APART,
-          // They wait much, so they run while the browser tests use the cores.
-          sequence: { groupOrder: 2 },
+          // They wait much, so they come first, while the browser tests use the cores.
+          sequence: { groupOrder: 1 },
           maxWorkers: 3,
           isolate: false,
           globalSetup: 'test/support/postgres-end.ts',

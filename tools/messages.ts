@@ -3,7 +3,7 @@
  * that the compiler finds a wrong key, a missing parameter, or a plural that isn't given a number. It also writes
  * the messages and lesson texts that read differently in the textbook's words.
  */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import compile from 'icu-minify/compile';
 import { EXEMPT, inTextbookWords, protocolOfMessage } from '../messages/textbook/rewrite.ts';
@@ -86,7 +86,11 @@ function textbookWording(language: Language): object {
 
 export function compileMessages(): void {
   mkdirSync(FOLDER, { recursive: true });
-  const write = (name: string, text: string): void => writeFileSync(path.join(FOLDER, name), text);
+  const write = (name: string, text: string): void => {
+    const file = path.join(FOLDER, name);
+    // Another script may be reading the file.
+    if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text);
+  };
   for (const language of ['en', 'zh'] as const) {
     write(`${language}.json`, JSON.stringify(Object.fromEntries(entriesOf(language).map(compileEntry))));
   }

@@ -213,9 +213,7 @@ function carriedOut(state: ClassState, commands: readonly ClassCommand[], contex
 
 function assign(state: ClassState, command: Extract<ClassCommand, { type: 'assign' }>): ClassDecision {
   const homework =
-    'task' in command
-      ? ({ task: command.task, uniform: true } as const)
-      : lessonToAssign(state, command);
+    'task' in command ? ({ task: command.task, uniform: true } as const) : lessonToAssign(state, command);
   if (homework === null) return refuse('unknown-lesson');
   const assignment = state.assignments.length + 1;
   const kept = state.assignments.filter(({ gone }) => !gone).length;
