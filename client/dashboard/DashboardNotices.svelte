@@ -5,7 +5,6 @@
   import Notice from '../room/Notice.svelte';
   import NoticeBoard from '../room/NoticeBoard.svelte';
   import RefusalNotice from '../room/RefusalNotice.svelte';
-  import LimitWarnings from './LimitWarnings.svelte';
   import type { DashboardRequests } from './requests.svelte.ts';
   import { listed } from '../words/text.ts';
 
@@ -35,6 +34,5 @@
         : m.class_unreadable({ numbers: listed(unreadable) })}
     </Notice>
   {/if}
-  <LimitWarnings warnings={view?.warnings ?? []} />
   {#if refusal !== null}<RefusalNotice {refusal} onclose={close} />{/if}
 </NoticeBoard>

@@ -21,17 +21,19 @@
   let dismissed = $state.raw<readonly string[]>([]);
 </script>
 
-{#each warnings.filter((one) => !dismissed.includes(keyOf(one))) as warning (keyOf(warning))}
-  <Notice icon="warn">
-    {SENTENCES[warning.limit]({ assignment: 0, ...warning })}
-    {#snippet action()}
-      <button
-        class="button plain square"
-        aria-label={m.room_refusal_close()}
-        onclick={() => (dismissed = [...dismissed, keyOf(warning)])}
-      >
-        <Icon name="close" />
-      </button>
-    {/snippet}
-  </Notice>
-{/each}
+<div class="screen-only" role="status">
+  {#each warnings.filter((one) => !dismissed.includes(keyOf(one))) as warning (keyOf(warning))}
+    <Notice icon="warn">
+      {SENTENCES[warning.limit]({ assignment: 0, ...warning })}
+      {#snippet action()}
+        <button
+          class="button plain square"
+          aria-label={m.room_refusal_close()}
+          onclick={() => (dismissed = [...dismissed, keyOf(warning)])}
+        >
+          <Icon name="close" />
+        </button>
+      {/snippet}
+    </Notice>
+  {/each}
+</div>

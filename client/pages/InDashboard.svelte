@@ -14,6 +14,7 @@
   import { startOf } from '../net/debrief-follow.svelte.ts';
   import RoomNote from '../parts/RoomNote.svelte';
   import { DashboardRequests } from '../dashboard/requests.svelte.ts';
+  import LimitWarnings from '../dashboard/LimitWarnings.svelte';
   import DashboardNotices from '../dashboard/DashboardNotices.svelte';
   import DashboardTabs from '../dashboard/DashboardTabs.svelte';
   import type { Tab } from '../dashboard/tabs.ts';
@@ -166,6 +167,7 @@
                 />{/snippet}
             </Later>
           {/if}
+          <LimitWarnings warnings={view.warnings} />
           <ClaimList {view} {requests} />
           <RecordNotices {model} {view} />
           {#if debrief !== null && line !== undefined}

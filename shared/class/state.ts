@@ -7,9 +7,10 @@ import { evolveDepartures } from './departures.ts';
 import { evolveDiscussions, type Discussion } from './discussion.ts';
 import { evolvePortfolio, type Portfolio } from './evidence.ts';
 import { legacyGrades } from './legacy-grades.ts';
-import { evolveMarking, NO_MARKING, withGameToMark, type Marking } from './marking.ts';
+import { evolveMarking, NO_MARKING, type Marking } from './marking.ts';
 import { evolveMeetings, NO_TERM, type Term } from './meetings.ts';
 import { withEntry, withoutEntry } from './persistent-map.ts';
+import { evolveGames, withoutExpired } from './played-games.ts';
 import { FIRST_PLAN, SLIDES, type Plan } from './plan.ts';
 import type { MissionSet } from './missions.ts';
 import { evolveSheets, NO_SHEETS, type Sheets } from './progress-sheets.ts';
@@ -20,9 +21,6 @@ import type { ClassEvent, ClassSettings, GradedGuess, Moment, SeatPlace, Student
 import { seatsIn } from './seating.ts';
 
 export const CLASS_DEFAULTS: ClassSettings = { room: ROOM_DEFAULTS, leftovers: 'bots' };
-
-/** How many of the games that retention has deleted stay listed. */
-const LISTED_GONE = 100;
 
 export interface Enrolled {
   /** The hash of the student's token. */
@@ -257,28 +255,10 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       return { ...state, missions: withEntry(state.missions, event.room, event) };
     case 'round':
       return { ...state, round: event.round };
-    case 'played': {
-      const { room, session, at = null, lesson = null } = event;
-      const assignment = state.attempts.get(room)?.assignment;
-      const of = assignment === undefined ? {} : { assignment };
-      const game: Played = { round: state.round, room, session, at, lesson, gone: false, ...of };
-      const marking = withGameToMark(state.marking, session, event.scope);
-      return { ...state, marking, played: state.played.concat(game), attempts: withAttempt(state, room, { session }) };
-    }
-    case 'erased': {
-      const { session, due = false } = event;
-      // Games deleted by hand vanish from the list. Games deleted by age stay in it, marked as gone.
-      const index = state.played.findIndex((one) => one.session === session);
-      const game = state.played[index];
-      const played = game ? state.played.toSpliced(index, 1, ...(due ? [{ ...game, gone: true }] : [])) : state.played;
-      // Deleting a record by hand also deletes its attempt and result.
-      const attempts = due
-        ? state.attempts
-        : new Map([...state.attempts].filter(([, attempt]) => attempt.session !== session));
-      const stays = (room: string) => attempts.has(room) || !state.attempts.has(room);
-      const members = due ? state.members : new Map([...state.members].filter(([room]) => stays(room)));
-      return { ...state, played, attempts, members };
-    }
+    case 'played':
+    case 'scored':
+    case 'erased':
+      return evolveGames(state, event);
     case 'lesson-kept':
       return { ...state, lessons: withEntry(state.lessons, event.lesson.id, event.lesson) };
     case 'lesson-dropped':
@@ -307,12 +287,6 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'warmed-up':
     case 'solution-shown':
       return { ...state, warmUp: evolveWarmUp(state.warmUp, event) };
-    case 'scored':
-      return {
-        ...state,
-        attempts: withAttempt(state, event.room, { result: event.result }),
-        unscored: withoutEntry(state.unscored, event.room),
-      };
     case 'observed':
     case 'participated':
       // A game may end after one of its players was deleted.
@@ -374,15 +348,6 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
   }
 }
 
-/** Every dashboard is sent the list of games, so it must not grow all term. An earlier release's games decide its grades. */
-function withoutExpired(state: ClassState): ClassState {
-  const gone = state.played.filter(({ session, gone }) => gone && state.marking.games.has(session));
-  const old = new Map(gone.slice(0, -LISTED_GONE).map(({ session, room }) => [session, room]));
-  if (old.size === 0) return state;
-  const played = state.played.filter(({ session }) => !old.has(session));
-  return { ...state, played, expired: new Map([...state.expired, ...old]) };
-}
-
 /** Students on the seats of removed armies go back to waiting. */
 function seatedIn(students: ClassState['students'], room: RoomSettings): ClassState['students'] {
   return new Map(
@@ -402,11 +367,6 @@ function withAssignment(
 ): ClassState {
   const assignments = state.assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one));
   return { ...state, assignments };
-}
-
-function withAttempt({ attempts }: ClassState, room: string, change: Partial<Attempt>): ClassState['attempts'] {
-  const attempt = attempts.get(room);
-  return attempt === undefined ? attempts : withEntry(attempts, room, { ...attempt, ...change });
 }
 
 function askOf({ students }: ClassState, event: Extract<ClassEvent, { type: 'frozen' }>): Ask {
