@@ -15,11 +15,10 @@ import type {
   OpenHomework,
   WorksheetResult,
 } from '../../wire/class-view.ts';
-import type { ClassNames } from './class-names.ts';
 
 interface NamedClass {
   readonly state: ClassState;
-  readonly names: ClassNames;
+  readonly names: { readonly participant: (who: string) => Pick<AttemptView, 'name' | 'record' | 'key'> };
 }
 
 const VIEWS = memo<AssignmentView>();
