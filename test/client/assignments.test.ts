@@ -7,7 +7,7 @@ import {
   mistakesIn,
   peopleDone,
   withStudents,
-} from '../../client/dashboard/lessons/best-attempts.ts';
+} from '../../client/dashboard/gradebook/best-attempts.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 import type { LessonAssignmentView, AttemptView } from '../../shared/wire/class-view.ts';
 

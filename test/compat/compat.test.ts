@@ -9,7 +9,7 @@ import { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
 import { byAlias } from '../../client/dashboard/gradebook/students.ts';
 import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
 import { sheetsCsv } from '../../client/dashboard/lessons/sheets-csv.ts';
-import { peopleDone, withStudents } from '../../client/dashboard/lessons/best-attempts.ts';
+import { peopleDone, withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
 import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import { progressIn } from '../../client/lessons/stored-progress.ts';
 import { configFrom } from '../../server/config.ts';

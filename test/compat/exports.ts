@@ -3,7 +3,7 @@ import type { fetchDetails } from '../../client/dashboard/gradebook/column-detai
 import type { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
 import type { byAlias } from '../../client/dashboard/gradebook/students.ts';
 import type { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
-import type { withStudents } from '../../client/dashboard/lessons/best-attempts.ts';
+import type { withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
 import type { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import type { actRows } from '../../shared/class/acts-spreadsheet.ts';
 import type { countedColumns } from '../../shared/class/gradebook.ts';

@@ -15,7 +15,7 @@
   import { deadlineWords } from '../../words/dates.ts';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import DeadlineField from '../lessons/DeadlineField.svelte';
+  import DeadlineField from '../DeadlineField.svelte';
   import AssignPractice from './AssignPractice.svelte';
   import { scopeOf } from './column-details.ts';
   import { cellWords, columnWords } from '../../words/gradebook.ts';

@@ -10,7 +10,7 @@ import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { MarksView } from '../../../shared/wire/marks-view.ts';
 import type { Connection } from '../../net/connection.svelte.ts';
 import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
-import { bestAttempts } from '../lessons/best-attempts.ts';
+import { bestAttempts } from './best-attempts.ts';
 import type { Details } from './grade-files.ts';
 
 type Request = Connection['request'];

@@ -14,7 +14,7 @@
   import { taskWords } from '../../words/homework.ts';
   import { puzzleTitle } from '../../words/puzzles.ts';
   import { conceptWords } from '../../questions/words.ts';
-  import DeadlineField from './DeadlineField.svelte';
+  import DeadlineField from '../DeadlineField.svelte';
   import { choicesOf } from './lesson-choices.ts';
   import LessonOptions from './LessonOptions.svelte';
   import TaskChoice from './TaskChoice.svelte';

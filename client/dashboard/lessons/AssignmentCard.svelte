@@ -18,7 +18,7 @@
   import AssignmentLink from './AssignmentLink.svelte';
   import DeadlineDialog from './DeadlineDialog.svelte';
   import AttemptTable from './AttemptTable.svelte';
-  import { mistakesIn, ownerOf, peopleDone, withStudents } from './best-attempts.ts';
+  import { mistakesIn, ownerOf, peopleDone, withStudents } from '../gradebook/best-attempts.ts';
 
   interface Props {
     model: ClassModel;

@@ -9,7 +9,7 @@
   import { formatGameTime } from '../../words/events.ts';
   import PersonName from '../../room/PersonName.svelte';
   import { withIdentifier } from '../../words/identities.ts';
-  import { bestAttempts, byPerson, ownerOf, type Attempt } from './best-attempts.ts';
+  import { bestAttempts, byPerson, ownerOf, type Attempt } from '../gradebook/best-attempts.ts';
   import { protocolOfLesson } from '../../../shared/course/lesson-outlines.ts';
   import { classPart } from '../../class/load-parts.ts';
   import { replaysHere } from '../../class/replays.ts';

@@ -4,7 +4,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Dialog from '../../parts/Dialog.svelte';
   import { refusalWords } from '../../words/refusals.ts';
-  import DeadlineField from './DeadlineField.svelte';
+  import DeadlineField from '../DeadlineField.svelte';
 
   /** Sets, changes or removes the deadline of an assignment that students already have. */
   interface Props {

@@ -3,7 +3,7 @@ import type { Goal } from '../../../shared/lessons/lesson.ts';
 import type { LessonAssignmentView, AttemptView } from '../../../shared/wire/class-view.ts';
 import { csvText } from '../csv-text.ts';
 import { identifierCells, identifierColumns } from '../gradebook/students.ts';
-import { bestAttempts, type Attempt } from './best-attempts.ts';
+import { bestAttempts, type Attempt } from '../gradebook/best-attempts.ts';
 
 const COLUMNS = [
   ...['assignment', 'title', 'lesson', 'person', 'name', 'attempt', 'best', 'seat', 'begun', 'ended', 'seconds'],

@@ -1,8 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { m } from '../../i18n/generated/messages.js';
-  import TextField from '../../parts/TextField.svelte';
-  import { zoneWords } from '../../words/dates.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import TextField from '../parts/TextField.svelte';
+  import { zoneWords } from '../words/dates.ts';
 
   /** An optional deadline, entered in the browser's time zone. Times are milliseconds since 1970. */
   interface Props {

@@ -2,7 +2,7 @@
 import { isBetter } from '../../../shared/class/grade.ts';
 import type { RuleId } from '../../../shared/protocols.ts';
 import type { LessonAssignmentView, AttemptView } from '../../../shared/wire/class-view.ts';
-import type { Students } from '../gradebook/students.ts';
+import type { Students } from './students.ts';
 
 /** An attempt with its student's record, which may hold the attempts of several pseudonyms. */
 export type Attempt = AttemptView & { readonly student?: ReturnType<Students['get']> };
