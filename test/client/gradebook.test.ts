@@ -192,7 +192,7 @@ describe('the export dialog', () => {
     await open(TERM, { assignment: 1 });
     await press('Export grades');
     await tick('Canvas');
-    await language.choose('zh');
+    language.choose('zh');
     await screen.findByText('下载 CSV');
     expect(await download('下载 CSV')).toEqual([
       'assignment-1-canvas.csv',

@@ -40,7 +40,7 @@
   const stored = untrack(() => cellAt(column).adjustment);
   const work = untrack(() => withRetry(() => model.request('evidence', { scope: scopeOf(column), who: row.record })));
 
-  let typed = $state({
+  const typed = $state({
     understanding: String(stored.understanding ?? ''),
     participation: String(stored.participation ?? ''),
   });

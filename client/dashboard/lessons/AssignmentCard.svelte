@@ -132,7 +132,7 @@
         class="button"
         aria-label={about(m.assign_csv())}
         onclick={() =>
-          saveFile(`assignment-${number}.csv`, attemptsCsv(assignment, attempts ?? [], !nameless), FILE_TYPES.csv)}
+          saveFile(`assignment-${number}.csv`, attemptsCsv(assignment, attempts, !nameless), FILE_TYPES.csv)}
       >
         <Icon name="save" />{m.assign_csv()}
       </button>
