@@ -7,6 +7,7 @@
 import { constants, createDeflateRaw } from 'node:zlib';
 import { COMPRESSION } from '../server/socket/batching-websocket.ts';
 import { loadAllProtocols } from '../shared/protocols.ts';
+import type { FrozenClass } from './support/frozen-class.ts';
 import type { Message } from './support/in-process-server.ts';
 import { SimulatedTerm } from './support/simulated-term.ts';
 
@@ -17,41 +18,54 @@ const scaled = (students: number): number => Math.max(1, Math.round((students * 
 /** Part of any game: a move came just after the game ended or the messenger arrived, or a seat was still being stored. */
 const RACES = ['act after-end', 'act no-messenger', 'enter moved'];
 
-/** CPU milliseconds to open a class at the end of a meeting, and after its homework once the next has been prepared. */
-interface Opening {
-  readonly atEnd: number;
-  readonly prepared: number;
+const OPENINGS = 25;
+
+/** A class at the end of a meeting, and after its homework once the next meeting has been prepared. */
+interface Week {
+  readonly atEnd: FrozenClass;
+  readonly prepared: FrozenClass;
 }
 
 const rounded = (number: number): number => Number(number.toFixed(2));
 const sum = (numbers: Iterable<number>): number => [...numbers].reduce((all, one) => all + one, 0);
 const megabytes = (bytes: number): number => rounded(bytes / 1e6);
-const ratio = (large: Opening, small: Opening): Opening => ({
-  atEnd: rounded(large.atEnd / small.atEnd),
-  prepared: rounded(large.prepared / small.prepared),
-});
 
 async function teachWeeks(students: number, weeks: number) {
   const term = new SimulatedTerm(students, 'coarse');
-  const openings: Opening[] = [];
+  const frozen: Week[] = [];
   await term.open();
   for (let week = 1; week <= weeks; week += 1) {
     const began = performance.now();
     await term.meet();
-    const atEnd = await term.timeOpening();
+    const atEnd = week === 1 || week === weeks ? await term.freeze() : null;
     await term.doHomework();
     await term.nextWeek();
-    const prepared = await term.timeOpening();
-    openings.push({ atEnd, prepared });
-    console.log(
-      `${students} students, week ${week}: log ${megabytes(await term.logSize())} MB,`,
-      `opens in ${rounded(atEnd)} ms at the end and ${rounded(prepared)} ms when prepared`,
-      `(simulated in ${Math.round((performance.now() - began) / 1000)} s)`,
-    );
+    if (atEnd !== null) frozen.push({ atEnd, prepared: await term.freeze() });
+    const [size, seconds] = [megabytes(await term.logSize()), Math.round((performance.now() - began) / 1000)];
+    console.log(`${students} students, week ${week}: the log has ${size} MB (simulated in ${seconds} s)`);
   }
-  const [first, last] = [openings[0], openings.at(-1)];
+  const [first, last] = [frozen[0], frozen.at(-1)];
   if (first === undefined || last === undefined) throw new Error('A term has at least one week.');
   return { term, first, last };
+}
+
+/** The classes take turns, so that changes in the machine's speed affect them equally. Each one's best time counts. */
+async function compareOpenings(title: string, large: Week, small: Week): Promise<number> {
+  const rows: Record<string, { largerMs: number; smallerMs: number; ratio: number }> = {};
+  for (const when of ['atEnd', 'prepared'] as const) {
+    let [larger, smaller] = [Infinity, Infinity];
+    for (let i = 0; i < OPENINGS; i += 1) {
+      larger = Math.min(larger, await large[when].timeOpening());
+      smaller = Math.min(smaller, await small[when].timeOpening());
+    }
+    rows[`${title}, ${when}`] = {
+      largerMs: rounded(larger),
+      smallerMs: rounded(smaller),
+      ratio: rounded(larger / smaller),
+    };
+  }
+  console.table(rows);
+  return Math.max(...Object.values(rows).map(({ ratio }) => ratio));
 }
 
 /** The bytes of these messages by kind, before compression and as the server's WebSocket sends them. */
@@ -108,10 +122,10 @@ console.table(
 );
 const large = (await teachWeeks(scaled(300), 1)).last;
 const small = (await teachWeeks(scaled(30), 1)).last;
+const openByStudents = await compareOpenings('by students', large, small);
 const { term, first, last } = await teachWeeks(STUDENTS, WEEKS);
 const full = await fullRows(term);
-const [byStudents, byMeetings] = [ratio(large, small), ratio(last, first)];
-console.table({ byStudents, byMeetings });
+const openByMeetings = await compareOpenings('by meetings', last, first);
 const { refusals } = term.server;
 if (refusals.size > 0) console.table(Object.fromEntries(refusals));
 const races = sum(RACES.map((race) => refusals.get(race) ?? 0));
@@ -122,8 +136,8 @@ console.log(
     fullRows: full,
     refused: sum(refusals.values()) - races,
     races,
-    openByStudents: Math.max(byStudents.atEnd, byStudents.prepared),
-    openByMeetings: Math.max(byMeetings.atEnd, byMeetings.prepared),
+    openByStudents,
+    openByMeetings,
     dashboardMB: megabytes(sum([...received.values()].map(({ sent }) => sent))),
     dashboardJsonMB: megabytes(sum([...received.values()].map(({ json }) => json))),
     classJsonMB: megabytes(sum(['enterClass', 'class'].map((kind) => received.get(kind)?.json ?? 0))),

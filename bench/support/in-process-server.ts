@@ -17,6 +17,7 @@ import { Dice } from '../../shared/game/dice.ts';
 import { jsonOf } from '../../shared/host/base/json-text.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
+import type { Store } from '../../shared/host/base/store.ts';
 import { roomStream } from '../../shared/host/base/stream-names.ts';
 import { createHost, type Host } from '../../shared/host/host.ts';
 import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
@@ -98,14 +99,15 @@ function count(counts: Map<string, number>, key: string): void {
 export class InProcessServer {
   readonly clock = fakeClock();
   readonly wallTime = (): number => TERM_BEGINS + this.clock.now();
-  readonly store = memoryStore(this.wallTime);
+  readonly store: Store;
   /** How often each request was refused with each code, as in `act no-game`. */
   readonly refusals = new Map<string, number>();
   readonly #dice: Dice;
   #lines: Line[] = [];
   #running: { readonly host: Host; readonly deps: SessionDeps };
 
-  constructor(seed: string) {
+  constructor(seed: string, store?: Store) {
+    this.store = store ?? memoryStore(this.wallTime);
     this.#dice = new Dice(`${seed} server`);
     this.#running = this.#start();
   }

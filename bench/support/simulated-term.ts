@@ -15,6 +15,7 @@ import type { Habit } from '../../shared/simulation/habits.ts';
 import { SimulatedStudent, type StudentSocket } from '../../shared/simulation/student.ts';
 import type { Requests } from '../../shared/wire/schemas.ts';
 import type { LogFrame } from '../../shared/wire/wire.ts';
+import { frozenClass, type FrozenClass } from './frozen-class.ts';
 import { InProcessServer } from './in-process-server.ts';
 import { SimulatedDashboard } from './simulated-dashboard.ts';
 
@@ -42,7 +43,6 @@ const LESSON = { every: 5, id: 'one-officer', role: 'P1' } as const;
 const DAY_MS = 24 * 60 * 60_000;
 /** Work that isn't finished after this many simulated seconds is stuck. */
 const HOMEWORK_SECONDS = 3600;
-const OPENINGS = 9;
 
 /** A student's page. */
 interface Page {
@@ -127,23 +127,10 @@ export class SimulatedTerm {
     await this.#teach({ type: 'next-meeting', from: this.desk.view.meeting });
   }
 
-  /** The CPU time from a dashboard's request to a server with nothing in memory until its first view, in milliseconds. */
-  async timeOpening(): Promise<number> {
-    const times: number[] = [];
-    for (let i = 0; i < OPENINGS; i += 1) {
-      await this.#restart();
-      const line = this.server.connect();
-      const before = process.cpuUsage();
-      const { user, system } = await new Promise<NodeJS.CpuUsage>((resolve, reject) => {
-        line.emit('enterClass', this.#place, ({ ok }) =>
-          ok ? resolve(process.cpuUsage(before)) : reject(new Error('The class did not open.')),
-        );
-      });
-      times.push((user + system) / 1000);
-    }
+  /** Restarts the server, and keeps the class as it is stored now. */
+  async freeze(): Promise<FrozenClass> {
     await this.#restart();
-    // The others include compilation, or the collection of an earlier run's garbage.
-    return Math.min(...times);
+    return frozenClass(this.server.store, this.#place);
   }
 
   /** Characters in the class's log. */
