@@ -6,6 +6,7 @@ import { askingSteps } from '../lessons/scene-questions.ts';
 import type { PuzzleId } from '../puzzles/puzzles.ts';
 import { conceptsOf, type Concept } from '../questions/concepts.ts';
 import type { ClassEvent } from './events.ts';
+import { memo } from './memo.ts';
 import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
 
@@ -116,8 +117,14 @@ export function evolveAttempts(state: ClassState, event: Extract<ClassEvent, { t
   };
 }
 
-/** The people with attempts or worksheets at assignments that were not removed. */
-export function peopleIn(state: Assigning): ReadonlySet<Person> {
+/** The people with attempts or worksheets at assignments that were not removed. `known`: from this state's snapshot. */
+export function peopleIn(state: Assigning, known?: ReadonlySet<Person>): ReadonlySet<Person> {
+  return PEOPLE([state.assignments, state.attempts, state.worksheets], () => known ?? findPeople(state));
+}
+
+const PEOPLE = memo<ReadonlySet<Person>>();
+
+function findPeople(state: Assigning): ReadonlySet<Person> {
   const seen = new Set<Person>();
   for (const [assignment, sheets] of state.worksheets) {
     if (assignmentIn(state, assignment) !== null) for (const person of sheets.keys()) seen.add(person);

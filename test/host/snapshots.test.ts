@@ -186,7 +186,8 @@ describe('a snapshot', () => {
 
 test('packed text keeps maps and sets at any depth, and text as it was', () => {
   const large = new Map(Array.from({ length: 200 }, (_, i) => [i, { members: new Map([['m1', `🏕\n"${i}"`]]) }]));
-  const value = { list: [{ set: new Set(['a']) }, null], outer: new Map([['large', large]]), plain: { one: [1] } };
+  const meetings = [{ marks: Object.fromEntries([...large.keys()].map((i) => [`s${i}`, i])), began: 1 }];
+  const value = { list: [{ set: new Set(['a']) }, null], outer: new Map([['large', large]]), meetings };
   const once = unpack(pack(value)) as object;
   expect(textOf(once)).toBe(textOf(value));
   expect(pack(once)).toEqual(pack(value));

@@ -6,13 +6,16 @@ import { isMap, lazyMap } from '../../class/persistent-map.ts';
 
 /** A map with fewer characters than this stays within its parent's line. */
 const LEAST_LINE = 1024;
+/** An object with this many keys is used like a map, as a meeting's marks are, so it also gets a line. */
+const LEAST_KEYS = 64;
 
 /** Everything on the way to a map or set is wrapped, so reading can skip all other data. */
 type Wrapped =
   | { readonly $: 'map'; readonly entries: readonly (readonly [unknown, unknown])[] }
   | { readonly $: 'line'; readonly line: number; readonly size: number }
   | { readonly $: 'set'; readonly values: readonly unknown[] }
-  | { readonly $: 'parent'; readonly of: object };
+  /** `lines`: the line of each child that has its own. */
+  | { readonly $: 'parent'; readonly of: object; readonly lines?: Readonly<Record<string, number>> };
 
 /** Maps never change, so a map that was read or written before has the same line again. */
 const LINES = new WeakMap<object, string>();
@@ -23,8 +26,14 @@ export function pack(value: object): readonly string[] {
     if (typeof one !== 'object' || one === null) return one;
     if (one instanceof Set) return { $: 'set', values: [...one] } satisfies Wrapped;
     if (isMap(one)) return wrapMap(one);
-    const of = withChildren(one, wrap);
-    return of === one ? one : ({ $: 'parent', of } satisfies Wrapped);
+    let own: Record<string, number> | undefined;
+    const of = withChildren(one, (child, key) => {
+      const wrapped = wrap(child);
+      if (wrapped !== child || !isLargeRecord(child)) return wrapped;
+      own = { ...own, [key]: lines.push(JSON.stringify(child)) };
+      return null;
+    });
+    return of === one ? one : ({ $: 'parent', of, ...(own && { lines: own }) } satisfies Wrapped);
   };
   const wrapMap = (map: ReadonlyMap<unknown, unknown>): Wrapped => {
     let line = LINES.get(map);
@@ -50,7 +59,15 @@ function unwrap(value: unknown, lines: readonly string[]): unknown {
   if (typeof value !== 'object' || value === null || !('$' in value)) return value;
   const wrapped = value as Wrapped;
   if (wrapped.$ === 'set') return new Set(wrapped.values);
-  if (wrapped.$ === 'parent') return withChildren(wrapped.of, (child) => unwrap(child, lines));
+  if (wrapped.$ === 'parent') {
+    const parent = withChildren(wrapped.of, (child) => unwrap(child, lines));
+    for (const [key, line] of Object.entries(wrapped.lines ?? {})) {
+      let child: unknown;
+      const get = (): unknown => (child ??= JSON.parse(lines[line] ?? ''));
+      Object.defineProperty(parent, key, { get, enumerable: true });
+    }
+    return parent;
+  }
   if (wrapped.$ === 'map') return mapOf(wrapped.entries, lines);
   const line = lines[wrapped.line] ?? '';
   const map = lazyMap(wrapped.size, () => mapOf(JSON.parse(line) as [unknown, unknown][], []));
@@ -64,11 +81,17 @@ function mapOf(entries: readonly (readonly [unknown, unknown])[], lines: readonl
   return map;
 }
 
+function isLargeRecord(value: unknown): boolean {
+  return (
+    typeof value === 'object' && value !== null && !Array.isArray(value) && Object.keys(value).length >= LEAST_KEYS
+  );
+}
+
 /** Returns the same array or object if no child has changed. */
-function withChildren(parent: object, change: (child: unknown) => unknown): object {
+function withChildren(parent: object, change: (child: unknown, key: string) => unknown): object {
   let copy: object | null = null;
   for (const [key, child] of Object.entries(parent)) {
-    const changed = change(child);
+    const changed = change(child, key);
     if (changed === child) continue;
     copy ??= Array.isArray(parent) ? [...(parent as unknown[])] : { ...parent };
     Reflect.set(copy, key, changed);

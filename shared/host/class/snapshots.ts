@@ -2,6 +2,7 @@
  * Reads a class from its snapshot and the lines that follow it. The log remains the only truth. Snapshots and shelves are
  * caches, so whatever is missing, damaged or of another version is computed from the log again (ADR 33).
  */
+import { peopleIn, type Person } from '../../class/assignments.ts';
 import type { ClassEvent } from '../../class/events.ts';
 import { scopeKey, type Scope } from '../../class/evidence.ts';
 import type { Shelf } from '../../class/shelves.ts';
@@ -14,7 +15,7 @@ import { inSteps } from '../base/time-slicing.ts';
 import { assignmentViews } from './assignment-views.ts';
 import { pack, unpack } from './packed-text.ts';
 
-/** Raise the number whenever the same log would give another state, other shelves or other views of assignments. */
+/** Raise the number whenever the same log would give another state, other shelves or another digest. */
 const VERSION = `1 ${Object.keys(NO_CLASS).join(' ')}`;
 /** Characters in one stored row. SQLite reads a whole row of names to compare its key, so a huge row slows every search. */
 const ROW = 16 * 1024;
@@ -43,6 +44,12 @@ export interface Snapshot {
   readonly commands: readonly string[];
 }
 
+/** What opening a class needs to know about all its homework. It is stored with the snapshot, so that none has to be parsed. */
+interface Digest {
+  readonly homework: readonly AssignmentView[];
+  readonly people: ReadonlySet<Person>;
+}
+
 /** A class at the end of its log. */
 export interface StoredLog extends Snapshot {
   /** The part of the log that the stored snapshot covers, and that snapshot's own characters. */
@@ -66,14 +73,13 @@ export async function classIn(lines: readonly string[], clock: Reader['clock'], 
 /** Null if there is no such class. */
 export async function readClass(reader: Reader, code: string): Promise<StoredLog | null> {
   const { store } = reader;
-  const cached = await readCache<Snapshot & { readonly homework: readonly AssignmentView[] }>(
-    store,
-    snapshotStream(code),
-  );
+  const cached = await readCache<Snapshot & Digest>(store, snapshotStream(code));
   if (cached !== null) {
     const { value: snapshot, bulk } = cached;
-    const { state, length, size, last, homework } = snapshot;
+    const { state, length, size, last, homework, people } = snapshot;
+    // These remember the results for as long as the homework stays as it is.
     assignmentViews(state, homework);
+    peopleIn(state, people);
     const stretches = await store.read(classStream(code), length - 1);
     const [seam, ...lines] = stretches.flatMap((one) => one.lines.slice(Math.max(0, length - 1 - one.after)));
     const commands = stretches.flatMap((one) => (one.after + one.lines.length > length ? one.commands : []));
@@ -104,8 +110,8 @@ async function continued({ clock }: Reader, from: StoredLog, tail: Stretch): Pro
 
 /** Resolves to the snapshot's characters. */
 export function writeSnapshot(store: Store, code: string, snapshot: Snapshot): Promise<number> {
-  const withViews = { ...snapshot, homework: assignmentViews(snapshot.state) };
-  return writeCache(store, snapshotStream(code), withViews);
+  const digest: Digest = { homework: assignmentViews(snapshot.state), people: peopleIn(snapshot.state) };
+  return writeCache(store, snapshotStream(code), { ...snapshot, ...digest });
 }
 
 /** `length`: the lines that the log had when the shelf was written. */
