@@ -122,7 +122,9 @@ export class ClassLog implements StreamOwner {
     return () => {
       const { state } = this;
       if (state !== before) this.#changed(before);
-      const isPause = state.meeting > before.meeting || state.assignments.length > before.assignments.length;
+      const hasEnded = state.plan.at !== before.plan.at && state.plan.steps[state.plan.at]?.kind === 'end';
+      const isPause =
+        hasEnded || state.meeting > before.meeting || state.assignments.length > before.assignments.length;
       if (!this.writer.closed) void this.archive.save(isPause ? 'pause' : 'busy');
     };
   }
