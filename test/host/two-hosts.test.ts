@@ -132,7 +132,7 @@ test('a copy of a class that is behind undoes nothing in a room that it does not
   const opened = await here.classes.open('teacher', () => Promise.resolve(''));
   if ('ok' in opened) throw new Error(opened.code);
   const classroom = await there.classes.find(opened.code);
-  await new Promise((resolve) => classroom?.arrive('Ann', null, 'Ann', resolve));
+  await classroom?.enrolment.arrive({ name: 'Ann', record: null }, 'Ann');
   await new Promise((resolve) => void classroom?.teach('seat', { type: 'seat', all: false }, resolve));
   await settled();
   const [code = ''] = classroom?.state.rooms ?? [];
