@@ -100,7 +100,12 @@ function admit(
 ): ClassDecision {
   if (state.locked && !isInvited) return refuse('class-locked');
   const isFull = state.students.size + state.absent.size >= most || (student === null && state.left.size >= 2 * most);
-  return isFull ? refuse('class-full') : arrive(state, token, student ?? undefined);
+  if (isFull) return refuse('class-full');
+  const who = student ?? `s${state.arrived + 1}`;
+  // A link may be opened just for homework, so its student is absent until they enter the class.
+  return isInvited
+    ? done({ type: 'arrived', student: who, token }, { type: 'went-home', students: [who] })
+    : arrive(state, token, who);
 }
 
 /** Replaces a student's token. Refuses a token that already belongs to another student or to the instructor. */

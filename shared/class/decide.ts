@@ -122,12 +122,19 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
   }
 }
 
-/** `now`: milliseconds since 1970. */
-export function decideStudent(state: ClassState, command: StudentCommand, by: Student, now: number): ClassDecision {
+/** `now`: milliseconds since 1970. `aliases`: all pseudonyms of this student. */
+export function decideStudent(
+  state: ClassState,
+  command: StudentCommand,
+  by: Student,
+  now: number,
+  aliases: readonly string[] = [],
+): ClassDecision {
   const enrolled = state.students.get(by);
   if (!enrolled) return refuse('unknown-student');
   if (command.type === 'leave') return done(...leaving(state, by, command.keep !== true));
-  if (command.type === 'pose' || command.type === 'pick') return decideQuiz(state, quizAtStep(state, by, now), command);
+  if (command.type === 'pose' || command.type === 'pick')
+    return decideQuiz(state, quizAtStep(state, by, now, aliases), command);
   if (command.type === 'solve') return decideWarmUp(state, command, by);
   if (command.type === 'vote') return decideVote(state, command, by);
   if (command.type === 'hand-in')

@@ -10,7 +10,7 @@ export type DepartureEvent =
   | { readonly type: 'deletion-declined'; readonly students: readonly Student[] }
   /** These pseudonyms are deleted with all their work. */
   | { readonly type: 'deleted'; readonly who: readonly string[] }
-  /** The tokens of these people's worksheets stop working. Null stands for everyone. */
+  /** The tokens of these people's worksheets and attempts stop working. Null stands for everyone's worksheets. */
   | { readonly type: 'signed-out'; readonly people: readonly Person[] | null }
   /** Earlier releases deleted a student who left. */
   | { readonly type: 'left'; readonly student: Student };
@@ -31,7 +31,10 @@ export function evolveDepartures(state: ClassState, event: DepartureEvent): Clas
       const worksheets = mapped(state.worksheets, (sheets) =>
         mapped(sheets, (sheet) => ((event.people?.includes(sheet.person) ?? true) ? { ...sheet, tokens: [] } : sheet)),
       );
-      return { ...state, worksheets };
+      const attempts = mapped(state.attempts, (attempt, room) =>
+        event.people?.includes(attempt.person) ? { ...attempt, token: `revoked ${room}` } : attempt,
+      );
+      return { ...state, worksheets, attempts };
     }
     case 'deleted':
       return withoutWork(event.who.reduce(withoutStudent, state), event.who);
@@ -53,9 +56,9 @@ function withoutStudent(state: ClassState, student: Student): ClassState {
   };
 }
 
-/** Games in meetings belong to everyone who played, so they stay. */
+/** Games in meetings belong to everyone who played, so they stay. They no longer say that this student was there. */
 function withoutWork(state: ClassState, who: readonly string[]): ClassState {
-  const { term, sheets } = state;
+  const { term, sheets, warmUp } = state;
   const rooms = [...state.attempts.values()].filter(({ person }) => who.includes(person)).map(({ room }) => room);
   const others = <Value>(all: Readonly<Record<string, Value>>) =>
     Object.fromEntries(Object.entries(all).filter(([one]) => !who.includes(one)));
@@ -66,7 +69,18 @@ function withoutWork(state: ClassState, who: readonly string[]): ClassState {
     portfolio: mapped(state.portfolio, (work) => without(work, who)),
     worksheets: mapped(state.worksheets, (all) => without(all, who)),
     attempts: without(state.attempts, rooms),
-    members: without(state.members, rooms),
+    members: mapped(without(state.members, rooms), (all) => new Map([...all].filter(([, one]) => !who.includes(one)))),
+    asks: state.asks.map((ask) => ({ ...ask, asked: without(ask.asked, who), guesses: without(ask.guesses, who) })),
+    discussions: state.discussions.map(({ first, second, origin, ...rest }) => ({
+      ...rest,
+      first: without(first, who),
+      second: without(second, who),
+      origin: origin && { ...origin, students: origin.students.filter((one) => !who.includes(one)) },
+    })),
+    warmUp: {
+      solutions: without(warmUp.solutions, who),
+      shown: who.includes(warmUp.shown?.student ?? '') ? null : warmUp.shown,
+    },
     played: state.played.filter(({ room }) => !rooms.includes(room)),
     sheets: { ...sheets, byKey: without(sheets.byKey, theirs) },
     term: {

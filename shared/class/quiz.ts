@@ -84,17 +84,32 @@ export interface TicketView {
   }[];
 }
 
-/** The questions that the plan's current step offers this student. `now`: milliseconds since 1970. */
-export function quizAtStep(state: ClassState, student: Student, now: number): Quiz | null {
+/**
+ * The questions that the plan's current step offers this student. `now`: milliseconds since 1970. `aliases`: all their
+ * pseudonyms, which share one exit ticket.
+ */
+export function quizAtStep(
+  state: ClassState,
+  student: Student,
+  now: number,
+  aliases: readonly string[] = [],
+): Quiz | null {
   const kind = state.plan.steps[state.plan.at]?.kind;
   if (kind === 'missions' && !state.plan.campaign)
     return { ...ticketOf(state, student), purpose: 'prediction', size: MOST_PREDICTIONS, blueprint: null };
-  if (kind === 'ticket') return ticketOf(state, student);
+  const ticket = ticketOf(state, ticketHolder(state, student, aliases));
+  if (kind === 'ticket') return ticket;
   const isExtraTime = kind === 'end' && now < (state.plan.since ?? 0) + EXTRA_TIME_MS;
   if (!isExtraTime || !isGradedByTicket(state, state.meeting)) return null;
-  const ticket = ticketOf(state, student);
   const { length } = answersTo(state, ticket);
   return length > 0 && length < ticket.size ? ticket : null;
+}
+
+/** The pseudonym under which a student has got furthest in this meeting's ticket. */
+export function ticketHolder(state: ClassState, student: Student, aliases: readonly string[]): Student {
+  const others = aliases.filter((who) => who !== student && who.startsWith('s'));
+  const answered = (who: Student): number => answersTo(state, ticketOf(state, who)).length;
+  return others.reduce((best, who) => (answered(who) > answered(best) ? who : best), student);
 }
 
 export function decideQuiz(state: ClassState, quiz: Quiz | null, command: QuizCommand): ClassDecision {

@@ -2,6 +2,7 @@
  * The register of a class: one record for each student. The log knows only pseudonyms, `s1` in meetings and `p1` in
  * homework, and each of them belongs to exactly one record. Records hold personal data, so they are stored with the names.
  */
+import { sameName } from '../room/names.ts';
 import type { MarkKind } from './marks.ts';
 import { grouped, keysOf, type RosterEntry, type StudentKey } from './roster.ts';
 
@@ -155,6 +156,13 @@ export function recordOf(register: Register, handle: string): StudentRecord | nu
 export function recordWithLink(register: Register, link: string): StudentRecord | null {
   for (const part of register.stored.values()) if (part.link === link) return recordOf(register, part.id);
   return null;
+}
+
+/** The part of a merged record that has used this name. New work goes there, so that undoing the merge takes it along. */
+export function partCalled({ parts }: StudentRecord, name: string, nameOf: NameOf): StoredRecord {
+  const isCalled = ({ entry, pseudonyms }: StoredRecord): boolean =>
+    [entry?.name, ...pseudonyms.map(nameOf)].some((label) => sameName(label ?? '', name));
+  return parts.find(isCalled) ?? parts[0];
 }
 
 export function linkOf({ parts }: StudentRecord): string | null {

@@ -1,8 +1,8 @@
 /** Fills the gradebook from the log and the register. */
 import type { Result } from '../lessons/result.ts';
-import { attemptsAt, isTaking, questionCount, type Assignment } from './assignments.ts';
+import { assignmentIn, attemptsAt, isTaking, questionCount, type Assignment } from './assignments.ts';
 import { askingIn } from './departures.ts';
-import { scopeKey } from './evidence.ts';
+import { scopeKey, type Scope } from './evidence.ts';
 import { assignmentGrade, isBetter } from './grade.ts';
 import type { Gradebook, GradebookColumn, GradebookRow } from './gradebook.ts';
 import { hasLegacyGrades } from './marking.ts';
@@ -19,7 +19,7 @@ import {
   type StudentRecord,
 } from './records.ts';
 import type { ClassState } from './state.ts';
-import { marksIn } from './worksheets.ts';
+import { marksIn, worksheetScore } from './worksheets.ts';
 
 interface Column {
   readonly heading: GradebookColumn;
@@ -95,12 +95,27 @@ function overridden(computed: MarkPair | null, { understanding, participation }:
  * Whose work counts for a student who has worked under several pseudonyms: the most complete, and then the earliest.
  * It is never simply the best, so a second name is not a second try.
  */
-export function countedIn(marks: Meeting['marks'], { pseudonyms }: Pick<StudentRecord, 'pseudonyms'>): string | null {
+export function countedIn(
+  state: ClassState,
+  scope: Scope,
+  marks: Meeting['marks'],
+  { pseudonyms }: Pick<StudentRecord, 'pseudonyms'>,
+): string | null {
   const rank = (who: string): number => {
     const own = marks[who];
-    return own === undefined ? -1 : ('incomplete' in own ? 0 : 1000) + own.participation;
+    return own === undefined
+      ? -1
+      : (progressOf(state, scope, who) ?? ('incomplete' in own ? 0 : 1000) + own.participation);
   };
   return pseudonyms.filter((who) => who in marks).sort((a, b) => rank(b) - rank(a))[0] ?? null;
+}
+
+/** The questions answered or the puzzles solved. Null if there is no such worksheet. */
+function progressOf(state: ClassState, scope: Scope, who: string): number | null {
+  if ('meeting' in scope) return null;
+  const assignment = assignmentIn(state, scope.assignment);
+  const sheet = state.worksheets.get(scope.assignment)?.get(who);
+  return sheet && assignment && 'task' in assignment ? worksheetScore(state, assignment.task, sheet).done : null;
 }
 
 export function homeworkColumn(assignment: number): ColumnId {
@@ -117,7 +132,7 @@ function meetingColumns(state: ClassState, legacy: LegacyGrades): readonly Colum
   const given = Object.fromEntries(Object.entries(legacy).map(([student, { grade }]) => [student, both(grade)]));
   return meetingsOf(state).flatMap(({ began, marks, ticket }, i) => {
     const column = (heading: GradebookColumn, all: Meeting['marks']): readonly Column[] => {
-      const marksOf = (record: StudentRecord) => all[countedIn(all, record) ?? ''] ?? null;
+      const marksOf = (record: StudentRecord) => all[countedIn(state, { meeting: i + 1 }, all, record) ?? ''] ?? null;
       const isPending: Column['isPending'] = (_, own) => ticket === 'open' && (own === null || 'incomplete' in own);
       return Object.keys(all).length === 0 ? [] : [{ heading, marksOf, isPending }];
     };
@@ -137,27 +152,34 @@ function homeworkColumns(state: ClassState, now: number): readonly Column[] {
     const { title, until } = assignment;
     const what = 'task' in assignment ? { task: assignment.task } : { lesson: { title: assignment.lesson.title } };
     const open = isTaking(assignment, now) && ({ open: true } as const);
+    // An earlier release gave one grade, which doesn't say whether the work is finished.
+    const isLegacy = !('task' in assignment) && hasLegacyGrades(state, { assignment: i + 1 });
     const isPending: Column['isPending'] = (record, marks) => {
       const extension = extensionOf(record, i + 1);
       const done = marks?.participation ?? 0;
       // Without a deadline, half-finished work would stay blank for ever.
-      return isTaking(assignment, now, extension) && done < ((extension ?? until) === null ? 1 : 100);
+      return isTaking(assignment, now, extension) && done < (isLegacy || (extension ?? until) === null ? 1 : 100);
     };
     const heading = { id: homeworkColumn(i + 1), assignment: i + 1, title, what, until, ...open };
-    return [{ heading, marksOf: homeworkMarks(state, assignment, i + 1), isPending }];
+    return [{ heading, marksOf: homeworkMarks(state, assignment, i + 1, isLegacy), isPending }];
   });
 }
 
 /** Every student can ask for their own term, and most of its homework has not changed since the last one did. */
 const HOMEWORK = memo<Meeting['marks']>();
 
-function homeworkMarks(state: ClassState, assignment: Assignment, number: number): Column['marksOf'] {
+function homeworkMarks(
+  state: ClassState,
+  assignment: Assignment,
+  number: number,
+  isLegacy: boolean,
+): Column['marksOf'] {
   const scope = { assignment: number };
-  if ('task' in assignment || !hasLegacyGrades(state, scope)) {
+  if ('task' in assignment || !isLegacy) {
     const inputs = [assignment, state.portfolio.get(scopeKey(scope)), state.worksheets.get(number)] as const;
     const all = HOMEWORK(inputs, () => marksIn(state, scope));
     return (record) => {
-      const own = all[countedIn(all, record) ?? ''];
+      const own = all[countedIn(state, scope, all, record) ?? ''];
       return own === undefined ? null : { participation: own.participation, understanding: own.understanding };
     };
   }

@@ -1,6 +1,6 @@
 /** Handlers for assignments: for anyone with an assignment's link, and for its instructor. */
 import { assignmentIn, attemptWith } from '../../../shared/class/assignments.ts';
-import { nameIn, recordsIn, type StudentRecord } from '../../../shared/class/records.ts';
+import { recordsIn, type StudentRecord } from '../../../shared/class/records.ts';
 import { extensionOf } from '../../../shared/class/term-marks.ts';
 import { type Caller } from '../../../shared/host/class/attempts.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
@@ -19,18 +19,18 @@ export const ASSIGNMENT = {
     const { state, names } = classroom;
     const assignment = assignmentIn(state, number);
     if (assignment === null) return refused('unknown-assignment');
-    const holder = as === undefined ? null : classroom.enrolment.holderOf(as);
-    const record = holder === null || 'ok' in holder ? null : holder;
+    const found = as === undefined ? null : classroom.enrolment.holderOf(as);
+    const holder = found === null || 'ok' in found ? null : found;
     const now = classroom.now();
     const script = scriptAt(version, assignment);
     const shown = script ? { ...assignment, lesson: script } : assignment;
-    const card = assignmentCard(number, shown, now, extensionOf(record, number));
+    const card = assignmentCard(number, shown, now, extensionOf(holder?.record ?? null, number));
     const isExtended = (one: StudentRecord): boolean => now < (extensionOf(one, number) ?? 0);
     return {
       ok: true,
       assignment: {
         ...card,
-        ...(record && { name: names.of(classroom.whoHas(hashOf(as ?? '')) ?? '') ?? nameIn(record, names.of) ?? '' }),
+        ...(holder && { name: holder.name }),
         ...(state.linksOnly && { linksOnly: true }),
         ...(!card.open && recordsIn(names.register).some(isExtended) && { extended: true }),
       },
@@ -106,8 +106,9 @@ async function callerOf(
   session: Session,
 ): Promise<Caller | Refused> {
   if (as !== undefined) {
-    const holder = classroom.enrolment.holderOf(as);
-    return 'ok' in holder ? holder : { record: holder.id };
+    const holder = () => classroom.enrolment.holderOf(as);
+    const found = holder();
+    return 'ok' in found ? found : { holder };
   }
   return classroom.state.linksOnly
     ? refused('link-required')

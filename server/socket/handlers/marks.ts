@@ -23,7 +23,7 @@ export const MARKS = {
     const grades = legacy && 'meeting' in scope && { grades: await classroom.term.legacyGrades() };
     const marks = marksIn(state, scope, (person) => classroom.names.studentOf(person));
     const counted = recordsIn(classroom.names.register).flatMap((record) => {
-      const who = countedIn(marks, record);
+      const who = countedIn(state, scope, marks, record);
       return who === null ? [] : [[record.id, who] as const];
     });
     return { ok: true, marks, counted: Object.fromEntries(counted), legacy, ...grades, sessions };
@@ -58,7 +58,8 @@ export const MARKS = {
     const isOwn = record?.pseudonyms.includes(subscriber.who) === true && classroom.enrolment.isTrusted(subscriber.who);
     if (subscriber.who !== INSTRUCTOR && subscriber.who !== handle && !isOwn) return refused('not-instructor');
     const state = await classroom.archive.recall(scope);
-    const who = record && handle.startsWith('r') ? (countedIn(marksIn(state, scope), record) ?? '') : handle;
+    const who =
+      record && handle.startsWith('r') ? (countedIn(state, scope, marksIn(state, scope), record) ?? '') : handle;
     return { ok: true, ...workView(state, scope, who) };
   },
 

@@ -15,9 +15,9 @@ import {
 import { readRecord } from '../../judge/judge.ts';
 import { partOf } from '../../protocols.ts';
 import type { Introduction } from '../../class/identify.ts';
-import { nameIn, type RecordId, type StudentRecord } from '../../class/records.ts';
+import type { StudentRecord } from '../../class/records.ts';
 import { countedIn, extensionOf } from '../../class/term-marks.ts';
-import { findGame } from '../../class/state.ts';
+import { findGame, type ClassState } from '../../class/state.ts';
 import { marksIn, worksheetWith, type Worksheet } from '../../class/worksheets.ts';
 import { hasActed } from '../../lessons/decisions.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
@@ -36,8 +36,11 @@ import type { ClassNames, Newcomer } from './class-names.ts';
 import type { ClassDeps } from './deps.ts';
 import type { InternalClassCommand } from '../../class/commands.ts';
 
-/** Unless `returning` is false, a known name continues that student's work. A token has already named a record. */
-export type Caller = (Introduction & { readonly returning?: boolean }) | { readonly record: RecordId };
+/** Unless `returning` is false, a known name continues that student's work. */
+type Named = Introduction & { readonly returning?: boolean };
+
+/** A token's holder is looked up only when the work begins, because it may be revoked until then. */
+export type Caller = Named | { readonly holder: () => Newcomer | Refused };
 
 interface Worker extends Newcomer {
   readonly person: Person;
@@ -107,7 +110,7 @@ export class Attempts {
     const attempt = attemptWith(this.#log.state, token);
     const room = attempt === null ? null : await rooms.find(attempt.room);
     if (attempt === null || room === null) return refused('moved');
-    await this.#storeName(attempt);
+    await this.#storeName(attempt, caller);
     return (await this.#rooms.settleAttempt(room, attempt)) ?? attempt;
   }
 
@@ -132,16 +135,24 @@ export class Attempts {
       if (refusal !== null) return refusal;
     }
     const sheet = worksheetWith(this.#log.state, assignment, token);
-    if (sheet !== null) await this.#storeName(sheet);
+    if (sheet !== null) await this.#storeName(sheet, caller);
     return sheet ?? refused('moved');
   }
 
-  /** The pseudonym under which this student does an assignment. Null if they have done no homework yet. */
+  /** The pseudonym under which this student does an assignment. Null if they haven't begun it. */
   personIn({ pseudonyms }: StudentRecord, assignment: number): Person | null {
-    const people = pseudonyms.filter((who) => who.startsWith('p') && this.#names.of(who) !== null);
+    const { decided } = this.#log;
+    const begun = [decided.worksheets.get(assignment), decided.attemptRooms.get(assignment)];
+    const people = pseudonyms.filter((who) => this.#isPerson(who) && begun.some((all) => all?.has(who)));
     const [first = null] = people;
     if (people.length < 2) return first;
-    return countedIn(marksIn(this.#log.decided, { assignment }), { pseudonyms: people }) ?? first;
+    const scope = { assignment };
+    return countedIn(decided, scope, marksIn(decided, scope), { pseudonyms: people }) ?? first;
+  }
+
+  /** Somebody whose name was deleted begins again. */
+  #isPerson(who: string): boolean {
+    return who.startsWith('p') && this.#names.of(who) !== null;
   }
 
   /** Starts an attempt or a worksheet, and names the person if they are new. */
@@ -159,25 +170,27 @@ export class Attempts {
     return refusal;
   }
 
-  /** A retry runs this too, in case the store failed the first time. */
-  async #storeName({ person }: Pick<Attempt, 'person'>): Promise<void> {
+  /** A retry runs this too, in case the store failed or the server stopped the first time. */
+  async #storeName({ person }: Pick<Attempt, 'person'>, caller: Caller): Promise<void> {
+    if (this.#names.of(person) === null && !this.#log.decided.deleted.has(person)) {
+      const found = 'holder' in caller ? caller.holder() : this.#introduced({ ...caller, returning: true });
+      if (!('ok' in found)) this.#names.reserve(person, found);
+    }
     await this.#names.set(person, this.#names.of(person));
   }
 
   #whoIs(caller: Caller, assignment: number): Worker | Refused {
-    const found = 'record' in caller ? this.#holder(caller.record) : this.#introduced(caller);
+    const found = 'holder' in caller ? caller.holder() : this.#introduced(caller);
     if ('ok' in found) return found;
     const { record } = found;
-    const person = (record && this.personIn(record, assignment)) ?? `p${this.#log.decided.people + 1}`;
+    const person =
+      (record && this.personIn(record, assignment)) ??
+      this.#names.partOf(found)?.pseudonyms.find((who) => this.#isPerson(who)) ??
+      `p${this.#log.decided.people + 1}`;
     return { ...found, person, extension: extensionOf(record, assignment) };
   }
 
-  #holder(id: RecordId): Newcomer | Refused {
-    const record = this.#names.recordOf(id);
-    return record === null ? refused('bad-token') : { name: nameIn(record, this.#names.of) ?? id, record };
-  }
-
-  #introduced(introduction: Exclude<Caller, { record: RecordId }>): Newcomer | Refused {
+  #introduced(introduction: Named): Newcomer | Refused {
     const { name, returning = true, namesake = false } = introduction;
     const identity = this.#names.identify(introduction);
     if (identity.is === 'ambiguous') return refused('which-student', { name });
@@ -221,6 +234,16 @@ export class Attempts {
   rekey(link: string): void {
     for (const { room } of this.#log.state.attempts.values())
       this.#deps.rooms.running(room)?.classControl.rekeyHost(link);
+  }
+
+  /** Closes the rooms of attempts to their earlier tokens. Rooms that are not in memory are updated when they are loaded. */
+  revoke(before: ClassState): void {
+    const { attempts, members } = this.#log.state;
+    for (const { room, token } of attempts.values()) {
+      if ((before.attempts.get(room)?.token ?? token) === token) continue;
+      for (const member of members.get(room)?.keys() ?? [])
+        this.#deps.rooms.running(room)?.classControl.rekey(member, token);
+    }
   }
 
   /** Deletes this person's name from the rooms of their attempts. */

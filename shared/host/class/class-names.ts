@@ -2,6 +2,7 @@
 import { peopleIn } from '../../class/assignments.ts';
 import { identify, type Identity, type Introduction } from '../../class/identify.ts';
 import {
+  partCalled,
   recordOf,
   rosterOf,
   withoutPseudonyms,
@@ -9,6 +10,7 @@ import {
   type NameOf,
   type RecordId,
   type Register,
+  type StoredRecord,
   type StudentRecord,
 } from '../../class/records.ts';
 import { UNLISTED, type RosterEntry, type StudentKey } from '../../class/roster.ts';
@@ -32,6 +34,8 @@ export interface StoredNames {
 export interface Newcomer {
   readonly name: string;
   readonly record: StudentRecord | null;
+  /** The part of the record to which their token belongs. Without a token, the name decides. */
+  readonly part?: StoredRecord;
   readonly apart?: true | undefined;
 }
 
@@ -107,9 +111,17 @@ export class ClassNames {
   }
 
   /** Gives a pseudonym its record and its name in memory. `set` stores them. */
-  reserve(who: string, { name, record, apart }: Newcomer): void {
-    this.#register = withPseudonym(this.#register, who, record?.id ?? null, apart);
-    this.#given.set(who, this.labelFor(who, name));
+  reserve(who: string, newcomer: Newcomer): void {
+    const own = this.recordOf(who);
+    // A server may have stopped after storing the record, but before storing the name.
+    const isPlaced = own !== null && (own.listed !== null || own.pseudonyms.length > 1);
+    if (!isPlaced)
+      this.#register = withPseudonym(this.#register, who, this.partOf(newcomer)?.id ?? null, newcomer.apart);
+    this.#given.set(who, this.labelFor(who, newcomer.name));
+  }
+
+  partOf({ name, record, part }: Newcomer): StoredRecord | null {
+    return part ?? (record && partCalled(record, name, this.of));
   }
 
   /** Undoes `reserve`. */

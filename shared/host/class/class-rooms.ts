@@ -171,6 +171,7 @@ export class ClassRooms {
   /** Reconciles the room with the attempt, and starts its game once everyone is there. */
   async settleAttempt(room: Room, { person, token, role }: Attempt): Promise<Refused | null> {
     room.classControl.rekeyHost(this.#log.state.link);
+    for (const member of this.#log.decided.members.get(room.code)?.keys() ?? []) room.classControl.rekey(member, token);
     const [as, seat] = role === 'red' ? (['red', null] as const) : (['player', role] as const);
     const wanted = [{ student: person, token, as, seat }];
     room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(person) })));

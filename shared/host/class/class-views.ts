@@ -12,7 +12,7 @@ import type { AskView, DeskView, PlanView, StudentAsk, StudentView, Tally } from
 import { askingIn } from '../../class/departures.ts';
 import { recordsIn } from '../../class/records.ts';
 import { extensionOf } from '../../class/term-marks.ts';
-import { quizAtStep, quizView, ticketView } from '../../class/quiz.ts';
+import { quizAtStep, quizView, ticketHolder, ticketView } from '../../class/quiz.ts';
 import { ownWarmUp, warmUpView } from '../../class/warm-up.ts';
 import { assignmentViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
@@ -123,8 +123,10 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
   const partners = (place?.seat ? (byRoom.get(place.room) ?? []) : []).filter(
     (other) => other.student !== student && other.place.seat === place?.seat,
   );
-  const work = workIn(state.portfolio, { meeting: state.meeting }).get(student) ?? NO_WORK;
-  const quiz = quizAtStep(state, student, classroom.now());
+  const aliases = names.recordOf(student)?.pseudonyms ?? [];
+  const work =
+    workIn(state.portfolio, { meeting: state.meeting }).get(ticketHolder(state, student, aliases)) ?? NO_WORK;
+  const quiz = quizAtStep(state, student, classroom.now(), aliases);
   return {
     role: 'student',
     code,

@@ -167,7 +167,8 @@ export class Classroom implements Running {
 
   study(student: Student, id: string, command: StudentCommand, answer: Answer): void {
     const own = `${student}:${id}`;
-    const decide = (): Decision => decideStudent(this.decided, command, student, this.now());
+    const aliases = this.names.recordOf(student)?.pseudonyms;
+    const decide = (): Decision => decideStudent(this.decided, command, student, this.now(), aliases);
     this.#log.run(own, payerOf(command, { who: student }), decide, answer);
   }
 
@@ -249,6 +250,7 @@ export class Classroom implements Running {
     this.#forgetGone(before).catch((error: unknown) => {
       this.#deps.log.error({ error, class: this.code }, 'failed to delete a name');
     });
+    if (state.attempts !== before.attempts) this.attempts.revoke(before);
     if (state.link !== before.link) {
       this.attempts.rekey(state.link);
       this.presence.dismiss('removed', ({ who }) => who === INSTRUCTOR);
@@ -274,9 +276,10 @@ export class Classroom implements Running {
     const people = peopleIn(this.decided);
     const idle = [...peopleIn(before)].filter((person) => !people.has(person));
     for (const person of idle) this.attempts.forget(person);
-    await this.names.forget([...new Set([...deleted, ...idle])]);
-    for (const attempt of before.attempts.values()) {
-      if (deleted.includes(attempt.person)) await this.attempts.delete(attempt);
-    }
+    const attempts = [...before.attempts.values()].filter(({ person }) => state.deleted.has(person));
+    await Promise.all([
+      this.names.forget([...new Set([...deleted, ...idle])]),
+      ...attempts.map((attempt) => this.attempts.delete(attempt)),
+    ]);
   }
 }

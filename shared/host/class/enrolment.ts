@@ -2,6 +2,7 @@
  * Admits students, and carries out the changes to their records that also concern the log or the rooms. The log is always
  * written first, so a crash in between never leaves access that the instructor has withdrawn.
  */
+import { peopleIn } from '../../class/assignments.ts';
 import type { InternalClassCommand } from '../../class/commands.ts';
 import type { Student } from '../../class/events.ts';
 import { withRoster, type Introduction } from '../../class/identify.ts';
@@ -102,7 +103,8 @@ export class Enrolment {
   async arrive(newcomer: Newcomer, token: string, isInvited = false): Promise<Student | Refused> {
     const { decided } = this.#log;
     const known = studentWith(decided, token);
-    const back = newcomer.record?.pseudonyms.find((who) => decided.left.has(who)) ?? null;
+    const own = [this.#names.partOf(newcomer), newcomer.record].flatMap((one) => one?.pseudonyms ?? []);
+    const back = own.find((who) => decided.left.has(who)) ?? null;
     const student = known ?? back ?? `s${decided.arrived + 1}`;
     const arriving =
       known === null ? this.#log.record({ type: 'arrive', token, student: back, isInvited }) : this.#durable();
@@ -133,12 +135,16 @@ export class Enrolment {
   }
 
   /** The student whose personal link or class token this is. */
-  holderOf(token: string): StudentRecord | Refused {
+  holderOf(token: string): Newcomer | Refused {
     const { state } = this.#log;
     const linked = recordWithLink(this.#names.register, token);
-    if (linked !== null) return linked;
-    if (state.linksOnly) return refused('link-required');
-    return this.#names.recordOf(studentWith(state, this.#deps.ids.tokenHash(token)) ?? '') ?? refused('bad-token');
+    if (linked === null && state.linksOnly) return refused('link-required');
+    const student = linked === null ? (studentWith(state, this.#deps.ids.tokenHash(token)) ?? '') : '';
+    const record = linked ?? this.#names.recordOf(student);
+    const part = record?.parts.find(({ link, pseudonyms }) => link === token || pseudonyms.includes(student));
+    if (record === null || part === undefined) return refused('bad-token');
+    // Only a link proves who this is, so a class token shows the name that was typed.
+    return { name: this.#names.of(student) ?? nameIn(record, this.#names.of) ?? record.id, record, part };
   }
 
   /** Whether this student may see all the work in their record. */
@@ -226,27 +232,33 @@ export class Enrolment {
       case 'split':
         if (record.listed === null && pseudonyms.length === 1) return null;
         return change((register) => withPseudonym(register, command.who, null, true));
-      case 'replace-link':
-        return change((register, current) => withNewLinks(register, [current], newLink), {
-          type: 'signed-out',
-          people: pseudonyms,
-        });
-      case 'delete': {
-        // A stale page must not delete the student into whom this record has since been merged.
-        if (id !== command.record) return refused('unknown-student');
-        const refusal = await this.#edit(
-          (register) =>
-            withRecords(
-              register,
-              [],
-              record.parts.map((part) => part.id),
-            ),
-          { type: 'deleted', who: pseudonyms },
-        );
-        if (refusal === null) await this.#names.forget(pseudonyms);
-        return refusal;
+      case 'replace-link': {
+        const signOut = () => ({ type: 'signed-out', people: this.#names.recordOf(id)?.pseudonyms ?? [] }) as const;
+        const refusal = await change((register, current) => withNewLinks(register, [current], newLink), signOut());
+        // The old link worked until the new one was stored.
+        return refusal ?? this.#log.record(signOut());
       }
+      case 'delete':
+        // A stale page must not delete the student into whom this record has since been merged.
+        return id === command.record ? this.#delete(record) : refused('unknown-student');
     }
+  }
+
+  async #delete({ parts, pseudonyms }: StudentRecord): Promise<Refused | null> {
+    const ids = parts.map(({ id }) => id);
+    const all = new Set(pseudonyms);
+    const edit: Edit = (register) => {
+      for (const who of ids.flatMap((id) => register.stored.get(id)?.pseudonyms ?? [])) all.add(who);
+      return withRecords(register, [], ids);
+    };
+    const refusal = await this.#edit(edit, { type: 'deleted', who: pseudonyms });
+    if (refusal !== null) return refusal;
+    // The student may have arrived or begun homework while the deletion was being stored.
+    const { decided } = this.#log;
+    const people = peopleIn(decided);
+    const late = [...all].filter((who) => people.has(who) || isStudent(decided, who));
+    await this.#names.forget([...all]);
+    return late.length === 0 ? null : this.#log.record({ type: 'deleted', who: late });
   }
 
   /** Notes are in no log, so they need a limit of their own. It has room for a note in every cell of a term. */
@@ -270,19 +282,27 @@ export class Enrolment {
 
   /** Every edit writes to the log, which counts as use and reveals if another server has taken the class over. */
   async #edit(edit: Edit, ...first: readonly InternalClassCommand[]): Promise<Refused | null> {
-    const commands = [...first, ...this.#revocations(edit(this.#names.register))];
-    for (const command of commands.length > 0 ? commands : [{ type: 'visited' } as const]) {
+    const before = this.#names.register;
+    const commands = [...first, ...this.#revocations(before, edit(before))];
+    const refusal = await this.#record(commands.length > 0 ? commands : [{ type: 'visited' }]);
+    if (refusal !== null) return refusal;
+    await this.#names.change(edit);
+    // Somebody may have signed in during the writes.
+    return this.#record(this.#revocations(before, this.#names.register));
+  }
+
+  async #record(commands: readonly InternalClassCommand[]): Promise<Refused | null> {
+    for (const command of commands) {
       const refusal = await this.#log.record(command);
       if (refusal !== null) return refusal;
     }
-    await this.#names.change(edit);
     return null;
   }
 
   /** Signs out everyone whose token is a link that will no longer be their own. */
-  #revocations(next: Register): readonly InternalClassCommand[] {
+  #revocations(before: Register, next: Register): readonly InternalClassCommand[] {
     const holders = new Map([...everyStudent(this.#log.decided)].map(([student, token]) => [token, student]));
-    return [...this.#names.register.stored.values()].flatMap(({ id, link }): InternalClassCommand[] => {
+    return [...before.stored.values()].flatMap(({ id, link }): InternalClassCommand[] => {
       const student = link && holders.get(this.#deps.ids.tokenHash(link));
       if (!student || recordOf(next, student) === null) return [];
       const isOwn = next.stored.get(id)?.link === link && recordOf(next, id) === recordOf(next, student);

@@ -44,7 +44,7 @@ export async function legacyGradesOf(deps: Deps, state: ClassState): Promise<Leg
     asked: [...asked.keys()].map((student) => ({ student })),
     guesses: [...guesses].map(([student, { grades }]) => ({ student, grades })),
   }));
-  const students = [...state.students.keys(), ...state.left.keys()];
+  const students = [...state.students.keys(), ...state.absent.keys(), ...state.left.keys()];
   return Object.fromEntries(students.map((student) => [student, classGrade(student, games, asks)]));
 }
 
