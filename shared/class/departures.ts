@@ -56,7 +56,7 @@ function withoutStudent(state: ClassState, student: Student): ClassState {
   };
 }
 
-/** Games in meetings belong to everyone who played, so they stay. They no longer say that this student was there. */
+/** Games in meetings belong to everyone who played, so they stay. */
 function withoutWork(state: ClassState, who: readonly string[]): ClassState {
   const { term, sheets, warmUp } = state;
   const rooms = [...state.attempts.values()].filter(({ person }) => who.includes(person)).map(({ room }) => room);
@@ -69,7 +69,7 @@ function withoutWork(state: ClassState, who: readonly string[]): ClassState {
     portfolio: mapped(state.portfolio, (work) => without(work, who)),
     worksheets: mapped(state.worksheets, (all) => without(all, who)),
     attempts: without(state.attempts, rooms),
-    members: mapped(without(state.members, rooms), (all) => new Map([...all].filter(([, one]) => !who.includes(one)))),
+    members: without(state.members, rooms),
     asks: state.asks.map((ask) => ({ ...ask, asked: without(ask.asked, who), guesses: without(ask.guesses, who) })),
     discussions: state.discussions.map(({ first, second, origin, ...rest }) => ({
       ...rest,

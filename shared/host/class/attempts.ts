@@ -111,6 +111,8 @@ export class Attempts {
     const room = attempt === null ? null : await rooms.find(attempt.room);
     if (attempt === null || room === null) return refused('moved');
     await this.#storeName(attempt, caller);
+    // The token may have been revoked meanwhile.
+    if (attemptWith(this.#log.state, token) === null) return refused('bad-token');
     return (await this.#rooms.settleAttempt(room, attempt)) ?? attempt;
   }
 

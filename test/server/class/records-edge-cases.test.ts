@@ -138,16 +138,15 @@ describe.each([1, 2])('a retry after write %i of a new name was lost', (lost) =>
   });
 });
 
-test("deleting a student removes their pause answers, votes, warm-up and place in a game's export", () => {
+test('deleting a student removes their pause answers, votes and warm-up', () => {
   const both = <Value>(value: Value) => new Map(['s1', 's2'].map((student) => [student, value]));
   const before = {
     ...NO_CLASS,
-    members: new Map([['ROOM', new Map(Object.entries({ m1: 's1', m2: 's2' }))]]),
     asks: [{ asked: both({}), guesses: both({}) }],
     discussions: [{ first: both('a'), second: both('b'), origin: { students: ['s1', 's2'] } }],
     warmUp: { solutions: both([]), shown: { student: 's1', moves: [] } },
   } as unknown as typeof NO_CLASS;
   const { deleted, ...after } = evolveClass(before, { type: 'deleted', who: ['s1'] } satisfies ClassEvent);
   const text = JSON.stringify(after, (_, value: unknown) => (value instanceof Map ? [...value] : value));
-  expect([[...deleted], text.match(/"s1"/g), text.match(/"s2"/g)?.length]).toEqual([['s1'], null, 7]);
+  expect([[...deleted], text.match(/"s1"/g), text.match(/"s2"/g)?.length]).toEqual([['s1'], null, 6]);
 });
