@@ -108,8 +108,10 @@ describe('a personal link', () => {
         return write(...given);
       });
     }
+    // A server binds the store's methods when it starts.
+    await term.restart();
     await term.records({ type, record: robert });
-    await Promise.all(late);
+    expect(await Promise.all(late)).toHaveLength(2);
     await term.restart();
     expect(await term.phone.enterClass(term.code, link)).toMatchObject({ code: 'bad-token' });
     expect(await term.phone.request('worksheet', sheet)).toMatchObject({ code: 'bad-token' });
