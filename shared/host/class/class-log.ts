@@ -32,9 +32,6 @@ const ENDS: ReadonlySet<Asked['type']> = new Set([
   'remove',
   'dismiss',
   'deleted',
-  'deletion-declined',
-  'signed-out',
-  'visited',
   'leave',
   'enrol',
   'next-mission',
@@ -45,7 +42,7 @@ const ENDS: ReadonlySet<Asked['type']> = new Set([
   'legacy-graded',
 ] as const);
 
-/** A full class must still let its people in, and let its instructor make space. These commands have only a rate limit. */
+/** A full class must still let its people in, and let its instructor give marks and make space. These commands have only a rate limit. */
 const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
   'relink',
   'passphrase-set',
@@ -57,6 +54,12 @@ const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
   'drop-lesson',
   'drop-sheets',
   'keep',
+  'visited',
+  'list',
+  'signed-out',
+  'deletion-declined',
+  'grade-by',
+  'count-column',
 ] as const);
 
 /** Shares of the log that students cannot use up: one for the instructor, one for recording game starts. */

@@ -230,6 +230,8 @@ describe('in a class', () => {
       'show-solution': (i) => teach({ type: 'show-solution', on: i % 2 === 0 }),
       collect: (i) => teach({ type: 'collect', on: i % 2 === 0 }),
       'grade-by': (i) => teach({ type: 'grade-by', mark: i % 2 === 0 ? 'participation' : 'understanding' }),
+      'count-column': (i) => teach({ type: 'count-column', column: 'meeting_1', on: i % 2 === 1 }),
+      'require-links': (i) => teach({ type: 'require-links', on: i % 2 === 0 }),
       'drop-sheets': () => teach({ type: 'drop-sheets' }),
       'next-meeting': (i) => teach({ type: 'next-meeting', from: i + 1 }),
       plan: () => teach({ type: 'plan', steps }),
@@ -259,6 +261,7 @@ describe('in a class', () => {
       show: (i) => turns(i, freeze(), { type: 'show' }, { type: 'thaw' }),
       thaw: (i) => turns(i, { type: 'thaw' }, freeze()),
       step: (i) => teach({ type: 'step', from: instructor.desk.plan.at, to: i % 40 }),
+      dismiss: () => teach({ type: 'dismiss', student: 's1' }),
       remove: (i) => teach({ type: 'remove', student: `s${(i % 7) + 1}` }),
     };
     await expectBounded(commands, REQUESTS.teach.entries.command, INSTRUCTOR);
@@ -287,7 +290,18 @@ describe('in a class', () => {
       // They add to no log.
       ...{ look: null, enter: null, enterClass: null, record: null, assignment: null, results: null },
       ...{ session: null, breaches: null, deeds: null, lesson: null, nameStudent: null, sheets: null },
-      ...{ marks: null, evidence: null, attemptEvidence: null, gradebook: null },
+      ...{ marks: null, evidence: null, attemptEvidence: null, gradebook: null, ownTerm: null },
+      links: () => instructor.request('links', {}),
+      signIn: async () => {
+        const answer = await instructor.request('links', {});
+        await guest.request('signIn', { code: instructor.code, link: answer.ok ? (answer.links[0]?.link ?? '') : '' });
+      },
+      records: async (i) => {
+        const adjust = { type: 'adjust', record: 'rs2', columns: ['meeting_1'], adjustment: { note: String(i) } };
+        await instructor.request('records', {
+          command: i % 2 === 0 ? adjust : { type: 'replace-link', record: 'rs2' },
+        });
+      },
       ...{ stuck: null, nudge: null, lead: null, follow: null, debrief: null, discussion: null },
       claim: async (i) => {
         await guest.request('claim', { code: room, name: 'guest', token: newToken(), again: false });
