@@ -2,8 +2,11 @@
  * Which student is this? A name is only a label: it is matched to a record once, when somebody joins or when the roster
  * arrives, and from then on the record decides.
  */
-import { isNamesake, nameKey, plainKey, sameName, withoutNumber } from '../room/names.ts';
+import { isNamesake, MOST_NAMES, nameKey, plainKey, sameName, withoutNumber } from '../room/names.ts';
 import {
+  dormantIn,
+  isUnused,
+  linkOf,
   recordsIn,
   rosterOf,
   withRecords,
@@ -136,7 +139,7 @@ export function withRoster(
   uploaded: readonly RosterEntry[],
   mode: UploadMode,
 ): Register {
-  const records = recordsIn(register);
+  const records = [...recordsIn(register), ...dormantIn(register)];
   const { roster, added, earlier } = rosterChange(rosterOf(register), uploaded, mode);
   const dropped = records.flatMap(({ listed, parts }) => (listed === null ? (parts[0].entry ?? []) : []));
   const returned = new Map([...recognise(dropped, added, 'replace')].map(([old, entry]) => [entry, old]));
@@ -146,17 +149,16 @@ export function withRoster(
     const old = earlier.get(entry) ?? returned.get(entry);
     return { ...((old && owners.get(old)) ?? { id: `r${(numbered += 1)}`, pseudonyms: [] }), entry, line };
   });
-  const removed = records.filter(({ id, listed }) => listed !== null && !lines.some((part) => part.id === id));
+  const others = records.filter(({ id }) => !lines.some((part) => part.id === id));
+  // Links that were already sent must survive an upload of the wrong file. Removing the roster erases them.
+  const linked = others.filter((one) => roster.length > 0 && isUnused(one) && linkOf(one) !== null);
+  const spared = linked.slice(0, 2 * MOST_NAMES);
   const next = withRecords(
     { ...register, numbered },
-    [...lines, ...removed.map(({ parts: [own] }) => ({ ...own, line: undefined }))],
-    removed.filter(isUnused).flatMap(({ parts }) => parts.map(({ id }) => id)),
+    [...lines, ...others.flatMap(({ listed, parts: [own] }) => (listed ? [{ ...own, line: undefined }] : []))],
+    others.flatMap((one) => (isUnused(one) && !spared.includes(one) ? one.parts.map(({ id }) => id) : [])),
   );
   return withEarlyComers(next, nameOf);
-}
-
-function isUnused({ pseudonyms, adjustments }: StudentRecord): boolean {
-  return pseudonyms.length + Object.keys(adjustments).length === 0;
 }
 
 /** Matches those who came before their roster entry did. An exact name goes first, and an entry takes one attendee. */

@@ -175,12 +175,13 @@ function currentMarks(state: ClassState): Meeting['marks'] {
 }
 
 /**
- * Repeats the plan without its briefing, whose time goes to the first missions. A timed plan without missions gives way
+ * Repeats the plan without its briefing, whose time goes to the first missions. A timed plan of single games gives way
  * to the prepared plan that is closest in length.
  */
 function nextPlan(last: readonly PlanStep[]): readonly PlanStep[] {
   const length = minutesOf(last);
-  const isRepeated = length === 0 || last.some(({ kind }) => kind === 'missions');
+  const isRepeated =
+    length === 0 || last.some(({ kind }) => kind === 'missions') || last.every(({ kind }) => kind !== 'play');
   const steps: readonly PlanStep[] = isRepeated ? last : PLANS[length < 35 ? 20 : length < 70 ? 50 : 90];
   const rest = steps.filter(({ kind }) => kind !== 'brief');
   const first = rest.find(({ kind }) => kind === 'missions');

@@ -88,6 +88,7 @@ export type RecordCommand =
 
 interface Index {
   readonly records: readonly StudentRecord[];
+  readonly dormant: readonly StudentRecord[];
   readonly roster: readonly RosterEntry[];
   /** By pseudonym, and by the id of each part. */
   readonly owners: ReadonlyMap<string, StudentRecord>;
@@ -123,13 +124,16 @@ function indexOf(register: Register): Index {
   const others = [...groups.keys()].filter(({ line }) => line === undefined).map((own) => joined(own));
   const records = [
     ...lines.map((own, i) => joined(own, keys[i])),
-    ...others.sort((a, b) => byArrival(a.pseudonyms[0] ?? a.id, b.pseudonyms[0] ?? b.id)),
+    ...others
+      .filter((one) => !isUnused(one))
+      .sort((a, b) => byArrival(a.pseudonyms[0] ?? a.id, b.pseudonyms[0] ?? b.id)),
   ];
   const owners = new Map<string, StudentRecord>();
-  for (const record of records) {
+  const dormant = others.filter(isUnused);
+  for (const record of [...records, ...dormant]) {
     for (const handle of [...record.pseudonyms, ...record.parts.map(({ id }) => id)]) owners.set(handle, record);
   }
-  const index = { records, roster, owners };
+  const index = { records, dormant, roster, owners };
   INDEXES.set(register, index);
   return index;
 }
@@ -141,6 +145,15 @@ export function byArrival(a: string, b: string): number {
 /** The roster in its order, and then everybody else in order of arrival. */
 export function recordsIn(register: Register): readonly StudentRecord[] {
   return indexOf(register).records;
+}
+
+/** The students who left the roster before they had any work. They are listed nowhere, but keep their links. */
+export function dormantIn(register: Register): readonly StudentRecord[] {
+  return indexOf(register).dormant;
+}
+
+export function isUnused({ pseudonyms, adjustments }: StudentRecord): boolean {
+  return pseudonyms.length + Object.keys(adjustments).length === 0;
 }
 
 export function rosterOf(register: Register): readonly RosterEntry[] {

@@ -138,7 +138,9 @@ export function rosterChange(
 /** Adding a list with fewer columns keeps what is already known. */
 function filledIn(entry: RosterEntry, old: RosterEntry): RosterEntry {
   const { id, email, username } = entry;
-  return { ...old, ...entry, id: id ?? old.id, email: email ?? old.email, username: username ?? old.username };
+  // A file without names is read with an identifier in their place.
+  const name = identifiersOf(entry).includes(entry.name) ? old.name : entry.name;
+  return { ...old, ...entry, name, id: id ?? old.id, email: email ?? old.email, username: username ?? old.username };
 }
 
 function textOf({ name, id, email, username, canvasId, section }: RosterEntry): string {

@@ -12,7 +12,16 @@ const PLACE = { room: 'ZZZZ99', seat: 'A1', role: 'player' };
 const GUESS = { chosen: true, value: '06:00', open: false, known: ['P1'] };
 
 /** These ask for nothing in particular: an empty object is all they need. */
-export const BARE: readonly string[] = ['gradebook', 'record', 'debrief', 'discussion', 'sheets'];
+export const BARE: readonly string[] = [
+  'gradebook',
+  'ownTerm',
+  'records',
+  'links',
+  'record',
+  'debrief',
+  'discussion',
+  'sheets',
+];
 
 const SHEET = { lessons: { 'one-officer': { times: 3, best: 1, goals: 2, done: 1000 } }, mistakes: { G4: 2 } };
 
@@ -46,6 +55,10 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['recover', { code: 'ZZZZ99', passphrase: 'words', token: TOKEN }],
   ['passphrase', { passphrase: 'words' }],
   ['gradebook', {}],
+  ['ownTerm', {}],
+  ['links', {}],
+  ['signIn', { code: 'ZZZZ99', link: TOKEN }],
+  ['records', { command: { type: 'merge', from: 'rs2', into: 'r1' } }],
   ['teach', { id: ID, command: { type: 'next-meeting', from: 1 } }],
   ['nameStudent', { student: 's1', name: 'Ann' }],
   ['roster', { students: [{ name: 'Ann', id: '0012', email: 'ann@x.edu', username: 'ann' }], only: true }],

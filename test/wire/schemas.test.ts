@@ -60,7 +60,7 @@ describe('every request', () => {
       for (const key of Object.keys(request)) {
         const may =
           (optional.includes(key) && (key !== 'passphrase' || name === 'openClass')) ||
-          (name === 'worksheet' && key === 'command');
+          ((name === 'worksheet' || name === 'records') && key === 'command');
         expect(accepts(name, without(request, key)), `${name} without ${key}`).toBe(may);
       }
       const { command } = request as { readonly command?: Record<string, unknown> };

@@ -163,7 +163,7 @@
     </p>
     {#if preview.mapBy !== undefined}
       <p class="small muted">{m.grades_moodle_how({ column: preview.mapBy })}</p>
-    {:else if format === 'canvas'}
+    {:else if format === 'canvas' && book.rows.every(({ canvasId }) => canvasId === undefined)}
       <p class="small muted">{m.grades_canvas_how()}</p>
     {/if}
   {/if}

@@ -44,8 +44,8 @@
   }
 
   /** The second click of a double click would land on whichever button has taken the first one's place. */
-  function separate({ detail }: MouseEvent, command: RecordCommand, words: () => string): void {
-    if (detail <= 1) void run(command, words);
+  function unmerge({ detail }: MouseEvent, part: RecordId): void {
+    if (detail <= 1) void run({ type: 'unmerge', record: part }, m.student_unmerge_done);
   }
 </script>
 
@@ -79,13 +79,13 @@
             <span class="muted small">{who.startsWith('p') ? m.student_in_homework() : m.student_in_meetings()}</span>
           </p>
           {#if isListed || aliases.length > 1}
-            <button
-              class="button"
-              aria-describedby="{uid}-{who}"
-              onclick={(event) => separate(event, { type: 'split', who }, m.student_split_done)}
+            <SureButton
+              sure={m.student_split_sure()}
+              describedby="{uid}-{who}"
+              onsure={() => void run({ type: 'split', who }, m.student_split_done)}
             >
               {m.student_split()}
-            </button>
+            </SureButton>
           {/if}
         </div>
       {/each}
@@ -99,7 +99,7 @@
           <button
             class="button"
             aria-describedby="{uid}-{part.record}"
-            onclick={(event) => separate(event, { type: 'unmerge', record: part.record }, m.student_unmerge_done)}
+            onclick={(event) => unmerge(event, part.record)}
           >
             {m.student_unmerge()}
           </button>

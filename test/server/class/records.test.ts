@@ -230,6 +230,17 @@ describe('personal links', () => {
     expect(JSON.stringify([await term.desk(), await term.book(), await term.records()])).not.toContain(link);
   });
 
+  test('survive an upload of the wrong file, but not the removal of the roster', async () => {
+    await term.upload([entry('Somebody Else', '900')]);
+    expect(await term.table()).toEqual([['Somebody Else', 'pending']]);
+    await term.restart();
+    await term.upload([ROBERT], 'add');
+    await term.upload([entry('lee@x.edu', null, 'lee@x.edu')], 'add');
+    expect(await term.linkOf(await term.recordOf('Robert Lee'))).toBe(link);
+    await term.upload([]);
+    expect(await stored()).not.toMatch(/Robert|Ann/);
+  });
+
   test('sign out whoever took the name', async () => {
     const token = await term.attend('Robert Lee');
     accepted(await signIn(link));
