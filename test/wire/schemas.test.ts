@@ -60,6 +60,8 @@ describe('every request', () => {
       for (const key of Object.keys(request)) {
         const may =
           (optional.includes(key) && (key !== 'passphrase' || name === 'openClass')) ||
+          // The handler asks for a name unless `as` is given.
+          ((name === 'attempt' || name === 'beginWorksheet') && key === 'name') ||
           ((name === 'worksheet' || name === 'records') && key === 'command');
         expect(accepts(name, without(request, key)), `${name} without ${key}`).toBe(may);
       }

@@ -110,7 +110,6 @@ async function callerOf(
     const found = holder();
     return 'ok' in found ? found : { holder };
   }
-  return classroom.state.linksOnly
-    ? refused('link-required')
-    : introduce(classroom, { ...said, name: name ?? '' }, session);
+  if (name === undefined) return refused('bad-request', { at: 'name' });
+  return classroom.state.linksOnly ? refused('link-required') : introduce(classroom, { ...said, name }, session);
 }
