@@ -18,7 +18,7 @@ const scaled = (students: number): number => Math.max(1, Math.round((students * 
 /** Part of any game: a move came just after the game ended or the messenger arrived, or a seat was still being stored. */
 const RACES = ['act after-end', 'act no-messenger', 'enter moved'];
 
-const OPENINGS = 25;
+const OPENINGS = 11;
 
 /** A class at the end of a meeting, and after its homework once the next meeting has been prepared. */
 interface Week {

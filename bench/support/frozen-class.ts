@@ -1,8 +1,16 @@
 /** A copy of a stored class, so that opening it at different points of a term can be timed side by side. */
+import { setTimeout } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { memoryStore } from '../../shared/host/base/memory-store.ts';
 import type { Store } from '../../shared/host/base/store.ts';
 import { classStream, rosterStream, snapshotStream } from '../../shared/host/base/stream-names.ts';
 import { InProcessServer } from './in-process-server.ts';
+
+setFlagsFromString('--expose-gc');
+const collectGarbage = runInNewContext('gc') as () => void;
+/** The collector's threads go on sweeping for a while, and their time would count. */
+const SWEEP_MS = 200;
 
 export interface FrozenClass {
   /** CPU milliseconds from a dashboard's request to a server with nothing in memory until its first view. */
@@ -29,6 +37,8 @@ export async function frozenClass(
     timeOpening: async () => {
       const server = new InProcessServer('frozen', store);
       const line = server.connect();
+      collectGarbage();
+      await setTimeout(SWEEP_MS);
       const before = process.cpuUsage();
       const { user, system } = await new Promise<NodeJS.CpuUsage>((resolve, reject) => {
         line.emit('enterClass', { ...place, patches: true }, ({ ok }) =>

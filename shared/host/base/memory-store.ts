@@ -33,7 +33,8 @@ export function memoryStore(now: () => number): Store {
     read: (name, after = 0) => {
       const { length, stretches } = streams.get(name) ?? { length: 0, stretches: [] };
       const from = after < 0 ? length + after : after;
-      return Promise.resolve(stretches.filter((stretch) => stretch.after + stretch.lines.length > from));
+      const earlier = stretches.findLastIndex((stretch) => stretch.after + stretch.lines.length <= from);
+      return Promise.resolve(stretches.slice(earlier + 1));
     },
     idleSince: (moment) => Promise.resolve([...streams].filter(([, { at }]) => at < moment).map(([name]) => name)),
     lengths: (wanted) =>
