@@ -34,7 +34,7 @@ const EMPTY = deskView({ rooms: [], students: [student('s1', 'Ann'), student('s2
 
 async function enter(): Promise<void> {
   const { request, answer } = line.take('enterClass');
-  expect(request).toEqual(PLACE);
+  expect(request).toEqual({ ...PLACE, patches: true });
   answer({ ok: true, class: EMPTY });
   await line.flush();
   await tick();

@@ -12,7 +12,8 @@ export interface LiveRecord {
 
 /** Reading refuses a record with a gap in it. */
 export async function endAndRead(host: LivePlayer): Promise<LiveRecord> {
-  if (!host.log.some(({ type }) => type === 'ended')) await host.do({ type: 'end' });
+  // The game may end by itself at any moment, so a refusal is no fault.
+  await host.act({ type: 'end' });
   await host.until(() => host.room?.phase === 'over', 'the end');
   const answer = await host.request('record', {});
   if (!answer.ok) throw new Error(`no record: ${answer.code}`);
