@@ -4,7 +4,7 @@ import { lookAround, NARROW } from './table/look.ts';
 
 test.use(NARROW);
 
-test('lessons look right', async ({ page }) => {
+test('lessons look right @long', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('link', { name: /All chapters|全部章节/ }).click();
   await expect(page.getByText(/Chapter 1|第 1 章/).first()).toBeVisible();

@@ -79,7 +79,7 @@ test('a warm-up, an exit ticket and homework @long', async ({ page, browser }) =
   await look(wall, 'homework', 'projector');
 
   await phone.getByRole('link', { name: '25 questions' }).click();
-  await expect(phone.getByLabel('Your name or student number')).toHaveValue('Ada');
+  await expect(phone.getByText('Continue as Ada')).toBeVisible();
   await look(phone, 'homework-start', 'phone');
   await phone.getByRole('button', { name: 'Open homework' }).click();
   await answer(phone);
@@ -94,6 +94,8 @@ test('a warm-up, an exit ticket and homework @long', async ({ page, browser }) =
   await phone.getByRole('button', { name: 'All puzzles' }).click();
   await expect(phone.getByText('You’ve solved 1 of 3.')).toBeVisible();
   await look(phone, 'homework-puzzles', 'phone');
-  await expect(page.getByRole('article', { name: '3 puzzles' }).getByRole('row', { name: /Ada/ })).toContainText('33');
+  const card = page.getByRole('article', { name: '3 puzzles' });
+  await card.getByText('Grades', { exact: true }).click();
+  await expect(card.getByRole('row', { name: /Ada/ })).toContainText('33');
   await look(page, 'homework-results', 'laptop');
 });

@@ -92,7 +92,7 @@ test('an update installs whole or not at all, and an open tab is told and keeps 
   await expect.poll(() => cacheNames(page)).toHaveLength(1);
 });
 
-test('copies of the site keep to their own files and caches', async ({ page, host }) => {
+test('copies of the site keep to their own files and caches @long', async ({ page, host }) => {
   publish(host.folder, 'v1');
   publish(path.join(host.folder, 'course/2025'), 'v2');
   const neighbours = ['syllabus.html', 'notes/index.html', 'lessons/week-1.html'];
