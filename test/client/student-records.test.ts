@@ -127,7 +127,8 @@ test('exported links have an address that students can reach, and names are neve
   await press(/^Export for a mail merge/);
   await waitFor(() => expect(save).toHaveBeenCalled());
   const address = `http://10.0.0.1:${location.port}/class/K7Q4MX`;
-  expect(String(save.mock.calls[0]?.[1]).split('\r\n')).toEqual([
+  const text = save.mock.calls[0]?.[1] as string;
+  expect(text.split('\r\n')).toEqual([
     '\uFEFFname,email,id,link',
     `"'=Ann Ray",ann@example.edu,1,${address}#secret-r1`,
     `Robert Lee,,2,${address}#secret-r2`,
