@@ -59,6 +59,7 @@ export function deskView(rest: Partial<DeskView> = {}): DeskView {
     records: { changes: 0, requests: 0, unlisted: 0 },
     linksOnly: false,
     rosterOnly: false,
+    warnings: [],
     recoverable: false,
     lan: [],
     stalled: false,
