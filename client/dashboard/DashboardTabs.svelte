@@ -7,12 +7,9 @@
   let { tab = $bindable(), panel }: { tab: Tab; panel: string } = $props();
 
   const WORDS: Readonly<Record<Tab, () => string>> = {
-    now: m.desk_tab_now,
-    seats: m.desk_tab_seats,
-    rooms: m.desk_tab_rooms,
-    people: m.people_title,
-    lessons: m.lessons_title,
-    sessions: m.desk_tab_sessions,
+    teach: m.desk_tab_teach,
+    students: m.desk_tab_students,
+    marks: m.desk_tab_marks,
   };
 
   /** Only one tab is in the tab order. Arrow keys move between the tabs and wrap around. */

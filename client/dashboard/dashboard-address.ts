@@ -2,6 +2,14 @@
 import { goBack, searchOf, showAtDesk } from '../browser/navigation.ts';
 import { TABS, type Tab } from './tabs.ts';
 
+/** Tabs of earlier releases, which bookmarks may still name. The others are now part of the first tab. */
+const FORMER_TABS = new Map<string | null, Tab>([
+  ['people', 'students'],
+  ['seats', 'students'],
+  ['lessons', 'marks'],
+  ['sessions', 'marks'],
+]);
+
 export interface Debrief {
   readonly session: string;
   /** Null for the whole class. */
@@ -19,7 +27,7 @@ export class DashboardAddress {
 
   get tab(): Tab {
     const named = searchOf('tab');
-    return TABS.find((tab) => tab === named) ?? TABS[0];
+    return TABS.find((tab) => tab === named) ?? FORMER_TABS.get(named) ?? TABS[0];
   }
 
   /** Changing the tab keeps the open room open. */
@@ -44,13 +52,18 @@ export class DashboardAddress {
 
   /** Opens a room from any tab. The URL changes only once, because a second change would not see the first. */
   open(room: string): void {
-    this.#goTo('rooms', room);
+    this.#goTo('teach', room);
+  }
+
+  /** Shows the class's current step, closing any room or debrief that covers it. */
+  showStep(): void {
+    this.#show('teach', null);
   }
 
   /** The debrief presented from this page. Its audience is the open room, or else the whole class. */
   get debrief(): Debrief | null {
     const session = searchOf('debrief');
-    return session === null ? null : { session, room: this.tab === 'rooms' ? this.room : null };
+    return session === null ? null : { session, room: this.tab === 'teach' ? this.room : null };
   }
 
   lead(session: string): void {

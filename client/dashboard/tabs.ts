@@ -1,3 +1,3 @@
 /** The parts of the dashboard, in order. */
-export const TABS = ['now', 'people', 'seats', 'rooms', 'lessons', 'sessions'] as const;
+export const TABS = ['teach', 'students', 'marks'] as const;
 export type Tab = (typeof TABS)[number];

@@ -96,7 +96,7 @@
     const wasPresenting = untrack(() => model.debrief.leading);
     // The server also ends the debrief, but the request that starts it may still be in flight.
     untrack(() => model.debrief.stop());
-    if (wasPresenting || untrack(() => first.due || (debrief !== null && debrief.room === null))) showTab('now');
+    if (wasPresenting || untrack(() => first.due || (debrief !== null && debrief.room === null))) where.showStep();
   });
   $effect(() => {
     if (model.debrief.cursor !== null) first.due = false;
@@ -104,7 +104,7 @@
 
   function next(): void {
     first.press();
-    showTab('now');
+    where.showStep();
   }
 
   const gone = $derived(trouble !== null && trouble !== 'removed' && trouble.code === 'unknown-class');
@@ -153,7 +153,7 @@
       <div class="desk">
         <Later part={() => import('../dashboard/plan/PlanRail.svelte')}>
           {#snippet children(PlanRail)}
-            <PlanRail {model} {view} {seenAt} onnext={next} onresults={() => showTab('sessions')} />
+            <PlanRail {model} {view} {seenAt} onnext={next} onresults={() => showTab('marks')} />
           {/snippet}
         </Later>
         <div class="board">
@@ -199,7 +199,19 @@
               tabindex="-1"
               aria-labelledby="{uid}-panel-{where.tab}"
             >
-              {#if where.tab === 'now'}
+              {#if where.tab === 'teach' && where.room !== null && view.rooms.includes(where.room)}
+                <Later part={() => import('../dashboard/rooms/RoomsBoard.svelte')}>
+                  {#snippet children(RoomsBoard)}
+                    <RoomsBoard
+                      {model}
+                      {view}
+                      {look}
+                      bind:opened={where.room}
+                      onlead={(session: string) => lead(session, where.room)}
+                    />
+                  {/snippet}
+                </Later>
+              {:else if where.tab === 'teach'}
                 <Later part={() => import('../dashboard/now/NowBoard.svelte')}>
                   {#snippet children(NowBoard)}
                     <NowBoard
@@ -215,13 +227,12 @@
                     />
                   {/snippet}
                 </Later>
-              {:else if where.tab === 'people'}
+              {:else if where.tab === 'students'}
                 <Later part={() => import('../dashboard/people/PeopleBoard.svelte')}>
                   {#snippet children(PeopleBoard)}
                     <PeopleBoard {model} {view} {look} onroom={openRoom} />
                   {/snippet}
                 </Later>
-              {:else if where.tab === 'seats'}
                 <Later part={() => import('../dashboard/seats/SeatsBoard.svelte')}>
                   {#snippet children(SeatsBoard)}
                     <SeatsBoard {model} {view} {requests} {seenAt} />
@@ -229,52 +240,10 @@
                 </Later>
                 {@render lists()}
                 {@render access()}
-              {:else if where.tab === 'rooms'}
-                <Later part={() => import('../dashboard/rooms/RoomsBoard.svelte')}>
-                  {#snippet children(RoomsBoard)}
-                    <RoomsBoard
-                      {model}
-                      {view}
-                      {look}
-                      bind:opened={where.room}
-                      onlead={(session: string) => lead(session, where.room)}
-                    >
-                      {#snippet top()}
-                        <Later part={() => import('../dashboard/people/HelpFirst.svelte')}>
-                          {#snippet children(HelpFirst)}
-                            <HelpFirst
-                              {model}
-                              {view}
-                              cards={look.cards}
-                              oneverybody={() => showTab('people')}
-                              onroom={openRoom}
-                            />
-                          {/snippet}
-                        </Later>
-                      {/snippet}
-                    </RoomsBoard>
-                  {/snippet}
-                </Later>
-              {:else if where.tab === 'lessons'}
-                <Later part={() => import('../dashboard/lessons/LessonsBoard.svelte')}>
-                  {#snippet children(LessonsBoard)}
-                    <LessonsBoard {model} {view} />
-                  {/snippet}
-                </Later>
               {:else}
-                <Later part={() => import('../dashboard/gradebook/Gradebook.svelte')}>
-                  {#snippet children(Gradebook)}
-                    <Gradebook {model} {view} />
-                  {/snippet}
-                </Later>
-                <Later part={() => import('../dashboard/term/NextMeeting.svelte')}>
-                  {#snippet children(NextMeeting)}
-                    <NextMeeting {model} {view} onstarted={() => showTab('now')} />
-                  {/snippet}
-                </Later>
-                <Later part={() => import('../dashboard/sessions/SessionsBoard.svelte')}>
-                  {#snippet children(SessionsBoard)}
-                    <SessionsBoard {model} {view} onlead={leadClass} />
+                <Later part={() => import('../dashboard/gradebook/MarksTab.svelte')}>
+                  {#snippet children(MarksTab)}
+                    <MarksTab {model} {view} onlead={leadClass} onstarted={() => where.showStep()} />
                   {/snippet}
                 </Later>
               {/if}

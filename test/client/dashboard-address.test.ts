@@ -2,7 +2,7 @@ import { cleanup, render, screen, waitFor } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { refused } from '../../shared/wire/refusal.ts';
-import { startRouter } from '../../client/browser/navigation.ts';
+import { showAtDesk, startRouter } from '../../client/browser/navigation.ts';
 import { DashboardAddress } from '../../client/dashboard/dashboard-address.ts';
 import InDashboard from '../../client/pages/InDashboard.svelte';
 import { PAGES } from '../../client/pages/pages.ts';
@@ -91,10 +91,23 @@ test.each([
 
 test('a room is opened in full from wherever one is, in one step that goes back', async () => {
   const where = new DashboardAddress(PLACE.code);
-  where.tab = 'people';
-  await waitFor(() => expect(where.tab).toBe('people'));
+  where.tab = 'students';
+  await waitFor(() => expect(where.tab).toBe('students'));
   where.open('R00M01');
-  await waitFor(() => expect([where.tab, where.room]).toEqual(['rooms', 'R00M01']));
+  await waitFor(() => expect([where.tab, where.room]).toEqual(['teach', 'R00M01']));
   where.room = null;
-  await waitFor(() => expect([where.tab, where.room]).toEqual(['people', null]));
+  await waitFor(() => expect([where.tab, where.room]).toEqual(['students', null]));
+});
+
+test.each([
+  ['now', 'teach'],
+  ['rooms', 'teach'],
+  ['people', 'students'],
+  ['seats', 'students'],
+  ['lessons', 'marks'],
+  ['sessions', 'marks'],
+  ['constructor', 'teach'],
+])('a bookmark with ?tab=%s opens the %s tab', async (old, tab) => {
+  await showAtDesk(PLACE.code, { tab: old }, true);
+  expect(new DashboardAddress(PLACE.code).tab).toBe(tab);
 });

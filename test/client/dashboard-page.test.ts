@@ -68,16 +68,16 @@ test('a room on the server’s own machine has a link that others can open, in t
 });
 
 test('arrows go from tab to tab, and round', async () => {
-  render(DashboardTabs, { tab: 'seats', panel: 'panel' });
+  render(DashboardTabs, { tab: 'teach', panel: 'panel' });
   const tab = (name: string) => screen.getByRole('tab', { name });
   const chosen = () => screen.getAllByRole('tab').filter((one) => one.getAttribute('aria-selected') === 'true');
-  tab('Seats').focus();
+  tab('Teach').focus();
   for (const [key, name] of [
-    ['ArrowRight', 'Rooms'],
-    ['End', 'Results'],
-    ['ArrowRight', 'Now'],
-    ['ArrowLeft', 'Results'],
-    ['Home', 'Now'],
+    ['ArrowRight', 'Students'],
+    ['End', 'Marks'],
+    ['ArrowRight', 'Teach'],
+    ['ArrowLeft', 'Marks'],
+    ['Home', 'Teach'],
   ] as const) {
     await fireEvent.keyDown(document.activeElement ?? document.body, { key });
     expect(chosen()).toEqual([tab(name)]);

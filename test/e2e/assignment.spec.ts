@@ -15,7 +15,7 @@ const NAME = '=李 2021001';
 test('an assignment: handed out, played at home, judged, read as CSV, closed @long', async ({ page, browser }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const instructor = await instructorAt(page);
-  await instructor.tab('Lessons');
+  await instructor.tab('Marks');
   await page.getByText('Assign homework', { exact: true }).click();
   await page.getByLabel('Lesson', { exact: true }).selectOption({ label: 'One officer' });
   await page.getByLabel('Title (optional)').fill('Week 3');
@@ -94,7 +94,7 @@ test('the tab of lessons, and the page behind the link, look right @long', async
   await page.goto('/');
   await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();
   await page.waitForURL(/\/desk\//);
-  await page.getByRole('tab', { name: /^(Lessons|课程)$/ }).click();
+  await page.getByRole('tab', { name: /^(Marks|成绩)$/ }).click();
   await page.getByText(/^(Assign homework|布置作业)$/).click();
   await lookAround(page, 'assignment-form');
   await page.getByRole('button', { name: /^(Assign|布置)$/ }).click();

@@ -34,8 +34,7 @@ test('everything by keyboard: seats, a move by hand, begin, one room and back, e
   const instructor = await instructorAt(page);
   const [first] = await fill(instructor, baseURL ?? '', 7);
   const tab = (name: string) => page.getByRole('tab', { name });
-  await byKeyboard(page, tab('Now'), 'ArrowRight');
-  await byKeyboard(page, tab('People'), 'ArrowRight');
+  await byKeyboard(page, tab('Teach'), 'ArrowRight');
   await byKeyboard(page, instructor.button('Seat waiting students (7)'));
   await first?.enterRoom();
   const { room = '', seat } = first?.desk.place ?? {};
@@ -48,7 +47,7 @@ test('everything by keyboard: seats, a move by hand, begin, one room and back, e
   await first?.until(() => first.desk.place !== null, 'a seat');
   expect(room).not.toBe('');
 
-  await byKeyboard(page, tab('Seats'), 'ArrowRight');
+  await byKeyboard(page, tab('Students'), 'ArrowLeft');
   await byKeyboard(page, instructor.button(/^Start$/));
   await expect(instructor.card(2)).toContainText('undecided');
   await expect(instructor.opener(2)).toHaveAccessibleName('Open room 2, undecided');
@@ -73,7 +72,7 @@ async function leadOn(instructor: Instructor, first: LiveStudent, press: (next: 
   await first.until(() => first.room?.phase === 'over', 'the end of the game');
   await press(instructor.next('Wrap up'));
   await press(instructor.rail.getByRole('button', { name: 'View results' }));
-  await expect(instructor.page.getByRole('tab', { name: 'Results' })).toHaveAttribute('aria-selected', 'true');
+  await expect(instructor.page.getByRole('tab', { name: 'Marks' })).toHaveAttribute('aria-selected', 'true');
 }
 
 test('the plan by keyboard: its length, each step, one taken back @long', async ({ page, baseURL }) => {
@@ -122,7 +121,7 @@ test.describe('on a phone', () => {
     const [first] = await fill(instructor, baseURL ?? '', 6);
     await instructor.seatWaiting(6);
     await first?.enterRoom();
-    await instructor.tab('Rooms');
+    await instructor.tab('Teach');
     await instructor.button(/^Start$/).tap();
     await expect(instructor.card(1)).toContainText('undecided');
     for (const name of ['Pause', 'End now']) {

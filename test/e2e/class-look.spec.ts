@@ -78,7 +78,7 @@ async function lookAtWalls(walls: readonly Page[], state: string): Promise<void>
 const hold = (page: Page, scene: 'rooms' | 'end') =>
   page.getByRole('combobox', { name: /^(On the projector|大屏幕正在显示)$/ }).selectOption(scene);
 
-const TABS = ['now', 'people', 'seats', 'rooms', 'lessons', 'results'] as const;
+const TABS = ['teach', 'students', 'marks'] as const;
 const goTo = (page: Page, tab: (typeof TABS)[number]) => page.getByRole('tab').nth(TABS.indexOf(tab)).click();
 
 const press = (page: Page, name: RegExp) => page.getByRole('button', { name }).first().click();
@@ -89,7 +89,7 @@ test('a class, from its opening to its records @long', async ({ page, browser, b
   const origin = baseURL ?? '';
   const options = { ...NARROW, baseURL: origin };
   const code = await openClass(page);
-  await goTo(page, 'seats');
+  await goTo(page, 'students');
   await lookAround(page, 'class-desk-empty', LOOKS);
 
   const students = await comeIn(origin, code);
@@ -128,7 +128,7 @@ test('a class, from its opening to its records @long', async ({ page, browser, b
   const red = await pageFor(bo, code, browser, options);
   const partner = third && (await pageFor(third, code, browser, options));
 
-  await goTo(page, 'rooms');
+  await goTo(page, 'teach');
   await lookAround(page, 'class-rooms-lobby', LOOKS);
   await press(page, /^(Start|开始)$/);
   await expect(player.getByRole('heading', { level: 1 })).toBeVisible();
@@ -160,7 +160,7 @@ test('a class, from its opening to its records @long', async ({ page, browser, b
     await press(page, stage);
   await expect(player.getByText(/^(The answer is|答案是)/)).toBeVisible();
   await lookAround(player, 'class-outcome', LOOKS);
-  await goTo(page, 'results');
+  await goTo(page, 'marks');
   await expect(page.getByRole('button', { name: /^(Show verdict|显示裁决)/ }).first()).toBeVisible();
   await lookAround(page, 'class-sessions', LOOKS);
   for (const one of [player, red, partner]) await one?.context().close();

@@ -47,7 +47,7 @@ test('an instructor and twelve students: seating, a drop-out, the red army, the 
   });
 
   await test.step('all rooms begin', async () => {
-    await instructor.tab('Rooms');
+    await instructor.tab('Teach');
     await instructor.button(/^Start$/).click();
     await student('Ann').atTable('P1');
     await student('Bo').atTable('P1');
@@ -103,7 +103,7 @@ test('an instructor and twelve students: seating, a drop-out, the red army, the 
   });
 
   await test.step('the sessions are kept: records, verdicts and acts of four games in one file', async () => {
-    await instructor.tab('Results');
+    await instructor.tab('Marks');
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       instructor.button('Everything (ZIP)').click(),

@@ -27,7 +27,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
   await cem.page.getByRole('button', { name: '中文' }).click();
   const students = [ann, bo];
   await instructor.seatWaiting(3);
-  await instructor.tab('Rooms');
+  await instructor.tab('Teach');
   await instructor.button(/^Start$/).click();
   await ann.atTable('P1');
 
@@ -38,7 +38,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
   });
 
   await test.step('the debrief begins: everyone sees the replay, where the instructor is', async () => {
-    await instructor.tab('Results');
+    await instructor.tab('Marks');
     await instructor.button(/^Lead the debrief: round 1/).click();
     await expect(page).toHaveURL(/debrief=/);
     // Four pages open a replay at once.
@@ -110,12 +110,12 @@ test('an instructor leads three students; one wanders off and comes back, one re
   });
 
   await test.step('nobody is torn out of a game: it is offered, and the seat’s board is kept', async () => {
-    await instructor.tab('Rooms');
+    await instructor.tab('Teach');
     await instructor.button('Next round').first().click();
     await instructor.button(/^Start$/).click();
     await ann.atTable('P1');
     const board = await ann.page.locator('.board').elementHandle();
-    await instructor.tab('Results');
+    await instructor.tab('Marks');
     await instructor.button(/^Lead the debrief: round 1/).click();
     await expect(ann.page.getByText('Your instructor is leading the debrief.')).toBeVisible();
     await board.waitForElementState('visible');

@@ -20,12 +20,12 @@ test('a tab, an opened room, the selection and the order last; going back leads 
   const room = (number: number) => page.getByRole('region', { name: `Room ${number}` });
 
   await test.step('what was chosen on the board is there after another tab', async () => {
-    await instructor.tab('Rooms');
+    await instructor.tab('Teach');
     await page.getByRole('checkbox', { name: 'Select room 2' }).check();
     await page.getByLabel('Sort by').selectOption('outcome');
-    await instructor.tab('Results');
-    await expect(tab('Results')).toHaveAttribute('aria-selected', 'true');
-    await instructor.tab('Rooms');
+    await instructor.tab('Marks');
+    await expect(tab('Marks')).toHaveAttribute('aria-selected', 'true');
+    await instructor.tab('Teach');
     await expect(page.getByRole('checkbox', { name: 'Select room 2' })).toBeChecked();
     await expect(page.getByLabel('Sort by').locator('option:checked')).toHaveText('outcome');
   });
@@ -35,12 +35,12 @@ test('a tab, an opened room, the selection and the order last; going back leads 
     await expect(instructor.button('All rooms')).toBeFocused();
     await instructor.button('Next room').click();
     await expect(room(2)).toBeVisible();
-    await instructor.tab('Seats');
-    await instructor.tab('Rooms');
+    await instructor.tab('Students');
+    await instructor.tab('Teach');
     await expect(room(2)).toBeVisible();
-    await expect(tab('Rooms')).toBeFocused();
+    await expect(tab('Teach')).toBeFocused();
     await page.reload();
-    await expect(tab('Rooms')).toHaveAttribute('aria-selected', 'true');
+    await expect(tab('Teach')).toHaveAttribute('aria-selected', 'true');
     await expect(room(2)).toBeVisible();
   });
 
@@ -70,11 +70,11 @@ test('a tab, an opened room, the selection and the order last; going back leads 
     expect(token).not.toBe('');
     await page.goto('/judge');
     await page.goto(`/desk/${instructor.code}?tab=sessions#${token}`);
-    await expect(tab('Results')).toHaveAttribute('aria-selected', 'true');
+    await expect(tab('Marks')).toHaveAttribute('aria-selected', 'true');
     expect(new URL(page.url()).search).toBe('?tab=sessions');
     expect(page.url()).not.toContain(token);
-    await instructor.tab('Rooms');
-    await expect(tab('Rooms')).toHaveAttribute('aria-selected', 'true');
+    await instructor.tab('Teach');
+    await expect(tab('Teach')).toHaveAttribute('aria-selected', 'true');
     expect(page.url()).not.toContain(token);
   });
   for (const student of students) student.close();

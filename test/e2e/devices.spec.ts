@@ -22,7 +22,7 @@ const pinnedIn = (part: Locator) =>
 
 test('a deadline needs a time, names its time zone, and can be changed and removed', async ({ page }) => {
   const instructor = await instructorAt(page);
-  await instructor.tab('Lessons');
+  await instructor.tab('Marks');
   await page.getByText('Assign homework', { exact: true }).click();
   await page.getByLabel('Title (optional)').fill('Week 3');
   const deadline = page.getByLabel('Deadline (optional)');

@@ -66,7 +66,7 @@ test('an own lesson, from a faulty file to the rooms of a class @long', async ({
   await page.getByRole('button', { name: 'Start a class', exact: true }).click();
   await page.waitForURL(/\/desk\//);
   const code = new URL(page.url()).pathname.slice('/desk/'.length);
-  await page.getByRole('tab', { name: 'Rooms' }).click();
+  await page.getByRole('tab', { name: 'Teach' }).click();
   await page.getByRole('heading', { name: 'Lesson', exact: true }).click();
   await page.getByRole('combobox', { name: 'Lesson for the rooms' }).selectOption({ label: 'Our own lesson' });
   await page.getByRole('button', { name: 'Use this lesson' }).click();
@@ -75,14 +75,14 @@ test('an own lesson, from a faulty file to the rooms of a class @long', async ({
 
   const student = new LiveStudent(baseURL ?? '', 'Ann');
   expect(await student.attend(code, 'Ann')).toMatchObject({ ok: true });
-  await page.getByRole('tab', { name: 'Seats' }).click();
+  await page.getByRole('tab', { name: 'Students' }).click();
   await page.getByRole('button', { name: /\(1\)/ }).click();
   await student.enterRoom();
   expect(student.room?.lesson).toMatchObject({ id: 'our-own', own: { title: OWN.title } });
-  await page.getByRole('tab', { name: 'Rooms' }).click();
+  await page.getByRole('tab', { name: 'Teach' }).click();
   await expect(page.getByRole('listitem', { name: 'Room 1' })).toContainText('Our own lesson');
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await page.getByRole('tab', { name: 'Results' }).click();
+  await page.getByRole('tab', { name: 'Marks' }).click();
   await expect(page.getByRole('listitem').filter({ hasText: 'Round 1' })).toContainText('Our own lesson');
   student.close();
 });
@@ -143,7 +143,7 @@ test.describe('looked at', () => {
       .first()
       .click();
     await page.waitForURL(/\/desk\//);
-    await page.getByRole('tab', { name: /^(Rooms|房间)$/ }).click();
+    await page.getByRole('tab', { name: /^(Teach|上课)$/ }).click();
     await page.getByRole('heading', { name: /^(Lesson|课程)$/ }).click();
     const choice = page.getByRole('combobox', { name: /^(Lesson for the rooms|房间要玩的课程)$/ });
     await expect(choice.getByRole('option').last()).toHaveText(/Our own|我们自己/);

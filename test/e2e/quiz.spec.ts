@@ -67,7 +67,7 @@ test('a warm-up, an exit ticket and homework @long', async ({ page, browser }) =
   await look(wall, 'ticket', 'projector');
   await look(page, 'ticket-revisit', 'laptop');
 
-  await instructor.tab('Lessons');
+  await instructor.tab('Marks');
   await page.getByText('Assign homework', { exact: true }).click();
   await page.getByRole('radio', { name: 'Puzzles' }).check();
   await look(page, 'assign-puzzles', 'laptop');

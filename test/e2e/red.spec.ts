@@ -44,7 +44,7 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   });
   await red.page.reload();
 
-  await instructor.tab('Rooms');
+  await instructor.tab('Teach');
   await instructor.button(/^Start$/).click();
   await page.getByRole('group', { name: 'Speed' }).getByRole('button', { name: '½×' }).click();
   await expect(red.page.getByRole('heading', { name: 'You command the red army' })).toBeAttached();

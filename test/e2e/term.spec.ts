@@ -45,7 +45,7 @@ test('two meetings and a homework, from the home page to the gradebook', async (
       await ada.locator('[data-option][aria-disabled="false"]').first().click();
     }
     await expect(ada.getByText(/^You got \d of 5 questions right/)).toBeVisible();
-    await instructor.tab('Lessons');
+    await instructor.tab('Marks');
     await page.getByText('Assign homework', { exact: true }).click();
     await page.getByRole('radio', { name: /questions/i }).check();
     await page.getByRole('button', { name: 'Assign', exact: true }).click();
@@ -57,7 +57,7 @@ test('two meetings and a homework, from the home page to the gradebook', async (
 
   await test.step('only Bo comes to the second meeting, on a new phone', async () => {
     await expect(page.getByText('0 of 2 present')).toBeVisible();
-    await instructor.tab('Now');
+    await instructor.tab('Teach');
     await look(page, 'term-end', 'laptop');
     await instructor.button('Start next meeting').click();
     await instructor.button('Yes, end meeting 1').click();
@@ -74,7 +74,7 @@ test('two meetings and a homework, from the home page to the gradebook', async (
   });
 
   await test.step('the gradebook keeps the three apart', async () => {
-    await instructor.tab('Results');
+    await instructor.tab('Marks');
     await page.getByRole('group', { name: 'Grade by' }).getByText('Participation').click();
     const cells = (name: string) => page.getByRole('row', { name: new RegExp(`^${name} `) }).getByRole('gridcell');
     await expect(page.getByRole('columnheader')).toContainText(['Average', 'Meeting 1', 'Meeting 2', 'Homework 1']);

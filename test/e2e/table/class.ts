@@ -21,7 +21,7 @@ export class Instructor extends Person {
     return this.code;
   }
 
-  async tab(name: 'Now' | 'People' | 'Seats' | 'Rooms' | 'Lessons' | 'Results'): Promise<void> {
+  async tab(name: 'Teach' | 'Students' | 'Marks'): Promise<void> {
     await this.page.getByRole('tab', { name, exact: true }).click();
   }
 
@@ -37,7 +37,7 @@ export class Instructor extends Person {
 
   /** All of them by hand, where the plan is not followed. */
   async seatWaiting(count: number): Promise<void> {
-    await this.tab('Seats');
+    await this.tab('Students');
     await this.button(`Seat waiting students (${count})`).click();
   }
 
