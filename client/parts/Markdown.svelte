@@ -1,0 +1,95 @@
+<script lang="ts">
+  import { readMarkdown, type MarkdownNode } from './markdown-nodes.ts';
+
+  /** An instructor's text. It takes its size from the parent, and long lines wrap. */
+  let { text }: { text: string } = $props();
+</script>
+
+{#snippet show(nodes: readonly MarkdownNode[])}
+  {#each nodes as node, i (i)}
+    {#if typeof node === 'string'}
+      {node}
+    {:else if node.children === undefined}
+      <svelte:element this={node.tag} />
+    {:else}
+      <svelte:element this={node.tag} {...node.attributes}>{@render show(node.children)}</svelte:element>
+    {/if}
+  {/each}
+{/snippet}
+
+<div class="markdown">{@render show(readMarkdown(text))}</div>
+
+<style>
+  .markdown {
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  .markdown :global {
+    :is(h2, h3, p, ul, ol, pre, blockquote, table, hr) {
+      margin: 0;
+    }
+    * + :is(h2, h3, p, ul, ol, pre, blockquote, table, hr) {
+      margin-top: 0.6em;
+    }
+    h2 {
+      font: 700 1.5em / 1.15 var(--font-display);
+    }
+    h3 {
+      font: 700 1.15em / 1.2 var(--font-display);
+    }
+    ul {
+      padding-left: 1.2em;
+      list-style: disc;
+    }
+    ol {
+      padding-left: 1.8em;
+      list-style: decimal;
+    }
+    li + li {
+      margin-top: 0.25em;
+    }
+    blockquote {
+      padding-left: 0.7em;
+      border-left: 0.2em solid var(--line);
+    }
+    code,
+    pre {
+      border-radius: 0.2em;
+      background: var(--sunk);
+      color: var(--ink);
+      font: 400 0.85em / 1.4 var(--font-mono);
+      white-space: pre-wrap;
+      tab-size: 4;
+    }
+    code {
+      padding: 0.1em 0.25em;
+    }
+    pre {
+      padding: 0.6em 0.8em;
+      text-align: left;
+    }
+    pre code {
+      padding: 0;
+      font: inherit;
+      white-space: inherit;
+    }
+    a {
+      color: inherit;
+    }
+    table {
+      border-collapse: collapse;
+    }
+    th,
+    td {
+      padding: 0.25em 0.5em;
+      border-bottom: 1px solid var(--line);
+      text-align: left;
+    }
+    [data-align='center'] {
+      text-align: center;
+    }
+    [data-align='right'] {
+      text-align: right;
+    }
+  }
+</style>

@@ -1,0 +1,172 @@
+/** Reads the subset of Markdown that instructors write. Whatever is outside the subset stays the text that was typed. */
+import { Lexer, Tokenizer, type MarkedToken, type Token, type Tokens } from 'marked';
+
+export type MarkdownNode =
+  | string
+  | {
+      readonly tag: string;
+      readonly attributes?: Readonly<Record<string, string | number | null | undefined>>;
+      readonly children?: readonly MarkdownNode[];
+    };
+
+const MOST_DEPTH = 6;
+const WEB_ADDRESS = /^https?:\/\/[!-~]+/i;
+const STARRED = /^(\*{1,2})([^\s*](?:[^\n*]*[^\s*])?)\1(?!\*)/;
+const CJK = /[\u3000-\u9fff\uff00-\uffef]/;
+
+class SubsetTokenizer extends Tokenizer {
+  private depth = 0;
+
+  /** Markers that are nested too deeply stay text. The lexer would otherwise overflow the stack. */
+  private nested<T>(read: () => T | undefined): T | undefined {
+    if (this.depth >= MOST_DEPTH) return undefined;
+    this.depth += 1;
+    const token = read();
+    this.depth -= 1;
+    return token;
+  }
+
+  override html = (): undefined => undefined;
+  override tag = (): undefined => undefined;
+  override def = (): undefined => undefined;
+  override del = (): undefined => undefined;
+
+  override blockquote(source: string): Tokens.Blockquote | undefined {
+    return this.nested(() => super.blockquote(source));
+  }
+
+  override list(source: string): Tokens.List | undefined {
+    return this.nested(() => super.list(source));
+  }
+
+  /** Chinese has no spaces, so an address ends with its last ASCII character. */
+  override url(source: string): Tokens.Link | undefined {
+    const address = WEB_ADDRESS.exec(source)?.[0];
+    return address === undefined ? undefined : super.url(address);
+  }
+
+  override emStrong(source: string, masked: string, before = ''): Tokens.Em | Tokens.Strong | undefined {
+    // A product, such as n*2*k, or a power.
+    if (/[\w)\]*]/.test(before) && /^\*+[\w(]/.test(source)) return undefined;
+    return this.nested(() => {
+      // CommonMark needs a space beside emphasis that begins or ends with punctuation, and Chinese has none.
+      const [raw = '', stars, text = ''] = STARRED.exec(source) ?? [];
+      const chinese = raw !== '' && CJK.test(before + source.slice(0, raw.length + 1));
+      if (!chinese || text.split('`').length % 2 === 0) return super.emStrong(source, masked, before);
+      return { type: stars === '*' ? 'em' : 'strong', raw, text, tokens: this.lexer.inlineTokens(text) };
+    });
+  }
+}
+
+function linkNodes({ href, text, title, raw }: Tokens.Link, label: readonly MarkdownNode[]): MarkdownNode[] {
+  let url: URL;
+  try {
+    url = new URL(href);
+  } catch {
+    return [raw];
+  }
+  if (!WEB_ADDRESS.test(url.href) || url.username !== '' || url.password !== '') return [raw];
+  const attributes = { href: url.href, title, target: '_blank', rel: 'noopener noreferrer' };
+  const link = { tag: 'a', attributes, children: text === href ? [href] : label };
+  return text === href ? [link] : [link, { tag: 'small', children: [` (${url.host})`] }];
+}
+
+/** The lexer drops the cells of a row that has more of them than the header. */
+function losesCells({ raw, header }: Tokens.Table): boolean {
+  const cellsOf = (line: string): string[] =>
+    line
+      .replaceAll('\\|', '')
+      .trim()
+      .replace(/^\||\|$/g, '')
+      .split('|');
+  return raw.split('\n').some((line) => cellsOf(line).length > header.length);
+}
+
+function nodesOf(tokens: readonly Token[], titleDepth: number): MarkdownNode[] {
+  const element = (tag: string, inner: readonly Token[], attributes = {}): MarkdownNode => ({
+    tag,
+    attributes,
+    children: nodesOf(inner, titleDepth),
+  });
+  const row = (tag: string, cells: readonly Tokens.TableCell[]): MarkdownNode => ({
+    tag: 'tr',
+    children: cells.map((cell) => element(tag, cell.tokens, { 'data-align': cell.align })),
+  });
+
+  return (tokens as readonly MarkedToken[]).flatMap((token): MarkdownNode | MarkdownNode[] => {
+    switch (token.type) {
+      case 'space':
+        return [];
+      case 'heading':
+        return element(token.depth <= titleDepth ? 'h2' : 'h3', token.tokens);
+      case 'paragraph':
+        return element('p', token.tokens);
+      case 'blockquote':
+      case 'strong':
+      case 'em':
+        return element(token.type, token.tokens);
+      case 'br':
+      case 'hr':
+        return { tag: token.type };
+      case 'code':
+        return { tag: 'pre', children: [{ tag: 'code', children: [token.text] }] };
+      case 'codespan':
+        return { tag: 'code', children: [token.text] };
+      case 'escape':
+        return token.text;
+      case 'link':
+        return linkNodes(token, nodesOf(token.tokens, titleDepth));
+      case 'list':
+        return {
+          tag: token.ordered ? 'ol' : 'ul',
+          attributes: token.ordered ? { start: token.start } : {},
+          children: token.items.map((item) => element('li', item.tokens)),
+        };
+      case 'table':
+        if (losesCells(token)) return { tag: 'pre', children: [token.raw.trimEnd()] };
+        return {
+          tag: 'table',
+          children: [
+            { tag: 'thead', children: [row('th', token.header)] },
+            { tag: 'tbody', children: token.rows.map((cells) => row('td', cells)) },
+          ],
+        };
+      case 'text':
+        // `text` has its character references decoded, and `raw` doesn't.
+        return token.tokens === undefined ? token.raw : nodesOf(token.tokens, titleDepth);
+      case 'checkbox':
+      case 'def':
+      case 'del':
+      case 'html':
+      case 'image':
+      case 'list_item':
+        return token.raw;
+    }
+  });
+}
+
+/** The text's highest headings become `h2`, and all others `h3`, so that they fit into the page's outline. */
+export function readMarkdown(text: string): MarkdownNode[] {
+  try {
+    const tokens = new Lexer({ gfm: true, breaks: true, tokenizer: new SubsetTokenizer() }).lex(text);
+    const depths = (tokens as MarkedToken[]).flatMap((token) => (token.type === 'heading' ? token.depth : []));
+    return nodesOf(tokens, Math.min(...depths));
+  } catch {
+    return [{ tag: 'pre', children: [text] }];
+  }
+}
+
+const textOf = (node: MarkdownNode): string =>
+  typeof node === 'string'
+    ? node
+    : node.tag === 'br'
+      ? '\n'
+      : (node.children ?? []).map(textOf).join(separator(node.tag));
+const separator = (tag: string): string =>
+  ['ul', 'ol', 'table', 'thead'].includes(tag) ? '\n' : tag === 'tr' ? ' ' : '';
+
+/** The first line without its markup, to name a slide or a question in a list. */
+export function firstLine(text: string): string {
+  const lines = readMarkdown(text).flatMap((node) => textOf(node).split('\n'));
+  return lines.find((line) => line.trim() !== '')?.trim() ?? '';
+}

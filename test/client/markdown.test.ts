@@ -1,0 +1,69 @@
+/** An instructor's Markdown is shown as elements, and everything outside the subset as the text that was typed. */
+import { cleanup, render } from '@testing-library/svelte';
+import { afterEach, expect, test } from 'vitest';
+import Markdown from '../../client/parts/Markdown.svelte';
+import { firstLine } from '../../client/parts/markdown-nodes.ts';
+
+afterEach(cleanup);
+
+const shown = (text: string): HTMLElement => render(Markdown, { text }).container;
+const texts = (text: string, selector: string): string[] =>
+  [...shown(text).querySelectorAll(selector)].map(({ textContent }) => textContent);
+
+test.each([
+  ['## Quorums\n### Why', 'h2', ['Quorums']],
+  ['## Quorums\n### Why', 'h3', ['Why']],
+  ['a **b** *c* _d_ **e *f***', 'strong, em', ['b', 'c', 'd', 'e f', 'f']],
+  ['3. a\n4. b\n   - c', 'ol[start="3"] > li > ul > li', ['c']],
+  ['> Lamport', 'blockquote', ['Lamport']],
+  ['`n*2*k` and `a_b_c &amp; <T>`', 'code', ['n*2*k', 'a_b_c &amp; <T>']],
+  ['```go\nif a < b {\n\tx  := 1\n\n---\n}\n```', 'pre', ['if a < b {\n\tx  := 1\n\n---\n}']],
+  ['n | quorum\n-|-:\n3 | 2', 'th, td', ['n', 'quorum', '3', '2']],
+  ['**注意：**这里的**“多数派”**是*过半*的', 'strong, em', ['注意：', '“多数派”', '过半']],
+  ['见https://example.org/a。然后', 'a', ['https://example.org/a']],
+])('%j has the elements %s', (text, selector, expected) => {
+  expect(texts(text, selector)).toEqual(expected);
+});
+
+test.each([
+  'List<T> and a < b && c',
+  '&amp; &#65; &lt;',
+  '<script>alert(1)</script>',
+  '<img src=x onerror=alert(1)>',
+  '<!-- a comment -->',
+  '![a picture](https://example.org/a.png)',
+  '[a](javascript:alert(1)) [b](data:text/html,x) [c](/desk) <mailto:a@example.org>',
+  '[a](https://example.org@example.com)',
+  '[1]: https://example',
+  'n*2*k, 2**n or 2**k, (a+b)*c*d and max_round_seen',
+  '~5 ms to ~9 ms',
+  'a | b\n-|-\n1 | x || y',
+])('%j reads as it was typed', (text) => {
+  const page = shown(text);
+  expect(page.textContent).toBe(text);
+  expect(page.querySelector('script, img, em, strong, a:not([href="https://example/"])')).toBeNull();
+});
+
+test('a link says where it leads, and opens in a new tab', () => {
+  const page = shown('[example.com](https://example.org/paper)');
+  expect(page.textContent).toBe('example.com (example.org)');
+  expect(page.querySelector('a')).toMatchObject({ href: 'https://example.org/paper', rel: 'noopener noreferrer' });
+});
+
+test.each(['>', '- ', '1. ', '> - ', '*a **b ', '[', '![', '[a](', '`a``', '**注'])(
+  '%j repeated is shown to its end, without deep nesting',
+  (unit) => {
+    const page = shown(`${unit.repeat(300)}end`);
+    expect(page.textContent).toContain('end');
+    expect(page.querySelector('* > '.repeat(20) + '*')).toBeNull();
+  },
+);
+
+test('a text is named by its first line', () => {
+  expect(['\n# A *quorum*\nmore', '- one\n- two', '```\nx = 1\ny\n```', ''].map(firstLine)).toEqual([
+    'A quorum',
+    'one',
+    'x = 1',
+    '',
+  ]);
+});
