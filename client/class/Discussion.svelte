@@ -4,7 +4,7 @@
   import PositionView from '../questions/PositionView.svelte';
   import VoteOptions from '../questions/VoteOptions.svelte';
   import WitnessGames from '../questions/WitnessGames.svelte';
-  import { optionLetter, originWords, stageWords } from '../words/discussion.ts';
+  import { optionLetter, originWords, sourceWords, stageWords } from '../words/discussion.ts';
   import { explanationWords, misconceptionWords, questionWords } from '../questions/words.ts';
   import type { ClassModel } from './class-model.svelte.ts';
 
@@ -45,7 +45,7 @@
     {outcome === null ? stageWords(stage) : m.discuss_answer({ letter: optionLetter(question, outcome.question.key) })}
   </p>
   <header>
-    <p class="eyebrow">{discussion.played ? m.discuss_played() : m.discuss_generated()}</p>
+    <p class="eyebrow">{sourceWords(discussion)}</p>
     <h1 class="heading-5 no-outline" tabindex="-1" bind:this={heading}>{asked}</h1>
   </header>
   <PositionView {question} />

@@ -5,7 +5,7 @@
   import Icon from '../parts/Icon.svelte';
   import QuestionCard from '../questions/QuestionCard.svelte';
   import { outcomeWords } from '../words/marks.ts';
-  import { misconceptionWords, questionWords } from '../questions/words.ts';
+  import { misconceptionWords, questionSummary } from '../questions/words.ts';
   import MoveEvidence from './MoveEvidence.svelte';
 
   /** First attempts, each with its move or question. Those that are graded come apart from those that only diagnose. */
@@ -30,11 +30,11 @@
           </span>
         </p>
         {#if source.kind === 'move'}
-          <MoveEvidence {source} {concept} />
+          {#if concept !== null}<MoveEvidence {source} {concept} />{/if}
         {:else if source.answered !== null}
           {@const { question, option } = source.answered}
           <details>
-            <summary>{source.kind === 'vote' ? m.marks_vote() : ''} {questionWords(question)}</summary>
+            <summary class="breaks">{source.kind === 'vote' ? m.marks_vote() : ''} {questionSummary(question)}</summary>
             <QuestionCard {question} answer={option} onanswer={() => undefined} />
           </details>
         {:else}

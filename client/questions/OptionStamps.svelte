@@ -1,38 +1,41 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { PosedQuestion } from '../../shared/questions/question.ts';
+  import { isOwn, type PosedClassQuestion } from '../../shared/class/class-question.ts';
   import Notebook from '../board/Notebook.svelte';
   import Stamp from '../board/Stamp.svelte';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import { optionLetter } from '../words/discussion.ts';
-  import { faceWords, optionFace } from './words.ts';
+  import { faceWords, optionFaces } from './words.ts';
 
   /** A question's options, as the stamps of a desk. */
   interface Props {
-    question: PosedQuestion;
+    question: PosedClassQuestion;
     picked?: string | null;
     /** The right option, once it may be shown. */
     key?: string | undefined;
-    /** Options have letters where a class talks about them. */
+    /** Options have letters where a class talks about them. An instructor's always do, since they may refer to each other. */
     lettered?: boolean;
     /** Without it, the stamps can't be pressed. */
     onpick?: ((id: string) => void) | undefined;
     below?: Snippet<[id: string]>;
   }
-  let { question, picked = null, key, lettered = false, onpick, below }: Props = $props();
+  let { question, picked = null, key, lettered: isDiscussed = false, onpick, below }: Props = $props();
 
   /** Titles up to this length fit in one row on a phone. */
   const SHORT = 12;
 
-  const options = $derived(question.options.map((option) => ({ id: option.id, ...optionFace(question, option) })));
+  const written = $derived(isOwn(question));
+  const lettered = $derived(isDiscussed || written);
+  const options = $derived(optionFaces(question));
   const columns = $derived.by(() => {
     const longest = Math.max(...options.map((face) => (face.notebook ? Infinity : face.title.length)));
+    if (written) return longest <= SHORT ? 2 : 1;
     return below === undefined && longest <= (options.length > 3 ? 2 : SHORT) ? options.length : 2;
   });
 </script>
 
-<ul aria-label={m.question_options()} style:--columns={columns}>
+<ul aria-label={m.question_options()} class:written style:--columns={columns}>
   {#each options as { id, ...face } (id)}
     {@const letter = lettered ? optionLetter(question, id) : ''}
     {@const mark = id === key ? m.question_mark_key() : id === picked && !onpick ? m.question_mark_yours() : ''}
@@ -42,7 +45,7 @@
         detail={face.detail}
         label={[letter, faceWords(face), mark && `(${mark})`].filter(Boolean).join(' ')}
         class={{ key: id === key, picked: id === picked, lettered }}
-        pressed={onpick && (lettered || picked !== null) ? id === picked : undefined}
+        pressed={onpick && (isDiscussed || picked !== null) ? id === picked : undefined}
         aria-disabled={onpick === undefined}
         data-option={id}
         onpress={() => onpick?.(id)}
@@ -85,6 +88,14 @@
   li > :global(.stamp.key[aria-disabled='true']) {
     border: 2px solid var(--army-3);
     background: var(--army-3-soft);
+  }
+  .written > li > :global(button.stamp) {
+    padding: var(--s-2) var(--s-3);
+    overflow-wrap: anywhere;
+    text-align: start;
+  }
+  .written :global(.stamp > b) {
+    font: 600 var(--text-2) / 1.25 var(--font-body);
   }
   /* The notebook is written before the letter is stamped. */
   div {

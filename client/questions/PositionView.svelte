@@ -1,22 +1,30 @@
 <script lang="ts">
+  import { isOwn, type PosedClassQuestion } from '../../shared/class/class-question.ts';
   import { protocolOfTopic } from '../../shared/questions/concepts.ts';
-  import type { PosedQuestion } from '../../shared/questions/question.ts';
   import { provideCast } from '../parts/cast.ts';
   import Later from '../parts/Later.svelte';
   import { loadPresenter, presenterOf } from './load.ts';
   import PositionBoard from './PositionBoard.svelte';
+  import { splitText } from './words.ts';
 
-  /** What the seat of a question sees. `own`: it is from the game on screen, and so keeps the players' names. */
-  let { question, own = false }: { question: PosedQuestion; own?: boolean } = $props();
+  /**
+   * What the seat of a question sees, or the rest of an instructor's text. `own`: the position is from the game on screen,
+   * and so keeps the players' names.
+   */
+  let { question, own = false }: { question: PosedClassQuestion; own?: boolean } = $props();
+
+  const named = $derived(isOwn(question) ? {} : protocolOfTopic(question.concept));
+  const text = $derived(isOwn(question) ? splitText(question.text).rest : '');
+  const picture = $derived(isOwn(question) ? null : presenterOf(question.concept)?.pictureOf(question));
 
   // svelte-ignore state_referenced_locally (a context can be set only once)
-  if (!own) provideCast(() => protocolOfTopic(question.concept));
-
-  const picture = $derived(presenterOf(question.concept)?.pictureOf(question));
+  if (!own) provideCast(() => named);
 </script>
 
-{#if picture === undefined}
-  <Later part={() => loadPresenter(protocolOfTopic(question.concept))} />
+{#if text !== ''}
+  <p>{text}</p>
+{:else if picture === undefined}
+  <Later part={() => loadPresenter(named)} />
 {:else if picture !== null}
   <PositionBoard {picture} />
 {/if}

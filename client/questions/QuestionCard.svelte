@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
+  import type { ClassQuestion, PosedClassQuestion } from '../../shared/class/class-question.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { explanationWords, faceWords, misconceptionWords, optionFace } from './words.ts';
+  import { explanationWords, faceWords, misconceptionWords, optionFaces } from './words.ts';
   import OptionStamps from './OptionStamps.svelte';
   import PositionView from './PositionView.svelte';
   import WitnessGames from './WitnessGames.svelte';
@@ -9,7 +9,7 @@
   /** A question's position and options, and the explanation once it is answered. The caller shows the heading. */
   interface Props {
     /** Without its key, an answer is shown as a selection until the server has marked it. */
-    question: PosedQuestion | Question;
+    question: PosedClassQuestion | ClassQuestion;
     /** The id of the option that was picked. */
     answer: string | null;
     /** False in an exam, where an answer is only a selection that the student may change. */
@@ -24,7 +24,7 @@
 
   const keyed = $derived(marked && 'key' in question ? question : null);
   const answer = $derived(keyed === null ? null : selected);
-  const right = $derived(keyed?.options.find(({ id }) => id === keyed.key));
+  const right = $derived(optionFaces(question).find(({ id }) => id === keyed?.key));
   const misconception = $derived(answer === null ? undefined : keyed?.explanation.misconceptions[answer]);
 
   function pick(id: string): void {
@@ -54,12 +54,12 @@
       {#if answer === right.id}
         <p class="bold right">{m.question_right()}</p>
       {:else}
-        <p class="bold">{m.question_wrong()} <span class="hidden">{faceWords(optionFace(question, right))}</span></p>
+        <p class="bold">{m.question_wrong()} <span class="hidden">{faceWords(right)}</span></p>
       {/if}
       {#if misconception !== undefined}
         <p class="muted">{m.question_belief({ belief: misconceptionWords(misconception) })}</p>
       {/if}
-      <p>{explanationWords(keyed)}</p>
+      <p class="breaks">{explanationWords(keyed)}</p>
     {/if}
   </div>
   {#if keyed !== null && answer !== null}<WitnessGames question={keyed} />{/if}

@@ -18,7 +18,10 @@
       : [
           { name: m.discuss_first(), tally: outcome.first },
           { name: m.discuss_second(), tally: outcome.second },
-        ].map((round) => ({ ...round, total: Object.values(round.tally).reduce((sum, count) => sum + count, 0) })),
+        ]
+          .map((round) => ({ ...round, total: Object.values(round.tally).reduce((sum, count) => sum + count, 0) }))
+          // The answer may be revealed without a second vote.
+          .filter(({ total }, i) => i === 0 || total > 0),
   );
 </script>
 

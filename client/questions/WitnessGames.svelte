@@ -1,15 +1,16 @@
 <script lang="ts">
+  import { isOwn, type ClassQuestion } from '../../shared/class/class-question.ts';
   import { protocolOfTopic } from '../../shared/questions/concepts.ts';
-  import type { Question } from '../../shared/questions/question.ts';
   import { provideCast } from '../parts/cast.ts';
   import { presenterOf } from './load.ts';
 
   /** If the key is "I can't tell": two games that look the same from the question's seat. */
-  let { question }: { question: Question } = $props();
+  let { question }: { question: ClassQuestion } = $props();
 
-  provideCast(() => protocolOfTopic(question.concept));
+  const generated = $derived(isOwn(question) ? null : question);
+  const presenter = $derived(generated && presenterOf(generated.concept));
 
-  const presenter = $derived(presenterOf(question.concept));
+  provideCast(() => (generated ? protocolOfTopic(generated.concept) : {}));
 </script>
 
-{#if presenter !== undefined && question.explanation.witnesses !== null}<presenter.WitnessGames {question} />{/if}
+{#if presenter && generated?.explanation.witnesses}<presenter.WitnessGames question={generated} />{/if}

@@ -1,13 +1,44 @@
-/** The text of generated questions, in the reader's language. A question's own words are empty until they have loaded. */
+/** The text of questions. A generated one is in the reader's language, and its words are empty until they have loaded. */
+import { isOwn, type ClassQuestion, type PosedClassQuestion } from '../../shared/class/class-question.ts';
 import { conceptOfMisconception, type Concept, type Misconception } from '../../shared/questions/concepts.ts';
-import type { PosedQuestion, Question } from '../../shared/questions/question.ts';
+import type { PosedQuestion } from '../../shared/questions/question.ts';
 import { m } from '../i18n/generated/messages.js';
 import { presenterOf } from './load.ts';
 import type { OptionFace } from './presenter.ts';
 
-/** The question itself, for a heading. */
-export function questionWords(question: PosedQuestion): string {
+/** A short first paragraph in which nothing could be Markdown. */
+const PLAIN_LEAD = /^(?![-+>#=\s]|\d+[.)])([^\n`*_~[\\&<|]{1,160})(?:\n\s*\n|\n(?=```)|$)/;
+
+/** The most characters in a summary. */
+const SUMMARY = 120;
+
+/** An instructor's text, divided into a heading and the Markdown below it. Either may be empty. */
+export function splitText(text: string): { readonly lead: string; readonly rest: string } {
+  const [whole = '', lead = ''] = PLAIN_LEAD.exec(text) ?? [];
+  return { lead, rest: text.slice(whole.length) };
+}
+
+/** The question itself, for a heading. `PositionView` shows whatever else belongs to it. */
+export function questionWords(question: PosedClassQuestion): string {
+  if (isOwn(question)) return splitText(question.text).lead || m.own_question_heading();
   return presenterOf(question.concept)?.questionWords(question) ?? '';
+}
+
+/** One line by which a question can be found in a list. */
+export function questionSummary(question: PosedClassQuestion): string {
+  if (!isOwn(question)) return questionWords(question);
+  const letters = Array.from(
+    question.text
+      .replaceAll(/```.*|`|\*\*/g, '')
+      .replaceAll(/\s+/g, ' ')
+      .trim(),
+  );
+  return letters.length > SUMMARY ? `${letters.slice(0, SUMMARY).join('')}…` : letters.join('');
+}
+
+export function optionFaces(question: PosedClassQuestion): readonly (OptionFace & { readonly id: string })[] {
+  if (isOwn(question)) return question.options.map(({ id, text }) => ({ id, title: text }));
+  return question.options.map((option) => ({ id: option.id, ...optionFace(question, option) }));
 }
 
 export function optionFace(question: PosedQuestion, option: PosedQuestion['options'][number]): OptionFace {
@@ -22,7 +53,8 @@ export function faceWords({ title, detail = '', notebook }: OptionFace): string 
   return `${m.question_notebook({ lines: lines.join(m.list_comma()) })} ${face}`.trim();
 }
 
-export function explanationWords(question: Question): string {
+export function explanationWords(question: ClassQuestion): string {
+  if (isOwn(question)) return question.explanation.text;
   return presenterOf(question.concept)?.explanationWords(question) ?? '';
 }
 

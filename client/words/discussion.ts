@@ -1,12 +1,18 @@
 /** The text of a class discussion. */
-import type { DiscussionStage, Origin } from '../../shared/class/discussion.ts';
-import type { PosedQuestion } from '../../shared/questions/question.ts';
+import { isOwn, type PosedClassQuestion } from '../../shared/class/class-question.ts';
+import type { DiscussionStage, DiscussionView, Origin } from '../../shared/class/discussion.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import { m } from '../i18n/generated/messages.js';
 
 /** Options have letters, so that students can name them when they talk. */
-export function optionLetter({ options }: PosedQuestion, option: string): string {
-  return 'ABCD'.charAt(options.findIndex(({ id }) => id === option));
+export function optionLetter({ options }: PosedClassQuestion, option: string): string {
+  return 'ABCDEF'.charAt(options.findIndex(({ id }) => id === option));
+}
+
+/** Where the question comes from. */
+export function sourceWords({ question, played }: Pick<DiscussionView, 'question' | 'played'>): string {
+  if (isOwn(question)) return m.own_question_source();
+  return played ? m.discuss_played() : m.discuss_generated();
 }
 
 /** What students should do at this stage. */

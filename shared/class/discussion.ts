@@ -1,7 +1,7 @@
 /** A discussion by peer instruction: students vote alone, talk to a neighbour, vote again, and then see the answer. */
 import type { RuleId } from '../protocols.ts';
-import type { PosedQuestion, Question } from '../questions/question.ts';
 import type { Seat } from '../game/seats.ts';
+import { withoutKey, type ClassQuestion, type PosedClassQuestion } from './class-question.ts';
 import type { ClassCommand } from './commands.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
@@ -30,8 +30,8 @@ export interface Origin {
 }
 
 export interface Subject {
-  readonly question: Question;
-  /** Null if the class has no game to discuss. */
+  readonly question: ClassQuestion;
+  /** Null if the class has no game to discuss, or the instructor wrote the question. */
   readonly origin: Origin | null;
 }
 
@@ -71,12 +71,12 @@ type VoteTally = Readonly<Record<string, number>>;
 export interface DiscussionView {
   readonly number: number;
   readonly stage: DiscussionStage;
-  readonly question: PosedQuestion;
+  readonly question: PosedClassQuestion;
   /** The position comes from one of the class's games. */
   readonly played: boolean;
   /** Null until the instructor reveals the answer. */
   readonly outcome: {
-    readonly question: Question;
+    readonly question: ClassQuestion;
     readonly first: VoteTally;
     readonly second: VoteTally;
     readonly origin: Omit<Origin, 'students'> | null;
@@ -208,8 +208,7 @@ export function evolveDiscussions({ discussions, meeting }: ClassState, event: D
 }
 
 function viewOf({ number, stage, question, origin, first, second }: Discussion): DiscussionView {
-  const { concept, prompt, position, options } = question;
-  const view = { number, stage, question: { concept, prompt, position, options }, played: origin?.similar === false };
+  const view = { number, stage, question: withoutKey(question), played: origin?.similar === false };
   if (stage !== 'revealed') return { ...view, outcome: null };
   return {
     ...view,

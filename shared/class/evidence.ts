@@ -63,7 +63,8 @@ interface VoteSource {
 
 /** One first attempt. */
 export interface Evidence {
-  readonly concept: Concept;
+  /** Null for an instructor's question that names none. It is then left out of the diagnosis. */
+  readonly concept: Concept | null;
   readonly right: boolean;
   /** The student used a hint or a help button first. */
   readonly helped: boolean;

@@ -5,6 +5,7 @@ import { partOf, type Named } from '../protocols.ts';
 import { conceptOfRule, type Concept } from '../questions/concepts.ts';
 import { generateQuestion, type Question } from '../questions/question.ts';
 import type { Member } from '../room/events.ts';
+import { isOwn } from './class-question.ts';
 import type { Origin, Subject } from './discussion.ts';
 import type { Student } from './events.ts';
 import type { MoveSource } from './evidence.ts';
@@ -72,7 +73,7 @@ export function mostInstructive(
     erring.set(conceptOfRule(rule), (erring.get(conceptOfRule(rule)) ?? new Set<Student>()).add(student));
   }
   const discussed = new Set(earlier.map(({ question }) => question.concept));
-  const asked = new Set(earlier.map(({ question }) => gistOf(question)));
+  const asked = new Set(earlier.flatMap(({ question }) => (isOwn(question) ? [] : gistOf(question))));
   const scoreOf = ({ rule, what, interest }: Candidate): number => {
     const concept = rule === null ? null : conceptOfRule(rule);
     const students = concept === null ? 0 : (erring.get(concept)?.size ?? 0);

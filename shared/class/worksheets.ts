@@ -200,7 +200,7 @@ function weakestSince(
 ): Marks['weakest'] {
   const earlier = [meeting - 1, meeting]
     .flatMap((number) => workIn(portfolio, { meeting: number }).get(student ?? '')?.evidence ?? [])
-    .filter(({ concept }) => task.kind === 'questions' && task.concepts.includes(concept));
+    .filter(({ concept }) => concept !== null && task.kind === 'questions' && task.concepts.includes(concept));
   return marksOf({ ...homework, evidence: [...earlier, ...homework.evidence] }).weakest;
 }
 

@@ -1,10 +1,10 @@
 /** How a simulated student decides: which option they pick, and which move they try first. */
+import { isOwn, type PosedClassQuestion, type PosedOwn } from '../class/class-question.ts';
 import type { Move } from '../game/commands.ts';
 import type { Dice } from '../game/dice.ts';
 import type { PlayerView } from '../game/view.ts';
 import { partOf } from '../protocols.ts';
 import { conceptOfRule, protocolOfTopic, type Concept } from '../questions/concepts.ts';
-import type { PosedQuestion } from '../questions/question.ts';
 
 /**
  * `cannot-tell` and `help-only` answer "I can't tell" wherever it is offered, and guess otherwise. `help-only` asks for
@@ -19,6 +19,9 @@ const ERRS = { misunderstood: 80, other: 5 };
 /** How often a careless student errs, in percent. */
 const SLIPS = { moves: 15, answers: 5 };
 
+/** How often a student goes for the favourite option of an instructor's question without guessing, in percent. */
+const DRAWN = { correct: 70, other: 30 };
+
 const isGuessing = (habit: Habit): boolean => habit === 'guesser' || habit === 'cannot-tell';
 
 export const asksForHelp = (habit: Habit, { header }: PlayerView): boolean =>
@@ -28,13 +31,22 @@ function errs(habit: Habit, concept: Concept, dice: Dice): boolean {
   return habit !== 'correct' && dice.below(100) < (habit === concept ? ERRS.misunderstood : ERRS.other);
 }
 
-export function optionFor(habit: Habit, question: PosedQuestion, dice: Dice): string {
+export function optionFor(habit: Habit, question: PosedClassQuestion, dice: Dice): string {
+  if (isOwn(question)) return guessAt(question, habit, dice);
   const ids = question.options.map(({ id }) => id);
   if ((habit === 'cannot-tell' || habit === 'help-only') && ids.includes('unknown')) return 'unknown';
   const right = partOf(protocolOfTopic(question.concept), 'teaching').playing.solve(question);
   if (right === undefined || isGuessing(habit) || habit === 'help-only') return dice.pick(ids);
   const isWrong = habit === 'slips' ? dice.below(100) < SLIPS.answers : errs(habit, question.concept, dice);
   return isWrong ? dice.pick(ids.filter((id) => id !== right)) : right;
+}
+
+/** Only the instructor knows the key. Most of the class is drawn to the longest option, so a vote has a favourite. */
+function guessAt({ options }: PosedOwn, habit: Habit, dice: Dice): string {
+  const longest = Math.max(...options.map(({ text }) => text.length));
+  const favourite = options.find(({ text }) => text.length === longest);
+  const isDrawn = !isGuessing(habit) && dice.below(100) < (habit === 'correct' ? DRAWN.correct : DRAWN.other);
+  return (isDrawn && favourite ? favourite : dice.pick(options)).id;
 }
 
 /** The first attempt at a move whose correct form is `right`. */

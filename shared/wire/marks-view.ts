@@ -1,12 +1,13 @@
 /** Marks and their evidence as pages see them. No view contains the seed of a question. */
 import { outcomeOf, type AttemptOutcome, type Marks } from '../class/marks.ts';
 import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/evidence.ts';
+import type { ClassQuestion } from '../class/class-question.ts';
 import type { Grade } from '../class/grade.ts';
 import type { ClassState } from '../class/state.ts';
 import { marksFor } from '../class/worksheets.ts';
 import type { Subject } from '../class/discussion.ts';
 import { isAboutOwnGame, type Concept, type Misconception } from '../questions/concepts.ts';
-import { generateQuestion, type Question } from '../questions/question.ts';
+import { generateQuestion } from '../questions/question.ts';
 
 /** Everyone's marks in a meeting or an assignment. */
 export interface MarksView {
@@ -23,7 +24,7 @@ export interface MarksView {
 }
 
 export interface EvidenceView {
-  readonly concept: Concept;
+  readonly concept: Concept | null;
   readonly outcome: AttemptOutcome;
   /** It counts towards the understanding mark. The rest only informs the diagnosis. */
   readonly graded: boolean;
@@ -33,7 +34,7 @@ export interface EvidenceView {
     /** `answered` is null if the question has no answer yet, or can't be shown without the game that it was about. */
     | {
         readonly kind: 'question' | 'vote';
-        readonly answered: { readonly question: Question; readonly option: string } | null;
+        readonly answered: { readonly question: ClassQuestion; readonly option: string } | null;
       };
 }
 

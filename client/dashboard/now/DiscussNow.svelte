@@ -8,7 +8,7 @@
   import Fold from '../../parts/Fold.svelte';
   import OptionStamps from '../../questions/OptionStamps.svelte';
   import PositionView from '../../questions/PositionView.svelte';
-  import { optionLetter, originWords, votedWords } from '../../words/discussion.ts';
+  import { optionLetter, originWords, sourceWords, votedWords } from '../../words/discussion.ts';
   import { explanationWords, misconceptionWords, questionWords } from '../../questions/words.ts';
   import { momentToReplay, nextStep } from '../plan/next-press.ts';
   import { nameWords } from '../seats/seat-options.ts';
@@ -91,7 +91,7 @@
 
 <section class="discussion">
   <div class="stack-2">
-    <p class="eyebrow">{discussion.played ? m.discuss_played() : m.discuss_generated()}</p>
+    <p class="eyebrow">{sourceWords(discussion)}</p>
     <h2 class="heading-5">{questionWords(question)}</h2>
     <PositionView {question} />
     {#if round !== null}

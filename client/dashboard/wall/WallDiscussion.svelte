@@ -3,7 +3,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import PositionView from '../../questions/PositionView.svelte';
   import VoteOptions from '../../questions/VoteOptions.svelte';
-  import { optionLetter, originWords, stageWords, votedWords } from '../../words/discussion.ts';
+  import { optionLetter, originWords, sourceWords, stageWords, votedWords } from '../../words/discussion.ts';
   import { explanationWords, questionWords } from '../../questions/words.ts';
 
   /** The question of a discussion. Until the answer is revealed, it shows only how many have voted. */
@@ -23,7 +23,7 @@
   {:else}
     {@const { question, outcome, stage } = discussion}
     <header>
-      <p class="muted">{discussion.played ? m.discuss_played() : m.discuss_generated()}</p>
+      <p class="muted">{sourceWords(discussion)}</p>
       <h1>{questionWords(question)}</h1>
     </header>
     <div class="fit" bind:clientWidth={sizes.width} bind:clientHeight={sizes.height}>

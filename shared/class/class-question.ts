@@ -1,0 +1,31 @@
+/** A question as a class meets it, in a vote or an exit ticket. It is either generated, or written by the instructor. */
+import type { Concept, Misconception } from '../questions/concepts.ts';
+import type { PosedQuestion, Question } from '../questions/question.ts';
+
+/** The part of an instructor's question that a student may see before answering. */
+export interface PosedOwn {
+  readonly concept: Concept | null;
+  /** Markdown. */
+  readonly text: string;
+  /** In the instructor's order, because an option may refer to the others. */
+  readonly options: readonly { readonly id: string; readonly text: string }[];
+}
+
+export interface KeyedOwn extends PosedOwn {
+  readonly key: string;
+  /** `text` may be empty. No misconception is known for a wrong option. */
+  readonly explanation: { readonly text: string; readonly misconceptions: Readonly<Record<string, Misconception>> };
+}
+
+export type PosedClassQuestion = PosedQuestion | PosedOwn;
+export type ClassQuestion = Question | KeyedOwn;
+
+export function isOwn(question: PosedClassQuestion): question is PosedOwn {
+  return 'text' in question;
+}
+
+export function withoutKey(question: ClassQuestion): PosedClassQuestion {
+  if (isOwn(question)) return { concept: question.concept, text: question.text, options: question.options };
+  const { concept, prompt, position, options } = question;
+  return { concept, prompt, position, options };
+}
