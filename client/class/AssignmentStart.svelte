@@ -130,7 +130,9 @@
       {/if}
     </div>
   {/if}
-  {#if !card.open && (as !== null || card.extended !== true)}
+  {#if card.notAssigned}
+    <p class="item-line bold" role="status"><Icon name="person" />{m.refusal_not_assigned()}</p>
+  {:else if !card.open && (as !== null || card.extended !== true)}
     <p class="item-line bold" role="status"><Icon name="close" />{m.refusal_assignment_closed()}</p>
     {#if before !== null}<p>{m.assignment_finish()}</p>{/if}
   {:else if card.linksOnly === true && as === null}

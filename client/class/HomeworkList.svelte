@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { m } from '../i18n/generated/messages.js';
+  import Icon from '../parts/Icon.svelte';
   import { deadlineWords } from '../words/dates.ts';
   import { homeworkTitle } from '../words/homework.ts';
 
@@ -17,7 +18,9 @@
       {#each view.homework.toReversed() as one (one.assignment)}
         <li class="line-2">
           <a class="button breaks" href="/class/{view.code}/assignment/{one.assignment}">{homeworkTitle(one)}</a>
-          {#if one.until !== null}
+          {#if one.finished}
+            <span class="chip soft-good"><Icon name="check" />{m.homework_finished()}</span>
+          {:else if one.until !== null}
             <span class="muted small">{m.assign_until_time({ time: deadlineWords(one.until) })}</span>
           {/if}
         </li>

@@ -63,7 +63,7 @@
     {:else if column.until !== null}
       <p class="muted small">{m.assignment_deadline({ time: deadlineWords(column.until) })}</p>
     {/if}
-    {#if view.homework.some((one) => one.assignment === assignment)}
+    {#if view.homework.some((one) => one.assignment === assignment && !one.finished)}
       <p><a class="button" href="/class/{view.code}/assignment/{assignment}">{m.homework_begin()}</a></p>
     {/if}
   {/if}

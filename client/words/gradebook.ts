@@ -31,6 +31,8 @@ export function cellWords({ state, grade, computed, adjustment }: Cell, column: 
       return m.book_excused();
     case 'incomplete':
       return m.book_incomplete();
+    case 'unassigned':
+      return m.book_unassigned();
     case 'ungraded':
       return m.book_ungraded();
   }

@@ -6,8 +6,10 @@ import { askingSteps } from '../lessons/scene-questions.ts';
 import type { PuzzleId } from '../puzzles/puzzles.ts';
 import { conceptsOf, type Concept } from '../questions/concepts.ts';
 import type { ClassEvent } from './events.ts';
+import { workIn } from './evidence.ts';
 import { memo } from './memo.ts';
 import { withEntry } from './persistent-map.ts';
+import type { RecordId, StudentRecord } from './records.ts';
 import type { ClassState } from './state.ts';
 
 /** Each keeps a lesson of up to 12 KiB, and the class is held in memory. */
@@ -56,6 +58,8 @@ export interface AssignmentTerms {
   /** The deadline for starting an attempt or working on a worksheet, in milliseconds since 1970. */
   readonly until: number | null;
   readonly open: boolean;
+  /** The only students who get it. Missing if it is for the whole class. */
+  readonly records?: readonly RecordId[];
   /** The assignment was removed. It and its results are hidden. */
   readonly gone: boolean;
 }
@@ -85,6 +89,25 @@ type Assigning = Pick<ClassState, 'assignments' | 'attempts' | 'worksheets'>;
 export function assignmentIn({ assignments }: Assigning, number: number): Assignment | null {
   const found = assignments[number - 1];
   return found === undefined || found.gone ? null : found;
+}
+
+/**
+ * Whether this student gets the assignment. A chosen record passes it on to the one that it is merged into, and whoever has
+ * begun it keeps it when their work is moved to another record. `record` is null for a stranger.
+ */
+export function isAssignedTo(state: ClassState, number: number, record: StudentRecord | null): boolean {
+  const chosen = state.assignments[number - 1]?.records;
+  if (chosen === undefined) return true;
+  if (record === null) return false;
+  const hasBegun = (who: string): boolean =>
+    [state.worksheets, state.attemptRooms].some((all) => all.get(number)?.has(who));
+  return record.parts.some(({ id }) => chosen.includes(id)) || record.pseudonyms.some(hasBegun);
+}
+
+/** Whether the student has answered the last question, solved the last puzzle or played the lesson to its end. */
+export function hasFinished({ portfolio }: ClassState, assignment: number, record: StudentRecord | null): boolean {
+  const isDone = (who: string) => workIn(portfolio, { assignment }).get(who)?.activities['homework end'] === true;
+  return record?.pseudonyms.some((who) => who.startsWith('p') && isDone(who)) ?? false;
 }
 
 /** The lesson that an attempt plays and is marked by. Null if its assignment has no lesson. */

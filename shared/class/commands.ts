@@ -48,9 +48,17 @@ export type ClassCommand =
       readonly script?: Lesson | undefined;
       readonly title: string | null;
       readonly until: number | null;
+      /** The only students who get it. */
+      readonly records?: readonly string[];
     }
   /** Assigns puzzles, or a set of generated questions such as `questionSet` gives. */
-  | { readonly type: 'assign'; readonly task: Task; readonly title: string | null; readonly until: number | null }
+  | {
+      readonly type: 'assign';
+      readonly task: Task;
+      readonly title: string | null;
+      readonly until: number | null;
+      readonly records?: readonly string[];
+    }
   /** Sets whether attempts may start, and the deadline in milliseconds since 1970. */
   | {
       readonly type: 'set-assignment';

@@ -225,7 +225,8 @@ function assign(state: ClassState, command: Extract<ClassCommand, { type: 'assig
   const assignment = state.assignments.length + 1;
   const kept = state.assignments.filter(({ gone }) => !gone).length;
   if (kept >= MOST_ASSIGNMENTS) return refuse('too-many-assignments');
-  return done({ type: 'assigned', assignment, ...homework, title: command.title, until: command.until });
+  const { title, until, records } = command;
+  return done({ type: 'assigned', assignment, ...homework, title, until, ...(records && { records }) });
 }
 
 function lessonToAssign(

@@ -145,6 +145,7 @@ export type ClassEvent =
       readonly assignment: number;
       readonly title: string | null;
       readonly until: number | null;
+      readonly records?: readonly string[];
     })
   | {
       readonly type: 'assignment-set';

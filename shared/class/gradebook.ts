@@ -44,6 +44,8 @@ export interface GradebookRow extends RecordView {
   >;
   /** The columns whose work is unfinished and not yet due. */
   readonly pending?: readonly ColumnId[];
+  /** The homework that only other students were given. */
+  readonly unassigned?: readonly ColumnId[];
 }
 
 export interface Gradebook {
@@ -55,7 +57,15 @@ export interface Gradebook {
   readonly staleIn: number | null;
 }
 
-export type CellState = 'marked' | 'overridden' | 'excused' | 'incomplete' | 'missing' | 'pending' | 'ungraded';
+export type CellState =
+  | 'marked'
+  | 'overridden'
+  | 'excused'
+  | 'incomplete'
+  | 'missing'
+  | 'pending'
+  | 'ungraded'
+  | 'unassigned';
 
 export interface Cell {
   readonly state: CellState;
@@ -75,6 +85,7 @@ export function cellOf({ columns }: Gradebook, row: GradebookRow, index: number,
   const override = adjustment[kind];
   if (adjustment.excused) return cell('excused', null);
   if (override !== undefined) return cell('overridden', override);
+  if (row.unassigned?.includes(column.id)) return cell('unassigned', null);
   if (isUngraded) return cell('ungraded', null);
   if (row.pending?.includes(column.id)) return cell('pending', null);
   if (marks === null) return cell('missing', 0);

@@ -158,11 +158,11 @@ export function withRoster(
     [...lines, ...others.flatMap(({ listed, parts: [own] }) => (listed ? [{ ...own, line: undefined }] : []))],
     others.flatMap((one) => (isUnused(one) && !spared.includes(one) ? one.parts.map(({ id }) => id) : [])),
   );
-  return withEarlyComers(next, nameOf);
+  return withEarlyComers(next, nameOf, register);
 }
 
 /** Matches those who came before their roster entry did. An exact name goes first, and an entry takes one attendee. */
-function withEarlyComers(register: Register, nameOf: NameOf): Register {
+function withEarlyComers(register: Register, nameOf: NameOf, before: Register): Register {
   const roster = indexRoster(rosterOf(register));
   const matches = recordsIn(register).flatMap((record) => {
     const [own] = record.parts;
@@ -181,8 +181,11 @@ function withEarlyComers(register: Register, nameOf: NameOf): Register {
       const [own] = record.parts;
       const [line] = target.parts;
       const isBlank = isUnused(target) && line.link === undefined;
-      return isBlank
-        ? withRecords(now, [{ ...own, entry, line: line.line }], [line.id])
-        : withRecords(now, [{ ...own, into: line.id }]);
+      if (!isBlank) return withRecords(now, [{ ...own, into: line.id }]);
+      // An assignment may name a record from before this upload, so its id must still lead to the student.
+      const matched = withRecords(now, [{ ...own, entry, line: line.line }], [line.id]);
+      return before.stored.has(line.id)
+        ? withRecords(matched, [{ id: line.id, pseudonyms: [], into: own.id }])
+        : matched;
     }, register);
 }

@@ -264,12 +264,13 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'lesson-dropped':
       return { ...state, lessons: new Map([...state.lessons].filter(([id]) => id !== event.lesson)) };
     case 'assigned': {
-      const { title, until } = event;
+      const { title, until, records } = event;
       const homework =
         'task' in event
           ? { task: event.task, ...(event.uniform && { uniform: event.uniform }) }
           : { lesson: event.lesson, own: event.own };
-      return { ...state, assignments: [...state.assignments, { ...homework, title, until, open: true, gone: false }] };
+      const terms = { title, until, open: true, gone: false, ...(records && { records }) };
+      return { ...state, assignments: [...state.assignments, { ...homework, ...terms }] };
     }
     case 'assignment-set':
       return withAssignment(state, event.assignment, { open: event.open, until: event.until });

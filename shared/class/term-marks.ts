@@ -1,6 +1,6 @@
 /** Fills the gradebook from the log and the register. */
 import type { Result } from '../lessons/result.ts';
-import { assignmentIn, attemptsAt, isTaking, questionCount, type Assignment } from './assignments.ts';
+import { assignmentIn, attemptsAt, isAssignedTo, isTaking, questionCount, type Assignment } from './assignments.ts';
 import { askingIn } from './departures.ts';
 import { scopeKey, type Scope } from './evidence.ts';
 import { assignmentGrade, isBetter } from './grade.ts';
@@ -25,6 +25,7 @@ interface Column {
   readonly heading: GradebookColumn;
   readonly marksOf: (record: StudentRecord) => MarkPair | null;
   readonly isPending: (record: StudentRecord, marks: MarkPair | null) => boolean;
+  readonly isAssigned?: (record: StudentRecord) => boolean;
 }
 
 interface Names {
@@ -32,7 +33,7 @@ interface Names {
   readonly of: NameOf;
 }
 
-/** With `only`, it has just that student's row. */
+/** With `only`, it has just that student's row, and leaves out the homework that they weren't given. */
 export function gradebookOf(
   state: ClassState,
   legacy: LegacyGrades,
@@ -41,7 +42,10 @@ export function gradebookOf(
   only?: RecordId,
 ): Gradebook {
   const records = recordsIn(names.register);
-  const columns = [...meetingColumns(state, legacy), ...homeworkColumns(state, now)];
+  const own = records.find(({ id }) => id === only);
+  const columns = [...meetingColumns(state, legacy), ...homeworkColumns(state, now)].filter(
+    ({ heading, isAssigned }) => own === undefined || heading.id in own.adjustments || isAssigned?.(own) !== false,
+  );
   const rows = recordViews(names.register, names.of, askingIn(state)).flatMap((view, i) => {
     const record = records[i];
     return record === undefined || record.id !== (only ?? record.id) ? [] : [{ ...view, ...cellsOf(record, columns) }];
@@ -67,7 +71,7 @@ export function gradebookOf(
 function cellsOf(
   record: StudentRecord,
   columns: readonly Column[],
-): Pick<GradebookRow, 'marks' | 'adjusted' | 'pending'> {
+): Pick<GradebookRow, 'marks' | 'adjusted' | 'pending' | 'unassigned'> {
   const cells = columns.map(({ heading: { id }, marksOf, isPending }) => {
     const computed = marksOf(record);
     return { id, computed, adjustment: record.adjustments[id], isPending: isPending(record, computed) };
@@ -76,10 +80,14 @@ function cellsOf(
     adjustment ? [[id, { adjustment, computed }] as const] : [],
   );
   const pending = cells.filter(({ isPending }) => isPending).map(({ id }) => id);
+  const unassigned = columns
+    .filter(({ isAssigned }) => isAssigned?.(record) === false)
+    .map(({ heading }) => heading.id);
   return {
     marks: cells.map(({ computed, adjustment }) => overridden(computed, adjustment)),
     ...(adjusted.length > 0 && { adjusted: Object.fromEntries(adjusted) }),
     ...(pending.length > 0 && { pending }),
+    ...(unassigned.length > 0 && { unassigned }),
   };
 }
 
@@ -161,7 +169,8 @@ function homeworkColumns(state: ClassState, now: number): readonly Column[] {
       return isTaking(assignment, now, extension) && done < (isLegacy || (extension ?? until) === null ? 1 : 100);
     };
     const heading = { id: homeworkColumn(i + 1), assignment: i + 1, title, what, until, ...open };
-    return [{ heading, marksOf: homeworkMarks(state, assignment, i + 1, isLegacy), isPending }];
+    const isAssigned = (record: StudentRecord): boolean => isAssignedTo(state, i + 1, record);
+    return [{ heading, marksOf: homeworkMarks(state, assignment, i + 1, isLegacy), isPending, isAssigned }];
   });
 }
 

@@ -80,6 +80,8 @@ export type AssignmentCard = AssignmentHeading & {
   readonly linksOnly?: true;
   /** It is closed, except to students with an extension. */
   readonly extended?: true;
+  /** It is only for other students than `name`. */
+  readonly notAssigned?: true;
 } & (
     | {
         readonly lesson: LessonForPlayers;
@@ -90,11 +92,16 @@ export type AssignmentCard = AssignmentHeading & {
   );
 
 /** An assignment that can still be done, as the students' class page lists it. */
-export type OpenHomework = AssignmentHeading & ({ readonly lesson: Pick<Lesson, 'title'> } | { readonly task: Task });
+export type OpenHomework = AssignmentHeading & { readonly finished?: true } & (
+    | { readonly lesson: Pick<Lesson, 'title'> }
+    | { readonly task: Task }
+  );
 
 interface AssignmentStatus extends AssignmentHeading {
   /** Not closed by hand. */
   readonly open: boolean;
+  /** The only students who get it, as they were chosen. Some may have been merged or deleted since. */
+  readonly records?: readonly RecordId[];
   /** How many attempts or worksheets there are, and how many of them are finished. */
   readonly attempts: number;
   readonly scored: number;

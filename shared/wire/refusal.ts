@@ -75,6 +75,8 @@ export type WireRefusal =
   | 'bad-personal-link'
   /** The instructor requires personal links. */
   | 'link-required'
+  /** The assignment is only for other students. */
+  | 'not-assigned'
   /** No such game was played in this class. */
   | 'unknown-session'
   /** Nobody is presenting a debrief here. */

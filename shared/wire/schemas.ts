@@ -11,7 +11,7 @@ import type { Lesson } from '../lessons/lesson.ts';
 import { lessonId, LONGEST_TITLE, MOST_QUESTIONS } from '../lessons/schema.ts';
 import { ALL_SOLVABLE } from '../puzzles/puzzles.ts';
 import { MAX_ARMIES } from '../game/seats.ts';
-import { tidyText } from '../room/names.ts';
+import { MOST_NAMES, tidyText } from '../room/names.ts';
 import { CODE, plainCode } from '../room/typed-text.ts';
 import type { RoomCommand } from '../room/commands.ts';
 import { SPEEDS, type RoomSettings } from '../room/settings.ts';
@@ -157,6 +157,13 @@ const task = v.variant('kind', [
   v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(ALL_SOLVABLE) }),
 ]);
 
+const assignmentTerms = {
+  title: v.nullable(rawTitle),
+  until: v.nullable(moment),
+  /** A class can have as many students off its roster as on it. */
+  records: v.exactOptional(v.pipe(v.array(record), v.minLength(1), v.maxLength(2 * MOST_NAMES))),
+};
+
 const shortId = v.pipe(v.string(), v.maxLength(60));
 /** Commands for generated questions and puzzles, in a meeting or on a worksheet. */
 const WORK_COMMANDS = [
@@ -189,10 +196,9 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
     type: v.literal('assign'),
     lesson: lessonId,
     own: v.boolean(),
-    title: v.nullable(rawTitle),
-    until: v.nullable(moment),
+    ...assignmentTerms,
   }),
-  v.strictObject({ type: v.literal('assign'), task, title: v.nullable(rawTitle), until: v.nullable(moment) }),
+  v.strictObject({ type: v.literal('assign'), task, ...assignmentTerms }),
   v.strictObject({ type: v.literal('show-solution'), on: v.boolean() }),
   v.strictObject({
     type: v.literal('set-assignment'),

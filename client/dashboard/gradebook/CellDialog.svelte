@@ -174,7 +174,7 @@
         {excused ? m.book_excuse_earlier({ columns }) : m.book_unexcuse_earlier({ columns })}
       </label>
     {/if}
-    {#if 'assignment' in column && (column.until !== null || column.open !== true || stored.until !== undefined)}
+    {#if 'assignment' in column && !row.unassigned?.includes(column.id) && (column.until !== null || column.open !== true || stored.until !== undefined)}
       {@const due = column.until}
       <DeadlineField
         bind:this={deadline}

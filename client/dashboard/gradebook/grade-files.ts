@@ -106,11 +106,13 @@ function termSheet(book: Gradebook, rows: readonly GradebookRow[], items: readon
 }
 
 function detailSheet(book: Gradebook, rows: readonly GradebookRow[], index: number, details: Details): string {
+  const blank = Object.fromEntries(details.columns.map((column) => [column, '']));
+  const isUnassigned = ({ unassigned = [] }: GradebookRow) => unassigned.includes(book.columns[index]?.id ?? '');
   return csvText<string>(
     ['name', 'id', 'email', 'grade', ...details.columns, ...REMARKS],
     rows.map((row) => ({
       ...{ name: row.name ?? '', ...identifierCells(row) },
-      ...details.cellsOf(row),
+      ...(isUnassigned(row) ? { ...blank, username: row.username ?? '', state: 'unassigned' } : details.cellsOf(row)),
       ...sheetCells(book, row, index),
     })),
   );
@@ -196,7 +198,7 @@ function canvasFile(book: Gradebook, rows: readonly GradebookRow[], items: reado
 function gradesOf(book: Gradebook, row: GradebookRow, items: readonly Item[], excused: string): (string | number)[] {
   return items.map(({ index }) => {
     const { state, grade } = cellOf(book, row, index, book.gradeBy);
-    return state === 'excused' ? excused : (grade ?? '');
+    return state === 'excused' || state === 'unassigned' ? excused : (grade ?? '');
   });
 }
 

@@ -16,7 +16,9 @@
   const isPrepared = $derived(view.plan.steps.some(({ kind }) => kind === 'missions'));
   const cards = $derived(isPrepared ? [] : (lessonWith(last?.lesson ?? '')?.cards.slice(0, 3) ?? []));
   /** The newest two, because more QR codes would be too small to scan. */
-  const homework = $derived(view.assignments.filter((one) => isTaking(one, Date.now())).slice(-2));
+  const homework = $derived(
+    view.assignments.filter((one) => one.records === undefined && isTaking(one, Date.now())).slice(-2),
+  );
 </script>
 
 <div class="paper">

@@ -1,5 +1,5 @@
 /** Handlers for assignments: for anyone with an assignment's link, and for its instructor. */
-import { assignmentIn, attemptWith } from '../../../shared/class/assignments.ts';
+import { assignmentIn, attemptWith, isAssignedTo } from '../../../shared/class/assignments.ts';
 import { recordsIn, type StudentRecord } from '../../../shared/class/records.ts';
 import { extensionOf } from '../../../shared/class/term-marks.ts';
 import { type Caller } from '../../../shared/host/class/attempts.ts';
@@ -31,6 +31,7 @@ export const ASSIGNMENT = {
       assignment: {
         ...card,
         ...(holder && { name: holder.name }),
+        ...(holder && !isAssignedTo(state, number, holder.record) && { notAssigned: true }),
         ...(state.linksOnly && { linksOnly: true }),
         ...(!card.open && recordsIn(names.register).some(isExtended) && { extended: true }),
       },

@@ -12,6 +12,8 @@ import { asInstructor } from './preconditions.ts';
 
 export const INSTRUCTOR_ONLY = {
   teach: asInstructor((classroom, { id, command }, { version }) => {
+    const chosen = command.type === 'assign' ? (command.records ?? []) : [];
+    if (chosen.some((id) => classroom.names.recordOf(id) === null)) return refused('unknown-student');
     const script = command.type === 'assign' && 'lesson' in command && scriptFor(version, command.lesson);
     return carriedOut((answer) => classroom.teach(id, script ? { ...command, script } : command, answer));
   }),

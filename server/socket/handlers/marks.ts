@@ -41,12 +41,13 @@ export const MARKS = {
     const book = await gradebookIn(classroom, record.id);
     // A name may be all that this person has shown, so the roster's details stay with the instructor.
     const identity = { name: classroom.names.of(who), id: null, email: null, username: null, aliases: [], merged: [] };
-    const rows = book.rows.map(({ marks, adjusted = {}, pending = [] }) => ({
+    const rows = book.rows.map(({ marks, adjusted = {}, pending = [], unassigned }) => ({
       record: record.id,
       ...identity,
       marks,
       adjusted,
       pending,
+      ...(unassigned && { unassigned }),
     }));
     return { ok: true, gradebook: { ...book, rows } };
   },

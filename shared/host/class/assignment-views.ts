@@ -1,7 +1,17 @@
 /** Views of assignments, for the instructor and for anybody with the link. */
-import { assignmentIn, attemptsAt, isTaking, questionCount, type Assignment } from '../../class/assignments.ts';
+import {
+  assignmentIn,
+  attemptsAt,
+  hasFinished,
+  isAssignedTo,
+  isTaking,
+  questionCount,
+  type Assignment,
+} from '../../class/assignments.ts';
 import { scopeKey } from '../../class/evidence.ts';
 import { memo } from '../../class/memo.ts';
+import type { StudentRecord } from '../../class/records.ts';
+import { extensionOf } from '../../class/term-marks.ts';
 import { findGame, type ClassState } from '../../class/state.ts';
 import { examOf } from '../../lessons/exam-lesson.ts';
 import { forPlayers } from '../../lessons/for-players.ts';
@@ -36,8 +46,8 @@ export function assignmentViews(state: ClassState, known: readonly AssignmentVie
 }
 
 function assignmentView(state: ClassState, assignment: Assignment, number: number): AssignmentView {
-  const { title, until, open } = assignment;
-  const terms = { assignment: number, title, until, open };
+  const { title, until, open, records } = assignment;
+  const terms = { assignment: number, title, until, open, ...(records && { records }) };
   if ('task' in assignment) {
     const { task } = assignment;
     const scores = worksheetsAt(state, number).map((sheet) => worksheetScore(state, task, sheet));
@@ -79,17 +89,14 @@ function deadlineOf({ open, until }: Assignment, extension: number | undefined):
   return open ? until && Math.max(until, extension) : extension;
 }
 
-export function openHomework(
-  { assignments }: ClassState,
-  now: number,
-  extensionAt: (assignment: number) => number | undefined,
-): readonly OpenHomework[] {
-  return assignments.flatMap((assignment, i) => {
+export function openHomework(state: ClassState, now: number, record: StudentRecord | null): readonly OpenHomework[] {
+  return state.assignments.flatMap((assignment, i) => {
     const { title, gone } = assignment;
-    const extension = extensionAt(i + 1);
-    const until = deadlineOf(assignment, extension);
+    const extension = extensionOf(record, i + 1);
+    if (gone || !isTaking(assignment, now, extension) || !isAssignedTo(state, i + 1, record)) return [];
     const what = 'task' in assignment ? { task: assignment.task } : { lesson: { title: assignment.lesson.title } };
-    return !gone && isTaking(assignment, now, extension) ? [{ assignment: i + 1, title, until, ...what }] : [];
+    const finished = hasFinished(state, i + 1, record) && ({ finished: true } as const);
+    return [{ assignment: i + 1, title, until: deadlineOf(assignment, extension), ...what, ...finished }];
   });
 }
 

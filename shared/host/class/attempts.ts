@@ -7,6 +7,7 @@ import {
   assignmentIn,
   attemptsAt,
   attemptWith,
+  isAssignedTo,
   lessonOf,
   spareAttempt,
   type Attempt,
@@ -185,6 +186,7 @@ export class Attempts {
     const found = 'holder' in caller ? caller.holder() : this.#introduced(caller);
     if ('ok' in found) return found;
     const { record } = found;
+    if (!isAssignedTo(this.#log.decided, assignment, record)) return refused('not-assigned');
     const person =
       (record && this.personIn(record, assignment)) ??
       this.#names.partOf(found)?.pseudonyms.find((who) => this.#isPerson(who)) ??

@@ -11,7 +11,6 @@ import type { Ask, ClassState } from '../../class/state.ts';
 import type { AskView, DeskView, PlanView, StudentAsk, StudentView, Tally } from '../../wire/class-view.ts';
 import { askingIn } from '../../class/departures.ts';
 import { recordsIn } from '../../class/records.ts';
-import { extensionOf } from '../../class/term-marks.ts';
 import { quizAtStep, quizView, ticketHolder, ticketView } from '../../class/quiz.ts';
 import { ownWarmUp, warmUpView } from '../../class/warm-up.ts';
 import { assignmentViews, openHomework } from './assignment-views.ts';
@@ -142,7 +141,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     partners: partners.flatMap((other) => names.of(other.student) ?? []),
     warmUp: ownWarmUp(state, student),
     quiz: quiz && quizView(state, quiz),
-    homework: openHomework(state, classroom.now(), (number) => extensionOf(names.recordOf(student), number)),
+    homework: openHomework(state, classroom.now(), names.recordOf(student)),
     marks: OWN_MARKS([work, state.term, state.meeting], () => ({
       meeting: state.meeting,
       ...meetingMarks(state, state.meeting, work),
