@@ -126,8 +126,6 @@ export interface Rooms<Own = Reading> {
   /** A word or two for the outcome, and the most important detail beside it. `now` is game time. */
   readonly outcomeWords: (reading: Own) => string;
   readonly lineWords: (reading: Own, armies: number, now: number) => string;
-  /** Names the filters for the outcomes `chosen` and `stuck`. */
-  readonly filters: Readonly<Record<'chosen' | 'stuck', Text>>;
   /** A label and a sentence for each kind of task that has been left undone. */
   readonly undone: Readonly<Record<string, readonly [label: Text, sentence: Text]>>;
   /** Sums up the running games for the projector, without naming a room. */

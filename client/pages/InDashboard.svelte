@@ -200,12 +200,11 @@
               aria-labelledby="{uid}-panel-{where.tab}"
             >
               {#if where.tab === 'teach' && where.room !== null && view.rooms.includes(where.room)}
-                <Later part={() => import('../dashboard/rooms/RoomsBoard.svelte')}>
-                  {#snippet children(RoomsBoard)}
-                    <RoomsBoard
+                <Later part={() => import('../dashboard/rooms/RoomFull.svelte')}>
+                  {#snippet children(RoomFull)}
+                    <RoomFull
                       {model}
                       {view}
-                      {look}
                       bind:opened={where.room}
                       onlead={(session: string) => lead(session, where.room)}
                     />

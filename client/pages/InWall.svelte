@@ -12,7 +12,6 @@
   import { Ticking } from '../parts/ticking.svelte.ts';
   import { refusalWords } from '../words/refusals.ts';
   import RoomNote from '../parts/RoomNote.svelte';
-  import { missionProgress } from '../dashboard/rooms/mission-progress.ts';
   import { momentToReplay, nextPress, stepBack } from '../dashboard/plan/next-press.ts';
   import { slideOf } from '../dashboard/plan/plan-words.ts';
   import { timeLeft } from '../dashboard/plan/step-times.ts';
@@ -144,13 +143,8 @@
         <p class="clock" role="timer">{m.order_left({ seconds: orders })}</p>
         <p>{m.wall_last_orders_words()}</p>
       </div>
-    {:else if scene === 'game' || scene === 'missions' || scene === 'question' || scene === 'result'}
-      <WallGame
-        {model}
-        {view}
-        progress={missionProgress(view, (code) => model.rooms.get(code)?.view ?? null)}
-        left={timeLeft(view.plan, clock.now - seenAt)}
-      />
+    {:else if scene === 'game' || scene === 'rooms' || scene === 'missions' || scene === 'question' || scene === 'result'}
+      <WallGame {model} {view} left={timeLeft(view.plan, clock.now - seenAt)} />
     {:else if scene === 'discuss'}
       <Later part={() => import('../dashboard/wall/WallDiscussion.svelte')}>
         {#snippet children(WallDiscussion)}<WallDiscussion {view} />{/snippet}
@@ -161,15 +155,6 @@
           {#snippet children(WallDebrief)}<WallDebrief line={model.debrief} name={nameOf(cursor.session)} />{/snippet}
         </Later>
       {/key}
-    {:else if scene === 'rooms'}
-      <h1 class="hidden">{m.desk_wall_title({ code: formatCode(place.code) })}</h1>
-      <div class="rooms">
-        <Later part={() => import('../dashboard/rooms/RoomsBoard.svelte')}>
-          {#snippet children(RoomsBoard)}
-            <RoomsBoard {model} {view} wall />
-          {/snippet}
-        </Later>
-      </div>
     {:else if scene === 'replay'}
       <div class="soon">
         <h1>{m.wall_look()}</h1>
@@ -194,11 +179,6 @@
     grid-template-rows: minmax(0, 1fr) auto;
     height: 100vh;
     overflow: hidden;
-  }
-  .rooms {
-    min-height: 0;
-    padding: var(--s-3);
-    overflow: auto;
   }
   .soon {
     display: grid;

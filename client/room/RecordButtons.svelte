@@ -11,7 +11,13 @@
   import type { RoomModel } from '../play/room-model.svelte.ts';
   import { openReplay } from './open-replay.ts';
 
-  let { model, view }: { model: RoomModel; view: RoomView } = $props();
+  interface Props {
+    model: RoomModel;
+    view: RoomView;
+    /** Leads the debrief on the page that shows these buttons, instead of the room's own. */
+    onlead?: (session: string) => void;
+  }
+  let { model, view, onlead }: Props = $props();
 
   let error = $state<string | null>(null);
   let released = $state(false);
@@ -45,7 +51,9 @@
     {#if view.you.host && !isAlone(view.code)}
       {#if view.game !== null}
         {@const { session } = view.game}
-        <button class="button" onclick={() => void lead(session)}><Icon name="host" />{m.debrief_lead()}</button>
+        <button class="button" onclick={() => void (onlead ?? lead)(session)}>
+          <Icon name="host" />{m.debrief_lead()}
+        </button>
       {/if}
       <!-- Any other room shares its record by itself. -->
       {#if view.class !== null}

@@ -10,7 +10,6 @@ import { recallOwnClass, rememberOwnClass, takeNext } from '../../client/net/ins
 import OwnLink from '../../client/dashboard/OwnLink.svelte';
 import RosterCard from '../../client/dashboard/RosterCard.svelte';
 import WallCode from '../../client/dashboard/wall/WallCode.svelte';
-import WallSeats from '../../client/dashboard/wall/WallSeats.svelte';
 import { refused } from '../../shared/wire/refusal.ts';
 import { deskView, fakeModel, ROOM, student, STUDENTS } from './support/dashboard.ts';
 import { listed } from '../support/listed.ts';
@@ -222,13 +221,4 @@ test('the projector shows who has come', () => {
   render(WallCode, { view: deskView() });
   expect(screen.getByText(`${STUDENTS.length} students have joined`)).toBeTruthy();
   expect(screen.getAllByRole('listitem')).toHaveLength(STUDENTS.length);
-});
-
-test('the projector shows who sits where, and nothing of what happens in the valley', () => {
-  const view = deskView({ rooms: [ROOM] });
-  render(WallSeats, { view });
-  const room = screen.getByRole('row', { name: /^Room 1/ });
-  // A name may be broken between its words.
-  expect(room.textContent).toContain('Ann + Bob');
-  expect(within(room).getAllByText('bot').length).toBeGreaterThan(0);
 });

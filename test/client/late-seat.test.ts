@@ -1,7 +1,5 @@
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import GameNow from '../../client/dashboard/now/GameNow.svelte';
-import { BoardView } from '../../client/dashboard/rooms/board-view.svelte.ts';
 import SeatingControls from '../../client/dashboard/seats/SeatingControls.svelte';
 import type { AskView } from '../../shared/wire/class-view.ts';
 import { deskView, fakeModel } from './support/dashboard.ts';
@@ -20,11 +18,6 @@ test.each([
 ])('who comes late gets a seat: %s', (_, asks) => {
   const view = deskView({ rooms: [], asks });
   const { model } = fakeModel(view);
-  const nothing = () => undefined;
-  render(GameNow, { model, view, look: new BoardView(), onpeople: nothing, onroom: nothing });
-  expect(screen.queryAllByRole('button', { name: 'Seat them' })).toHaveLength(1 - asks.length);
-  expect(screen.queryAllByText(LATER)).toHaveLength(asks.length);
-  cleanup();
   render(SeatingControls, { model, view });
   const seat = screen.getByRole('button', { name: 'Seat waiting students (1)' });
   expect(seat.getAttribute('aria-disabled')).toBe(String(asks.length > 0));

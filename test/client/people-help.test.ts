@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import HelpFirst from '../../client/dashboard/people/HelpFirst.svelte';
+import RoomsBoard from '../../client/dashboard/rooms/RoomsBoard.svelte';
 import PeopleBoard from '../../client/dashboard/people/PeopleBoard.svelte';
 import { BoardView } from '../../client/dashboard/rooms/board-view.svelte.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
@@ -9,7 +9,7 @@ import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import type { Seat } from '../../shared/game/seats.ts';
 import type { StudentOfClass } from '../../shared/wire/class-view.ts';
 import { settled } from './support/fake-socket.ts';
-import { deskRoom, fakeClass, type DeskRoom } from './support/board.ts';
+import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from './support/board.ts';
 
 let rooms: readonly DeskRoom[] = [];
 
@@ -35,18 +35,12 @@ const LETTER: readonly GameEvent[] = [
   { seq: 2, at: 0, type: 'delivered', letter: 'L1', copy: 1 },
 ];
 
-/** The cards are looked at four times a second, as the board of rooms does. */
 async function board(all: readonly DeskRoom[], students: readonly StudentOfClass[]) {
   rooms = all;
   const one = fakeClass(all, { students });
-  const look = new BoardView();
-  look.keep(one.view, one.model.rooms);
-  look.lookAgain(one.view);
-  setInterval(() => look.lookAgain(one.view), 250);
-  const oneverybody = vi.fn();
-  render(HelpFirst, { model: one.model, view: one.view, cards: look.cards, oneverybody });
+  render(RoomsBoard, { model: one.model, view: one.view, missions: false, onroom: vi.fn() });
   await settled();
-  return { ...one, oneverybody };
+  return one;
 }
 
 test('while everybody has something to do, or waits as they should, nobody is hurried', async () => {
@@ -56,10 +50,6 @@ test('while everybody has something to do, or waits as they should, nobody is hu
     [student('Ada', 'ROOM01', 'A2'), student('Bo', 'ROOM01', 'P1'), student('Cy', '', 'P1', { place: null })],
   );
   expect(screen.getByRole('heading', { name: 'No one needs help right now' })).toBeTruthy();
-  const region = within(screen.getByRole('region', { name: 'No one needs help right now' }));
-  expect(region.getByText('2 on track')).toBeTruthy();
-  expect(region.getByText('1 reading or writing')).toBeTruthy();
-  expect(region.getByText('1 waiting for a letter')).toBeTruthy();
 });
 
 test('whoever leaves a letter lying is reminded once, and the button says so', async () => {
@@ -93,18 +83,18 @@ test('a bot takes the seat of whoever is away', async () => {
   expect(screen.getByText('General 2: a bot is playing for Ada')).toBeTruthy();
 });
 
-test('five are named, and the rest are where everybody is', async () => {
+test('four are named, and the rest on request', async () => {
   const all: DeskRoom[] = [];
   for (let i = 1; i <= 3; i += 1) all.push(await deskRoom(`ROOM0${i}`, { people: { P1: {}, P2: {} } }));
-  const { oneverybody } = await board(
+  await board(
     all,
     all.flatMap(({ code }) => (['P1', 'P2'] as const).map((seat) => student(`${code} ${seat}`, code, seat))),
   );
   await vi.advanceTimersByTimeAsync(61_000);
-  const region = within(screen.getByRole('region', { name: 'Help these 5 first' }));
-  expect(region.getAllByRole('listitem')).toHaveLength(5);
-  await fireEvent.click(button('Show everyone (1 more needs help)'));
-  expect(oneverybody).toHaveBeenCalledOnce();
+  const region = within(screen.getByRole('region', { name: 'Help these 4 first' }));
+  expect(region.getAllByRole('listitem')).toHaveLength(4);
+  await fireEvent.click(button('Show 2 more'));
+  expect(region.getAllByRole('listitem')).toHaveLength(6);
 });
 
 test('a lesson that lets an officer rest asks nothing of it', async () => {
@@ -140,10 +130,15 @@ test('everybody is on one page, in the order that is chosen', async () => {
   expect(button('Remind Zoe, general 2, room 1')).toBeTruthy();
 });
 
-test('a student who is not here is not said to need nothing', async () => {
-  await board(
-    [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })],
-    [student('Ada', 'ROOM01', 'A2'), student('Bo', 'ROOM01', 'P1', { is: 'away' })],
-  );
-  expect(screen.getByText('1 on track')).toBeTruthy();
+test('the time away starts again after a student has been back', async () => {
+  const one = await deskRoom('ROOM01', { people: { A2: { here: false } } });
+  await board([one], [student('Ada', 'ROOM01', 'A2')]);
+  await vi.advanceTimersByTimeAsync(121_000);
+  expect(button('Add a bot: general 2, room 1')).toBeTruthy();
+  for (const here of [true, false]) {
+    one.line.send('room', hostedRoom('ROOM01', { people: { A2: { here } } }));
+    await one.line.flush();
+    await vi.advanceTimersByTimeAsync(1000);
+  }
+  expect(screen.getByRole('heading', { name: 'No one needs help right now' })).toBeTruthy();
 });

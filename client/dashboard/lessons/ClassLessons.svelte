@@ -12,15 +12,17 @@
   import Icon from '../../parts/Icon.svelte';
   import SureButton from '../../parts/SureButton.svelte';
   import { goToOwnLesson } from '../../browser/navigation.ts';
+  import { choicesOf } from './lesson-choices.ts';
 
-  /** The class's own lessons. */
+  /** The class's own lessons, and those in this browser that can be saved to it. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
-  const uid = $props.id();
+  ownLessons.look();
+  const drafts = $derived(choicesOf([], ownLessons.all).filter(({ from }) => from === 'browser'));
 
   let said = $state.raw<() => string>(() => '');
   let failed = $state.raw<(() => string) | null>(null);
-  let heading = $state<HTMLElement>();
+  let list = $state<HTMLElement>();
 
   async function withWhole(id: string, use: (text: string) => void): Promise<void> {
     const reply = await model.request('lesson', { lesson: id });
@@ -40,17 +42,24 @@
     return lesson === null ? null : JSON.stringify(lesson);
   }
 
+  async function save(lesson: Lesson | null): Promise<void> {
+    if (lesson === null || (await model.teach({ type: 'keep-lesson', lesson })) !== null) return;
+    said = () => m.desk_lesson_saved({ title: localized(lesson.title) });
+  }
+
   async function drop({ id, title }: Pick<Lesson, 'id' | 'title'>): Promise<void> {
     if ((await model.teach({ type: 'drop-lesson', lesson: id })) !== null) return;
     said = () => m.desk_lesson_dropped({ title: localized(title) });
     await tick();
     // The button that was pressed is gone.
-    heading?.focus();
+    list?.focus();
   }
 </script>
 
-<section class="stack-2" aria-labelledby="{uid}-heading">
-  <h4 class="heading-3-tight" id="{uid}-heading" tabindex="-1" bind:this={heading}>{m.desk_lesson_own()}</h4>
+<!-- A lesson may have been written in another tab. -->
+<svelte:window onfocus={() => ownLessons.look()} />
+
+<div class="stack-2 no-outline" tabindex="-1" bind:this={list}>
   {#if view.lessons.length === 0}<p class="quiet">{m.desk_lesson_own_none()}</p>{/if}
   <ul class="stack-2">
     {#each view.lessons as lesson (lesson.id)}
@@ -73,11 +82,23 @@
         </SureButton>
       </li>
     {/each}
+    {#each drafts as { value, title, lesson } (value)}
+      <li class="line-2 ruled">
+        <b>{title} <span class="chip">{m.desk_lesson_browser()}</span></b>
+        <button
+          class="button"
+          aria-label={m.own_lesson_about({ what: m.desk_lesson_save(), name: title })}
+          onclick={() => void save(lesson)}
+        >
+          {m.desk_lesson_save()}
+        </button>
+      </li>
+    {/each}
   </ul>
   <p class="no-gap" role="status">{said()}</p>
   {#if failed !== null}<p class="fault-text" role="alert">{failed()}</p>{/if}
   <p><a class="button" href="/lessons/edit">{m.desk_lesson_write()}</a></p>
-</section>
+</div>
 
 <style>
   b {

@@ -7,6 +7,8 @@
   import { byAlias } from '../gradebook/students.ts';
   import AssignForm from './AssignForm.svelte';
   import AssignmentCard from './AssignmentCard.svelte';
+  import ClassLessons from './ClassLessons.svelte';
+  import Fold from '../../parts/Fold.svelte';
   import StoredSheets from './StoredSheets.svelte';
 
   /** Assignments: lessons that students play outside the class's rounds. */
@@ -35,6 +37,7 @@
   <h2 class="heading-5" id="assign-heading" tabindex="-1" bind:this={heading}>{m.assign_heading()}</h2>
   <p class="readable muted">{m.assign_words()}</p>
   <AssignForm {model} {view} />
+  <Fold heading={m.desk_lesson_own()}><ClassLessons {model} {view} /></Fold>
   <p class="no-gap" role="status">{said()}</p>
   {#each view.assignments.toReversed() as assignment (assignment.assignment)}
     <AssignmentCard

@@ -1,12 +1,9 @@
-/** The lessons that an instructor can choose from, and the current choice. */
-import { builtInLessons, customLessonIn, lessonWith } from '../../../shared/lessons/built-in.ts';
+/** The lessons that an instructor can choose from. */
+import { builtInLessons, customLessonIn } from '../../../shared/lessons/built-in.ts';
 import type { Lesson } from '../../../shared/lessons/lesson.ts';
-import { settingsOf } from '../../../shared/lessons/settings-of.ts';
-import { defaultSettings, type LessonNote, type RoomSettings } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { jsonIn, type OwnLesson } from '../../lessons/own-lessons.svelte.ts';
 import { localized } from '../../words/lesson-texts.ts';
-import type { Setting } from '../../../shared/game/header.ts';
 import { protocolIdOf, type Named } from '../../../shared/protocols.ts';
 
 export type Source = 'ladder' | 'class' | 'browser';
@@ -38,20 +35,4 @@ export function choicesOf(ofClass: DeskView['lessons'], drafts: readonly OwnLess
 
 function choice(from: Source, key: string, lesson: Lesson): Choice {
   return { value: `${from}/${key}`, from, id: lesson.id, title: localized(lesson.title), lesson };
-}
-
-/** The form value for the lesson in a room's settings; empty if there is no lesson. */
-export function valueOf(note: LessonNote | undefined): string {
-  if (note === undefined) return '';
-  return 'title' in note || lessonWith(note.id) === null ? `class/${note.id}` : `ladder/${note.id}`;
-}
-
-/** A null `picked` gives the default settings, without a lesson. */
-export function settingsFor(
-  picked: { readonly from: Source; readonly lesson: Lesson } | null,
-  setting: Setting,
-): RoomSettings {
-  return picked === null
-    ? { ...defaultSettings(setting), armies: setting.armies }
-    : settingsOf(picked.lesson, picked.from !== 'ladder');
 }

@@ -74,7 +74,7 @@
 {:else if step === 'missions' || step === 'play' || step === 'ask'}
   <Later part={() => import('./GameNow.svelte')}>
     {#snippet children(GameNow)}
-      <GameNow {model} {view} {look} onpeople={() => ontab('people')} {onroom} />
+      <GameNow {model} {view} {onroom} />
     {/snippet}
   </Later>
 {:else if step === 'look-back'}

@@ -6,12 +6,13 @@ import { armyOf, isAcceptor, type Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomSummary } from '../rooms/room-summary.ts';
-import { offered, type SortableRoom } from '../rooms/sort-rooms.ts';
+import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
+
+/** After a player is away this long, the instructor is offered a bot for the seat, unless its part in a lesson is over. */
+const OFFER_MS = 120_000;
 
 /** A room's state as this page last read it. */
-export interface SeenRoom extends SortableRoom {
-  /** Game time. */
-  readonly now: number;
+export interface SeenRoom extends Pick<RoomCardModel, 'number' | 'code' | 'summary' | 'away' | 'now'> {
   readonly model: { readonly view: Pick<RoomView, 'seats'> | null };
 }
 
@@ -86,7 +87,7 @@ export function peopleOf(
 function troubleAt(
   seat: Seat,
   room: SeenRoom,
-  { phase, session, tasks, idle, outbidding }: RoomSummary,
+  { phase, session, tasks, idle, outbidding, resting }: RoomSummary,
   stuck: StuckOn | undefined,
 ): Trouble | null {
   if (phase !== 'playing') return null;
@@ -95,7 +96,7 @@ function troubleAt(
   if (gone !== undefined) {
     const ms = gone.seconds * 1000;
     const missed = tasks.some((one) => one.seat === seat && !one.begins);
-    const helps = (missed && ms >= STILL_MS) || offered(room).includes(gone);
+    const helps = (missed && ms >= STILL_MS) || (ms >= OFFER_MS && !resting.includes(seat));
     return helps ? { kind: 'away', missed, ms, key: key('away', null) } : null;
   }
   // A mistake is more informative than an undone task, so it comes first.

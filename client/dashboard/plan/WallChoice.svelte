@@ -9,7 +9,7 @@
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   const uid = $props.id();
-  const HELD = ['code', 'seats', 'game', 'end', 'rooms'] as const satisfies readonly WallScene[];
+  const HELD = ['code', 'seats', 'game', 'end'] as const satisfies readonly WallScene[];
 
   const { held } = $derived(view.plan);
   const isPresented = $derived(model.debrief.cursor !== null);

@@ -1,194 +1,102 @@
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
-  import type { RuleBreak } from '../../../shared/class/violations-by-person.ts';
-  import type { Seat } from '../../../shared/game/seats.ts';
+  import { untrack } from 'svelte';
+  import { FEWEST_IN_NEW_ROOM } from '../../../shared/class/missions.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { tabMemory } from '../../browser/storage.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import PictureKey from '../../diagram/PictureKey.svelte';
   import { m } from '../../i18n/generated/messages.js';
-  import Later from '../../parts/Later.svelte';
-  import LessonFold from './LessonFold.svelte';
-  import Fold from '../../parts/Fold.svelte';
-  import { counts, passes, sorted } from './sort-rooms.ts';
-  import { BoardView, studentAt } from './board-view.svelte.ts';
-  import BoardFilters from './BoardFilters.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import HelpFirst from '../people/HelpFirst.svelte';
+  import { isStuck, peopleOf } from '../people/people.ts';
+  import { waitingIn } from '../seats/seat-commands.ts';
+  import { nameWords } from '../seats/seat-options.ts';
+  import { BoardView } from './board-view.svelte.ts';
   import { outcomeWords } from './card-words.ts';
-  import type { RoomSummary } from './room-summary.ts';
-  import ViolationsByRound from './ViolationsByRound.svelte';
-  import { JudgedViolations } from './judged-violations.svelte.ts';
+  import { missionProgress } from './mission-progress.ts';
   import RoomCard from './RoomCard.svelte';
-  import type { RoomCardModel } from './room-card-model.svelte.ts';
   import RunControls from './RunControls.svelte';
-  import SharedSettings from './SharedSettings.svelte';
 
-  /** Shows and controls all rooms of a class. On the wall it is read-only. */
+  /** The rooms during a game step: the controls for all of them, who needs help, and a card for each. */
   interface Props {
     model: ClassModel;
     view: DeskView;
-    look?: BoardView;
-    /** The code of the room that is shown in full. */
-    opened?: string | null;
-    wall?: boolean;
-    /** Starts a debrief of a game with the open room. */
-    onlead?: (session: string) => void;
-    /** Above everything else, while no room is open. */
-    top?: Snippet;
+    /** The rooms play night after night by themselves, and not a single game. */
+    missions: boolean;
+    /** Opens the room with this code. */
+    onroom: (code: string) => void;
   }
-  let { model, view, look = new BoardView(), opened = $bindable(null), wall = false, onlead, top }: Props = $props();
+  let { model, view, missions, onroom }: Props = $props();
 
-  /** The cards' polling interval. Logs may grow much faster. */
-  const LOOK_MS = 250;
+  const board = new BoardView();
+  // svelte-ignore state_referenced_locally (another class makes another component)
+  board.watch(model, () => view);
 
-  let said = $state('');
+  /** For when the class can see this screen. It lasts through an open room and a reload. */
+  let hidden = $state(tabMemory.recall('outcomes') === 'hidden');
+  $effect(() => tabMemory.remember('outcomes', hidden ? 'hidden' : 'shown'));
 
-  $effect.pre(() => {
-    const { rooms } = model;
-    const now = view;
-    untrack(() => {
-      look.keep(now, rooms);
-      lookAgain();
-    });
-  });
+  const { cards } = $derived(board);
+  const people = $derived(peopleOf(view, cards));
+  const troubled = $derived(new Set(people.filter(isStuck).map(({ room }) => room.code)));
+  const waiting = $derived(waitingIn(view));
+  const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
 
+  /** Screen readers announce that a room has decided, broken agreement or got stuck. */
+  let news = $state('');
+  let before: readonly string[] | null = null;
   $effect(() => {
-    const timer = setInterval(lookAgain, LOOK_MS);
-    return () => clearInterval(timer);
+    const all = cards
+      .filter(({ summary }) => (summary?.outcome?.kind ?? 'undecided') !== 'undecided')
+      .map(({ number, summary }) => m.board_news({ number, outcome: outcomeWords(summary) }));
+    const fresh = all.filter((one) => before?.includes(one) === false);
+    before = all;
+    if (fresh.length > 0 && !untrack(() => hidden)) news = fresh.join(m.list_comma());
   });
-
-  function lookAgain(): void {
-    const news = look.lookAgain(view).filter(([card, before]) => isNews(before, card.summary));
-    if (news.length > 0 && !wall) said = news.map(([card]) => announced(card)).join(m.list_comma());
-  }
-
-  /** True if a time was just chosen, agreement broke, or the room got stuck. Screen readers announce it. */
-  function isNews(before: RoomSummary | null, now: RoomSummary | null): boolean {
-    const kind = now?.outcome?.kind ?? null;
-    return before !== null && kind !== null && kind !== 'undecided' && kind !== (before.outcome?.kind ?? null);
-  }
-
-  function announced({ number, summary }: RoomCardModel): string {
-    return m.board_news({ number, outcome: outcomeWords(summary) });
-  }
-
-  /** Violations in running games, as this page sees them. The server reports those of all other games. */
-  const live = $derived(
-    new Map(
-      look.cards.flatMap(({ code, summary }) => {
-        if (summary === null || summary.session === null || !['playing', 'paused'].includes(summary.phase)) return [];
-        const by = (seats: readonly Seat[]) => seats.map((seat) => studentAt(view, code, seat)?.student ?? null);
-        const { session, slips } = summary;
-        return [[session, slips.map(({ rule, seats }): RuleBreak => ({ rule, by: by(seats) }))] as const];
-      }),
-    ),
-  );
-  /** Attempts at assignments belong to no round. */
-  const inRounds = $derived(view.played.filter(({ assignment }) => assignment === undefined));
-  const past = untrack(() => new JudgedViolations(model.request));
-
-  const shown = $derived(
-    sorted(
-      look.cards.filter((one) => passes(one, look.filter)),
-      look.sort,
-    ),
-  );
-  const chosen = $derived(look.cards.filter(({ code }) => look.selected.includes(code)));
-  const everywhere = $derived(chosen.length === 0);
-  const targets = $derived(everywhere ? look.cards : chosen);
-  const full = $derived(look.cards.find(({ code }) => code === opened) ?? null);
-
-  function select(code: string, on: boolean): void {
-    look.selected = [...look.selected.filter((one) => one !== code), ...(on ? [code] : [])];
-  }
-
-  let board = $state<HTMLElement>();
-
-  /** Opening a room moves the focus into it. Closing it moves the focus to that room's card. */
-  let before = untrack(() => opened);
-  let enters = false;
-  function enter(): void {
-    if (enters) board?.querySelector<HTMLElement>('[data-back]')?.focus();
-  }
-  $effect(() => {
-    const was = before;
-    before = opened;
-    enters = was === null && opened !== null;
-    if (was !== null && opened === null) board?.querySelector<HTMLElement>(`[data-room="${was}"]`)?.focus();
-  });
-
-  function step(by: 1 | -1): void {
-    const at = shown.findIndex(({ code }) => code === opened);
-    opened = shown[(at + by + shown.length) % shown.length]?.code ?? opened;
-  }
 </script>
 
-<div class="board" bind:this={board}>
-  <h2 class="hidden">{m.board_title()}</h2>
-  <p class="hidden" role="status">{said}</p>
-  {#if full !== null}
-    <Later part={() => import('./RoomFull.svelte')} oncome={enter}>
-      {#snippet children(RoomFull)}
-        <RoomFull card={full} onclose={() => (opened = null)} onstep={step} {onlead} />
-      {/snippet}
-    </Later>
-  {/if}
-  <!-- The board stays mounted while a room is open. -->
-  <div class="all stack-3" hidden={full !== null}>
-    {#if look.cards.length === 0}
-      <p class="quiet">{m.board_none()}</p>
-      {#if !wall}<LessonFold {model} {view} {targets} {everywhere} />{/if}
-    {:else}
-      {#if !wall}
-        {@render top?.()}
-        <RunControls
-          {model}
-          {view}
-          {targets}
-          {everywhere}
-          onselect={(all) => (look.selected = all ? shown.map(({ code }) => code) : [])}
-        />
-        <BoardFilters
-          of={view.settings.room}
-          counts={counts(look.cards)}
-          bind:filter={look.filter}
-          bind:sort={look.sort}
-        />
-      {/if}
-      <ul class="rooms">
-        {#each shown as card (card.code)}
-          <RoomCard
-            {card}
-            {wall}
-            selected={look.selected.includes(card.code)}
-            onselect={(on: boolean) => select(card.code, on)}
-            onopen={() => (opened = card.code)}
-          />
-        {:else}
-          <li class="quiet">{m.board_none_pass()}</li>
-        {/each}
-      </ul>
-      {#if !wall}
-        <PictureKey setting={view.settings.room} />
-        <LessonFold {model} {view} {targets} {everywhere} />
-        <SharedSettings {model} {view} {targets} {everywhere} />
-        <Fold heading={m.board_heat()}><ViolationsByRound {past} {live} played={inRounds} /></Fold>
-      {/if}
-    {/if}
+{#if cards.length > 0}
+  <div class="line-2 spread">
+    <RunControls {cards} pauses ends={!missions} />
+    <button class="button plain" onclick={() => (hidden = !hidden)}>
+      <Icon name="eye" />{hidden ? m.now_show_outcomes() : m.now_hide_outcomes()}
+    </button>
   </div>
-</div>
+{/if}
+{#if waiting.length > 0}
+  <p class="line-2">
+    {m.wall_waits({ names: waiting.map(nameWords).join(m.list_comma()) })}
+    {#if progress.length > 0 && waiting.length < FEWEST_IN_NEW_ROOM}
+      <span>{m.now_seat_mission()}</span>
+    {:else}
+      <button class="button" onclick={() => void model.teach({ type: 'seat', all: false })}>{m.now_seat_late()}</button>
+    {/if}
+  </p>
+{/if}
+{#if cards.some(({ summary }) => summary?.phase === 'playing')}<HelpFirst {model} {people} {cards} {onroom} />{/if}
+<h2 class="hidden">{m.board_title()}</h2>
+<p class="hidden" role="status">{news}</p>
+{#if cards.length === 0}
+  <p class="quiet large">{m.board_none()}</p>
+{:else}
+  <ul>
+    {#each cards as card (card.code)}
+      <RoomCard
+        {card}
+        {hidden}
+        troubled={troubled.has(card.code)}
+        progress={progress.find(({ room }) => room === card.number)}
+        onopen={() => onroom(card.code)}
+      />
+    {/each}
+  </ul>
+  {#if !hidden}<PictureKey setting={view.settings.room} />{/if}
+{/if}
 
 <style>
-  .board {
-    min-width: 0;
-  }
-  .all {
-    grid-template-columns: minmax(0, 1fr);
-  }
-  .all[hidden] {
-    display: none;
-  }
-  .rooms {
+  ul {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 14rem), 1fr));
-    gap: 0.85rem;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 13.5rem), 1fr));
+    gap: var(--s-3);
   }
 </style>

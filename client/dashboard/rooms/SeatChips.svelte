@@ -9,8 +9,6 @@
 
   const cast = $derived(castOf(view));
   const byArmy = $derived(view.seats.toSorted((a, b) => cast.army(a.seat) - cast.army(b.seat)));
-  /** Then each row is one army. */
-  const isPaired = $derived(view.seats.length === 2 * view.armies);
 
   function words({ seat, member, name: known, bot, program, here }: SeatView): string {
     const who = cast.label(seat);
@@ -23,25 +21,16 @@
   }
 </script>
 
-{#if isPaired}<div class="heads small muted" aria-hidden="true">
-    <span>{m.lobby_officer()}</span><span>{m.lobby_general()}</span>
-  </div>
-{/if}
 <ul>
   {#each byArmy as one (one.seat)}
-    <li
-      class="small"
-      class:bot={one.bot}
-      class:gone={one.member !== null && !one.bot && !one.here}
-      class:empty={one.member === null && !one.bot}
-      title={words(one)}
-    >
-      <b class="a{cast.army(one.seat)}" aria-hidden="true">{isPaired ? cast.army(one.seat) : cast.sign(one.seat)}</b>
-      <span class="name" aria-hidden="true">
-        {#if one.bot}<Icon name="bot" />{:else if one.member !== null && !one.here}<Icon
-            name="away"
-          />{:else if one.program}<Icon name="program" />{/if}
-        {#if one.member !== null}<bdi>{one.name ?? m.room_nameless()}</bdi>{/if}
+    {@const isAway = one.member !== null && !one.bot && !one.here}
+    <li class="small" class:quiet={one.bot} class:soft-away={isAway}>
+      <span class="seat" aria-hidden="true">
+        <b class="a{cast.army(one.seat)}">{cast.sign(one.seat)}</b>
+        {#if one.bot}<Icon name="bot" />{:else if isAway}<Icon name="away" />{:else if one.program}<Icon
+            name="program"
+          />{/if}
+        {#if one.member !== null}<bdi class="breaks">{one.name ?? m.room_nameless()}</bdi>{/if}
       </span>
       <span class="hidden">{words(one)}</span>
     </li>
@@ -49,61 +38,25 @@
 </ul>
 
 <style>
-  .heads,
   ul {
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: 0.2rem;
+    gap: 0.1rem var(--s-2);
   }
   li {
     position: relative;
+  }
+  .seat {
     display: flex;
     align-items: center;
-    gap: 0.3rem;
-    min-width: 0;
-    padding: 0 0.4rem;
-    border-radius: 3px;
-    background: var(--sunk);
-    line-height: 1.5rem;
+    gap: var(--s-1);
+    line-height: 1.3;
   }
-  .name {
-    display: flex;
-    align-items: center;
-    gap: 0.2rem;
-    min-width: 0;
-  }
-  /* On the wall, viewers cannot reveal the rest of a truncated name. */
   bdi {
     min-width: 0;
-    padding: 0.15rem 0;
-    line-height: 1.2rem;
-    overflow-wrap: anywhere;
   }
   li :global(.icon) {
     width: 0.95rem;
     height: 0.95rem;
-  }
-  .bot,
-  .empty {
-    background: none;
-    box-shadow: inset 0 0 0 1px var(--edge);
-    color: var(--ink-3);
-  }
-  .empty {
-    box-shadow: none;
-    outline: 1px dashed var(--line);
-    outline-offset: -1px;
-  }
-  .gone {
-    background: var(--away-soft);
-    color: var(--away);
-  }
-  @media (forced-colors: active) {
-    .bot {
-      outline: 1px dotted;
-    }
-    .gone {
-      outline: 3px double;
-    }
   }
 </style>

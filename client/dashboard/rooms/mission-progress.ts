@@ -14,21 +14,23 @@ export interface RoomProgress {
   readonly mission: number;
   /** How many missions it has finished in this step. */
   readonly finished: number;
-  /** The nights of its campaign that have their stars. Null if its missions are not a campaign. */
-  readonly nights: readonly NightView[] | null;
+  /** The nights of its campaign that have their stars. */
+  readonly nights: readonly NightView[];
 }
 
 /** Leaves out rooms that haven't begun, such as those without students. */
 export function missionProgress(
-  { rooms, played, round }: Pick<DeskView, 'rooms' | 'played' | 'round'>,
+  { rooms, played }: Pick<DeskView, 'rooms' | 'played'>,
   viewOf: (code: string) => Pick<RoomView, 'protocol' | 'mission' | 'campaign' | 'game' | 'phase'> | null,
 ): readonly RoomProgress[] {
   return rooms.flatMap((code, i) => {
     const view = viewOf(code);
     if (view === null || view.mission === null) return [];
     const running = view.phase === 'playing' ? view.game?.session : undefined;
-    const games = played.filter((game) => game.room === code && game.round === round && game.session !== running);
-    const nights = view.campaign?.nights.filter(({ stars }) => stars !== null) ?? null;
+    const own = played.filter(({ room }) => room === code);
+    // The games of one step share a round.
+    const games = own.filter(({ round, session }) => round === own.at(-1)?.round && session !== running);
+    const nights = view.campaign?.nights.filter(({ stars }) => stars !== null) ?? [];
     return [{ room: i + 1, protocol: view.protocol, mission: view.mission.number, finished: games.length, nights }];
   });
 }

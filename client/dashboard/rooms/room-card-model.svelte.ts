@@ -4,15 +4,18 @@
  */
 import { SvelteMap } from 'svelte/reactivity';
 import type { Seat } from '../../../shared/game/seats.ts';
-import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
-import { awayNow, goneSince, type Away, type GoneSince, type SortableRoom } from './sort-rooms.ts';
 import { summaryOf, follow, newTrace, type RoomSummary, type SummaryFold } from './room-summary.ts';
 import { protocolIdOf } from '../../../shared/protocols.ts';
 
 const DRAW_MS = 1000;
 const TURNS = 4;
+
+export interface Away {
+  readonly seat: Seat;
+  readonly seconds: number;
+}
 
 interface Drawn {
   readonly session: string;
@@ -23,7 +26,7 @@ interface Drawn {
   readonly now: number;
 }
 
-export class RoomCardModel implements SortableRoom {
+export class RoomCardModel {
   readonly code: string;
   readonly model: RoomModel;
   number = $state(0);
@@ -35,38 +38,38 @@ export class RoomCardModel implements SortableRoom {
   now = $state(0);
   /** The troubles that this page sent a reminder for, by key, with each trouble's age at that time. */
   readonly reminded = new SvelteMap<string, number>();
+  /** The room was shown in full, so its card takes the focus back. */
+  wasOpen = false;
   #trace: SummaryFold = newTrace();
   #watched: WatchedGame | null = null;
   /** This time and those below come from performance.now(). */
   #drawAgain = 0;
-  #gone: GoneSince = [];
+  #gone: readonly (readonly [seat: Seat, since: number])[] = [];
 
   constructor(code: string, model: RoomModel) {
     this.code = code;
     this.model = model;
   }
 
-  /**
-   * `awayFor`: seconds that the seat's student has been away, used if this page did not see them leave. `isPast`: true
-   * for a game of an earlier round. The card then waits for the next game.
-   */
-  look(at: number, awayFor: (seat: Seat) => number, isPast: (session: string) => boolean): void {
-    const { view: held } = this.model;
-    if (held === null) return;
-    const past = held.phase === 'over' && held.game !== null && isPast(held.game.session);
-    const view: RoomView = past ? { ...held, phase: 'lobby', game: null } : held;
-    const watched = past ? null : (this.model.watch?.game ?? null);
+  /** `awayFor`: seconds that the seat's student has been away, used if this page did not see them leave. */
+  look(at: number, awayFor: (seat: Seat) => number): void {
+    const { view } = this.model;
+    if (view === null) return;
+    const watched = this.model.watch?.game ?? null;
     // The game changed, or the same game is read again from its beginning.
     if (watched !== this.#watched)
       this.#trace = newTrace({ ...view.settings, protocol: protocolIdOf(view.game?.header ?? view) });
     this.#watched = watched;
     if (watched !== null) follow(this.#trace, watched);
-    this.now = past ? 0 : this.model.now();
+    this.now = this.model.now();
     this.drawn = this.#draw(watched, at);
     const summary = kept(this.summary, summaryOf(view, watched, this.#trace, this.now));
     this.summary = summary;
-    this.#gone = goneSince(this.#gone, summary.away, (seat) => at - awayFor(seat) * 1000);
-    this.away = kept(this.away, awayNow(this.#gone, at));
+    this.#gone = summary.away.map(
+      (seat) => this.#gone.find(([one]) => one === seat) ?? [seat, at - awayFor(seat) * 1000],
+    );
+    const away = this.#gone.map(([seat, since]) => ({ seat, seconds: Math.floor((at - since) / 1000) }));
+    this.away = kept(this.away, away);
   }
 
   /** Drawing is expensive, so it runs at most once a second, staggered across rooms. It is skipped if nothing moves. */

@@ -1,162 +1,127 @@
 <script lang="ts">
-  import type { Seat } from '../../../shared/game/seats.ts';
+  import { countStars } from '../../../shared/game/verdict.ts';
+  import { nightOf } from '../../../shared/room/campaign.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import SeatName from '../../parts/SeatName.svelte';
-  import { camps, sittersAt, waitingIn } from '../seats/seat-commands.ts';
-  import { nameWords, roomWords } from '../seats/seat-options.ts';
+  import { STARS_A_NIGHT } from '../../room/campaign/score.ts';
+  import type { RoomProgress } from '../rooms/mission-progress.ts';
+  import RoomStars from '../rooms/RoomStars.svelte';
+  import { waitingIn } from '../seats/seat-commands.ts';
+  import { nameWords } from '../seats/seat-options.ts';
   import WallName from './WallName.svelte';
-  import { seatsIn } from '../../../shared/class/seating.ts';
-  import { castOf } from '../../protocols.ts';
 
-  /** The seating table. Students' phones show the same room and seat. */
-  let { view }: { view: DeskView } = $props();
+  /** A tile for each room, as large as fits: who sits there, and the stars of its finished nights. */
+  interface Props {
+    view: DeskView;
+    /** Given during missions. With many rooms, the stars then take the names' place. */
+    progress?: readonly RoomProgress[];
+  }
+  let { view, progress = [] }: Props = $props();
 
-  /** Names up to this width, in ems, all have the same font size. */
-  const SHORT = 4.5;
-  /** A room with more seats than this takes two rows. */
-  const MOST_COLUMNS = 6;
+  const FEW = 12;
+  const MANY = 30;
 
-  const seatsOfRoom = (room: string): readonly Seat[] => seatsIn(view.settings.room, view.students, room);
-  /** The seats of the largest room. */
-  const seats = $derived(
-    camps(view.settings.room, [...new Set(view.rooms.flatMap(seatsOfRoom))]).flatMap(([, some]) => some),
-  );
-  const columns = $derived(seats.length <= MOST_COLUMNS ? seats.length : Math.ceil(seats.length / 2));
-  const lines = $derived(
-    view.rooms.flatMap((room, i) => {
-      const halves = seats.length <= MOST_COLUMNS ? [seats] : [seats.slice(0, columns), seats.slice(columns)];
-      return halves.map((some, half) => ({
-        room,
-        number: half === 0 ? i + 1 : null,
-        seats: some,
-        key: `${room}${half}`,
-      }));
-    }),
-  );
   let width = $state(0);
   let height = $state(0);
-  const cell = $derived({
-    width: (width * 0.9) / Math.max(1, columns) - 12,
-    height: (height * 0.9) / Math.max(1, lines.length) - 2,
-  });
-  const others = $derived(view.students.filter(({ place }) => place?.role === 'watcher'));
-  const red = $derived(view.students.filter(({ place }) => place?.role === 'red'));
 
-  function nameAt(room: string, seat: Seat): string {
-    return sittersAt(view, room, seat).map(nameWords).join(' + ');
-  }
+  const count = $derived(view.rooms.length);
+  const showsNames = $derived(progress.length === 0 || count <= FEW);
+  const showsNights = $derived(progress.length > 0 && count <= MANY);
+  /** What a tile needs, in ems. */
+  const need = $derived.by(() => {
+    const heading = 1.7 + (showsNights ? 0.9 : 0);
+    return { width: 9.5, heading, height: heading + (showsNames ? 2.7 : 0) };
+  });
+  const { columns, size } = $derived(
+    Array.from({ length: Math.max(1, count) }, (_, i) => ({
+      columns: i + 1,
+      size: Math.min(width / (i + 1) / need.width, height / Math.ceil(count / (i + 1)) / need.height, height / 8),
+    })).reduce((best, one) => (one.size > best.size ? one : best)),
+  );
+  const tileWidth = $derived(Math.min(width / columns, size * 14));
+  const waiting = $derived(waitingIn(view));
 </script>
 
 <div class="wall">
-  <!-- If a room takes two rows, each cell shows its own seat name. -->
-  <div class="board" bind:clientWidth={width} bind:clientHeight={height}>
-    <table style:--columns={columns}>
-      <thead>
-        <tr>
-          <td></td>
-          {#each seats.length <= MOST_COLUMNS ? seats : [] as seat (seat)}
-            <th scope="col"><SeatName who={seat} /></th>
-          {/each}
-        </tr>
-      </thead>
-      <tbody>
-        {#each lines as line (line.key)}
-          <tr>
-            <th scope="row">{line.number === null ? '' : m.desk_room({ number: line.number })}</th>
-            {#each line.seats as seat (seat)}
-              {@const name = nameAt(line.room, seat)}
-              <td data-army={castOf(view.settings.room).army(seat)} style:height="{cell.height}px">
-                {#if seats.length > MOST_COLUMNS}<small><SeatName who={seat} /></small>{/if}
-                {#if name === ''}
-                  {#if seatsOfRoom(line.room).includes(seat)}<span class="bot">{m.lobby_bot()}</span>{/if}
-                {:else}
-                  <WallName {name} width={cell.width} height={cell.height * 0.9} most={cell.width / SHORT} />
-                {/if}
-              </td>
-            {/each}
-          </tr>
-        {/each}
-      </tbody>
-    </table>
-  </div>
-  {#if red.length > 0}
-    <p>
-      {m.desk_red()}: {red
-        .map((one) => `${nameWords(one)} (${roomWords(view, one.place?.room ?? '')})`)
-        .join(m.list_comma())}
-    </p>
-  {/if}
-  {#if others.length > 0}<p>{m.wall_watch({ names: others.map(nameWords).join(m.list_comma()) })}</p>{/if}
-  {#if waitingIn(view).length > 0}
-    <p>{m.wall_waits({ names: waitingIn(view).map(nameWords).join(m.list_comma()) })}</p>
-  {/if}
+  <ul bind:clientWidth={width} bind:clientHeight={height} style:font-size="{size}px">
+    {#each view.rooms as room, i (room)}
+      {@const own = progress.find((one) => one.room === i + 1)}
+      {@const students = view.students.filter(({ place }) => place?.room === room)}
+      <li style:width="{Math.floor(tileWidth)}px">
+        <div class="tile">
+          <p class="spread">
+            <b>{m.board_room({ number: i + 1 })}</b>
+            <span class="stars"><RoomStars nights={own?.nights ?? []} /></span>
+          </p>
+          {#if showsNights && own !== undefined}
+            {@const { number: night, length } = nightOf(own, own.mission)}
+            <p class="nights spread">
+              {m.clock_night({ night, length })}
+              <span class="stars" aria-hidden="true">
+                {own.nights
+                  .map(({ stars }) => '★'.repeat(stars ? countStars(stars) : 0).padEnd(STARS_A_NIGHT, '☆'))
+                  .join(' ')}
+              </span>
+            </p>
+          {/if}
+          {#if showsNames}
+            {@const cell = {
+              width: (tileWidth - size * 1.6) / 2,
+              height: (size * 2.6) / Math.ceil(students.length / 2),
+            }}
+            <div class="names" style:grid-auto-rows="{cell.height}px">
+              {#each students as { student, name } (student)}<WallName {name} {...cell} most={size * 0.65} />{/each}
+            </div>
+          {/if}
+        </div>
+      </li>
+    {/each}
+  </ul>
+  {#if waiting.length > 0}<p class="foot">
+      {m.wall_waits({ names: waiting.map(nameWords).join(m.list_comma()) })}
+    </p>{/if}
 </div>
 
 <style>
   .wall {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    min-height: 0;
+    padding: 1vh 1.5vw;
+    background: var(--valley);
+    color: var(--on-valley);
+  }
+  ul {
     display: flex;
-    flex-direction: column;
-    min-height: 0;
+    flex-wrap: wrap;
+    place-content: center;
+    line-height: 1.2;
   }
-  .board {
-    flex: 1;
-    min-height: 0;
-    overflow: hidden;
+  li {
+    display: grid;
+    padding: 0.1em;
   }
-  table {
-    width: 100%;
-    border-collapse: collapse;
-    table-layout: fixed;
+  .tile {
+    padding: 0.1em 0.4em;
+    border: 1px solid var(--valley-line);
+    border-radius: var(--r-control);
+    background: var(--valley-deep);
   }
-  thead td,
-  th[scope='row'] {
-    width: 10%;
+  .stars {
+    color: var(--lantern);
   }
-  thead th {
-    height: 6.5vh;
-    font-size: min(2.6vh, 1.6vw);
-    text-align: start;
+  .nights {
+    font-size: 0.45em;
+    line-height: 2;
   }
-  th[scope='row'] {
-    padding-left: 1vw;
-    font: 700 min(3.6vh, 2vw) / 1.1 var(--font-display);
-    text-align: start;
-    white-space: nowrap;
+  .names {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    align-items: center;
+    column-gap: 0.4em;
   }
-  td,
-  thead th {
-    padding: 0 6px;
-    vertical-align: middle;
-  }
-  tbody tr {
-    border-top: 1px solid var(--line);
-  }
-  td[data-army='1'] {
-    background: color-mix(in srgb, var(--army-1) 14%, var(--paper));
-  }
-  td[data-army='2'] {
-    background: color-mix(in srgb, var(--army-2) 14%, var(--paper));
-  }
-  td[data-army='3'] {
-    background: color-mix(in srgb, var(--army-3) 14%, var(--paper));
-  }
-  td[data-army='4'] {
-    background: color-mix(in srgb, var(--army-4) 14%, var(--paper));
-  }
-  td[data-army='5'] {
-    background: color-mix(in srgb, var(--army-5) 14%, var(--paper));
-  }
-  small {
-    display: block;
-    font-size: 1.7vh;
-  }
-  .bot {
-    color: var(--ink-3);
-    font-size: 2.2vh;
-  }
-  p {
-    padding: 1vh 2vw;
+  .foot {
     font-size: 2.6vh;
+    text-align: center;
   }
 </style>

@@ -24,7 +24,6 @@ const dashboard: DashboardPart<Reading, SessionRecord, Verdict> = {
     newReader,
     outcomeWords,
     lineWords,
-    filters: { chosen: m.board_filter_chosen, stuck: m.board_filter_stuck },
     undone: {
       letter: [m.people_short_letter, m.people_stuck_letter],
       first: [m.people_short_first, m.people_stuck_first],

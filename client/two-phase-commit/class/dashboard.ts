@@ -39,7 +39,6 @@ const dashboard: DashboardPart<Reading, SessionRecord, Verdict> = {
         ? m.tpc_board_in_doubt({ count: inDoubt.length })
         : OUTCOMES[result](),
     lineWords,
-    filters: { chosen: m.tpc_board_decided, stuck: m.tpc_board_blocked },
     undone: UNDONE,
     tally: (rooms) =>
       m.tpc_wall_tally({

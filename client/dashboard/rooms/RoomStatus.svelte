@@ -1,0 +1,32 @@
+<script lang="ts">
+  import Icon from '../../parts/Icon.svelte';
+  import { lineWords, outcomeWords } from './card-words.ts';
+  import GoalMark from './GoalMark.svelte';
+  import type { RoomCardModel } from './room-card-model.svelte.ts';
+
+  /** How a room's game stands. Each outcome has a shape of its own. */
+  let { card }: { card: RoomCardModel } = $props();
+
+  const { summary } = $derived(card);
+  const { view } = $derived(card.model);
+  const kind = $derived(summary?.outcome?.kind);
+</script>
+
+<p class="line-0">
+  <b class="row-2" class:fault-text={kind === 'broken'}>
+    {#if kind === 'chosen'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
+    {:else if kind === 'broken'}<Icon name="warn" />
+    {:else if kind === 'stuck'}<Icon name="duel" />{/if}
+    {outcomeWords(summary)}
+  </b>
+  <GoalMark goal={summary?.goal ?? null} />
+  {#if summary !== null && view !== null}<span class="small muted">
+      {lineWords(summary, view.armies, card.now)}
+    </span>{/if}
+</p>
+
+<style>
+  p {
+    gap: 0 var(--s-2);
+  }
+</style>
