@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
+  import { rememberPlace } from '../browser/keep-focus.ts';
   import { stayOpenWhileComposing } from '../browser/keyboard.ts';
   import Icon from './Icon.svelte';
 
@@ -18,7 +19,12 @@
   const uid = $props.id();
   let dialog = $state<HTMLDialogElement>();
 
-  onMount(() => dialog?.showModal());
+  onMount(() => {
+    // The browser returns the focus only after `close()`, and only if the button that opened the dialog is still there.
+    const restoreFocus = rememberPlace(document.activeElement);
+    dialog?.showModal();
+    return restoreFocus;
+  });
 </script>
 
 <dialog

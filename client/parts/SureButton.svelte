@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { keepFocusNear } from '../browser/keep-focus.ts';
 
   /** A button for irreversible actions. The first press asks for confirmation. The second press runs the action. */
   interface Props {
@@ -30,9 +31,10 @@
   aria-label={asked ? sureLabel : label}
   aria-describedby={describedby}
   aria-disabled={disabled}
-  onclick={({ detail }) => {
+  onclick={({ detail, currentTarget }) => {
     // A double click counts as one press.
     if (detail > 1 || disabled) return;
+    keepFocusNear(currentTarget);
     if (asked) onsure();
     asked = !asked;
   }}

@@ -1,0 +1,47 @@
+/**
+ * A browser drops the focus when its element leaves the page, which sends users of a keyboard or a screen reader back to the
+ * top. This puts it near where it was, unless a component has already chosen a better place.
+ */
+let observer: MutationObserver | undefined;
+
+/** Notes where an element is. The returned function, called after the element may have gone, restores a lost focus. */
+export function rememberPlace(element: Element | null): () => void {
+  const path: { readonly parent: HTMLElement; readonly neighbours: readonly (Element | null)[] }[] = [];
+  for (let node = element; node?.parentElement; node = node.parentElement) {
+    const neighbours = node.matches('li, tr') ? [node.nextElementSibling, node.previousElementSibling] : [];
+    path.push({ parent: node.parentElement, neighbours });
+  }
+  function restore(): void {
+    if (document.activeElement !== document.body || element === document.body) return;
+    // An element that has moved to another list is a new one with the same id.
+    if ([element, document.getElementById(element?.id ?? '')].some(focus)) return;
+    // Never another control, because a repeated Enter would press it.
+    for (const { parent, neighbours } of path) {
+      if (parent === document.body) break;
+      if ([...neighbours, parent.querySelector('h1, h2, h3'), parent].some(focus)) return;
+    }
+    focus(document.getElementById('content'));
+  }
+  return () => void setTimeout(restore);
+}
+
+/** Restores the focus if this element is removed while it has it. Only the latest element is watched. */
+export function keepFocusNear(element: Element): void {
+  const restore = rememberPlace(element);
+  observer?.disconnect();
+  observer = new MutationObserver((changes, self) => {
+    const isRemoved = changes.some(({ removedNodes }) => [...removedNodes].some((node) => node.contains(element)));
+    if (isRemoved) restore();
+    if (isRemoved || document.activeElement !== element) self.disconnect();
+  });
+  observer.observe(document.body, { childList: true, subtree: true });
+}
+
+function focus(element: Element | null): boolean {
+  if (!(element instanceof HTMLElement) || !element.isConnected) return false;
+  if (element.tabIndex < 0) element.tabIndex = -1;
+  element.focus({ preventScroll: true });
+  if (document.activeElement !== element) return false;
+  keepFocusNear(element);
+  return true;
+}
