@@ -32,7 +32,11 @@
     <h1 class="heading-6" aria-label={m.class_title({ code: [...code].join(' ') })}>
       {m.class_title({ code: formatCode(code) })}
     </h1>
-    {#if 'class' in found}<p>{found.class.locked ? m.class_is_locked() : m.class_open()}</p>{/if}
+    {#if 'class' in found}
+      {@const { locked, rehearsal } = found.class}
+      {#if rehearsal !== undefined}<p>{m.rehearsal_join()}</p>{/if}
+      {#if locked || rehearsal === undefined}<p>{locked ? m.class_is_locked() : m.class_open()}</p>{/if}
+    {/if}
   {/snippet}
 </EnterByCode>
 

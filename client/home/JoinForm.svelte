@@ -18,7 +18,13 @@
   type Refusal = Exclude<Reply<'join'>, { ok: true }>;
   type Inside = { readonly ok: true; readonly go: () => Promise<unknown> };
   const OF_NAMES: ReadonlySet<string> = new Set(['bad-name', 'not-on-roster']);
-  const OF_CODES: ReadonlySet<string> = new Set(['unknown-room', 'room-full', 'class-locked', 'class-full']);
+  const OF_CODES: ReadonlySet<string> = new Set([
+    'unknown-room',
+    'room-full',
+    'class-locked',
+    'class-full',
+    'rehearsal-ended',
+  ]);
 
   let codeMissing = $state(false);
   let nameMissing = $state(false);

@@ -78,12 +78,12 @@ let unanswered: string | null = null;
 export async function openClass(
   password: string,
   plan: readonly PlanStep[] = PLANS[50],
-  settings?: ClassSettings,
+  more: { readonly settings?: ClassSettings; readonly rehearsal?: true } = {},
 ): Promise<Reply<'openClass'>> {
   const token = (unanswered ??= newToken());
   const secrets = password === '' ? {} : { password };
   const reply = await once((connection) =>
-    connection.request('openClass', { token, plan: [...plan], ...(settings && { settings }), ...secrets }),
+    connection.request('openClass', { token, plan: [...plan], ...more, ...secrets }),
   );
   if (!reply.ok) return reply;
   unanswered = null;

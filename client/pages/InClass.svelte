@@ -12,6 +12,7 @@
   import RoomNote from '../parts/RoomNote.svelte';
   import ClassBar from '../class/ClassBar.svelte';
   import { ClassModel } from '../class/class-model.svelte.ts';
+  import RehearsalBadge from '../class/RehearsalBadge.svelte';
   import SeatBar, { hasSeatBar } from '../seat/SeatBar.svelte';
   import SoundSwitch from '../seat/SoundSwitch.svelte';
 
@@ -30,7 +31,7 @@
   const playing = $derived([...model.rooms.values()].some((room) => room.view?.phase === 'playing'));
   const isPuzzle = $derived(view?.role === 'student' && view.warmUp !== null);
   const room = $derived(view?.role === 'student' && view.place !== null ? model.rooms.get(view.place.room) : undefined);
-  const seated = $derived(room !== undefined && hasSeatBar(room) ? room : null);
+  const seated = $derived(room !== undefined && view?.rehearsal !== 'ended' && hasSeatBar(room) ? room : null);
 </script>
 
 {#snippet seat()}{#if seated !== null}<SeatBar model={seated} />{/if}{/snippet}
@@ -59,9 +60,12 @@
     {/if}
   {:else if view === null}
     <p class="muted waiting-note" role="status">{m.class_entering()}</p>
+  {:else if view.rehearsal === 'ended'}
+    <RoomNote heading={m.rehearsal_ended()} words={m.refusal_rehearsal_ended()} />
   {:else if view.role === 'instructor'}
     <RoomNote heading={m.class_is_desk()} words={m.class_is_desk_words()} />
   {:else}
+    <RehearsalBadge rehearsal={view.rehearsal} />
     <Later part={() => import('./StudentPages.svelte')}>
       {#snippet children(StudentPages)}
         <StudentPages {model} {view} {onswitch} onmarks={() => (showsMarks = true)} />

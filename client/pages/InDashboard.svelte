@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { DebriefPlace } from '../../shared/wire/debrief.ts';
+  import { keepFocusNear } from '../browser/keep-focus.ts';
   import { ClassModel } from '../class/class-model.svelte.ts';
   import { provideClassReplays } from '../class/replays.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -24,11 +25,10 @@
   import ClaimList from '../dashboard/people/ClaimList.svelte';
   import RecordNotices from '../dashboard/students/RecordNotices.svelte';
   import { attendanceOf } from '../words/identities.ts';
-  import { rehearsedIn } from '../dashboard/rehearsal/rehearsal.ts';
+  import { rehearsalOf } from '../dashboard/rehearsal/rehearsal.ts';
   import { BoardView } from '../dashboard/rooms/board-view.svelte.ts';
   import { gameWords } from '../dashboard/sessions/session-words.ts';
   import { DashboardAddress } from '../dashboard/dashboard-address.ts';
-  import { protocolIdOf } from '../../shared/protocols.ts';
   import { provideCast } from '../parts/cast.ts';
 
   interface Props {
@@ -46,7 +46,6 @@
   const model = untrack(() => new ClassModel(new Connection(openDeskSocket(place.code)), place));
   const requests = new DashboardRequests(model);
   const where = new DashboardAddress(untrack(() => place.code));
-  const rehearsed = untrack(() => rehearsedIn(place.code));
   const look = new BoardView();
   const first = new FirstShow();
   provideClassReplays(model);
@@ -118,6 +117,8 @@
   });
 </script>
 
+<svelte:document onfocusin={({ target }) => target instanceof Element && keepFocusNear(target)} />
+
 {#snippet lists()}
   {#if view !== null}
     <Later part={() => import('../dashboard/students/StudentCards.svelte')}>
@@ -129,7 +130,7 @@
 {/snippet}
 
 {#snippet access()}
-  {#if view !== null && rehearsed === null}
+  {#if view !== null && rehearsalOf(view) === undefined}
     <Later part={() => import('../dashboard/OwnLink.svelte')}>
       {#snippet children(OwnLink)}
         <OwnLink {place} {view} {requests} {onplace} />
@@ -157,14 +158,9 @@
           {/snippet}
         </Later>
         <div class="board">
-          {#if rehearsed !== null}
+          {#if rehearsalOf(view) !== undefined}
             <Later part={() => import('../dashboard/rehearsal/Rehearsal.svelte')}>
-              {#snippet children(Rehearsal)}<Rehearsal
-                  code={place.code}
-                  real={rehearsed}
-                  protocol={protocolIdOf(view.settings.room)}
-                  present={view.students.length}
-                />{/snippet}
+              {#snippet children(Rehearsal)}<Rehearsal {model} {view} />{/snippet}
             </Later>
           {/if}
           <LimitWarnings warnings={view.warnings} />

@@ -19,7 +19,8 @@
   import { roomWords } from '../dashboard/seats/seat-options.ts';
   import WallCode from '../dashboard/wall/WallCode.svelte';
   import WallEnd from '../dashboard/wall/WallEnd.svelte';
-  import { rehearsedIn } from '../dashboard/rehearsal/rehearsal.ts';
+  import RehearsalBadge from '../class/RehearsalBadge.svelte';
+  import { rehearsalOf } from '../dashboard/rehearsal/rehearsal.ts';
   import WallFoot from '../dashboard/wall/WallFoot.svelte';
   import WallGame from '../dashboard/wall/WallGame.svelte';
   import WallSeats from '../dashboard/wall/WallSeats.svelte';
@@ -163,17 +164,12 @@
     {:else}
       <WallEnd {view} />
     {/if}
-    {#if rehearsedIn(view.code) !== null}<p class="chip rehearsal">{m.rehearsal_label()}</p>{/if}
+    <RehearsalBadge rehearsal={rehearsalOf(view)} />
     {#if scene !== 'code'}<WallFoot {view} words={FEET[scene]()} />{/if}
   {/if}
 </main>
 
 <style>
-  .rehearsal {
-    position: fixed;
-    top: var(--s-2);
-    right: var(--s-2);
-  }
   main {
     display: grid;
     grid-template-rows: minmax(0, 1fr) auto;

@@ -5,20 +5,31 @@
   import RoomNote from '../parts/RoomNote.svelte';
   import { route } from '../browser/navigation.ts';
   import { arriveAt } from '../net/instructor-credentials.ts';
+  import { projected } from '../dashboard/rehearsal/rehearsal.ts';
   import InWall from './InWall.svelte';
 
   const code = $derived(codeFrom(route.params.code ?? ''));
 
   let place = $state.raw<Credential | null>(null);
 
-  /** The dashboard, in another tab, may replace the link while the wall is up. */
+  /** A dashboard that was closed can't announce it, so the projector also looks by itself. */
+  const LOOK_MS = 1000;
+
+  function find(): Credential | null {
+    const own = code === null ? null : arriveAt(code);
+    return own && projected(own);
+  }
+
+  /** The dashboard, in another tab, may replace the link, or start or leave a rehearsal. */
   function look(): void {
-    const next = code === null ? null : arriveAt(code);
+    const next = find();
     if (next?.token !== place?.token || next?.code !== place?.code) place = next;
   }
 
   $effect.pre(() => {
-    place = code === null ? null : arriveAt(code);
+    place = find();
+    const timer = setInterval(look, LOOK_MS);
+    return () => clearInterval(timer);
   });
 </script>
 

@@ -105,6 +105,8 @@
     {:else}
       <section><ManyComing again={coming.again} /></section>
     {/if}
+  {:else if looked.ok && 'class' in looked && looked.class.rehearsal === 'ended'}
+    <RoomNote heading={m.rehearsal_ended()} words={m.refusal_rehearsal_ended()} />
   {:else if looked.ok}
     <section class="stack-4">
       {@render card(looked)}

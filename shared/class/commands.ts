@@ -20,6 +20,8 @@ export type ClassCommand =
   | { readonly type: 'settle'; readonly settings: ClassSettings }
   | NextMeeting
   | { readonly type: 'lock'; readonly on: boolean }
+  /** Does nothing in a real class. */
+  | { readonly type: 'end-rehearsal' }
   /** Days to keep finished games. Null: the server's setting applies. */
   | { readonly type: 'keep'; readonly days: number | null }
   /** Seats every waiting student, in new rooms where none is free. With `all`, everyone moves to new rooms. */
@@ -104,6 +106,7 @@ export type InternalClassCommand =
       readonly passphrase: string;
       readonly settings: ClassSettings;
       readonly plan?: readonly PlanStep[] | undefined;
+      readonly rehearsal?: boolean | undefined;
     }
   | { readonly type: 'relink'; readonly link: string }
   /** `student` has left earlier and comes back. A personal link is an invitation, even to a locked class. */
@@ -142,6 +145,8 @@ export type InternalClassCommand =
 export type ClassRefusal =
   /** The class is locked and admits no new students. */
   | 'class-locked'
+  /** The class was a rehearsal, which is over. */
+  | 'rehearsal-ended'
   /** The class has the maximum number of students. */
   | 'class-full'
   /** This claim to rejoin is no longer pending. */

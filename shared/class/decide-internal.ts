@@ -21,7 +21,8 @@ export function decideClassInternal(
       const { code, link, passphrase, settings, plan } = command;
       const opened: ClassEvent = { type: 'opened', code, link, passphrase, settings };
       const planned: readonly ClassEvent[] = plan === undefined ? [] : [{ type: 'planned', steps: plan }];
-      return done(opened, ...planned, ...adoptTickets(state));
+      const rehearsed: readonly ClassEvent[] = command.rehearsal ? [{ type: 'rehearsal-set', status: 'on' }] : [];
+      return done(opened, ...rehearsed, ...planned, ...adoptTickets(state));
     }
     case 'relink':
       return done({ type: 'relinked', link: command.link });

@@ -44,6 +44,8 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
       return nextMeeting(state, command.from);
     case 'lock':
       return done(...(state.locked === command.on ? [] : [{ type: 'locked', on: command.on } as const]));
+    case 'end-rehearsal':
+      return state.rehearsal === 'on' ? done({ type: 'rehearsal-set', status: 'ended' }) : done();
     case 'keep':
       return done(...(state.keepDays === command.days ? [] : [{ type: 'kept', days: command.days } as const]));
     case 'seat':

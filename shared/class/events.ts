@@ -92,6 +92,9 @@ export interface Moment {
   readonly seq: number;
 }
 
+/** A rehearsal is a class with simulated students. Once it has ended, it admits nobody. */
+export type RehearsalStatus = 'on' | 'ended';
+
 export type ClassEvent =
   /** `link` and `passphrase` are hashes of the credentials for the instructor's dashboard. */
   | {
@@ -107,6 +110,7 @@ export type ClassEvent =
   /** Whether only students on the roster are admitted. The roster is stored with the names. */
   | { readonly type: 'listed'; readonly only: boolean }
   | { readonly type: 'links-required'; readonly on: boolean }
+  | { readonly type: 'rehearsal-set'; readonly status: RehearsalStatus }
   /** A locked class admits no new students. */
   | { readonly type: 'locked'; readonly on: boolean }
   /** `token` is the SHA-256 of the token that the student's browser holds. */

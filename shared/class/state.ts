@@ -17,7 +17,16 @@ import { evolveSheets, NO_SHEETS, type Sheets } from './progress-sheets.ts';
 import { evolveQuizzes, type Quizzes } from './quiz.ts';
 import { evolveWarmUp, NO_WARM_UP, type WarmUp } from './warm-up.ts';
 import { evolveWorksheets, type Worksheet } from './worksheets.ts';
-import type { ClassEvent, ClassSettings, GradedGuess, Moment, SeatPlace, Student, GroundTruth } from './events.ts';
+import type {
+  ClassEvent,
+  RehearsalStatus,
+  ClassSettings,
+  GradedGuess,
+  Moment,
+  SeatPlace,
+  Student,
+  GroundTruth,
+} from './events.ts';
 import { seatsIn } from './seating.ts';
 
 export const CLASS_DEFAULTS: ClassSettings = { room: ROOM_DEFAULTS, leftovers: 'bots' };
@@ -65,6 +74,8 @@ export interface ClassState {
   readonly passphrase: string;
   readonly settings: ClassSettings;
   readonly locked: boolean;
+  /** Null for a real class. */
+  readonly rehearsal: RehearsalStatus | null;
   /** Only students on the roster are admitted. */
   readonly listedOnly: boolean;
   /** Homework and a student's own marks need a personal link. */
@@ -129,6 +140,7 @@ export const NO_CLASS: ClassState = {
   passphrase: '',
   settings: CLASS_DEFAULTS,
   locked: false,
+  rehearsal: null,
   listedOnly: false,
   linksOnly: false,
   meeting: 1,
@@ -199,6 +211,8 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       return { ...state, settings: event.settings, students: seatedIn(state.students, event.settings.room) };
     case 'locked':
       return { ...state, locked: event.on };
+    case 'rehearsal-set':
+      return { ...state, rehearsal: event.status };
     case 'listed':
       return { ...state, listedOnly: event.only };
     case 'links-required':

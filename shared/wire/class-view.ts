@@ -15,12 +15,22 @@ import type { PlanStep, StepKind, WallScene } from '../class/plan.ts';
 import type { RuleId } from '../protocols.ts';
 import type { Concept } from '../questions/concepts.ts';
 import type { Seat } from '../game/seats.ts';
-import type { ClassSettings, Guess, GuessGrades, SeatPlace, Student, GroundTruth } from '../class/events.ts';
+import type {
+  ClassSettings,
+  Guess,
+  GuessGrades,
+  RehearsalStatus,
+  SeatPlace,
+  Student,
+  GroundTruth,
+} from '../class/events.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {
   readonly code: string;
   readonly locked: boolean;
+  /** Missing for a real class. */
+  readonly rehearsal?: RehearsalStatus;
 }
 
 /** `away`: the student does not have the class open. `gone`: away for more than five minutes. */
@@ -218,6 +228,8 @@ export interface DeskView {
   readonly revisit: readonly Concept[];
   readonly round: number;
   readonly locked: boolean;
+  /** Missing for a real class. */
+  readonly rehearsal?: RehearsalStatus;
   readonly settings: ClassSettings;
   readonly students: readonly StudentOfClass[];
   /** Pending requests to rejoin, oldest first. Each student has at most one. */
@@ -299,6 +311,8 @@ export interface StudentAsk {
 export interface StudentView {
   readonly role: 'student';
   readonly code: string;
+  /** Missing for a real class. */
+  readonly rehearsal?: RehearsalStatus;
   readonly student: Student;
   readonly name: string | null;
   /** The meeting's protocol, left out for Paxos. */

@@ -181,6 +181,7 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('next-meeting'), from: number }),
   v.strictObject({ type: v.literal('count-column'), column, on: v.boolean() }),
   v.strictObject({ type: v.picklist(['lock', 'require-links']), on: v.boolean() }),
+  v.strictObject({ type: v.literal('end-rehearsal') }),
   v.strictObject({ type: v.literal('keep'), days: v.nullable(v.picklist(KEEP_DAYS)) }),
   v.strictObject({ type: v.literal('seat'), all: v.boolean() }),
   v.strictObject({ type: v.literal('move'), student, place: v.nullable(place) }),
@@ -294,6 +295,7 @@ export const REQUESTS = {
     settings: v.exactOptional(classSettings),
     plan: v.exactOptional(planSteps),
     passphrase: v.exactOptional(secretWords),
+    rehearsal: v.exactOptional(v.boolean()),
     /** The server's password, if it requires one. */
     password: v.exactOptional(secretWords),
   }),

@@ -90,6 +90,7 @@ const CLASS: Readonly<Record<ClassEvent['type'], true>> = {
   settled: true,
   listed: true,
   'links-required': true,
+  'rehearsal-set': true,
   'signed-out': true,
   'column-counted': true,
   withdrew: true,

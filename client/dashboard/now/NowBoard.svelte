@@ -5,7 +5,6 @@
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import ArrivalCard from '../ArrivalCard.svelte';
-  import { rehearsedIn } from '../rehearsal/rehearsal.ts';
   import RehearseButton from '../rehearsal/RehearseButton.svelte';
   import type { BoardView } from '../rooms/board-view.svelte.ts';
   import type { Tab } from '../tabs.ts';
@@ -46,7 +45,7 @@
 
 {#if step === 'arrive'}
   <ArrivalCard {view} />
-  {#if rehearsedIn(view.code) === null}<RehearseButton {view} />{/if}
+  <RehearseButton {view} />
 {/if}
 {#if view.discussion !== null}
   {@const { discussion } = view}

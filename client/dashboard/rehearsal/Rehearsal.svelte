@@ -1,14 +1,20 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import { protocolIdOf } from '../../../shared/protocols.ts';
+  import { conceptsOf } from '../../../shared/questions/concepts.ts';
   import type { Habit } from '../../../shared/simulation/habits.ts';
   import { loadForSimulation, SimulatedStudent } from '../../../shared/simulation/student.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { goHome, goToDesk } from '../../browser/navigation.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import RehearsalBadge from '../../class/RehearsalBadge.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import { openSocket } from '../../net/open-socket.ts';
   import type { ClientSocket } from '../../net/socket-interface.ts';
-  import { endRehearsal } from './rehearsal.ts';
-  import { conceptsOf } from '../../../shared/questions/concepts.ts';
+  import { leadProjector, rehearsedIn } from './rehearsal.ts';
 
-  /** Plays the students of a rehearsal for as long as its dashboard is open. `real` is the code of the real class. */
-  let { code, real, protocol, present }: { code: string; real: string; protocol: string; present: number } = $props();
+  /** Plays the students of a rehearsal for as long as its dashboard is open. */
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   /** Full rooms, less the seat that is left for the instructor's own phone. A number is the place of a misunderstood concept. */
   const HABITS = ['correct', 4, 'correct', 2, 'guesser', 6, 4, 'correct', 3, 'help-only', 1] as const;
@@ -18,12 +24,26 @@
   const SLOW = [5000, 12_000] as const;
   const TICK_MS = 500;
 
-  const played = $derived(protocol);
-  const pace = (): readonly [number, number] => (present > HABITS.length ? SLOW : FAST);
+  const code = untrack(() => view.code);
+  const real = rehearsedIn(code);
+  const isOn = $derived(view.rehearsal !== 'ended');
+  const protocol = $derived(protocolIdOf(view.settings.room));
+  const pace = (): readonly [number, number] => (view.students.length > HABITS.length ? SLOW : FAST);
+
+  $effect(() => (isOn && real !== null ? leadProjector(code, real) : undefined));
+
+  async function leave(): Promise<void> {
+    // The server doesn't know that a class from an earlier release is a rehearsal, so that one is locked instead.
+    const ended = model.teach(view.rehearsal === undefined ? { type: 'lock', on: true } : { type: 'end-rehearsal' });
+    // Leaving closes the connection. Without one, there is nothing to wait for.
+    if (model.status.state === 'online') await ended;
+    await (real === null ? goHome() : goToDesk(real));
+  }
 
   // The instructor may still change the protocol, and the same students then return.
   $effect(() => {
-    const named = { protocol: played };
+    if (!isOn) return undefined;
+    const named = { protocol };
     const concepts = conceptsOf(named);
     const habits = HABITS.map((one): Habit =>
       typeof one === 'number' ? (concepts[one % concepts.length] ?? 'correct') : one,
@@ -65,9 +85,16 @@
   });
 </script>
 
-<aside class="wrap-2 screen-only" aria-label={m.rehearsal_heading()}>
-  <p><b>{m.rehearsal_heading()}</b> {m.rehearsal_words()}</p>
-  <a class="button" href="/desk/{real}" onclick={() => endRehearsal(code)}>{m.rehearsal_end()}</a>
+<RehearsalBadge rehearsal={view.rehearsal ?? 'on'} />
+<aside class="wrap-2 screen-only" aria-label={m.rehearsal_label()}>
+  {#if isOn}
+    <p><b>{m.rehearsal_heading()}</b> {m.rehearsal_apart()} <span class="muted">{m.rehearsal_words()}</span></p>
+  {:else}
+    <p class="bold">{m.rehearsal_ended()}</p>
+  {/if}
+  <button class="button" onclick={() => void leave()}>
+    {isOn ? m.rehearsal_end() : real === null ? m.lost_home() : m.rehearsal_back()}
+  </button>
 </aside>
 
 <style>

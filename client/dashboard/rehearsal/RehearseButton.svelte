@@ -6,7 +6,7 @@
   import Icon from '../../parts/Icon.svelte';
   import TextField from '../../parts/TextField.svelte';
   import { refusalWords } from '../../words/refusals.ts';
-  import { openRehearsal } from './rehearsal.ts';
+  import { openRehearsal, rehearsalOf } from './rehearsal.ts';
 
   let { view }: { view: DeskView } = $props();
 
@@ -27,23 +27,25 @@
   }
 </script>
 
-<form class="wrap-2" novalidate onsubmit={(event) => void open(event)}>
-  {#if refusal?.code === 'wrong-password'}
-    <TextField
-      id="{uid}-password"
-      type="password"
-      label={m.desk_password()}
-      bind:value={password}
-      maxlength={200}
-      autocomplete="off"
-    />
-  {/if}
-  <button class="button" aria-disabled={isOpening} aria-describedby="{uid}-words">
-    <Icon name="play" />{m.rehearsal_start()}
-  </button>
-  <p class="small muted" id="{uid}-words">{m.rehearsal_start_words()}</p>
-  {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
-</form>
+{#if rehearsalOf(view) === undefined}
+  <form class="wrap-2" novalidate onsubmit={(event) => void open(event)}>
+    {#if refusal?.code === 'wrong-password'}
+      <TextField
+        id="{uid}-password"
+        type="password"
+        label={m.desk_password()}
+        bind:value={password}
+        maxlength={200}
+        autocomplete="off"
+      />
+    {/if}
+    <button class="button" aria-disabled={isOpening} aria-describedby="{uid}-words">
+      <Icon name="play" />{m.rehearsal_start()}
+    </button>
+    <p class="small muted" id="{uid}-words">{m.rehearsal_start_words()}</p>
+    {#if refusal !== null}<p class="fault-text" role="alert">{refusalWords(refusal)}</p>{/if}
+  </form>
+{/if}
 
 <style>
   form {

@@ -1,29 +1,94 @@
-/** A rehearsal is a separate class, so that its simulated students never appear among the real ones. */
-import { forget, recall, remember } from '../../browser/storage.ts';
-import { forgetOwnClass, openClass } from '../../net/instructor-credentials.ts';
-import type { Reply } from '../../net/response.ts';
+/**
+ * A rehearsal is a separate class, so that its simulated students never appear among the real ones. The server knows that it
+ * is a rehearsal. Only this browser knows which class it rehearses.
+ */
+import type { RehearsalStatus } from '../../../shared/class/events.ts';
 import { defaultSettings } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
+import { forget, recall, remember } from '../../browser/storage.ts';
+import type { Credential } from '../../net/credentials.ts';
+import { forgetOwnClass, openClass, recallOwnClass } from '../../net/instructor-credentials.ts';
+import { once } from '../../net/join-requests.ts';
+import { newToken } from '../../net/new-token.ts';
+import { openSocket } from '../../net/open-socket.ts';
+import type { Reply } from '../../net/response.ts';
 
-const keyOf = (code: string): string => `rehearsal/${code}`;
+const RENEW_MS = 2000;
+/** A tab that has crashed can't say so, and one in the background may run its timers only once a minute. */
+const CRASH_MS = 90_000;
+/** The projector stays while the dashboard reloads. */
+const RELOAD_MS = 3000;
 
-/** The code of the real class that this one rehearses. Null if this class is real. */
+/** The code of the real class that this one rehearses. Null if the rehearsal wasn't started in this browser. */
 export function rehearsedIn(code: string): string | null {
-  return recall(keyOf(code));
+  return recall(`rehearsal/${code}`);
 }
 
-export async function openRehearsal(
-  { code: real, plan, settings }: Pick<DeskView, 'code' | 'plan' | 'settings'>,
-  password: string,
-): Promise<Reply<'openClass'>> {
-  const reply = await openClass(password, plan.steps, { ...settings, room: defaultSettings(settings.room) });
-  if (reply.ok) {
-    remember(keyOf(reply.code), real);
-    forgetOwnClass(reply.code);
+/** Rehearsals that were started by earlier releases are known only to their browser. */
+export function rehearsalOf({ code, rehearsal }: Pick<DeskView, 'code' | 'rehearsal'>): RehearsalStatus | undefined {
+  return rehearsal ?? (rehearsedIn(code) === null ? undefined : 'on');
+}
+
+export async function openRehearsal(view: DeskView, password: string): Promise<Reply<'openClass'>> {
+  const { code: real, plan, settings } = view;
+  const reply = await openClass(password, plan.steps, {
+    settings: { ...settings, room: defaultSettings(settings.room) },
+    rehearsal: true,
+  });
+  if (!reply.ok) return reply;
+  remember(`rehearsal/${reply.code}`, real);
+  forgetOwnClass(reply.code);
+  const named = view.lessons.filter(({ id }) => plan.steps.some((step) => 'lesson' in step && step.lesson === id));
+  const own = recallOwnClass(real);
+  for (const { id } of named) {
+    const copied = own === null ? null : await copyLesson(id, own, reply);
+    if (copied?.ok === false) return copied;
   }
   return reply;
 }
 
-export function endRehearsal(code: string): void {
-  forget(keyOf(code));
+async function copyLesson(id: string, from: Credential, to: Credential): Promise<Reply<'teach'>> {
+  const asInstructor = <Result>({ code, token }: Credential, use: Parameters<typeof once<Result>>[0]) =>
+    once(
+      async (connection) => {
+        const entered = await connection.request('enterClass', { code, token });
+        return entered.ok ? use(connection) : entered;
+      },
+      openSocket(code, true),
+    );
+  const found = await asInstructor(from, (connection) => connection.request('lesson', { lesson: id }));
+  if (!found.ok) return found;
+  const command = { type: 'keep-lesson', lesson: found.lesson } as const;
+  return asInstructor(to, (connection) => connection.request('teach', { id: newToken(), command }));
+}
+
+/** The rehearsal of this class whose dashboard is open in this browser. */
+export function openRehearsalOf(real: string): string | null {
+  const [code = null, until] = recall(`rehearsing/${real}`)?.split(' ') ?? [];
+  return Date.now() < Number(until) ? code : null;
+}
+
+/** Tells the projector to show this rehearsal, until the page closes or the returned function is called. */
+export function leadProjector(code: string, real: string): () => void {
+  const claim = (ms: number): void => void remember(`rehearsing/${real}`, `${code} ${Date.now() + ms}`);
+  // Of two rehearsals, the projector shows the one that was opened last.
+  const isOurs = (): boolean => (openRehearsalOf(real) ?? code) === code;
+  const renew = (ms: number) => (): void => {
+    if (isOurs()) claim(ms);
+  };
+  claim(CRASH_MS);
+  const timer = setInterval(renew(CRASH_MS), RENEW_MS);
+  const leave = renew(RELOAD_MS);
+  addEventListener('pagehide', leave);
+  return () => {
+    clearInterval(timer);
+    removeEventListener('pagehide', leave);
+    if (isOurs()) forget(`rehearsing/${real}`);
+  };
+}
+
+/** The class that the projector at this address shows: its real class, or the rehearsal that is running instead. */
+export function projected(own: Credential): Credential {
+  const real = rehearsedIn(own.code) ?? own.code;
+  return recallOwnClass(openRehearsalOf(real) ?? real) ?? own;
 }

@@ -30,6 +30,7 @@ export const ADMISSION = {
     if ('ok' in found) return found;
     const claiming = { ...said, token: hashOf(token) };
     if (!(found instanceof Classroom)) return knock(found, claiming);
+    if (found.state.rehearsal === 'ended') return refused('rehearsal-ended');
     const introduced = await introduce(found, claiming, session);
     return 'ok' in introduced ? introduced : claimInClass(found, introduced);
   },

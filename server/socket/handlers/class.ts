@@ -12,7 +12,7 @@ import type { Handlers } from '../session.ts';
 import { asInstructor, introduce, numberedAs, withClassCode } from './preconditions.ts';
 
 export const CLASS = {
-  openClass: async ({ deps, guest }, { token, settings, plan, passphrase, password }) => {
+  openClass: async ({ deps, guest }, { token, settings, plan, passphrase, password, rehearsal }) => {
     const { classes, classPassword } = deps;
     if (classPassword !== null) {
       const isRight = () => Promise.resolve(isSame(password ?? '', classPassword));
@@ -23,7 +23,8 @@ export const CLASS = {
       return refused('short-passphrase', { least: LEAST_PASSPHRASE });
     if (deps.disk.isNearlyFull) return refused('storage-full');
     return guest.open('class', async () => {
-      const opened = await classes.open(hashOf(token), () => hashPassphrase(passphrase ?? null), settings, plan);
+      const hashed = () => hashPassphrase(passphrase ?? null);
+      const opened = await classes.open(hashOf(token), hashed, settings, plan, rehearsal);
       return 'ok' in opened ? opened : { ok: true, code: opened.code, token };
     });
   },

@@ -76,5 +76,7 @@ async function classCard(
   { classes }: SocketDeps,
 ): Promise<{ readonly class: ClassCard; readonly home: string } | null> {
   const classroom = await classes.find(code);
-  return classroom && { class: { code, locked: classroom.state.locked }, home: code };
+  if (classroom === null) return null;
+  const { locked, rehearsal } = classroom.state;
+  return { class: { code, locked, ...(rehearsal && { rehearsal }) }, home: code };
 }

@@ -18,7 +18,7 @@ export function asInstructor<Payload, Given>(serve: Serve<Classroom, Payload, Gi
   };
 }
 
-/** Wraps a handler that requires a valid class code. */
+/** Wraps a handler that requires a valid class code. The code of an ended rehearsal opens nothing. */
 export function withClassCode<Payload extends { readonly code: string }, Given>(
   serve: Serve<Classroom, Payload, Given | Promise<Given>>,
 ) {
@@ -26,7 +26,8 @@ export function withClassCode<Payload extends { readonly code: string }, Given>(
     const { code } = payload;
     const find = () => session.deps.classes.find(code);
     const classroom = await session.guest.lookUp(code, find, refused('unknown-class', { code }));
-    return 'ok' in classroom ? classroom : serve(classroom, payload, session);
+    if ('ok' in classroom) return classroom;
+    return classroom.state.rehearsal === 'ended' ? refused('rehearsal-ended') : serve(classroom, payload, session);
   };
 }
 

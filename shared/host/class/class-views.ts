@@ -49,6 +49,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
         : [],
     round: state.round,
     locked: state.locked,
+    ...(state.rehearsal && { rehearsal: state.rehearsal }),
     settings: state.settings,
     // Every change rebuilds this list, and `assign` is several times faster than a spread.
     students: [...state.students].map(([student, { place }]) =>
@@ -129,6 +130,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
   return {
     role: 'student',
     code,
+    ...(state.rehearsal && { rehearsal: state.rehearsal }),
     student,
     name: names.of(student),
     ...protocolField(state.settings.room),

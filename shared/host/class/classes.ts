@@ -1,5 +1,6 @@
 /** The registry of a host's classes. It creates classes and loads them from the store. */
 import { classStream, rosterStream } from '../base/stream-names.ts';
+import type { InternalClassCommand } from '../../class/commands.ts';
 import type { ClassSettings } from '../../class/events.ts';
 import type { PlanStep } from '../../class/plan.ts';
 import { CLASS_DEFAULTS } from '../../class/state.ts';
@@ -10,6 +11,8 @@ import type { Room } from '../room/room.ts';
 import { Classroom, type ClassPast } from './classroom.ts';
 import type { ClassDeps } from './deps.ts';
 import { NO_LOG, readClass } from './snapshots.ts';
+
+type Opening = Omit<Extract<InternalClassCommand, { type: 'open' }>, 'type' | 'code'>;
 
 export class Classes extends Registry<Classroom> {
   readonly #deps: ClassDeps;
@@ -34,8 +37,11 @@ export class Classes extends Registry<Classroom> {
     passphrase: () => Promise<string>,
     settings: ClassSettings = CLASS_DEFAULTS,
     plan?: readonly PlanStep[],
+    rehearsal?: boolean,
   ): Promise<Classroom | Refused> {
-    const opened = await this.#opened.once(link, async () => this.#openNew(link, await passphrase(), settings, plan));
+    const opened = await this.#opened.once(link, async () =>
+      this.#openNew({ link, passphrase: await passphrase(), settings, plan, rehearsal }),
+    );
     return 'ok' in opened ? opened : ((await this.find(opened.code)) ?? refused('unknown-class', opened));
   }
 
@@ -67,16 +73,11 @@ export class Classes extends Registry<Classroom> {
     return [...this].map(({ code }) => classStream(code));
   }
 
-  async #openNew(
-    link: string,
-    passphrase: string,
-    settings: ClassSettings,
-    plan?: readonly PlanStep[],
-  ): Promise<{ code: string } | Refused> {
+  async #openNew(opening: Opening): Promise<{ code: string } | Refused> {
     const code = await this.#deps.freeCode();
     const classroom = this.add(this.#build(code, { ...NO_LOG, names: new Map(), roster: new Map() }));
     const refusal = await new Promise<Refused | null>((resolve) => {
-      classroom.runInternal({ type: 'open', code, link, passphrase, settings, plan }, resolve);
+      classroom.runInternal({ type: 'open', code, ...opening }, resolve);
     });
     if (refusal === null) return { code };
     this.drop(classroom, null);

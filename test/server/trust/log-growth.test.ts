@@ -231,6 +231,7 @@ describe('in a class', () => {
       collect: (i) => teach({ type: 'collect', on: i % 2 === 0 }),
       'grade-by': (i) => teach({ type: 'grade-by', mark: i % 2 === 0 ? 'participation' : 'understanding' }),
       'count-column': (i) => teach({ type: 'count-column', column: 'meeting_1', on: i % 2 === 1 }),
+      'end-rehearsal': () => teach({ type: 'end-rehearsal' }),
       'require-links': (i) => teach({ type: 'require-links', on: i % 2 === 0 }),
       'drop-sheets': () => teach({ type: 'drop-sheets' }),
       'next-meeting': (i) => teach({ type: 'next-meeting', from: i + 1 }),
