@@ -14,7 +14,7 @@
   import RoomNote from '../parts/RoomNote.svelte';
   import { momentToReplay, nextPress, stepBack } from '../dashboard/plan/next-press.ts';
   import { slideOf } from '../dashboard/plan/plan-words.ts';
-  import { timeLeft } from '../dashboard/plan/step-times.ts';
+  import { timeLeft } from '../class/step-times.ts';
   import { lastOrdersLeft } from '../dashboard/plan/last-orders.ts';
   import { roomWords } from '../dashboard/seats/seat-options.ts';
   import WallCode from '../dashboard/wall/WallCode.svelte';

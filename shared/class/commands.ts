@@ -7,12 +7,15 @@ import type { DiscussionCommand, Vote } from './discussion.ts';
 import type { ClassSettings, Guess, SeatPlace, Student } from './events.ts';
 import type { DepartureEvent } from './departures.ts';
 import type { CountColumn, GradeBy, MarkGame } from './marking.ts';
-import type { NextMission } from './missions.ts';
+import type { NextMission } from './steps/missions.ts';
 import type { NextMeeting, TermRecord } from './meetings.ts';
-import type { PlanStep, WallScene } from './plan.ts';
+import type { Go, SetSteps, ShowSlide } from './decide-plan.ts';
+import type { StoredStep } from './plan.ts';
+import type { RoundsCommand } from '../compat/rounds.ts';
+import type { WallScene } from '../compat/views.ts';
 import type { HandIn, SheetCommand } from './progress-sheets.ts';
 import type { QuizCommand } from './quiz.ts';
-import type { ShowSolution, Solve } from './warm-up.ts';
+import type { ShowSolution, Solve } from './steps/warm-up.ts';
 import type { BeginWorksheet } from './worksheets.ts';
 
 /** Commands from the instructor. */
@@ -31,10 +34,6 @@ export type ClassCommand =
   /** Both put the student out of the class. `remove` also deletes their work, and `dismiss` keeps it. */
   | { readonly type: 'remove' | 'dismiss'; readonly student: Student }
   | { readonly type: 'close'; readonly room: string }
-  /** The next round; with `rotate` everyone changes seats within their room. */
-  | { readonly type: 'next-round'; readonly rotate: boolean }
-  /** Pauses the games of these rooms, and asks everyone in them. */
-  | { readonly type: 'freeze'; readonly rooms: readonly string[] }
   | GradeBy
   | CountColumn
   | { readonly type: 'require-links'; readonly on: boolean }
@@ -73,17 +72,10 @@ export type ClassCommand =
   | SheetCommand
   | ShowSolution
   | DiscussionCommand
-  | { readonly type: 'show' }
-  | { readonly type: 'thaw' }
-  /** With a `protocol`, the meeting also changes to that protocol. */
-  | { readonly type: 'plan'; readonly steps: readonly PlanStep[]; readonly protocol?: string }
-  /**
-   * Goes to a step of the plan and runs its commands. Does nothing if the class is no longer at `from`. A `missions` step
-   * plays the campaign only with `campaign`, because older clients expect the ladder of missions.
-   */
-  | { readonly type: 'step'; readonly from: number; readonly to: number; readonly campaign?: true }
-  /** Shows this slide of the briefing, counted from 0. */
-  | { readonly type: 'slide'; readonly slide: number }
+  | Go
+  | ShowSlide
+  | SetSteps
+  | RoundsCommand
   /** Null: the wall follows the plan again. */
   | { readonly type: 'hold-wall'; readonly scene: WallScene | null };
 
@@ -105,7 +97,7 @@ export type InternalClassCommand =
       readonly link: string;
       readonly passphrase: string;
       readonly settings: ClassSettings;
-      readonly plan?: readonly PlanStep[] | undefined;
+      readonly plan?: readonly StoredStep[] | undefined;
       readonly rehearsal?: boolean | undefined;
     }
   | { readonly type: 'relink'; readonly link: string }
@@ -131,6 +123,8 @@ export type InternalClassCommand =
   | BeginWorksheet
   /** The games that the last question was about are over. */
   | { readonly type: 'reveal' }
+  /** Today's pages take over a plan that an earlier release stored. */
+  | { readonly type: 'upgrade' }
   | { readonly type: 'score'; readonly room: string; readonly result: Result }
   | {
       readonly type: 'play';
@@ -189,6 +183,8 @@ export type ClassRefusal =
   | 'meeting-begun'
   /** The plan has no such step. */
   | 'unknown-step'
+  /** The new plan lacks the step that the class is at. */
+  | 'current-step'
   /** The class has no such lesson. */
   | 'unknown-lesson'
   /** The class has the maximum number of lessons. */

@@ -1,9 +1,10 @@
 /** Decides the commands that the server issues itself. */
 import type { InternalClassCommand } from './commands.ts';
 import type { ClassEvent, Student } from './events.ts';
+import { upgrade } from '../compat/stored-plans.ts';
 import { againstAttempt, attemptWith } from './assignments.ts';
 import { decideMarking, scopeOfRoom } from './marking.ts';
-import { decideNextMission } from './missions.ts';
+import { decideNextMission } from './steps/missions.ts';
 import { adoptTickets, everyStudent } from './meetings.ts';
 import { findGame, studentWith, type ClassState } from './state.ts';
 import { decideBeginWorksheet } from './worksheets.ts';
@@ -83,6 +84,8 @@ export function decideClassInternal(
       const isDue = ask?.closed === true && !ask.shown;
       return done(...(isDue ? [{ type: 'shown', ask: state.asks.length } as const] : []));
     }
+    case 'upgrade':
+      return done(...upgrade(state));
     case 'score': {
       const { room, result } = command;
       const attempt = state.attempts.get(room);

@@ -2,7 +2,7 @@
 import type { Seat } from '../game/seats.ts';
 import type { ClassRefusal } from './commands.ts';
 import type { ClassEvent, SeatPlace, Student } from './events.ts';
-import { isOnMissions, latecomerPlace, FEWEST_IN_NEW_ROOM, placesIn } from './missions.ts';
+import { isOnMissions, latecomerPlace, FEWEST_IN_NEW_ROOM, placesIn } from './steps/missions.ts';
 import {
   newRooms,
   nextSeats,
@@ -14,7 +14,9 @@ import {
   type Board,
   type SeatingRules,
 } from './seating.ts';
-import { askThatIsOn, type ClassState } from './state.ts';
+import { askThatIsOn } from '../compat/poll.ts';
+import { gamesAt } from './plan.ts';
+import type { ClassState } from './state.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from './decision.ts';
 import { outlineOf } from '../protocols.ts';
 import { placeAfter } from '../room/seating.ts';
@@ -25,7 +27,7 @@ export function arrive(state: ClassState, token: string, student = `s${state.arr
   const arrived: ClassEvent = { type: 'arrived', student, token };
   const beside = isOnMissions(state) ? latecomerPlace(state) : null;
   if (beside !== null) return done(arrived, { type: 'placed', student, place: beside });
-  if (state.plan.steps[state.plan.at]?.kind !== 'play' || askThatIsOn(state) !== null) return done(arrived);
+  if (state.plan.steps[gamesAt(state.plan)]?.kind !== 'play' || askThatIsOn(state) !== null) return done(arrived);
   const boards = boardsOf(state, false).filter(({ free }) => free.length > 0);
   const place = boards.length === 0 ? undefined : spread([student], boards, seatingRules(state)).get(student);
   return place === undefined ? done(arrived) : done(arrived, { type: 'placed', student, place });
@@ -154,18 +156,23 @@ function promoted({ students }: ClassState, student: Student, to: SeatPlace | nu
   return second ? [{ type: 'placed', student: second[0], place: from }] : [];
 }
 
-export function nextRound(state: ClassState, rotate: boolean): ClassDecision {
-  if (askThatIsOn(state)) return refuse('frozen');
+/** A round is the log's name for the games of one step. This begins the next, if the current one has been played. */
+export function newRound(state: ClassState, rotate: boolean): readonly ClassEvent[] {
+  const isPlayed = state.played.some(({ round, assignment }) => round === state.round && assignment === undefined);
+  return isPlayed ? nextRound(state, rotate) : [];
+}
+
+export function nextRound(state: ClassState, rotate: boolean): readonly ClassEvent[] {
   const { room: settings } = state.settings;
   const moves = state.rooms.flatMap((room) => {
     const places = placesIn(state, room);
     if (isSeatedByCompany(settings)) return [...seatCompany(settings, room, places, rotate)];
     return rotate ? rotated(settings, places) : [];
   });
-  return done(
+  return [
     { type: 'round', round: state.round + 1 },
     ...moves.map(([student, place]): ClassEvent => ({ type: 'placed', student, place })),
-  );
+  ];
 }
 
 function rotated(settings: RoomSettings, places: ReadonlyMap<Student, SeatPlace>): readonly [Student, SeatPlace][] {

@@ -6,14 +6,16 @@ import { assignmentIn, MOST_ASSIGNMENTS, type Homework } from './assignments.ts'
 import { decideDiscussion, decideVote, opening } from './discussion.ts';
 import { decideMarking, sessionsIn } from './marking.ts';
 import { adoptTickets, endMeeting, isStudent } from './meetings.ts';
-import { SLIDES } from './plan.ts';
-import { commandsFor } from './plan-step-commands.ts';
+import { beforeSeating, changeFor, leaveStep, repeatedPlan, setSteps, showSlide, takeStep } from './decide-plan.ts';
+import type { StepChange } from './decide-plan.ts';
+import { decideRounds, oldChangeFor } from '../compat/rounds.ts';
+import { withoutRounds } from '../compat/stored-plans.ts';
 import { decideHandIn, decideSheets, sheetKey } from './progress-sheets.ts';
-import { closeTicket, decideQuiz, quizAtStep } from './quiz.ts';
+import { decideQuiz, quizAtStep } from './quiz.ts';
 import { evolveClass, type ClassState } from './state.ts';
-import { closeWarmUp, decideShowSolution, decideWarmUp } from './warm-up.ts';
-import { decideGuess, freeze, show, thaw } from './decide-pause.ts';
-import { deleting, leaving, move, nextRound, roomsToSeat, seat, swap } from './decide-seats.ts';
+import { decideShowSolution, decideWarmUp } from './steps/warm-up.ts';
+import { decideGuess } from '../compat/poll.ts';
+import { deleting, leaving, move, roomsToSeat, seat, swap } from './decide-seats.ts';
 import { done, refuse, type ClassDecision, type DecisionContext } from './decision.ts';
 import { protocolIdOf } from '../protocols.ts';
 import { defaultSettings } from '../room/settings.ts';
@@ -23,14 +25,10 @@ export const MOST_LESSONS = 20;
 
 /** The number of new rooms that a command needs. The caller must supply that many room codes. */
 export function newRoomsFor(state: ClassState, command: ClassCommand, context: DecisionContext): number {
-  if (command.type === 'step') {
-    if (state.plan.at !== command.from) return 0;
-    const commands = commandsFor(state, command.to, context.playing.size > 0);
-    const seating = commands.findIndex(({ type }) => type === 'seat');
-    const [seat] = commands.slice(seating);
-    // The class state after the commands that precede the seat command.
-    const { now } = carriedOut(state, commands.slice(0, seating), context);
-    return seating === -1 || seat === undefined ? 0 : newRoomsFor(now, seat, context);
+  if (command.type === 'go' || command.type === 'step') {
+    const change = stepChange(state, command, context);
+    const prepared = change && beforeSeating(state, change);
+    return prepared === null ? 0 : roomsToSeat(prepared, false);
   }
   return command.type === 'seat' ? roomsToSeat(state, command.all) : 0;
 }
@@ -64,10 +62,6 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
       return state.rooms.includes(command.room)
         ? done({ type: 'unroomed', room: command.room })
         : refuse('not-in-class');
-    case 'next-round':
-      return playing.size > 0 ? refuse('game-on') : nextRound(state, command.rotate);
-    case 'freeze':
-      return freeze(state, command.rooms, context);
     case 'grade-by':
     case 'count-column':
       return done(...decideMarking(state.marking, command));
@@ -103,22 +97,23 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
     case 'discuss':
     case 'advance-discussion':
       return decideDiscussion(state, command, context.subject);
+    case 'next-round':
+    case 'freeze':
     case 'show':
-      return show(state, context);
     case 'thaw':
-      return thaw(state, context);
+      return decideRounds(state, command, context);
     case 'plan':
-      return plan(state, command, context);
+      return withProtocol(state, command.protocol, decideRounds(state, command, context), context);
+    case 'set-steps':
+      return withProtocol(state, command.protocol, setSteps(state, command.steps), context);
+    case 'go':
     case 'step': {
-      // A duplicate request (a double press, or two pages at once) takes only one step.
-      if (state.plan.at !== command.from) return done();
-      return command.to in state.plan.steps ? takeStep(state, command, context) : refuse('unknown-step');
+      if (state.plan.at === command.from && !(command.to in state.plan.steps)) return refuse('unknown-step');
+      const change = stepChange(state, command, context);
+      return change === null ? done() : done(...takeStep(state, change, context), ...opening(context.subject));
     }
-    case 'slide': {
-      const { steps, at, slide } = state.plan;
-      if (steps[at]?.kind !== 'brief' || !(command.slide in SLIDES)) return refuse('unknown-step');
-      return slide === command.slide ? done() : done({ type: 'slide-shown', slide: command.slide });
-    }
+    case 'slide':
+      return showSlide(state, command);
     case 'hold-wall':
       return done(...(state.plan.held === command.scene ? [] : [{ type: 'wall-held', scene: command.scene } as const]));
   }
@@ -169,55 +164,31 @@ function settle(state: ClassState, settings: ClassSettings, { playing }: Decisio
   return done(...state.rooms.map((room): ClassEvent => ({ type: 'unroomed', room })), settled);
 }
 
-function plan(
+/** Changes the meeting's protocol together with its plan. */
+function withProtocol(
   state: ClassState,
-  command: Extract<ClassCommand, { type: 'plan' }>,
+  protocol: string | undefined,
+  planned: ClassDecision,
   context: DecisionContext,
 ): ClassDecision {
-  if (state.plan.at >= command.steps.length) return refuse('unknown-step');
-  const planned: ClassEvent = { type: 'planned', steps: command.steps };
-  if (command.protocol === undefined || command.protocol === protocolIdOf(state.settings.room)) return done(planned);
-  const settled = settle(state, { ...state.settings, room: defaultSettings(command) }, context);
-  return settled.ok ? done(...settled.events, planned) : settled;
+  if (!planned.ok || protocol === undefined || protocol === protocolIdOf(state.settings.room)) return planned;
+  const settled = settle(state, { ...state.settings, room: defaultSettings({ protocol }) }, context);
+  return settled.ok ? done(...settled.events, ...planned.events) : settled;
+}
+
+function stepChange(
+  state: ClassState,
+  command: Extract<ClassCommand, { type: 'go' | 'step' }>,
+  context: DecisionContext,
+): StepChange | null {
+  return command.type === 'go' ? changeFor(state, command, context) : oldChangeFor(state, command, context);
 }
 
 function nextMeeting(state: ClassState, from: number): ClassDecision {
   if (from !== state.meeting) return done();
-  const closing = [...closeWarmUp(state), ...closeTicket(state)];
-  return done(...closing, ...adoptTickets(state, from + 1), endMeeting(closing.reduce(evolveClass, state)));
-}
-
-function takeStep(
-  state: ClassState,
-  { to, campaign }: Extract<ClassCommand, { type: 'step' }>,
-  context: DecisionContext,
-): ClassDecision {
-  const commands = commandsFor(state, to, context.playing.size > 0);
-  const { events, asked } = carriedOut(state, commands, context);
-  // If all games are over, nobody can be asked. The class skips to the step after the question.
-  const step = state.plan.steps[to]?.kind === 'ask' && !asked && to + 1 in state.plan.steps ? to + 1 : to;
-  // Emit only one `stepped` event, even if the commands ended an open question and emitted their own.
-  return done(
-    ...adoptTickets(state),
-    ...closeWarmUp(state),
-    ...closeTicket(state),
-    ...events.filter(({ type }) => type !== 'stepped'),
-    { type: 'stepped', step, at: context.now, ...(campaign && { campaign }) },
-    ...opening(context.subject),
-  );
-}
-
-/** Runs the commands in order. A refused command is skipped, and the others still run. */
-function carriedOut(state: ClassState, commands: readonly ClassCommand[], context: DecisionContext) {
-  const events: ClassEvent[] = [];
-  let now = state;
-  for (const command of commands) {
-    const decision = decideClass(now, command, context);
-    if (!decision.ok) continue;
-    events.push(...decision.events);
-    now = decision.events.reduce(evolveClass, now);
-  }
-  return { events, now, asked: events.some(({ type }) => type === 'frozen') };
+  const steps = repeatedPlan(withoutRounds(state.plan.steps));
+  const closing = leaveStep(state);
+  return done(...closing, ...adoptTickets(state, from + 1), endMeeting(closing.reduce(evolveClass, state), steps));
 }
 
 function assign(state: ClassState, command: Extract<ClassCommand, { type: 'assign' }>): ClassDecision {

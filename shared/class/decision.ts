@@ -9,6 +9,8 @@ export type ClassDecision =
 
 export const done = (...events: ClassEvent[]): ClassDecision => ({ ok: true, events });
 export const refuse = (code: ClassRefusal): ClassDecision => ({ ok: false, code });
+/** The events of a decision that may be skipped if it is refused. */
+export const eventsOf = (decision: ClassDecision): readonly ClassEvent[] => (decision.ok ? decision.events : []);
 
 /** The context of a decision: the current state of the class's rooms. */
 export interface DecisionContext {

@@ -8,6 +8,7 @@ import type { ClassEvent, Student } from './events.ts';
 import type { Evidence } from './evidence.ts';
 import { memo } from './memo.ts';
 import { withEntry } from './persistent-map.ts';
+import { stepId } from './plan.ts';
 import type { ClassState } from './state.ts';
 
 export const STAGES = ['first-vote', 'talk', 'second-vote', 'revealed'] as const;
@@ -41,6 +42,8 @@ export interface Discussion extends Subject {
   /** Counted from 1 over all meetings. */
   readonly number: number;
   readonly meeting: number;
+  /** The id of its step. */
+  readonly step: string;
   readonly stage: DiscussionStage;
   readonly first: Votes;
   readonly second: Votes;
@@ -110,10 +113,11 @@ export function discussionsOfMeeting({ discussions, meeting }: ClassState): read
   return discussions.filter((discussion) => discussion.meeting === meeting);
 }
 
-/** A discussion lasts until the next one opens, or the class leaves the step. */
+/** The last discussion of the current step. It is there again, with its votes, when the class returns to the step. */
 export function currentDiscussion(state: ClassState): Discussion | null {
-  const last = state.discussions.at(-1);
-  return isDiscussStep(state) && last?.meeting === state.meeting ? last : null;
+  const id = stepId(state.plan);
+  if (!isDiscussStep(state)) return null;
+  return state.discussions.findLast(({ meeting, step }) => meeting === state.meeting && step === id) ?? null;
 }
 
 /** Whether a question is open whose answer has not been revealed. */
@@ -191,20 +195,30 @@ export function roundOf(stage: DiscussionStage): 'first' | 'second' | null {
   return stage === 'first-vote' ? 'first' : stage === 'second-vote' ? 'second' : null;
 }
 
-export function evolveDiscussions({ discussions, meeting }: ClassState, event: DiscussionEvent): readonly Discussion[] {
+export function evolveDiscussions(state: ClassState, event: DiscussionEvent): readonly Discussion[] {
+  const { discussions, meeting, plan } = state;
   if (event.type === 'discussion-opened') {
     const { question, origin } = event;
     const number = discussions.length + 1;
     return [
       ...discussions,
-      { number, meeting, question, origin, stage: 'first-vote', first: new Map(), second: new Map() },
+      {
+        number,
+        meeting,
+        step: stepId(plan),
+        question,
+        origin,
+        stage: 'first-vote',
+        first: new Map(),
+        second: new Map(),
+      },
     ];
   }
-  const last = discussions.at(-1);
+  const last = currentDiscussion(state) ?? discussions.at(-1);
   if (last === undefined) return discussions;
-  if (event.type === 'discussion-advanced') return discussions.with(-1, { ...last, stage: event.stage });
+  if (event.type === 'discussion-advanced') return discussions.with(last.number - 1, { ...last, stage: event.stage });
   const round = roundOf(last.stage) ?? 'first';
-  return discussions.with(-1, { ...last, [round]: withEntry(last[round], event.student, event.option) });
+  return discussions.with(last.number - 1, { ...last, [round]: withEntry(last[round], event.student, event.option) });
 }
 
 function viewOf({ number, stage, question, origin, first, second }: Discussion): DiscussionView {

@@ -1,4 +1,5 @@
 /** The log of a class: students, rooms, seats and questions. Names are stored elsewhere. */
+import type { PollEvent } from '../compat/poll.ts';
 import type { Seat } from '../game/seats.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Member } from '../room/events.ts';
@@ -11,12 +12,12 @@ import type { MarkingEvent } from './marking.ts';
 import type { DepartureEvent } from './departures.ts';
 import type { DiscussionEvent } from './discussion.ts';
 import type { MeetingEvent } from './meetings.ts';
-import type { MissionSet } from './missions.ts';
-import type { PlanStep, WallScene } from './plan.ts';
+import type { MissionSet } from './steps/missions.ts';
+import type { PlanEvent } from './plan.ts';
 import type { SheetEvent } from './progress-sheets.ts';
 import type { QuizEvent } from './quiz.ts';
 import type { Leftovers } from './seating.ts';
-import type { WarmUpEvent } from './warm-up.ts';
+import type { WarmUpEvent } from './steps/warm-up.ts';
 import type { WorksheetEvent } from './worksheets.ts';
 
 /** A pseudonym, `s1`, `s2` …, in order of arrival. */
@@ -181,33 +182,5 @@ export type ClassEvent =
   | DiscussionEvent
   /** Days to keep finished games. Null: the server's setting applies. */
   | { readonly type: 'kept'; readonly days: number | null }
-  /** These rooms are paused, and everyone in them is asked. Asks are counted from 1. */
-  | {
-      readonly type: 'frozen';
-      readonly ask: number;
-      readonly rooms: readonly string[];
-      /** By room. */
-      readonly truths: Readonly<Record<string, GroundTruth>>;
-      /** The position at which each game was paused, by room. Missing in older logs. */
-      readonly moments?: Readonly<Record<string, Moment>>;
-    }
-  | {
-      readonly type: 'guessed';
-      readonly ask: number;
-      readonly student: Student;
-      readonly guess: Guess;
-      /** Missing in older logs, where `legacyGrades` supplies them. */
-      readonly grades?: GuessGrades;
-    }
-  /** No more answers are accepted. The ground truth is shown once these games are over. */
-  | { readonly type: 'closed'; readonly ask: number }
-  /** The class sees the answers and the ground truth. */
-  | { readonly type: 'shown'; readonly ask: number }
-  | { readonly type: 'thawed'; readonly ask: number }
-  /** The whole plan of the class, from its first step. */
-  | { readonly type: 'planned'; readonly steps: readonly PlanStep[] }
-  /** The class goes to this step of its plan. `at`: when, in milliseconds since 1970. */
-  | { readonly type: 'stepped'; readonly step: number; readonly at: number; readonly campaign?: true }
-  | { readonly type: 'slide-shown'; readonly slide: number }
-  /** The wall's scene until the next step. Null: the step's default scene. */
-  | { readonly type: 'wall-held'; readonly scene: WallScene | null };
+  | PollEvent
+  | PlanEvent;

@@ -8,9 +8,9 @@ import { NO_WORK, workIn, type Work } from './evidence.ts';
 import type { Grade } from './grade.ts';
 import { hasLegacyGrades, sessionsIn } from './marking.ts';
 import { joinWork, marksOf, ticketMarks, type Marks } from './marks.ts';
-import { FIRST_PLAN, MOST_MINUTES, PLANS, type PlanStep } from './plan.ts';
+import { newPlan, type StoredStep } from './plan.ts';
 import type { ClassState } from './state.ts';
-import { NO_WARM_UP } from './warm-up.ts';
+import { NO_WARM_UP } from './steps/warm-up.ts';
 import { protocolField, type Named } from '../protocols.ts';
 
 export type MarkPair = Pick<Marks, 'participation' | 'understanding' | 'incomplete'>;
@@ -69,7 +69,7 @@ export type MeetingEvent =
       readonly type: 'meeting-ended';
       readonly meeting: number;
       readonly marks: Meeting['marks'];
-      readonly steps: readonly PlanStep[];
+      readonly steps: readonly StoredStep[];
     };
 
 /** A meeting keeps the rule under which it began, so an older class changes rules with the first one that hasn't. */
@@ -91,9 +91,8 @@ export function meetingMarks(state: ClassState, meeting: number, work: Work = NO
   return isGradedByTicket(state, meeting) ? ticketMarks(work, state.term.ticketSizes[meeting] ?? 0) : marksOf(work);
 }
 
-export function endMeeting(state: ClassState): MeetingEvent {
-  const { meeting, plan } = state;
-  return { type: 'meeting-ended', meeting, marks: currentMarks(state), steps: nextPlan(plan.steps) };
+export function endMeeting(state: ClassState, steps: readonly StoredStep[]): MeetingEvent {
+  return { type: 'meeting-ended', meeting: state.meeting, marks: currentMarks(state), steps };
 }
 
 export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassState {
@@ -126,7 +125,7 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
         asks: [],
         warmUp: NO_WARM_UP,
         round,
-        plan: { ...FIRST_PLAN, steps: event.steps, round },
+        plan: newPlan(event.steps, round, state.plan.steps),
       };
     }
   }
@@ -172,28 +171,6 @@ function currentMarks(state: ClassState): Meeting['marks'] {
       return [student, { participation, understanding, ...(incomplete && { incomplete }) }];
     }),
   );
-}
-
-/**
- * Repeats the plan without its briefing, whose time goes to the first missions. A timed plan of single games gives way
- * to the prepared plan that is closest in length.
- */
-function nextPlan(last: readonly PlanStep[]): readonly PlanStep[] {
-  const length = minutesOf(last);
-  const isRepeated =
-    length === 0 || last.some(({ kind }) => kind === 'missions') || last.every(({ kind }) => kind !== 'play');
-  const steps: readonly PlanStep[] = isRepeated ? last : PLANS[length < 35 ? 20 : length < 70 ? 50 : 90];
-  const rest = steps.filter(({ kind }) => kind !== 'brief');
-  const first = rest.find(({ kind }) => kind === 'missions');
-  const freed = minutesOf(steps) - minutesOf(rest);
-  const longer = (minutes: number | null) => minutes && Math.min(MOST_MINUTES, minutes + freed);
-  return rest.length === 0
-    ? steps
-    : rest.map((one) => (one === first ? { ...one, minutes: longer(one.minutes) } : one));
-}
-
-function minutesOf(steps: readonly PlanStep[]): number {
-  return steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0);
 }
 
 function withAbsent(state: ClassState, who: readonly Student[]): ClassState {

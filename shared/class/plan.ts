@@ -1,198 +1,159 @@
-/** The plan of a class: its steps, one after the other, and what the projector shows at each. */
+/** A meeting is a list of steps. This is the list, and the class's position in it. `steps/table.ts` has the kinds of step. */
+import type { RetiredStep } from '../compat/stored-plans.ts';
+import type { WallScene } from '../compat/views.ts';
 import { OUTLINES, protocolIdOf, type Named } from '../protocols.ts';
+import type { ClassState } from './state.ts';
+import type { Step, StepKind } from './steps/table.ts';
 
-/** The steps of a prepared plan, in their usual order, and then those that run a single game in every room. */
-export const STEP_KINDS = [
-  'arrive',
-  'brief',
-  'warm-up',
-  'missions',
-  'discuss',
-  'ticket',
-  'end',
-  'sit',
-  'play',
-  'ask',
-  'look-back',
-] as const;
-export type StepKind = (typeof STEP_KINDS)[number];
+export type { Step, StepKind };
+export type StepOf<Kind extends StepKind> = Extract<Step, { readonly kind: Kind }>;
+
+/** A log may also contain the kinds of step that only earlier releases offered. */
+export type StoredStep = Step | RetiredStep;
 
 /** The slides of a `brief` step. Every protocol's briefing follows this outline. */
 export const SLIDES = ['problem', 'roles', 'phase-1', 'phase-2', 'failure', 'purpose'] as const;
 export type Slide = (typeof SLIDES)[number];
 
-export interface PlanStep {
-  readonly kind: StepKind;
-  /** Null: no time limit. */
-  readonly minutes: number | null;
-  /**
-   * The id of the lesson to play, either the class's own or built-in. Null: a guided game without a story, in which
-   * everybody plays from the start. Omitted: the rooms keep their settings.
-   */
-  readonly lesson?: string | null;
-}
+/** Lengths are in characters. `size` is that of the whole plan as JSON, which has to fit into one request. */
+export const PLAN_LIMITS = { steps: 40, minutes: 180, title: 80, notes: 3000, size: 48_000 } as const;
 
-/** The projector's scenes. `result`: the answers and the ground truth. `rooms`: all games with their outcomes. */
-export const WALL_SCENES = [
-  'code',
-  'seats',
-  'game',
-  'question',
-  'result',
-  'replay',
-  'end',
-  'rooms',
-  'brief',
-  'warm-up',
-  'missions',
-  'discuss',
-  'ticket',
-] as const;
-export type WallScene = (typeof WALL_SCENES)[number];
+/** What the instructor can put on the projector instead of the step's own view. */
+export const HELD_SCENES = ['code', 'seats'] as const;
 
 export interface Plan {
-  readonly steps: readonly PlanStep[];
+  readonly steps: readonly StoredStep[];
   /** The index of the current step in `steps`. */
   readonly at: number;
-  /** The index in `SLIDES` of the slide shown. Only a `brief` step uses it. */
+  /** The slide shown, and the clicks made within it. Both are counted from 0. */
   readonly slide: number;
+  readonly beat: number;
   /** When the current step began, in milliseconds since 1970. Null until the first step is taken. */
   readonly since: number | null;
   /** The round that is played at this step. */
   readonly round: number;
-  /** The scene that the instructor holds on the wall until the next step. Null: the step's default scene. */
+  /** The scene that the instructor holds on the projector until the next step. */
   readonly held: WallScene | null;
   /** The missions of this step are the nights of a campaign. */
   readonly campaign?: true;
+  /** The current step has games, but the class has only returned to it, so none is started. */
+  readonly idle?: true;
+  /** The id of the step from which the class went back. Its games wait until the class returns. */
+  readonly paused?: string;
+  /** The ids of the steps from which the class has moved on. */
+  readonly finished: readonly string[];
+  /** The last meeting's steps. */
+  readonly previous: readonly StoredStep[] | null;
 }
 
-/** The limits on the number of steps and on the length of one step. */
-export const MOST_STEPS = 40;
-export const MOST_MINUTES = 180;
+export type PlanEvent =
+  /** The whole plan. `step`: the current step's new index. */
+  | { readonly type: 'planned'; readonly steps: readonly StoredStep[]; readonly step?: number; readonly slide?: number }
+  /** The class goes to this step. `at`: when, in milliseconds since 1970. */
+  | (Pick<Plan, 'campaign' | 'idle' | 'paused'> & {
+      readonly type: 'stepped';
+      readonly step: number;
+      readonly at: number;
+      readonly slide?: number;
+    })
+  | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
+  | { readonly type: 'wall-held'; readonly scene: WallScene | null };
 
-const step = (kind: StepKind, minutes: number | null, lesson?: string | null): PlanStep =>
-  lesson === undefined ? { kind, minutes } : { kind, minutes, lesson };
+/** `on`: the current step's games run. `paused`: those of a later step wait for the class to return. */
+export type Games = 'on' | 'paused' | 'none';
 
-/**
- * The prepared plans, by class length in minutes. `free` has no time limits, and plays single games with the rooms'
- * own settings.
- */
+/** The plan as the dashboard and the projector see it. */
+export interface Agenda extends Pick<Plan, 'at' | 'slide' | 'beat'> {
+  readonly steps: readonly (Step & { readonly id: string })[];
+  /** Milliseconds in this step when the view was sent. Null before the first step is taken. */
+  readonly elapsed: number | null;
+  readonly held: (typeof HELD_SCENES)[number] | null;
+  readonly games: Games;
+  readonly previous: readonly Step[] | null;
+}
+
+/** The current step as a student sees it. */
+export interface Activity {
+  readonly kind: StepKind;
+  readonly games: Games;
+  /** The Markdown of the instructor's slide that is being shown. */
+  readonly slide?: string;
+}
+
+const stepsOf = <Kind extends StepKind>(...steps: readonly (readonly [Kind, number | null])[]) =>
+  steps.map(([kind, minutes]) => ({ kind, minutes }));
+
+/** The prepared plans, by class length in minutes. `free` has no time limits, and plays single games. */
 export const PLANS = {
-  20: [
-    step('arrive', 1),
-    step('brief', 3),
-    step('warm-up', 2),
-    step('missions', 7),
-    step('discuss', 3),
-    step('ticket', 3),
-    step('end', 1),
-  ],
-  50: [
-    step('arrive', 3),
-    step('brief', 7),
-    step('warm-up', 5),
-    step('missions', 18),
-    step('discuss', 8),
-    step('ticket', 6),
-    step('end', 3),
-  ],
+  20: stepsOf(['arrive', 1], ['brief', 3], ['warm-up', 2], ['missions', 7], ['discuss', 3], ['ticket', 3], ['end', 1]),
+  50: stepsOf(['arrive', 3], ['brief', 7], ['warm-up', 5], ['missions', 18], ['discuss', 8], ['ticket', 6], ['end', 3]),
   90: [
-    step('arrive', 4),
-    step('brief', 10),
-    step('warm-up', 10),
-    step('missions', 18),
-    step('discuss', 10),
-    step('missions', 16),
-    step('discuss', 9),
-    step('ticket', 8),
-    step('end', 5),
+    ...stepsOf(['arrive', 4], ['brief', 10], ['warm-up', 10]),
+    ...stepsOf(['missions', 18], ['discuss', 10], ['missions', 16], ['discuss', 9]),
+    ...stepsOf(['ticket', 8], ['end', 5]),
   ],
   free: [
-    step('arrive', null),
-    step('sit', null),
-    ...[1, 2, 3].flatMap(() => [step('play', null), step('discuss', null)]),
-    step('ticket', null),
-    step('end', null),
+    ...stepsOf(['arrive', null]),
+    ...[1, 2, 3].flatMap(() => stepsOf(['play', null], ['discuss', null])),
+    ...stepsOf(['ticket', null], ['end', null]),
   ],
-} as const satisfies Readonly<Record<string, readonly PlanStep[]>>;
+} satisfies Readonly<Record<string, readonly Step[]>>;
 
 /** The lengths of the plans that are prepared for this protocol, shortest first. */
 export function preparedLengths(named: Named): readonly Exclude<keyof typeof PLANS, 'free'>[] {
   return OUTLINES.find(({ id }) => id === protocolIdOf(named))?.classLengths ?? [];
 }
 
-/** The plan of a class that has set none. Stored logs and programs refer to these steps by index, so they never change. */
-export const FIRST_PLAN: Plan = {
-  steps: [
-    step('arrive', 4),
-    step('sit', 2),
-    step('play', 10, null),
-    step('ask', 3),
-    step('look-back', 7),
-    step('play', 9, 'all-at-once'),
-    step('ask', 3),
-    step('look-back', 8),
-    step('end', 4),
-  ],
-  at: 0,
-  slide: 0,
-  since: null,
-  round: 1,
-  held: null,
-};
-
-/** Whether the rooms play during this step. */
-export function isPlayStep(kind: StepKind | undefined): boolean {
-  return kind === 'play' || kind === 'missions';
+export function minutesOf(steps: readonly Pick<Step, 'minutes'>[]): number {
+  return steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0);
 }
 
-/** Whether this step calls last orders in the games that are still running. */
-export function isAfterPlay(kind: StepKind | undefined): boolean {
-  return kind === 'look-back' || kind === 'discuss' || kind === 'ticket' || kind === 'end';
+/** A plan before its first step. */
+export function newPlan(steps: readonly StoredStep[], round = 1, previous: Plan['previous'] = null): Plan {
+  return { steps, at: 0, slide: 0, beat: 0, since: null, round, held: null, finished: [], previous };
 }
 
-const SCENES: Readonly<Record<StepKind, WallScene>> = {
-  arrive: 'code',
-  brief: 'brief',
-  'warm-up': 'warm-up',
-  missions: 'missions',
-  discuss: 'discuss',
-  ticket: 'ticket',
-  sit: 'seats',
-  play: 'game',
-  ask: 'result',
-  'look-back': 'replay',
-  end: 'end',
-};
-
-/** The state of the class's last question. */
-interface AskStage {
-  readonly on: boolean;
-  readonly closed: boolean;
-  readonly shown: boolean;
+/** A step keeps its id when the plan is edited. One that has none is known by its index. */
+export function stepId({ steps, at }: Pick<Plan, 'steps' | 'at'>, index = at): string {
+  return steps[index]?.id ?? String(index);
 }
 
-/** The wall's scene. It never reveals the answer to the last question before the ground truth is shown. */
-export function sceneOf({ steps, at, held }: Plan, ask: AskStage | null): WallScene {
-  if (ask?.on === true) return ask.shown ? 'result' : ask.closed ? 'game' : 'question';
-  const kind = steps[at]?.kind;
-  const scene = held ?? (kind === undefined ? 'code' : SCENES[kind]);
-  return scene === 'result' && ask?.shown !== true ? 'game' : scene;
+/** The current step, if it is of this kind. */
+export function stepAt<Kind extends StepKind>({ steps, at }: Plan, kind: Kind): StepOf<Kind> | null {
+  return steps[at]?.kind === kind ? (steps[at] as StepOf<Kind>) : null;
 }
 
-/** A presented replay overrides every scene except a question. */
-export function sceneShown(planned: WallScene, isPresented: boolean): WallScene {
-  return isPresented && planned !== 'question' ? 'replay' : planned;
+/** The index of the step whose games, if it has any, are running or paused. -1 if there is none. */
+export function gamesAt(plan: Plan): number {
+  if (plan.paused !== undefined) return plan.steps.findIndex((_, index) => stepId(plan, index) === plan.paused);
+  return plan.idle ? -1 : plan.at;
 }
 
-/** Whether this step goes back to playing, or enters or leaves missions. Games that are still running then end without last orders. */
-export function endsGames({ steps, at }: Plan, from: number, to: number): boolean {
-  const [before, after] = [steps[at]?.kind, steps[to]?.kind];
-  if (at !== from || after === undefined) return false;
-  return (before === 'missions') !== (after === 'missions') || (isPlayStep(after) && isAfterPlay(before));
+export function isPaused(plan: Plan): boolean {
+  return plan.paused !== undefined && gamesAt(plan) !== -1;
 }
 
-/** The first play step at or after `from`. Null if no game follows. */
-export function nextGame({ steps }: Plan, from: number): PlanStep | null {
-  return steps.slice(from).find(({ kind }) => kind === 'play') ?? null;
+export function evolvePlan({ plan, round, students }: ClassState, event: PlanEvent): Plan {
+  switch (event.type) {
+    case 'planned':
+      return { ...plan, steps: event.steps, at: event.step ?? plan.at, slide: event.slide ?? plan.slide };
+    case 'stepped': {
+      const { step: at, at: since, campaign, idle, paused } = event;
+      // Older logs don't name the slide. Going back to their briefing returned to its last one.
+      const { slide = at < plan.at && plan.steps[at]?.kind === 'brief' ? SLIDES.length - 1 : 0 } = event;
+      // An instructor who looks through the plan alone finishes nothing.
+      const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];
+      return {
+        ...newPlan(plan.steps, round, plan.previous),
+        ...{ at, slide, since, finished: [...new Set([...plan.finished, ...left])] },
+        ...(campaign && { campaign }),
+        ...(idle && { idle }),
+        ...(paused !== undefined && { paused }),
+      };
+    }
+    case 'slide-shown':
+      return { ...plan, slide: event.slide, beat: event.beat ?? 0, held: null };
+    case 'wall-held':
+      return { ...plan, held: event.scene };
+  }
 }

@@ -1,4 +1,6 @@
 /** The state of a class, computed by folding its event log. */
+import { evolvePolls, type Ask } from '../compat/poll.ts';
+import { FIRST_STEPS } from '../compat/stored-plans.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Member } from '../room/events.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../room/settings.ts';
@@ -6,27 +8,17 @@ import { evolveAttempts, type Assignment, type AssignmentTerms, type Attempt, ty
 import { evolveDepartures } from './departures.ts';
 import { evolveDiscussions, type Discussion } from './discussion.ts';
 import { evolvePortfolio, type Portfolio } from './evidence.ts';
-import { legacyGrades } from './legacy-grades.ts';
 import { evolveMarking, NO_MARKING, type Marking } from './marking.ts';
 import { evolveMeetings, NO_TERM, type Term } from './meetings.ts';
 import { withEntry, withoutEntry } from './persistent-map.ts';
 import { evolveGames, withoutExpired } from './played-games.ts';
-import { FIRST_PLAN, SLIDES, type Plan } from './plan.ts';
-import type { MissionSet } from './missions.ts';
+import { evolvePlan, newPlan, type Plan } from './plan.ts';
+import type { MissionSet } from './steps/missions.ts';
 import { evolveSheets, NO_SHEETS, type Sheets } from './progress-sheets.ts';
 import { evolveQuizzes, type Quizzes } from './quiz.ts';
-import { evolveWarmUp, NO_WARM_UP, type WarmUp } from './warm-up.ts';
+import { evolveWarmUp, NO_WARM_UP, type WarmUp } from './steps/warm-up.ts';
 import { evolveWorksheets, type Worksheet } from './worksheets.ts';
-import type {
-  ClassEvent,
-  RehearsalStatus,
-  ClassSettings,
-  GradedGuess,
-  Moment,
-  SeatPlace,
-  Student,
-  GroundTruth,
-} from './events.ts';
+import type { ClassEvent, ClassSettings, RehearsalStatus, SeatPlace, Student } from './events.ts';
 import { seatsIn } from './seating.ts';
 
 export const CLASS_DEFAULTS: ClassSettings = { room: ROOM_DEFAULTS, leftovers: 'bots' };
@@ -36,22 +28,6 @@ export interface Enrolled {
   readonly token: string;
   /** Null while the student waits. */
   readonly place: SeatPlace | null;
-}
-
-/** A question to all students during a pause. */
-export interface Ask {
-  readonly rooms: readonly string[];
-  readonly truths: Readonly<Record<string, GroundTruth>>;
-  /** The position at which each room's game was paused. A room is missing if that was not recorded. */
-  readonly moments: Readonly<Record<string, Moment>>;
-  /** The students asked, with their room and seat. An answer counts for that seat, even if the student moves later. */
-  readonly asked: ReadonlyMap<Student, SeatPlace>;
-  readonly guesses: ReadonlyMap<Student, GradedGuess>;
-  /** No more answers are accepted. The games resume for the last orders. */
-  readonly closed: boolean;
-  readonly shown: boolean;
-  /** The question is active. */
-  readonly on: boolean;
 }
 
 export interface Played {
@@ -171,21 +147,9 @@ export const NO_CLASS: ClassState = {
   keepDays: null,
   asks: [],
   discussions: [],
-  plan: FIRST_PLAN,
+  plan: newPlan(FIRST_STEPS),
   sheets: NO_SHEETS,
 };
-
-/** The active question with its number, or null. */
-export function askThatIsOn({ asks }: ClassState): (Ask & { readonly number: number }) | null {
-  const last = asks.at(-1);
-  return last?.on ? { ...last, number: asks.length } : null;
-}
-
-/** Whether this room is paused for a question. */
-export function isStill(state: ClassState, room: string): boolean {
-  const ask = askThatIsOn(state);
-  return ask !== null && !ask.closed && ask.rooms.includes(room);
-}
 
 /** Finds a game of this class by session id. Null if it is unknown or deleted. */
 export function findGame({ played }: ClassState, session: string): Played | null {
@@ -326,41 +290,31 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'kept':
       return { ...state, keepDays: event.days };
     case 'frozen':
-      return { ...state, asks: [...state.asks, askOf(state, event)] };
     case 'guessed':
-      return withAsk(state, event.ask, ({ guesses, asked, truths }) => {
-        const { student, guess } = event;
-        const place = state.students.get(student)?.place ?? null;
-        const truth = truths[place?.room ?? ''];
-        if (place === null || truth === undefined) return {};
-        const grades = event.grades ?? legacyGrades(guess, truth, place.seat);
-        return { guesses: withEntry(guesses, student, { guess, grades }), asked: withEntry(asked, student, place) };
-      });
     case 'closed':
-      return withAsk(state, event.ask, () => ({ closed: true }));
     case 'shown':
-      return withAsk(state, event.ask, () => ({ closed: true, shown: true }));
     case 'thawed':
-      return withAsk(state, event.ask, () => ({ on: false }));
+      return evolvePolls(state, event);
+    case 'stepped':
+      return { ...state, term: { ...state.term, began: state.term.began ?? event.at }, plan: evolvePlan(state, event) };
     case 'planned':
-      return { ...state, plan: { ...state.plan, steps: event.steps } };
-    case 'stepped': {
-      const { step: at, at: since, campaign } = event;
-      const { steps } = state.plan;
-      // Going back to the briefing returns to its last slide.
-      const slide = at < state.plan.at && steps[at]?.kind === 'brief' ? SLIDES.length - 1 : 0;
-      const term = { ...state.term, began: state.term.began ?? since };
-      return {
-        ...state,
-        term,
-        plan: { steps, at, slide, since, round: state.round, held: null, ...(campaign && { campaign }) },
-      };
-    }
     case 'slide-shown':
-      return { ...state, plan: { ...state.plan, slide: event.slide, held: null } };
     case 'wall-held':
-      return { ...state, plan: { ...state.plan, held: event.scene } };
+      return { ...state, plan: evolvePlan(state, event) };
   }
+}
+
+/** The events of several decisions, each of which sees the class as the one before has left it. */
+export function inTurn(
+  state: ClassState,
+  ...decisions: readonly ((state: ClassState) => readonly ClassEvent[])[]
+): readonly ClassEvent[] {
+  let now = state;
+  return decisions.flatMap((decide) => {
+    const events = decide(now);
+    now = events.reduce(evolveClass, now);
+    return events;
+  });
 }
 
 /** Students on the seats of removed armies go back to waiting. */
@@ -382,16 +336,4 @@ function withAssignment(
 ): ClassState {
   const assignments = state.assignments.map((one, i) => (i + 1 === number ? { ...one, ...change } : one));
   return { ...state, assignments };
-}
-
-function askOf({ students }: ClassState, event: Extract<ClassEvent, { type: 'frozen' }>): Ask {
-  const { rooms, truths, moments = {} } = event;
-  const asked = [...students].flatMap(([student, { place }]) =>
-    place !== null && rooms.includes(place.room) ? [[student, place] as const] : [],
-  );
-  return { rooms, truths, moments, asked: new Map(asked), guesses: new Map(), closed: false, shown: false, on: true };
-}
-
-function withAsk(state: ClassState, number: number, change: (ask: Ask) => Partial<Ask>): ClassState {
-  return { ...state, asks: state.asks.map((ask, i) => (i + 1 === number ? { ...ask, ...change(ask) } : ask)) };
 }

@@ -13,7 +13,7 @@ import { meetingMarks } from './meetings.ts';
 import { withEntry } from './persistent-map.ts';
 import { decideQuiz, quizView, type Quiz, type QuizCommand, type QuizView } from './quiz.ts';
 import type { ClassState } from './state.ts';
-import type { Solve } from './warm-up.ts';
+import type { Solve } from './steps/warm-up.ts';
 
 /** How many browsers can have one worksheet open. */
 const MOST_TOKENS = 4;

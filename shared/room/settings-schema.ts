@@ -19,3 +19,16 @@ export function withFirstNight<Settings extends Pick<RoomSettings, 'campaign' | 
 ): Settings {
   return settings.campaign ? { mission: 1, ...settings } : settings;
 }
+
+export const protocolId = v.picklist(OUTLINES.map(({ id }) => id));
+
+const knownProtocol = v.pipe(
+  v.looseObject({ protocol: protocolId }),
+  v.transform((input) => input as unknown as RoomSettings),
+);
+
+/** The settings of whichever protocol they name. */
+export const roomSettings: v.GenericSchema<unknown, RoomSettings> = v.lazy((input) => {
+  const named = (input ?? {}) as Named;
+  return isKnown(named) ? partOf(named, 'settingsSchema') : knownProtocol;
+});

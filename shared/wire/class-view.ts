@@ -1,7 +1,7 @@
 /** A class as its instructor or a student sees it. Like a room's view, it contains only the fields listed here. */
 import type { Person, Task } from '../class/assignments.ts';
 import type { QuizView, TicketView } from '../class/quiz.ts';
-import type { OwnWarmUp, WarmUpView } from '../class/warm-up.ts';
+import type { OwnWarmUp, WarmUpView } from '../class/steps/warm-up.ts';
 import type { WorksheetScore } from '../class/worksheets.ts';
 import type { DeskDiscussion, StudentDiscussion } from '../class/discussion.ts';
 import type { RecordId } from '../class/records.ts';
@@ -11,19 +11,11 @@ import type { LessonForPlayers } from '../lessons/for-players.ts';
 import type { Role } from '../lessons/goals.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Result } from '../lessons/result.ts';
-import type { PlanStep, StepKind, WallScene } from '../class/plan.ts';
+import type { Activity, Agenda } from '../class/plan.ts';
+import type { OldDeskView, OldStudentView } from '../compat/views.ts';
 import type { RuleId } from '../protocols.ts';
 import type { Concept } from '../questions/concepts.ts';
-import type { Seat } from '../game/seats.ts';
-import type {
-  ClassSettings,
-  Guess,
-  GuessGrades,
-  RehearsalStatus,
-  SeatPlace,
-  Student,
-  GroundTruth,
-} from '../class/events.ts';
+import type { ClassSettings, Guess, RehearsalStatus, SeatPlace, Student, GroundTruth } from '../class/events.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {
@@ -182,42 +174,8 @@ export interface Keeping {
   readonly whole: number;
 }
 
-export interface AskView {
-  /** Counted from 1. */
-  readonly ask: number;
-  readonly rooms: readonly string[];
-  /** The question is active. */
-  readonly on: boolean;
-  /** No more answers are accepted. The last orders are given, and then the class sees the answers. */
-  readonly closed: boolean;
-  /** The class sees the answers. */
-  readonly shown: boolean;
-  /** The students asked, with their room and seat. `seat` is null for a student who reads no letters. */
-  readonly asked: readonly { readonly student: Student; readonly room: string; readonly seat: Seat | null }[];
-  readonly guesses: readonly { readonly student: Student; readonly guess: Guess; readonly grades: GuessGrades }[];
-  /** The ground truth at the pause, by room. */
-  readonly truths: Readonly<Record<string, GroundTruth>>;
-}
-
-/** Where the class is in its plan. */
-export interface PlanView {
-  readonly steps: readonly PlanStep[];
-  /** The index of the current step in `steps`. */
-  readonly at: number;
-  /** The briefing's current slide, counted from 0. */
-  readonly slide: number;
-  /** Milliseconds in this step when the view was sent. Null before the first step is taken. */
-  readonly elapsed: number | null;
-  /** The round that is played at this step. */
-  readonly round: number;
-  /** What the wall shows. */
-  readonly scene: WallScene;
-  /** The instructor holds this scene until the next step. */
-  readonly held: boolean;
-}
-
 /** The instructor's view. The instructor hosts every room, and enters each one separately with the same token. */
-export interface DeskView {
+export interface DeskView extends OldDeskView {
   readonly role: 'instructor';
   readonly code: string;
   /** The current meeting, counted from 1. */
@@ -226,7 +184,6 @@ export interface DeskView {
   readonly absent: readonly Pick<StudentOfClass, 'student' | 'name' | 'record' | 'key'>[];
   /** Until the meeting begins: the concepts that the class found hardest last time. */
   readonly revisit: readonly Concept[];
-  readonly round: number;
   readonly locked: boolean;
   /** Missing for a real class. */
   readonly rehearsal?: RehearsalStatus;
@@ -250,10 +207,9 @@ export interface DeskView {
   readonly marking: { readonly gradeBy: MarkKind; readonly changes: number };
   readonly keeping: Keeping;
   readonly warnings: readonly LimitWarning[];
-  readonly asks: readonly AskView[];
   /** Null outside a discussion. The `discussion` request returns the answer and the votes by name. */
   readonly discussion: DeskDiscussion | null;
-  readonly plan: PlanView;
+  readonly agenda: Agenda;
   /** The roster as submitted. Empty if there is none. */
   readonly roster: readonly RosterEntry[];
   /**
@@ -275,40 +231,7 @@ export interface DeskView {
   readonly stalled: boolean;
 }
 
-/** Counts of the answers to a question. */
-export interface Tally {
-  readonly asked: number;
-  readonly answered: number;
-  readonly chosen: number;
-  readonly open: number;
-  /** How many answered "cannot tell". */
-  readonly unsure: { readonly chosen: number; readonly open: number };
-  /** How many named this time as the chosen one. */
-  readonly values: Readonly<Record<string, number>>;
-}
-
-export interface StudentAsk {
-  readonly ask: number;
-  readonly on: boolean;
-  /** The game has resumed, and no more answers are accepted. */
-  readonly closed: boolean;
-  readonly armies: number;
-  /** The seat whose letters this student had read. Null for a student who reads no letters. */
-  readonly seat: Seat | null;
-  /** This student's answer. The student may change it while the question is open. */
-  readonly guess: Guess | null;
-  /** Null until the instructor shows the answers. */
-  readonly outcome: {
-    /** The ground truth of this student's room. */
-    readonly truth: GroundTruth;
-    /** The class's answers. */
-    readonly tally: Tally;
-    /** The grades of `guess`. Null if the student did not answer. */
-    readonly grades: GuessGrades | null;
-  } | null;
-}
-
-export interface StudentView {
+export interface StudentView extends OldStudentView {
   readonly role: 'student';
   readonly code: string;
   /** Missing for a real class. */
@@ -317,9 +240,7 @@ export interface StudentView {
   readonly name: string | null;
   /** The meeting's protocol, left out for Paxos. */
   readonly protocol?: string;
-  readonly round: number;
-  /** The kind of the plan's current step. */
-  readonly step: StepKind;
+  readonly activity: Activity;
   /** The plan has another game after this step. */
   readonly more: boolean;
   /** Null while the student waits. Its room is entered with the same token. */
@@ -340,8 +261,6 @@ export interface StudentView {
   /** Whether the instructor is asking for progress sheets, and how this student has uploaded one. */
   readonly collecting: boolean;
   readonly handedIn: 'named' | 'nameless' | null;
-  /** The last question that this student was asked, as long as it is on or shown. */
-  readonly ask: StudentAsk | null;
   /** Null outside a discussion. */
   readonly discussion: StudentDiscussion | null;
   readonly stalled: boolean;

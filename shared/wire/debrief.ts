@@ -2,7 +2,7 @@
 import type { GroundTruth } from '../class/events.ts';
 import type { GradeCounts } from '../class/guess-grades.ts';
 import type { Seat } from '../game/seats.ts';
-import type { Tally } from './class-view.ts';
+import type { Tally } from '../compat/views.ts';
 
 export interface DebriefCursor {
   readonly session: string;

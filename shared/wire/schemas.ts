@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { isEngineCommand, type Move } from '../game/commands.ts';
-import { isKnown, OUTLINES, partOf, ALL_RULES, type Named } from '../protocols.ts';
+import { ALL_RULES } from '../protocols.ts';
 import { letterId, milliseconds, number, numberOrNone, some, seat } from '../game/schemas.ts';
 import { customLessonIn } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
@@ -14,15 +14,18 @@ import { MAX_ARMIES } from '../game/seats.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';
 import { CODE, plainCode } from '../room/typed-text.ts';
 import type { RoomCommand } from '../room/commands.ts';
-import { SPEEDS, type RoomSettings } from '../room/settings.ts';
+import { protocolId, roomSettings as settings } from '../room/settings-schema.ts';
+import { SPEEDS } from '../room/settings.ts';
 import { ALL_CONCEPTS } from '../questions/concepts.ts';
 import { MOST_SET_QUESTIONS } from '../class/assignments.ts';
 import { REACTIONS } from '../room/campaign.ts';
-import { MOST_MOVES } from '../class/warm-up.ts';
+import { MOST_MOVES } from '../class/steps/warm-up.ts';
 import type { ClassCommand, StudentCommand } from '../class/commands.ts';
 import { MARK_KINDS } from '../class/marks.ts';
 import { STAGES } from '../class/discussion.ts';
-import { MOST_MINUTES, MOST_STEPS, STEP_KINDS, WALL_SCENES, type PlanStep } from '../class/plan.ts';
+import { planSteps } from '../class/steps/table.ts';
+import { oldSteps, roundsCommands } from '../compat/rounds.ts';
+import { WALL_SCENES } from '../compat/views.ts';
 import { SESSIONS_AT_ONCE } from '../class/violations-by-person.ts';
 import type { ClassSettings, Guess, SeatPlace } from '../class/events.ts';
 import { KEEP_DAYS } from '../class/retention-days.ts';
@@ -70,16 +73,6 @@ const gameCommand: v.GenericSchema<unknown, WireCommand> = v.lazy((input) =>
 
 /** The game commands that players, hosts and the red army may send. The clock, the room and the director do not use the wire. */
 export type WireCommand = Move | v.InferOutput<typeof ENGINE_COMMANDS>;
-
-const knownProtocol = v.pipe(
-  v.looseObject({ protocol: v.picklist(OUTLINES.map(({ id }) => id)) }),
-  v.transform((input) => input as unknown as RoomSettings),
-);
-
-const settings: v.GenericSchema<unknown, RoomSettings> = v.lazy((input) => {
-  const named = (input ?? {}) as Named;
-  return isKnown(named) ? partOf(named, 'settingsSchema') : knownProtocol;
-});
 
 const roomCommand: v.GenericSchema<unknown, RoomCommand> = v.variant('type', [
   v.strictObject({
@@ -133,13 +126,6 @@ const rawTitle = v.pipe(
   v.string(),
 );
 
-const planStep: v.GenericSchema<unknown, PlanStep> = v.strictObject({
-  kind: v.picklist(STEP_KINDS),
-  minutes: v.nullable(v.pipe(number, v.maxValue(MOST_MINUTES))),
-  lesson: v.exactOptional(v.nullable(lessonId)),
-});
-const planSteps = v.pipe(v.array(planStep), v.minLength(1), v.maxLength(MOST_STEPS));
-
 /** A list of different items, with at least one. */
 const choiceOf = <Item extends string>(items: readonly Item[]) =>
   v.pipe(
@@ -188,8 +174,6 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('swap'), students: v.strictTuple([student, student]) }),
   v.strictObject({ type: v.picklist(['remove', 'dismiss']), student }),
   v.strictObject({ type: v.literal('close'), room: code }),
-  v.strictObject({ type: v.literal('next-round'), rotate: v.boolean() }),
-  v.strictObject({ type: v.literal('freeze'), rooms: v.pipe(v.array(code), v.minLength(1), v.maxLength(200)) }),
   v.strictObject({ type: v.literal('grade-by'), mark: v.picklist(MARK_KINDS) }),
   v.strictObject({ type: v.literal('keep-lesson'), lesson: soundLesson }),
   v.strictObject({ type: v.literal('drop-lesson'), lesson: lessonId }),
@@ -208,22 +192,17 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
     until: v.nullable(moment),
   }),
   v.strictObject({ type: v.literal('drop-assignment'), assignment: number }),
-  v.strictObject({ type: v.picklist(['show', 'thaw']) }),
+  v.strictObject({ type: v.literal('set-steps'), steps: planSteps, protocol: v.exactOptional(protocolId) }),
+  v.strictObject({ type: v.literal('go'), from: numberOrNone, to: numberOrNone }),
   v.strictObject({
-    type: v.literal('plan'),
-    steps: planSteps,
-    protocol: v.exactOptional(v.picklist(OUTLINES.map(({ id }) => id))),
+    type: v.literal('slide'),
+    slide: numberOrNone,
+    beat: v.exactOptional(v.pipe(numberOrNone, v.maxValue(99))),
   }),
-  v.strictObject({
-    type: v.literal('step'),
-    from: numberOrNone,
-    to: numberOrNone,
-    campaign: v.exactOptional(v.literal(true)),
-  }),
-  v.strictObject({ type: v.literal('slide'), slide: numberOrNone }),
   v.strictObject({ type: v.literal('hold-wall'), scene: v.nullable(v.picklist(WALL_SCENES)) }),
   v.strictObject({ type: v.literal('discuss'), after: numberOrNone }),
   v.strictObject({ type: v.literal('advance-discussion'), discussion: number, stage: v.picklist(STAGES) }),
+  ...roundsCommands(code, protocolId),
   ...SHEET_COMMANDS,
 ]);
 
@@ -293,7 +272,7 @@ export const REQUESTS = {
     /** Generated by the client. A retry with the same token after a lost response returns the same class. */
     token,
     settings: v.exactOptional(classSettings),
-    plan: v.exactOptional(planSteps),
+    plan: v.exactOptional(v.union([planSteps, oldSteps])),
     passphrase: v.exactOptional(secretWords),
     rehearsal: v.exactOptional(v.boolean()),
     /** The server's password, if it requires one. */

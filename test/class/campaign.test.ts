@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { decideClassInternal } from '../../shared/class/decide-internal.ts';
 import { decideClass, newRoomsFor } from '../../shared/class/decide.ts';
-import { placesIn } from '../../shared/class/missions.ts';
+import { placesIn } from '../../shared/class/steps/missions.ts';
 import { quizAtStep } from '../../shared/class/quiz.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS } from '../../shared/class/state.ts';
 

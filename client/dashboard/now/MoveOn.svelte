@@ -3,7 +3,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import { Ticking } from '../../parts/ticking.svelte.ts';
   import { listed } from '../../words/text.ts';
-  import { timeLeft } from '../plan/step-times.ts';
+  import { timeLeft } from '../../class/step-times.ts';
   import { missionAdvice, type RoomProgress } from '../rooms/mission-progress.ts';
   import { classPart } from '../../class/load-parts.ts';
 

@@ -8,7 +8,7 @@
   import Icon from '../../parts/Icon.svelte';
   import { Ticking } from '../../parts/ticking.svelte.ts';
   import NextButton from './NextButton.svelte';
-  import { formatMinutes, startTimes, timeLeft } from './step-times.ts';
+  import { formatMinutes, startTimes, timeLeft } from '../../class/step-times.ts';
   import { STEP_NAMES, stepWords } from './plan-words.ts';
   import WallChoice from './WallChoice.svelte';
   import { OUTLINES, protocolIdOf } from '../../../shared/protocols.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { FEWEST_IN_NEW_ROOM } from '../../../shared/class/missions.ts';
+  import { FEWEST_IN_NEW_ROOM } from '../../../shared/class/steps/missions.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { tabMemory } from '../../browser/storage.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { TicketView } from '../../../shared/class/quiz.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { formatMinutes } from '../plan/step-times.ts';
+  import { formatMinutes } from '../../class/step-times.ts';
   import WallTerms from './WallTerms.svelte';
   import type { Named } from '../../../shared/protocols.ts';
 

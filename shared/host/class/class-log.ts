@@ -38,6 +38,7 @@ const ENDS: ReadonlySet<Asked['type']> = new Set([
   'score',
   'mark',
   'reveal',
+  'upgrade',
   'erase',
   'legacy-graded',
 ] as const);

@@ -2,9 +2,11 @@
 import { decideClassInternal } from '../../class/decide-internal.ts';
 import { isAnswerSecret } from '../../class/discussion.ts';
 import type { Student } from '../../class/events.ts';
-import { decideNextMission, isOnMissions } from '../../class/missions.ts';
-import { isAfterPlay } from '../../class/plan.ts';
-import { isStill, type ClassState } from '../../class/state.ts';
+import { decideNextMission, isOnMissions } from '../../class/steps/missions.ts';
+import { isPaused } from '../../class/plan.ts';
+import type { ClassState } from '../../class/state.ts';
+import { isStill } from '../../compat/poll.ts';
+import { isAfterPlay } from '../../compat/rounds.ts';
 import type { Room } from '../room/room.ts';
 import type { ClassLog } from './class-log.ts';
 import type { ClassNames } from './class-names.ts';
@@ -159,8 +161,8 @@ export class ClassRooms {
     }
     room.classControl.reconcileMembers(wanted.map((one) => ({ ...one, name: this.#names.of(one.student) })));
     this.#noteMembers(room, wanted);
-    // A question freezes time as soon as it is decided, and until its end is durable.
-    if (isStill(state, code) || isStill(decided, code)) room.classControl.freeze();
+    // Time stops as soon as that is decided, and goes on only once that is durable.
+    if ([state, decided].some((one) => isPaused(one.plan) || isStill(one, code))) room.classControl.freeze();
     else room.classControl.thaw();
     room.classControl.withhold(isQuestionOpen(state) || isQuestionOpen(decided));
     await this.#followQuestion(room, state);
@@ -189,7 +191,7 @@ export class ClassRooms {
       classControl.settle(settingsFor(decided, code));
       return;
     }
-    if (!isOnMissions(state) || !room.missions.isReady) return;
+    if (!isOnMissions(state) || isPaused(state.plan) || isPaused(decided.plan) || !room.missions.isReady) return;
     const after = classControl.session;
     const set = state.missions.get(code);
     if (set?.after === after) {
@@ -218,7 +220,7 @@ export class ClassRooms {
     const { steps, at, since } = plan;
     const kind = steps[at]?.kind;
     const last = played.findLast((one) => one.room === room.code);
-    if (since === null || plan.round !== round) return;
+    if (since === null || plan.round !== round || plan.idle || isPaused(plan)) return;
     if (kind === 'play' && last?.round !== round) await room.classControl.begin(`round-${round}`);
     if (isAfterPlay(kind) && (last?.at ?? since) < since) room.classControl.callDawn(LAST_ORDERS);
   }

@@ -4,15 +4,19 @@ import { deskDiscussion, isAnswerSecret, studentDiscussion } from '../../class/d
 import type { Student } from '../../class/events.ts';
 import { conceptsToRevisit, meetingMarks } from '../../class/meetings.ts';
 import { memo } from '../../class/memo.ts';
-import { isPlayStep, sceneOf } from '../../class/plan.ts';
+import { gamesOf } from '../../class/decide-plan.ts';
+import { HELD_SCENES, type Activity, type Agenda, type Plan } from '../../class/plan.ts';
+import { rulesOf } from '../../class/steps/table.ts';
+import { upgradedPlan, upgradedSteps } from '../../compat/stored-plans.ts';
+import { oldDeskView, oldStudentView } from '../../compat/views.ts';
 import { handedIn } from '../../class/progress-sheets.ts';
 import { placesOf } from '../../class/seating.ts';
-import type { Ask, ClassState } from '../../class/state.ts';
-import type { AskView, DeskView, PlanView, StudentAsk, StudentView, Tally } from '../../wire/class-view.ts';
+import type { ClassState } from '../../class/state.ts';
+import type { DeskView, StudentView } from '../../wire/class-view.ts';
 import { askingIn } from '../../class/departures.ts';
 import { recordsIn } from '../../class/records.ts';
 import { quizAtStep, quizView, ticketHolder, ticketView } from '../../class/quiz.ts';
-import { ownWarmUp, warmUpView } from '../../class/warm-up.ts';
+import { ownWarmUp, warmUpView } from '../../class/steps/warm-up.ts';
 import { assignmentViews, openHomework } from './assignment-views.ts';
 import type { ClassNames } from './class-names.ts';
 import type { ClassPresence } from './class-presence.ts';
@@ -33,10 +37,10 @@ interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stall
 const PLAYED = memo<DeskView['played']>();
 const REVISIT = memo<DeskView['revisit']>();
 const OWN_MARKS = memo<StudentView['marks']>();
-const TALLIES = memo<Tally>();
 
 export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   const { code, state, unreadable, names, presence, claims, keeping, stalled } = classroom;
+  const elapsed = state.plan.since === null ? null : Math.max(0, classroom.now() - state.plan.since);
   const unlisted = names.roster.length === 0 ? 0 : recordsIn(names.register).length - names.roster.length;
   return {
     role: 'instructor',
@@ -47,7 +51,6 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
       state.plan.since === null
         ? REVISIT([workIn(state.portfolio, { meeting: state.meeting - 1 })], () => conceptsToRevisit(state))
         : [],
-    round: state.round,
     locked: state.locked,
     ...(state.rehearsal && { rehearsal: state.rehearsal }),
     settings: state.settings,
@@ -73,18 +76,9 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     marking: { gradeBy: state.marking.gradeBy, changes: state.marking.changes },
     keeping,
     warnings: classroom.warnings,
-    asks: state.asks.map((ask, i): AskView => ({
-      ask: i + 1,
-      rooms: ask.rooms,
-      on: ask.on,
-      closed: ask.closed,
-      shown: ask.shown,
-      asked: [...ask.asked].map(([student, { room, seat }]) => ({ student, room, seat })),
-      guesses: [...ask.guesses].map(([student, { guess, grades }]) => ({ student, guess, grades })),
-      truths: ask.truths,
-    })),
     discussion: deskDiscussion(state),
-    plan: planView(state, classroom.now()),
+    agenda: agendaOf(state, elapsed),
+    ...oldDeskView(state, elapsed),
     roster: names.roster,
     records: { changes: names.changes, requests: askingIn(state).size, unlisted },
     linksOnly: state.linksOnly,
@@ -95,19 +89,22 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
   };
 }
 
-function planView(state: ClassState, now: number): PlanView {
-  const { steps, at, slide, since, round, held } = state.plan;
-  const elapsed = since === null ? null : Math.max(0, now - since);
-  return {
-    steps,
-    at,
-    slide,
-    elapsed,
-    round,
-    // Other scenes show games, which could give the answer away.
-    scene: isAnswerSecret(state) ? 'discuss' : sceneOf(state.plan, state.asks.at(-1) ?? null),
-    held: held !== null,
-  };
+function agendaOf(state: ClassState, elapsed: number | null): Agenda {
+  const plan = upgradedPlan(state.plan);
+  const { steps, at, slide, beat, previous } = plan;
+  const held = HELD_SCENES.find((scene) => scene === plan.held) ?? null;
+  return { steps, at, slide, beat, elapsed, held, games: gamesOf(plan), previous: previous && upgradedSteps(previous) };
+}
+
+const ACTIVITY = memo<Activity>();
+
+function activityOf(stored: Plan): Activity {
+  return ACTIVITY([stored], () => {
+    const plan = upgradedPlan(stored);
+    const step = plan.steps[plan.at];
+    const slide = step && rulesOf(step).slideText?.(step, plan.slide);
+    return { kind: step?.kind ?? 'arrive', games: gamesOf(plan), ...(slide !== undefined && { slide }) };
+  });
 }
 
 /** Null if the student is no longer in the class. */
@@ -134,9 +131,9 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     student,
     name: names.of(student),
     ...protocolField(state.settings.room),
-    round: state.round,
-    step: state.plan.steps[state.plan.at]?.kind ?? 'arrive',
-    more: state.plan.steps.slice(state.plan.at + 1).some(({ kind }) => isPlayStep(kind)),
+    activity: activityOf(state.plan),
+    ...oldStudentView(state, student),
+    more: state.plan.steps.slice(state.plan.at + 1).some((step) => rulesOf(step).games !== undefined),
     place,
     roomNumber: place === null ? null : rooms.indexOf(place.room) + 1,
     waiting,
@@ -150,43 +147,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
     })),
     collecting: state.sheets.collecting,
     handedIn: handedIn(state.sheets, code, enrolled.token),
-    ask: askOf(state, student),
     discussion: studentDiscussion(state, student),
     stalled,
-  };
-}
-
-/** The last question, if this student was asked. */
-function askOf({ asks, students, settings }: ClassState, student: Student): StudentAsk | null {
-  const ask = asks.at(-1);
-  const place = ask?.asked.get(student) ?? students.get(student)?.place ?? null;
-  const truth = place === null ? undefined : ask?.truths[place.room];
-  if (ask === undefined || place === null || truth === undefined || !(ask.on || ask.shown)) return null;
-  const { guess = null, grades = null } = ask.guesses.get(student) ?? {};
-  return {
-    ask: asks.length,
-    on: ask.on,
-    closed: ask.closed,
-    armies: settings.room.armies,
-    seat: place.seat,
-    guess,
-    outcome: ask.shown ? { truth, tally: TALLIES([ask], () => tallyOf(ask)), grades } : null,
-  };
-}
-
-export function tallyOf({ guesses, asked }: Pick<Ask, 'guesses' | 'asked'>): Tally {
-  const all = [...guesses.values()].map(({ guess }) => guess);
-  const values: Record<string, number> = {};
-  for (const { value } of all) if (value !== null) values[value] = (values[value] ?? 0) + 1;
-  return {
-    asked: asked.size,
-    answered: all.length,
-    chosen: all.filter(({ chosen }) => chosen === true).length,
-    open: all.filter(({ open }) => open === true).length,
-    unsure: {
-      chosen: all.filter(({ chosen }) => chosen === null).length,
-      open: all.filter(({ open }) => open === null).length,
-    },
-    values,
   };
 }

@@ -2,7 +2,7 @@
 import { classStream, rosterStream } from '../base/stream-names.ts';
 import type { InternalClassCommand } from '../../class/commands.ts';
 import type { ClassSettings } from '../../class/events.ts';
-import type { PlanStep } from '../../class/plan.ts';
+import type { StoredStep } from '../../class/plan.ts';
 import { CLASS_DEFAULTS } from '../../class/state.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import { IdempotentRequests } from '../base/idempotent-requests.ts';
@@ -36,7 +36,7 @@ export class Classes extends Registry<Classroom> {
     link: string,
     passphrase: () => Promise<string>,
     settings: ClassSettings = CLASS_DEFAULTS,
-    plan?: readonly PlanStep[],
+    plan?: readonly StoredStep[],
     rehearsal?: boolean,
   ): Promise<Classroom | Refused> {
     const opened = await this.#opened.once(link, async () =>

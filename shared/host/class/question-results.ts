@@ -2,7 +2,7 @@
 import { countGrades } from '../../class/guess-grades.ts';
 import type { ClassState } from '../../class/state.ts';
 import type { DebriefAsk } from '../../wire/debrief.ts';
-import { tallyOf } from './class-views.ts';
+import { tallyOf } from '../../compat/views.ts';
 
 /** `all` includes results that the class was not shown. Questions that nobody answered are left out. */
 export function questionResults({ asks }: ClassState, session: string, all: boolean): readonly DebriefAsk[] {

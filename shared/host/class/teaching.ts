@@ -3,8 +3,12 @@ import type { ClassCommand } from '../../class/commands.ts';
 import { decideClass, newRoomsFor } from '../../class/decide.ts';
 import { wantsSubject, type Subject } from '../../class/discussion.ts';
 import type { ClassEvent, Moment, GroundTruth } from '../../class/events.ts';
-import { endsGames } from '../../class/plan.ts';
-import { askThatIsOn, type ClassState } from '../../class/state.ts';
+import { effectOf } from '../../class/decide-plan.ts';
+import { isPaused, stepId } from '../../class/plan.ts';
+import type { ClassState } from '../../class/state.ts';
+import { askThatIsOn } from '../../compat/poll.ts';
+import { oldStepEndsGames } from '../../compat/rounds.ts';
+import { needsUpgrade } from '../../compat/stored-plans.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Room } from '../room/room.ts';
 import type { Answer } from '../base/stream-writer.ts';
@@ -53,6 +57,7 @@ export class Teaching {
     const own = `instructor:${id}`;
     const payer = payerOf(command, PAYER);
     if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
+    if (needsUpgrade(this.#log.decided, command)) this.#log.runInternal({ type: 'upgrade' });
     const endsMeeting = command.type === 'next-meeting' && command.from === this.#log.decided.meeting;
     const unstored = endsMeeting ? await this.#windUp() : null;
     if (unstored !== null) {
@@ -64,7 +69,7 @@ export class Teaching {
     // Other commands may have run during the await.
     if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
     this.#term.callRoll();
-    if (endsMeeting || (command.type === 'step' && endsGames(this.#log.decided.plan, command.from, command.to))) {
+    if (endsMeeting || endsGames(this.#log.decided, command, rooms)) {
       for (const room of rooms) room.classControl.end();
     }
     // Decides once in advance, so that a refused command creates no room.
@@ -92,7 +97,7 @@ export class Teaching {
     this.#log.run(own, null, decide, answer);
     this.#log.writer.pay(payer, this.#log.gathered - gathered);
     if (endsMeeting) this.#term.callRoll();
-    const hasMovedOn = endsMeeting || this.#log.decided.plan.at !== before.plan.at;
+    const hasMovedOn = endsMeeting || stepId(this.#log.decided.plan) !== stepId(before.plan);
     if (hasMovedOn || this.#log.decided.discussions.length > before.discussions.length) this.#presence.presenter.stop();
     // The room changes below go into the same commit as the class's decision. A crash cannot separate them.
     const { settings } = this.#log.decided;
@@ -114,7 +119,7 @@ export class Teaching {
 
   /** A question covers every phone, so nobody could give last orders. Running games end at once, and can be discussed too. */
   async #subject(rooms: readonly Room[]): Promise<Subject> {
-    await endGames(rooms);
+    if (!isPaused(this.#log.decided.plan)) await endGames(rooms);
     // The moves that the referee stopped are known from the marks.
     await this.#marker.catchUp(({ assignment }) => assignment === undefined);
     return nextSubject(this.#deps, this.#log.decided);
@@ -125,6 +130,13 @@ export class Teaching {
     await endGames(await this.#rooms.all());
     return this.#term.storeMarks();
   }
+}
+
+function endsGames({ plan }: ClassState, command: ClassCommand, rooms: readonly Room[]): boolean {
+  if (command.type === 'step') return oldStepEndsGames(plan, command);
+  const isPlaying = rooms.some(({ playing }) => playing);
+  const effect = command.type === 'go' ? effectOf(plan, command, isPlaying) : null;
+  return effect === 'start' || effect === 'end';
 }
 
 /** Resolves once the games' ends are durable. */
@@ -173,6 +185,9 @@ function withoutBarred(
   };
   if (!decision.events.some(barred)) return decision;
   const rest = decision.events.filter((event) => !barred(event));
-  const some = command.type === 'step' || (command.type === 'seat' && rest.some(({ type }) => type === 'placed'));
+  const some =
+    command.type === 'go' ||
+    command.type === 'step' ||
+    (command.type === 'seat' && rest.some(({ type }) => type === 'placed'));
   return some ? { ok: true, events: rest } : { ok: false, code: 'seen-too-much' };
 }

@@ -2,7 +2,7 @@
 import type { Moment, GroundTruth } from '../../class/events.ts';
 import { reconcileMembers, type DesiredMember } from '../../room/reconcile-members.ts';
 import { campaignSettings } from '../../room/campaign.ts';
-import type { MissionSet } from '../../class/missions.ts';
+import type { MissionSet } from '../../class/steps/missions.ts';
 import type { RoomCommand } from '../../room/commands.ts';
 import type { Member } from '../../room/events.ts';
 import type { RoomSettings } from '../../room/settings.ts';

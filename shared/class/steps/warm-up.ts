@@ -1,10 +1,14 @@
 /** The warm-up: every student solves the meeting's puzzle alone, and the instructor shows the shortest solution. */
-import { protocolIdOf } from '../protocols.ts';
-import { solvableOf, solves, type PuzzleId } from '../puzzles/puzzles.ts';
-import type { ClassDecision } from './decision.ts';
-import type { ClassEvent, Student } from './events.ts';
-import { withEntry } from './persistent-map.ts';
-import type { ClassState } from './state.ts';
+import { protocolIdOf } from '../../protocols.ts';
+import { solvableOf, solves, type PuzzleId } from '../../puzzles/puzzles.ts';
+import type { ClassDecision } from '../decision.ts';
+import type { ClassEvent, Student } from '../events.ts';
+import { withEntry } from '../persistent-map.ts';
+import { stepId } from '../plan.ts';
+import type { ClassState } from '../state.ts';
+import { stepSchema, type StepBase, type StepRules } from './step-rules.ts';
+
+export const warmUp: StepRules<StepBase<'warm-up'>> = { schema: stepSchema('warm-up', {}), leave: closeWarmUp };
 
 export const MOST_MOVES = 200;
 
@@ -55,16 +59,19 @@ export function decideWarmUp(state: ClassState, { puzzle, moves }: Solve, studen
   return { ok: true, events: [{ type: 'warmed-up', student, moves }, participation(state, [student], true)] };
 }
 
-export function decideShowSolution({ warmUp }: ClassState, { on }: ShowSolution): ClassDecision {
-  if (on === (warmUp.shown !== null)) return { ok: true, events: [] };
-  const [shortest] = [...warmUp.solutions].toSorted(([, a], [, b]) => a.length - b.length);
+export function decideShowSolution({ warmUp: { solutions, shown } }: ClassState, { on }: ShowSolution): ClassDecision {
+  if (on === (shown !== null)) return { ok: true, events: [] };
+  const [shortest] = [...solutions].toSorted(([, a], [, b]) => a.length - b.length);
   if (shortest === undefined) return { ok: false, code: 'not-solved' };
   return { ok: true, events: [{ type: 'solution-shown', student: on ? shortest[0] : null }] };
 }
 
-/** When the class leaves the step, the warm-up counts for everyone present. One that nobody solved was skipped. */
-export function closeWarmUp(state: ClassState): readonly ClassEvent[] {
-  const counts = isOn(state) && state.warmUp.solutions.size > 0;
+/**
+ * When the class first moves on, the warm-up counts for everyone present. One that nobody solved was skipped. Passing
+ * through it again must not count against those who came later.
+ */
+function closeWarmUp(state: ClassState): readonly ClassEvent[] {
+  const counts = state.warmUp.solutions.size > 0 && !state.plan.finished.includes(stepId(state.plan));
   return counts ? [participation(state, [...state.students.keys()], false)] : [];
 }
 

@@ -1,5 +1,5 @@
 /** Start times and remaining time for the plan's steps. */
-import type { PlanView } from '../../../shared/wire/class-view.ts';
+import type { PlanView } from '../../shared/wire/class-view.ts';
 
 const MINUTE_MS = 60_000;
 

@@ -1,13 +1,27 @@
-/** A class's missions: which one each room is seated for, and how seats change from one to the next. */
-import { FEWEST_WITH_RED, nightOf } from '../room/campaign.ts';
-import { rotatedSeat } from '../room/missions.ts';
-import type { ClassEvent, SeatPlace, Student } from './events.ts';
-import type { ClassState } from './state.ts';
-import { outlineOf } from '../protocols.ts';
-import { COMPANY, isSeatedByCompany, seatCompany } from './seating.ts';
-import { isProposer, type Seat } from '../game/seats.ts';
-import { placeAfter } from '../room/seating.ts';
-import type { RoomSettings } from '../room/settings.ts';
+/** The missions: each room plays a campaign at its own pace. This decides which night a room is seated for, and how seats change. */
+import { FEWEST_WITH_RED, nightOf } from '../../room/campaign.ts';
+import { rotatedSeat } from '../../room/missions.ts';
+import type { ClassEvent, SeatPlace, Student } from '../events.ts';
+import type { ClassState } from '../state.ts';
+import { outlineOf } from '../../protocols.ts';
+import { COMPANY, isSeatedByCompany, seatCompany } from '../seating.ts';
+import { isProposer, type Seat } from '../../game/seats.ts';
+import { placeAfter } from '../../room/seating.ts';
+import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
+import { gamesAt, isPaused } from '../plan.ts';
+import { stepSchema, type StepBase, type StepRules } from './step-rules.ts';
+
+export const missions: StepRules<StepBase<'missions'>> = {
+  schema: stepSchema('missions', {}),
+  // Each room rotates its own seats, and takes in latecomers, as its next night starts.
+  games: { prepare: withoutLesson, seats: needsRooms },
+};
+
+/** An earlier step's lesson may have had another number of armies. */
+function withoutLesson({ settings }: ClassState): readonly ClassEvent[] {
+  if (settings.room.lesson === undefined) return [];
+  return [{ type: 'settled', settings: { ...settings, room: defaultSettings(settings.room) } }];
+}
 
 /** The room is seated for this mission. It starts the mission as long as its last game is still `after`. */
 export interface MissionSet {
@@ -35,11 +49,11 @@ export const FEWEST_IN_NEW_ROOM = 3;
 const MOST_EXTRA = 2;
 
 export function isOnMissions({ plan }: ClassState): boolean {
-  return plan.steps[plan.at]?.kind === 'missions';
+  return plan.steps[gamesAt(plan)]?.kind === 'missions';
 }
 
 /** Whether the students who wait for a seat at the start of missions get rooms of their own. */
-export function needsRooms(state: ClassState): boolean {
+function needsRooms(state: ClassState): boolean {
   return state.rooms.length === 0 || waitingIn(state).length - freeSeatCount(state) >= FEWEST_IN_NEW_ROOM;
 }
 
@@ -55,7 +69,7 @@ export function latecomerPlace(state: ClassState): SeatPlace | null {
 
 export function decideNextMission(state: ClassState, { room, after, present }: NextMission): readonly ClassEvent[] {
   const last = state.missions.get(room);
-  if (!isOnMissions(state) || !state.rooms.includes(room) || last?.after === after) return [];
+  if (!isOnMissions(state) || isPaused(state.plan) || !state.rooms.includes(room) || last?.after === after) return [];
   const { campaign } = state.plan;
   // A room that changes between the ladder and the campaign starts from the first mission.
   const number = last !== undefined && last.campaign === campaign ? last.number + 1 : 1;

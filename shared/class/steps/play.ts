@@ -1,0 +1,64 @@
+/** Everyone plays one game: a lesson, or a free game with the given settings. */
+import * as v from 'valibot';
+import { lessonWith } from '../../lessons/built-in.ts';
+import { lessonId } from '../../lessons/schema.ts';
+import { settingsOf } from '../../lessons/settings-of.ts';
+import { protocolIdOf } from '../../protocols.ts';
+import { roomSettings } from '../../room/settings-schema.ts';
+import { defaultSettings, type RoomSettings } from '../../room/settings.ts';
+import { move, newRound } from '../decide-seats.ts';
+import { eventsOf } from '../decision.ts';
+import type { ClassEvent } from '../events.ts';
+import { inTurn, type ClassState } from '../state.ts';
+import { returnOfDrafted } from './missions.ts';
+import { stepSchema, type StepBase, type StepRules } from './step-rules.ts';
+
+/** With neither field, the rooms keep their settings. */
+export interface PlayStep extends StepBase<'play'> {
+  /** The id of the class's own or a built-in lesson. Null: a guided game without a story. */
+  readonly lesson?: string | null;
+  readonly settings?: RoomSettings;
+}
+
+export const play: StepRules<PlayStep> = {
+  schema: stepSchema('play', {
+    lesson: v.exactOptional(v.nullable(lessonId)),
+    settings: v.exactOptional(roomSettings),
+  }),
+  games: {
+    prepare: (state, step) =>
+      inTurn(
+        state,
+        undraft,
+        (now) => newRound(now, true),
+        (now) => settleFor(now, step),
+      ),
+    seats: () => true,
+  },
+};
+
+/** Gives a place back to the students who still command the red army because the missions ended on its night. */
+export function undraft(state: ClassState): readonly ClassEvent[] {
+  return state.rooms.flatMap((room) => {
+    const back = returnOfDrafted(state, room);
+    return back === null ? [] : eventsOf(move(state, back.student, back.place));
+  });
+}
+
+/** Gives the rooms the step's settings, unless they have them already or those belong to another protocol. */
+export function settleFor(state: ClassState, step: PlayStep): readonly ClassEvent[] {
+  const room = step.settings ?? lessonSettings(state, step.lesson);
+  const fits = room !== null && protocolIdOf(room) === protocolIdOf(state.settings.room);
+  return fits ? [{ type: 'settled', settings: { ...state.settings, room } }] : [];
+}
+
+function lessonSettings({ lessons, settings: { room } }: ClassState, id: PlayStep['lesson']): RoomSettings | null {
+  if (id === null) {
+    const isGuided = room.lesson === undefined && room.level === 'guided';
+    return isGuided ? null : { ...defaultSettings(room), armies: room.armies, level: 'guided' };
+  }
+  if (id === undefined || room.lesson?.id === id) return null;
+  const own = lessons.get(id);
+  const lesson = own ?? lessonWith(id);
+  return lesson && settingsOf(lesson, own !== undefined);
+}

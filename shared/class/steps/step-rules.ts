@@ -1,0 +1,54 @@
+/** What every step has, and what a kind of step tells the class about itself. */
+import * as v from 'valibot';
+import { number } from '../../game/schemas.ts';
+import type { ClassEvent } from '../events.ts';
+import { PLAN_LIMITS } from '../plan.ts';
+import type { ClassState } from '../state.ts';
+
+export interface StepBase<Kind extends string> {
+  readonly kind: Kind;
+  /** Null: no time limit. */
+  readonly minutes: number | null;
+  readonly id?: string;
+  /** These replace the built-in name and notes. */
+  readonly title?: string;
+  readonly notes?: string;
+}
+
+export interface StepRules<Step> {
+  readonly schema: v.GenericSchema<unknown, Step>;
+  /** How many slides the step has. */
+  slides?(step: Step): number;
+  /** The instructor's own slide that students see. */
+  slideText?(step: Step, slide: number): string | undefined;
+  /** Present if the rooms play during the step. */
+  readonly games?: {
+    /** Gets the rooms ready. No game is running. */
+    prepare(state: ClassState, step: Step): readonly ClassEvent[];
+    /** Whether the waiting students are then seated. */
+    seats(state: ClassState): boolean;
+  };
+  /** The class is at the step: it has arrived, or come back, or the step has been edited. */
+  enter?(state: ClassState, step: Step): readonly ClassEvent[];
+  /** The class is about to leave the step, in either direction. */
+  leave?(state: ClassState): readonly ClassEvent[];
+  /** The step in the next meeting's plan, or null to leave it out. By default it is repeated. */
+  repeat?(step: Step): Step | null;
+}
+
+export const notesText = v.pipe(v.string(), v.maxLength(PLAN_LIMITS.notes));
+
+/** The schema of a kind of step that has these fields of its own. */
+export function stepSchema<const Kind extends string, const Fields extends v.ObjectEntries>(
+  kind: Kind,
+  fields: Fields,
+) {
+  return v.strictObject({
+    kind: v.literal(kind),
+    minutes: v.nullable(v.pipe(number, v.maxValue(PLAN_LIMITS.minutes))),
+    id: v.exactOptional(v.pipe(v.string(), v.regex(/^[\w-]{1,40}$/))),
+    title: v.exactOptional(v.pipe(v.string(), v.maxLength(PLAN_LIMITS.title))),
+    notes: v.exactOptional(notesText),
+    ...fields,
+  });
+}

@@ -1,0 +1,159 @@
+/** The poll of older clients: the games stop, every student guesses what has been chosen, and the class then sees the truth. */
+import { done, refuse, type ClassDecision, type DecisionContext } from '../class/decision.ts';
+import type { GradedGuess, GroundTruth, Guess, GuessGrades, Moment, SeatPlace, Student } from '../class/events.ts';
+import { legacyGrades } from '../class/legacy-grades.ts';
+import { withEntry } from '../class/persistent-map.ts';
+import type { ClassState } from '../class/state.ts';
+import { partOf } from '../protocols.ts';
+
+/** A question to all students during a pause. */
+export interface Ask {
+  readonly rooms: readonly string[];
+  readonly truths: Readonly<Record<string, GroundTruth>>;
+  /** The position at which each room's game was paused. A room is missing if that was not recorded. */
+  readonly moments: Readonly<Record<string, Moment>>;
+  /** The students asked, with their room and seat. An answer counts for that seat, even if the student moves later. */
+  readonly asked: ReadonlyMap<Student, SeatPlace>;
+  readonly guesses: ReadonlyMap<Student, GradedGuess>;
+  /** No more answers are accepted. The games resume for the last orders. */
+  readonly closed: boolean;
+  readonly shown: boolean;
+  /** The question is active. */
+  readonly on: boolean;
+}
+
+export type PollEvent =
+  /** These rooms are paused, and everyone in them is asked. Asks are counted from 1. */
+  | {
+      readonly type: 'frozen';
+      readonly ask: number;
+      readonly rooms: readonly string[];
+      /** By room. */
+      readonly truths: Readonly<Record<string, GroundTruth>>;
+      /** The position at which each game was paused, by room. Missing in older logs. */
+      readonly moments?: Readonly<Record<string, Moment>>;
+    }
+  | {
+      readonly type: 'guessed';
+      readonly ask: number;
+      readonly student: Student;
+      readonly guess: Guess;
+      /** Missing in older logs, where `legacyGrades` supplies them. */
+      readonly grades?: GuessGrades;
+    }
+  /** No more answers are accepted. The ground truth is shown once these games are over. */
+  | { readonly type: 'closed'; readonly ask: number }
+  /** The class sees the answers and the ground truth. */
+  | { readonly type: 'shown'; readonly ask: number }
+  | { readonly type: 'thawed'; readonly ask: number };
+
+/** The active question with its number, or null. */
+export function askThatIsOn({ asks }: ClassState): (Ask & { readonly number: number }) | null {
+  const last = asks.at(-1);
+  return last?.on ? { ...last, number: asks.length } : null;
+}
+
+/** Whether this room is paused for a question. */
+export function isStill(state: ClassState, room: string): boolean {
+  const ask = askThatIsOn(state);
+  return ask !== null && !ask.closed && ask.rooms.includes(room);
+}
+
+/** Shows the ground truth if the games are over. Otherwise closes the question, so the last orders can be given. */
+export function show(state: ClassState, { playing }: DecisionContext): ClassDecision {
+  const ask = askThatIsOn(state);
+  if (ask === null) return refuse('not-frozen');
+  if (ask.rooms.every((room) => !playing.has(room))) return done({ type: 'shown', ask: ask.number });
+  return done(...(ask.closed ? [] : [{ type: 'closed', ask: ask.number } as const]));
+}
+
+/** Ends the question. If it was still open, the plan returns to the play step before it. */
+export function thaw(state: ClassState, { now }: DecisionContext): ClassDecision {
+  const ask = askThatIsOn(state);
+  if (ask === null) return refuse('not-frozen');
+  const { steps, at } = state.plan;
+  const isBack = !ask.closed && !ask.shown && steps[at]?.kind === 'ask' && steps[at - 1]?.kind === 'play';
+  return done(
+    { type: 'thawed', ask: ask.number },
+    ...(isBack ? [{ type: 'stepped', step: at - 1, at: now } as const] : []),
+  );
+}
+
+export function freeze(
+  state: ClassState,
+  rooms: readonly string[],
+  { truths, moments }: DecisionContext,
+): ClassDecision {
+  if (askThatIsOn(state)) return refuse('frozen');
+  if (partOf(state.settings.room, 'teaching').pause === undefined) return refuse('not-offered');
+  if (rooms.some((room) => !state.rooms.includes(room))) return refuse('not-in-class');
+  const asked = [...new Set(rooms)].flatMap((room) => {
+    const truth = truths[room]?.();
+    return truth === undefined ? [] : [[room, truth] as const];
+  });
+  if (asked.length === 0) return refuse('nothing-runs');
+  return done({
+    type: 'frozen',
+    ask: state.asks.length + 1,
+    rooms: asked.map(([room]) => room),
+    truths: Object.fromEntries(asked),
+    moments: Object.fromEntries(
+      asked.flatMap(([room]) => {
+        const moment = moments[room];
+        return moment === undefined ? [] : [[room, moment] as const];
+      }),
+    ),
+  });
+}
+
+export function decideGuess(state: ClassState, guess: Guess, by: Student): ClassDecision {
+  const ask = askThatIsOn(state);
+  // Once time goes on, more can be known than was asked for.
+  if (ask === null || ask.closed) return refuse('not-frozen');
+  const place = state.students.get(by)?.place ?? null;
+  const truth = ask.truths[place?.room ?? ''];
+  const { pause } = partOf(state.settings.room, 'teaching');
+  if (place === null || truth === undefined || pause === undefined) return refuse('not-asked');
+  if (JSON.stringify(ask.guesses.get(by)?.guess) === JSON.stringify(guess)) return done();
+  return done({
+    type: 'guessed',
+    ask: ask.number,
+    student: by,
+    guess,
+    grades: pause.gradeGuess(guess, truth, place.seat),
+  });
+}
+
+export function evolvePolls(state: ClassState, event: PollEvent): ClassState {
+  switch (event.type) {
+    case 'frozen':
+      return { ...state, asks: [...state.asks, askOf(state, event)] };
+    case 'guessed':
+      return withAsk(state, event.ask, ({ guesses, asked, truths }) => {
+        const { student, guess } = event;
+        const place = state.students.get(student)?.place ?? null;
+        const truth = truths[place?.room ?? ''];
+        if (place === null || truth === undefined) return {};
+        const grades = event.grades ?? legacyGrades(guess, truth, place.seat);
+        return { guesses: withEntry(guesses, student, { guess, grades }), asked: withEntry(asked, student, place) };
+      });
+    case 'closed':
+      return withAsk(state, event.ask, () => ({ closed: true }));
+    case 'shown':
+      return withAsk(state, event.ask, () => ({ closed: true, shown: true }));
+    case 'thawed':
+      return withAsk(state, event.ask, () => ({ on: false }));
+  }
+}
+
+function askOf({ students }: ClassState, event: Extract<PollEvent, { type: 'frozen' }>): Ask {
+  const { rooms, truths, moments = {} } = event;
+  const asked = [...students].flatMap(([student, { place }]) =>
+    place !== null && rooms.includes(place.room) ? [[student, place] as const] : [],
+  );
+  return { rooms, truths, moments, asked: new Map(asked), guesses: new Map(), closed: false, shown: false, on: true };
+}
+
+function withAsk(state: ClassState, number: number, change: (ask: Ask) => Partial<Ask>): ClassState {
+  return { ...state, asks: state.asks.map((ask, i) => (i + 1 === number ? { ...ask, ...change(ask) } : ask)) };
+}

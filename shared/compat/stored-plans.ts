@@ -1,0 +1,76 @@
+/**
+ * The plans of earlier releases, which ran a class in rounds: seat everyone, play, poll, debrief. Such a plan stays as it
+ * is stored for as long as older clients run it. Today's pages see it upgraded, and their first command stores the upgrade.
+ */
+import type { ClassCommand } from '../class/commands.ts';
+import type { ClassEvent } from '../class/events.ts';
+import { memo } from '../class/memo.ts';
+import { minutesOf, PLANS, stepId, type Agenda, type Plan, type StoredStep } from '../class/plan.ts';
+import type { ClassState } from '../class/state.ts';
+import type { StepBase } from '../class/steps/step-rules.ts';
+
+export type RetiredStep = StepBase<'sit' | 'ask' | 'look-back'>;
+
+/** The plan of a class that has set none. Stored logs and programs refer to these steps by index, so they never change. */
+export const FIRST_STEPS: readonly StoredStep[] = [
+  { kind: 'arrive', minutes: 4 },
+  { kind: 'sit', minutes: 2 },
+  { kind: 'play', minutes: 10, lesson: null },
+  { kind: 'ask', minutes: 3 },
+  { kind: 'look-back', minutes: 7 },
+  { kind: 'play', minutes: 9, lesson: 'all-at-once' },
+  { kind: 'ask', minutes: 3 },
+  { kind: 'look-back', minutes: 8 },
+  { kind: 'end', minutes: 4 },
+];
+
+const isRetired = (step: StoredStep): step is RetiredStep => ['sit', 'ask', 'look-back'].includes(step.kind);
+
+/** A game step now seats the students itself, and a discussion replaces both the poll and the debrief. */
+const isDropped = ({ kind }: StoredStep, at: number): boolean => at > 0 && (kind === 'sit' || kind === 'ask');
+
+const UPGRADED = memo<Agenda['steps']>();
+
+export function upgradedSteps(steps: readonly StoredStep[]): Agenda['steps'] {
+  return UPGRADED([steps], () =>
+    steps.flatMap((step, at): Agenda['steps'] => {
+      const [id, { minutes }] = [stepId({ steps, at }), step];
+      if (isDropped(step, at)) return [];
+      if (isRetired(step)) return [{ kind: step.kind === 'look-back' ? 'discuss' : 'arrive', minutes, id }];
+      // Any step could name a lesson, but only a game played it.
+      const { lesson: _unused, ...rest } = { lesson: null, ...step };
+      return [{ ...(step.kind === 'play' ? step : rest), id }];
+    }),
+  );
+}
+
+/** A class at a dropped step is at the one before it. */
+export function upgradedPlan(plan: Plan): Plan & Pick<Agenda, 'steps'> {
+  const at = plan.steps.filter((step, index) => index <= plan.at && !isDropped(step, index)).length - 1;
+  return { ...plan, steps: upgradedSteps(plan.steps), at };
+}
+
+/** Whether the command comes from today's pages, and finds the class in the middle of rounds. */
+export function needsUpgrade(state: ClassState, command: ClassCommand): boolean {
+  const isAtDebrief = state.plan.steps[state.plan.at]?.kind === 'look-back';
+  const isNew = command.type === 'go' || command.type === 'set-steps' || (command.type === 'discuss' && isAtDebrief);
+  return isNew && upgrade(state).length > 0;
+}
+
+/** Stores the upgrade, and ends any poll, because today's pages can't. */
+export function upgrade({ plan, asks }: ClassState): readonly ClassEvent[] {
+  const { steps, at } = upgradedPlan(plan);
+  return [
+    ...(asks.at(-1)?.on === true ? [{ type: 'thawed', ask: asks.length } as const] : []),
+    ...(plan.steps.some(isRetired) ? [{ type: 'planned', steps, step: at } as const] : []),
+  ];
+}
+
+/** For the next meeting, a timed plan of rounds gives way to the prepared plan that is closest in length. */
+export function withoutRounds(steps: readonly StoredStep[]): readonly StoredStep[] {
+  const length = minutesOf(steps);
+  const has = (kind: StoredStep['kind']): boolean => steps.some((step) => step.kind === kind);
+  const isOwn = steps.some(({ id }) => id !== undefined);
+  if (isOwn || length === 0 || has('missions') || !has('play')) return steps;
+  return PLANS[length < 35 ? 20 : length < 70 ? 50 : 90];
+}

@@ -1,0 +1,201 @@
+/** The fields of a class's views that only older clients read. They name only the kinds of step that those clients know. */
+import { isAnswerSecret } from '../class/discussion.ts';
+import type { GroundTruth, Guess, GuessGrades, Student } from '../class/events.ts';
+import { memo } from '../class/memo.ts';
+import type { Plan, StoredStep } from '../class/plan.ts';
+import type { ClassState } from '../class/state.ts';
+import type { Seat } from '../game/seats.ts';
+import type { Ask } from './poll.ts';
+
+/** Each kind's scene on the projector. `result`: the poll's answers and the ground truth. */
+const SCENES = {
+  arrive: 'code',
+  brief: 'brief',
+  'warm-up': 'warm-up',
+  missions: 'missions',
+  discuss: 'discuss',
+  ticket: 'ticket',
+  end: 'end',
+  sit: 'seats',
+  play: 'game',
+  ask: 'result',
+  'look-back': 'replay',
+} as const;
+
+export type OldKind = keyof typeof SCENES;
+export const OLD_KINDS = Object.keys(SCENES) as readonly OldKind[];
+
+export const WALL_SCENES = [...Object.values(SCENES), 'question', 'rooms'] as const;
+export type WallScene = (typeof WALL_SCENES)[number];
+
+export interface OldStep {
+  readonly kind: OldKind;
+  readonly minutes: number | null;
+  readonly lesson?: string | null;
+}
+
+export interface OldDeskView {
+  readonly round: number;
+  readonly asks: readonly AskView[];
+  readonly plan: PlanView;
+}
+
+export interface OldStudentView {
+  readonly round: number;
+  /** The kind of the plan's current step. */
+  readonly step: OldKind;
+  /** The last question that this student was asked, as long as it is on or shown. */
+  readonly ask: StudentAsk | null;
+}
+
+export interface AskView {
+  /** Counted from 1. */
+  readonly ask: number;
+  readonly rooms: readonly string[];
+  /** The question is active. */
+  readonly on: boolean;
+  /** No more answers are accepted. The last orders are given, and then the class sees the answers. */
+  readonly closed: boolean;
+  /** The class sees the answers. */
+  readonly shown: boolean;
+  /** The students asked, with their room and seat. `seat` is null for a student who reads no letters. */
+  readonly asked: readonly { readonly student: Student; readonly room: string; readonly seat: Seat | null }[];
+  readonly guesses: readonly { readonly student: Student; readonly guess: Guess; readonly grades: GuessGrades }[];
+  /** The ground truth at the pause, by room. */
+  readonly truths: Readonly<Record<string, GroundTruth>>;
+}
+
+/** Where the class is in its plan. */
+export interface PlanView {
+  readonly steps: readonly OldStep[];
+  /** The index of the current step in `steps`. */
+  readonly at: number;
+  /** The briefing's current slide, counted from 0. */
+  readonly slide: number;
+  /** Milliseconds in this step when the view was sent. Null before the first step is taken. */
+  readonly elapsed: number | null;
+  /** The round that is played at this step. */
+  readonly round: number;
+  /** What the wall shows. */
+  readonly scene: WallScene;
+  /** The instructor holds this scene until the next step. */
+  readonly held: boolean;
+}
+
+/** Counts of the answers to a question. */
+export interface Tally {
+  readonly asked: number;
+  readonly answered: number;
+  readonly chosen: number;
+  readonly open: number;
+  /** How many answered "cannot tell". */
+  readonly unsure: { readonly chosen: number; readonly open: number };
+  /** How many named this time as the chosen one. */
+  readonly values: Readonly<Record<string, number>>;
+}
+
+export interface StudentAsk {
+  readonly ask: number;
+  readonly on: boolean;
+  /** The game has resumed, and no more answers are accepted. */
+  readonly closed: boolean;
+  readonly armies: number;
+  /** The seat whose letters this student had read. Null for a student who reads no letters. */
+  readonly seat: Seat | null;
+  /** This student's answer. The student may change it while the question is open. */
+  readonly guess: Guess | null;
+  /** Null until the instructor shows the answers. */
+  readonly outcome: {
+    /** The ground truth of this student's room. */
+    readonly truth: GroundTruth;
+    /** The class's answers. */
+    readonly tally: Tally;
+    /** The grades of `guess`. Null if the student did not answer. */
+    readonly grades: GuessGrades | null;
+  } | null;
+}
+
+const STEPS = memo<readonly OldStep[]>();
+const TALLIES = memo<Tally>();
+
+export function oldDeskView(state: ClassState, elapsed: number | null): OldDeskView {
+  const { steps, at, slide, round, held } = state.plan;
+  return {
+    round: state.round,
+    asks: state.asks.map((ask, i): AskView => ({
+      ask: i + 1,
+      rooms: ask.rooms,
+      on: ask.on,
+      closed: ask.closed,
+      shown: ask.shown,
+      asked: [...ask.asked].map(([student, { room, seat }]) => ({ student, room, seat })),
+      guesses: [...ask.guesses].map(([student, { guess, grades }]) => ({ student, guess, grades })),
+      truths: ask.truths,
+    })),
+    plan: {
+      steps: STEPS([steps], () => steps.map(oldStep)),
+      at,
+      slide,
+      elapsed,
+      round,
+      // Other scenes show games, which could give the answer away.
+      scene: isAnswerSecret(state) ? 'discuss' : sceneOf(state.plan, state.asks.at(-1) ?? null),
+      held: held !== null,
+    },
+  };
+}
+
+export function oldStudentView(state: ClassState, student: Student): OldStudentView {
+  return { round: state.round, step: oldKind(state.plan.steps[state.plan.at]), ask: askOf(state, student) };
+}
+
+/** During a kind of step that it doesn't know, an older client waits as it does while students arrive. */
+function oldKind(step: StoredStep | undefined): OldKind {
+  return OLD_KINDS.find((kind) => kind === step?.kind) ?? 'arrive';
+}
+
+function oldStep(step: StoredStep): OldStep {
+  return { kind: oldKind(step), minutes: step.minutes, ...('lesson' in step && { lesson: step.lesson }) };
+}
+
+/** The projector's scene. It never reveals the answer to the last question before the ground truth is shown. */
+export function sceneOf({ steps, at, held }: Plan, ask: Pick<Ask, 'on' | 'closed' | 'shown'> | null): WallScene {
+  if (ask?.on === true) return ask.shown ? 'result' : ask.closed ? 'game' : 'question';
+  const scene = held ?? SCENES[oldKind(steps[at])];
+  return scene === 'result' && ask?.shown !== true ? 'game' : scene;
+}
+
+/** The last question, if this student was asked. */
+function askOf({ asks, students, settings }: ClassState, student: Student): StudentAsk | null {
+  const ask = asks.at(-1);
+  const place = ask?.asked.get(student) ?? students.get(student)?.place ?? null;
+  const truth = place === null ? undefined : ask?.truths[place.room];
+  if (ask === undefined || place === null || truth === undefined || !(ask.on || ask.shown)) return null;
+  const { guess = null, grades = null } = ask.guesses.get(student) ?? {};
+  return {
+    ask: asks.length,
+    on: ask.on,
+    closed: ask.closed,
+    armies: settings.room.armies,
+    seat: place.seat,
+    guess,
+    outcome: ask.shown ? { truth, tally: TALLIES([ask], () => tallyOf(ask)), grades } : null,
+  };
+}
+
+export function tallyOf({ guesses, asked }: Pick<Ask, 'guesses' | 'asked'>): Tally {
+  const all = [...guesses.values()].map(({ guess }) => guess);
+  const values: Record<string, number> = {};
+  for (const { value } of all) if (value !== null) values[value] = (values[value] ?? 0) + 1;
+  return {
+    asked: asked.size,
+    answered: all.length,
+    chosen: all.filter(({ chosen }) => chosen === true).length,
+    open: all.filter(({ open }) => open === true).length,
+    unsure: {
+      chosen: all.filter(({ chosen }) => chosen === null).length,
+      open: all.filter(({ open }) => open === null).length,
+    },
+    values,
+  };
+}
