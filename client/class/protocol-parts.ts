@@ -1,6 +1,6 @@
 /** What a protocol supplies to the pages of a class. Each function that returns text reads the current language. */
 import type { MoveSource } from '../../shared/class/evidence.ts';
-import type { Slide, StepKind } from '../../shared/class/plan.ts';
+import type { Slide } from '../../shared/class/plan.ts';
 import type { WatchedGame } from '../../shared/diagram/watched-game.ts';
 import type { SessionRecord } from '../../shared/game/record.ts';
 import type { Seat } from '../../shared/game/seats.ts';
@@ -45,7 +45,7 @@ export interface SlideText {
 export interface Lecture {
   readonly slides: Readonly<Record<Slide, SlideText>>;
   /** The notes for the other steps suit every protocol. */
-  readonly notes: Readonly<Record<Extract<StepKind, 'warm-up' | 'missions' | 'end' | 'sit' | 'play'>, Notes>>;
+  readonly notes: Readonly<Record<'warm-up' | 'missions' | 'end' | 'sit' | 'play', Notes>>;
   /** On the projector while the rooms play. The first line is the heading. */
   readonly task: (armies: number) => readonly string[];
   /** Advice while a room has yet to finish two missions, and once all have. */

@@ -1,5 +1,7 @@
 /** Start times and remaining time for the plan's steps. */
-import type { PlanView } from '../../shared/wire/class-view.ts';
+import type { Agenda, Step } from '../../shared/class/plan.ts';
+
+type Timed = Pick<Agenda, 'at' | 'elapsed'> & { readonly steps: readonly Pick<Step, 'minutes'>[] };
 
 const MINUTE_MS = 60_000;
 
@@ -7,7 +9,7 @@ const MINUTE_MS = 60_000;
  * Milliseconds left in the current step; negative if overdue. Null if the step has no duration or the class has not
  * begun.
  */
-export function timeLeft({ steps, at, elapsed }: PlanView, since: number): number | null {
+export function timeLeft({ steps, at, elapsed }: Timed, since: number): number | null {
   const minutes = steps[at]?.minutes ?? null;
   return minutes === null || elapsed === null ? null : minutes * MINUTE_MS - elapsed - since;
 }
@@ -16,7 +18,7 @@ export function timeLeft({ steps, at, elapsed }: PlanView, since: number): numbe
  * Each step's start time, in milliseconds since 1970. Future steps follow one another and never start before now. Null
  * for past steps, and after a step without a duration. `since`: the time since `plan` arrived.
  */
-export function startTimes(plan: PlanView, since: number, now: number): readonly (number | null)[] {
+export function startTimes(plan: Timed, since: number, now: number): readonly (number | null)[] {
   const { steps, at, elapsed } = plan;
   let next: number | null = elapsed === null ? now : now - elapsed - since;
   return steps.map(({ minutes }, i) => {

@@ -1,5 +1,5 @@
 /** The instructor tokens of the classes that this browser leads. They are stored, so they survive a reload. */
-import { PLANS, type PlanStep } from '../../shared/class/plan.ts';
+import { PLANS, type Step } from '../../shared/class/plan.ts';
 import { BASE } from '../browser/base.ts';
 import { newToken } from './new-token.ts';
 import { tokenIn, type Credential } from './credentials.ts';
@@ -77,7 +77,7 @@ let unanswered: string | null = null;
 /** `password` is the server's. */
 export async function openClass(
   password: string,
-  plan: readonly PlanStep[] = PLANS[50],
+  plan: readonly Step[] = PLANS[50],
   more: { readonly settings?: ClassSettings; readonly rehearsal?: true } = {},
 ): Promise<Reply<'openClass'>> {
   const token = (unanswered ??= newToken());

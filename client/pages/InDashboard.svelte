@@ -207,17 +207,14 @@
                   {/snippet}
                 </Later>
               {:else if where.tab === 'teach'}
-                <Later part={() => import('../dashboard/now/NowBoard.svelte')}>
-                  {#snippet children(NowBoard)}
-                    <NowBoard
+                <Later part={() => import('../dashboard/plan/TeachTab.svelte')}>
+                  {#snippet children(TeachTab)}
+                    <TeachTab
                       {model}
                       {view}
-                      {look}
-                      {first}
-                      ontab={showTab}
-                      onroom={openRoom}
-                      onlead={leadClass}
-                      {lists}
+                      room={where.room}
+                      onroom={(code: string | null) => (where.room = code)}
+                      onlead={lead}
                       {access}
                     />
                   {/snippet}

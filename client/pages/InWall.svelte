@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte';
-  import { sceneShown, type WallScene } from '../../shared/class/plan.ts';
+  import type { WallScene } from '../../shared/compat/views.ts';
+  import { viewsOf } from '../steps/table.ts';
   import { keepAwake } from '../browser/wake-lock.ts';
   import { keyOf } from '../browser/keyboard.ts';
   import { ClassModel } from '../class/class-model.svelte.ts';
@@ -12,19 +13,14 @@
   import { Ticking } from '../parts/ticking.svelte.ts';
   import { refusalWords } from '../words/refusals.ts';
   import RoomNote from '../parts/RoomNote.svelte';
-  import { momentToReplay, nextPress, stepBack } from '../dashboard/plan/next-press.ts';
-  import { slideOf } from '../dashboard/plan/plan-words.ts';
+  import { backPress, nextPress } from '../dashboard/plan/next-press.ts';
   import { timeLeft } from '../class/step-times.ts';
-  import { lastOrdersLeft } from '../dashboard/plan/last-orders.ts';
   import { roomWords } from '../dashboard/seats/seat-options.ts';
   import WallCode from '../dashboard/wall/WallCode.svelte';
-  import WallEnd from '../dashboard/wall/WallEnd.svelte';
   import RehearsalBadge from '../class/RehearsalBadge.svelte';
   import { rehearsalOf } from '../dashboard/rehearsal/rehearsal.ts';
   import WallFoot from '../dashboard/wall/WallFoot.svelte';
-  import WallGame from '../dashboard/wall/WallGame.svelte';
   import WallSeats from '../dashboard/wall/WallSeats.svelte';
-  import WallTicket from '../dashboard/wall/WallTicket.svelte';
   import { provideCast } from '../parts/cast.ts';
 
   /** The projector view for the class. It follows the dashboard and has no controls. */
@@ -40,8 +36,7 @@
   const view = $derived(model.view?.role === 'instructor' ? model.view : null);
   provideCast(() => view?.settings.room ?? {});
   const cursor = $derived(model.debrief.cursor);
-  const orders = $derived(clock.now > 0 ? lastOrdersLeft(model.rooms) : null);
-  const scene = $derived(sceneShown(view?.plan.scene ?? 'code', cursor !== null));
+  const scene = $derived(cursor === null ? (view?.plan.scene ?? 'code') : 'replay');
 
   const FEET: Readonly<Record<WallScene, () => string>> = {
     code: () => '',
@@ -82,32 +77,12 @@
     untrack(() => model.debrief.stop());
   });
 
-  /** The dashboard needs a moment to find a game worth showing. */
-  const FINDING_MS = 10_000;
-  const isComing = $derived(
-    cursor === null && (orders !== null || (view?.plan.elapsed ?? 0) + clock.now - seenAt < FINDING_MS),
-  );
-
-  function goBack(command: ReturnType<typeof stepBack>): void {
-    if (scene === 'replay') model.debrief.step(-1);
-    else if (command !== null) void model.teach(command);
-  }
-
-  /** Handles a presenter's clicker. It steps through the slides or the debrief first, then through the plan. */
+  /** Handles a presenter's clicker. */
   function press(event: KeyboardEvent): void {
     if (event.repeat || view === null) return;
     const key = keyOf(event);
-    // Some clickers send arrow keys, which the other scenes leave to their content.
-    const arrows = scene === 'brief';
-    if (key === 'PageUp' || (arrows && key === 'ArrowLeft')) goBack(stepBack(view));
-    if (key !== 'PageDown' && !(arrows && key === 'ArrowRight')) return;
-    event.preventDefault();
-    const command = nextPress(view)?.command ?? null;
-    const replay = cursor === null ? momentToReplay(view) : null;
-    if (scene === 'replay' && (model.debrief.goesOn || isComing)) model.debrief.step(1);
-    else if (replay !== null) model.debrief.begin(replay);
-    else if (command !== null) void model.teach(command);
-    else if (cursor !== null) model.debrief.finish();
+    const command = (key === 'PageUp' ? backPress : key === 'PageDown' ? nextPress : null)?.(model, view)?.command;
+    if (command !== undefined) void model.teach(command);
   }
 </script>
 
@@ -123,46 +98,25 @@
   {:else if view === null}
     <p class="muted waiting-note" role="status">{m.desk_entering()}</p>
   {:else}
-    {#if scene === 'code'}
-      <WallCode {view} />
-    {:else if scene === 'brief'}
-      <Later part={() => import('../dashboard/wall/WallBrief.svelte')}>
-        {#snippet children(WallBrief)}<WallBrief of={view.settings.room} slide={slideOf(view.plan)} />{/snippet}
-      </Later>
-    {:else if scene === 'ticket'}
-      <WallTicket of={view.settings.room} ticket={view.ticket} left={timeLeft(view.plan, clock.now - seenAt)} />
-    {:else if scene === 'warm-up'}
-      <Later part={() => import('../dashboard/wall/WallWarmUp.svelte')}>
-        {#snippet children(WallWarmUp)}<WallWarmUp {view} />{/snippet}
-      </Later>
-    {:else if scene === 'seats'}
-      <h1 class="hidden">{m.wall_find()}</h1>
-      <WallSeats {view} />
-    {:else if orders !== null && (scene === 'game' || (scene === 'replay' && cursor === null))}
-      <div class="soon">
-        <h1>{m.wall_last_orders()}</h1>
-        <p class="clock" role="timer">{m.order_left({ seconds: orders })}</p>
-        <p>{m.wall_last_orders_words()}</p>
-      </div>
-    {:else if scene === 'game' || scene === 'rooms' || scene === 'missions' || scene === 'question' || scene === 'result'}
-      <WallGame {model} {view} left={timeLeft(view.plan, clock.now - seenAt)} />
-    {:else if scene === 'discuss'}
-      <Later part={() => import('../dashboard/wall/WallDiscussion.svelte')}>
-        {#snippet children(WallDiscussion)}<WallDiscussion {view} />{/snippet}
-      </Later>
-    {:else if scene === 'replay' && cursor !== null}
+    {@const step = view.agenda.steps[view.agenda.at]}
+    {#if cursor !== null}
       {#key cursor.session}
         <Later part={() => import('../dashboard/wall/WallDebrief.svelte')}>
           {#snippet children(WallDebrief)}<WallDebrief line={model.debrief} name={nameOf(cursor.session)} />{/snippet}
         </Later>
       {/key}
-    {:else if scene === 'replay'}
-      <div class="soon">
-        <h1>{m.wall_look()}</h1>
-        <p>{isComing ? m.wall_look_coming() : m.wall_look_words()}</p>
-      </div>
-    {:else}
-      <WallEnd {view} />
+    {:else if view.agenda.held === 'code'}
+      <WallCode {view} />
+    {:else if view.agenda.held === 'seats'}
+      <h1 class="hidden">{m.wall_find()}</h1>
+      <WallSeats {view} />
+    {:else if step !== undefined}
+      {#key step.id}{@render viewsOf(step).projector({
+          model,
+          view,
+          step,
+          left: timeLeft(view.agenda, clock.now - seenAt),
+        })}{/key}
     {/if}
     <RehearsalBadge rehearsal={rehearsalOf(view)} />
     {#if scene !== 'code'}<WallFoot {view} words={FEET[scene]()} />{/if}

@@ -1,10 +1,9 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
-  import { protocolOfPuzzle } from '../../shared/puzzles/puzzles.ts';
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { tabMemory } from '../browser/storage.ts';
   import { m } from '../i18n/generated/messages.js';
-  import Part from '../parts/Part.svelte';
+  import { viewsOf } from '../steps/table.ts';
   import { formatCode } from '../net/credentials.ts';
   import DebriefPages from './DebriefPages.svelte';
   import LineNotice from '../room/LineNotice.svelte';
@@ -129,54 +128,34 @@
 {/if}
 <DebriefPages {line} name={m.class_title({ code: formatCode(view.code) })} {playing} offered={m.debrief_offer_class}>
   {#snippet children(offer: Snippet)}
-    {#if view.discussion !== null || ticket !== null || puzzle !== null || room === undefined || room.trouble !== null}
+    {#snippet notices()}
       <NoticeBoard>
         <LineNotice status={model.status} pending={model.pending.length} stalled={view.stalled} />
         {@render said(offer)}
       </NoticeBoard>
-      <!-- The table and the verdict leave the page, because they could give a discussion's answer away. -->
-      {#if view.discussion !== null}
-        {@const { discussion } = view}
-        <Later part={() => import('../class/Discussion.svelte')}>
-          {#snippet children(Discussion)}<Discussion {model} {discussion} />{/snippet}
-        </Later>
-      {:else if ticket !== null}
-        <Later part={() => import('../class/ExitTicket.svelte')}>
-          {#snippet children(ExitTicket)}<ExitTicket {model} {view} quiz={ticket} />{/snippet}
-        </Later>
-      {:else if puzzle !== null}
-        <Later part={() => import('../class/PuzzleTask.svelte')}>
-          {#snippet children(PuzzleTask)}
-            <Part of={protocolOfPuzzle(puzzle)} name="puzzles">
-              {#snippet children(kit)}<PuzzleTask
-                  {kit}
-                  id={puzzle}
-                  owner="{view.code}/{view.student}"
-                  eyebrow={m.plan_warm_up()}
-                  solved={Boolean(view.warmUp?.moves)}
-                  send={model.study}
-                />{/snippet}
-            </Part>
-          {/snippet}
-        </Later>
-      {:else if room === undefined}
+    {/snippet}
+    {#snippet own()}
+      {#if room === undefined}
+        {@render notices()}
         <WaitingRoom {view} {onmarks}><HomeworkList {view} /></WaitingRoom>
-      {:else}
+      {:else if room.trouble !== null}
+        {@render notices()}
         <div class="wait stack-4 muted" role="status">
           <p>{m.class_reseating()}</p>
           <button class="button" onclick={() => model.again()}>{m.room_again()}</button>
         </div>
+      {:else}
+        {#if view.step === 'end' && view.homework.length > 0}<div class="page-body"><HomeworkList {view} /></div>{/if}
+        <!-- The last mission was probably cut short, so its verdict would be a poor end to the meeting. -->
+        {#if view.step !== 'end' || !room.view?.mission || view.marks.activities.offered === 0}
+          {#key room}
+            {#snippet notices()}{@render said(offer)}{/snippet}
+            <RoomPages model={room} {notices} number={view.roomNumber} more={view.more} />
+          {/key}
+        {/if}
       {/if}
-    {:else}
-      {#if view.step === 'end' && view.homework.length > 0}<div class="page-body"><HomeworkList {view} /></div>{/if}
-      <!-- The last mission was probably cut short, so its verdict would be a poor end to the meeting. -->
-      {#if view.step !== 'end' || !room.view?.mission || view.marks.activities.offered === 0}
-        {#key room}
-          {#snippet notices()}{@render said(offer)}{/snippet}
-          <RoomPages model={room} {notices} number={view.roomNumber} more={view.more} />
-        {/key}
-      {/if}
-    {/if}
+    {/snippet}
+    {@render viewsOf(view.activity).phone({ model, view, room: own, notices })}
   {/snippet}
 </DebriefPages>
 

@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { HELP_LEVELS } from '../game/header.ts';
 import { milliseconds, number, span } from '../game/schemas.ts';
+import { isKnown, OUTLINES, partOf, type Named } from '../protocols.ts';
 import type { RoomSettings } from './settings.ts';
 
 export const COMMON_SETTINGS = {

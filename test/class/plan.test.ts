@@ -5,7 +5,8 @@ import { decideClass, newRoomsFor } from '../../shared/class/decide.ts';
 import { decideClassInternal } from '../../shared/class/decide-internal.ts';
 import type { DecisionContext } from '../../shared/class/decision.ts';
 import type { ClassEvent } from '../../shared/class/events.ts';
-import { MOST_STEPS, PLANS, sceneOf, SLIDES } from '../../shared/class/plan.ts';
+import { PLAN_LIMITS, PLANS, SLIDES } from '../../shared/class/plan.ts';
+import { sceneOf } from '../../shared/compat/views.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
 
 const OPENED = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS } as const;
@@ -37,7 +38,7 @@ describe('the plans', () => {
       expect(steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0)).toBe(length);
       const kinds = new Set(steps.map(({ kind }) => kind));
       expect([...kinds]).toEqual(['arrive', 'brief', 'warm-up', 'missions', 'discuss', 'ticket', 'end']);
-      expect(steps.length).toBeLessThanOrEqual(MOST_STEPS);
+      expect(steps.length).toBeLessThanOrEqual(PLAN_LIMITS.steps);
     },
   );
 

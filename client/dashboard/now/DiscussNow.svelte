@@ -10,7 +10,6 @@
   import PositionView from '../../questions/PositionView.svelte';
   import { optionLetter, originWords, sourceWords, votedWords } from '../../words/discussion.ts';
   import { explanationWords, misconceptionWords, questionWords } from '../../questions/words.ts';
-  import { momentToReplay, nextStep } from '../plan/next-press.ts';
   import { nameWords } from '../seats/seat-options.ts';
 
   /** The instructor's notes on the current question: the answer, the usual wrong one, and who voted for what. */
@@ -54,7 +53,6 @@
       (a, b) => votersFor(b, 'first').length - votersFor(a, 'first').length,
     )[0],
   );
-  const skip = $derived(momentToReplay(view) === null ? null : nextStep(view.plan));
 
   function votersFor(option: string, when: 'first' | 'second'): readonly Student[] {
     return notes?.votes.flatMap((vote) => (vote[when] === option ? vote.student : [])) ?? [];
@@ -104,11 +102,6 @@
       <button class="button" type="button" onclick={() => void model.teach({ type: 'discuss', after: number })}>
         {m.discuss_another()}
       </button>
-      {#if skip !== null}
-        <button class="button" type="button" onclick={() => void model.teach(skip.command)}>
-          {m.discuss_skip_replay()}
-        </button>
-      {/if}
     </p>
   </div>
   <Fold heading={m.discuss_notes()} beside={m.discuss_notes_private()} bind:open>

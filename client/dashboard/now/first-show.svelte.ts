@@ -2,7 +2,7 @@
  * At the look-back step, the game most worth showing is presented automatically. An instructor may have several pages
  * open. The page where *Next* was pressed presents it. Another page does so only if no page has.
  */
-import type { PlanView } from '../../../shared/wire/class-view.ts';
+import type { PlanView } from '../../../shared/compat/views.ts';
 
 /** The longest time between a press and the resulting step change, as this page sees them. */
 const TOGETHER_MS = 5000;

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { MOST_MINUTES, MOST_STEPS, STEP_KINDS, type PlanStep } from '../../../shared/class/plan.ts';
+  import { PLAN_LIMITS } from '../../../shared/class/plan.ts';
+  import { OLD_KINDS as STEP_KINDS, type OldStep as PlanStep } from '../../../shared/compat/views.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { plainText } from '../../../shared/room/typed-text.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -41,7 +42,7 @@
 
   function setMinutes(at: number, text: string): void {
     const minutes = Number.parseInt(plainText(text), 10);
-    change(at, { minutes: minutes >= 1 ? Math.min(minutes, MOST_MINUTES) : null });
+    change(at, { minutes: minutes >= 1 ? Math.min(minutes, PLAN_LIMITS.minutes) : null });
   }
 
   function earlier(at: number): void {
@@ -122,7 +123,7 @@
     </ol>
     <p class="wrap-2 foot">
       <b>{m.plan_edit_total({ minutes: total })}</b>
-      <button class="button" type="button" disabled={steps.length >= MOST_STEPS} onclick={add}>
+      <button class="button" type="button" disabled={steps.length >= PLAN_LIMITS.steps} onclick={add}>
         {m.plan_edit_add()}
       </button>
       <button class="button primary" type="submit">{m.plan_edit_keep()}</button>

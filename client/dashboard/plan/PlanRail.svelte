@@ -55,7 +55,7 @@
   function choose(id: string): void {
     const offered = preparedLengths({ protocol: id });
     const length = offered.find((one) => one === chosen) ?? offered[0] ?? 'free';
-    if (id !== protocol) void model.teach({ type: 'plan', steps: PLANS[length], protocol: id });
+    if (id !== protocol) void model.teach({ type: 'set-steps', steps: PLANS[length], protocol: id });
   }
 </script>
 
@@ -90,7 +90,7 @@
               class="bare-button"
               type="button"
               aria-pressed={length === chosen}
-              onclick={() => void model.teach({ type: 'plan', steps: PLANS[length] })}
+              onclick={() => void model.teach({ type: 'set-steps', steps: PLANS[length] })}
             >
               {length === 'free'
                 ? m.plan_free()

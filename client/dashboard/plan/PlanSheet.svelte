@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { PLANS, SLIDES, type PlanStep } from '../../../shared/class/plan.ts';
+  import { PLANS, SLIDES } from '../../../shared/class/plan.ts';
+  import type { OldStep as PlanStep } from '../../../shared/compat/views.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { formatCode } from '../../net/credentials.ts';

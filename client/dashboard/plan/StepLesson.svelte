@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PlanStep } from '../../../shared/class/plan.ts';
+  import type { OldStep as PlanStep } from '../../../shared/compat/views.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { localized } from '../../words/lesson-texts.ts';

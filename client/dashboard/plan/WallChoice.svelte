@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { sceneShown, type WallScene } from '../../../shared/class/plan.ts';
+  import type { WallScene } from '../../../shared/compat/views.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -13,7 +13,7 @@
 
   const { held } = $derived(view.plan);
   const isPresented = $derived(model.debrief.cursor !== null);
-  const scene = $derived(sceneShown(view.plan.scene, isPresented));
+  const scene = $derived(isPresented ? 'replay' : view.plan.scene);
   /** An open question or a presented game always stays on the wall. */
   const fixed = $derived(isPresented || (view.discussion !== null && view.discussion.outcome === null));
 

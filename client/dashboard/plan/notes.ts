@@ -1,5 +1,5 @@
 /** The instructor's notes for each step. The projector view never shows them. */
-import type { StepKind } from '../../../shared/class/plan.ts';
+import type { OldKind as StepKind } from '../../../shared/compat/views.ts';
 import type { Lecture, Notes } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';
 

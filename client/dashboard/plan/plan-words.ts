@@ -1,12 +1,9 @@
 /** Texts for a class's plan. */
-import { SLIDES, type PlanStep, type Slide, type StepKind, type WallScene } from '../../../shared/class/plan.ts';
-import type { DeskView, PlanView } from '../../../shared/wire/class-view.ts';
+import { SLIDES, type Slide } from '../../../shared/class/plan.ts';
+import type { OldKind as StepKind, OldStep as PlanStep, PlanView, WallScene } from '../../../shared/compat/views.ts';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { m } from '../../i18n/generated/messages.js';
-import type { IconName } from '../../parts/drawings.ts';
-import { votedWords } from '../../words/discussion.ts';
 import { titleWith } from '../lessons/lesson-titles.ts';
-import type { NextPress } from './next-press.ts';
-import { classPart } from '../../class/load-parts.ts';
 
 export const STEP_NAMES: Readonly<Record<StepKind, () => string>> = {
   arrive: m.plan_arrive,
@@ -68,56 +65,5 @@ export function stepWords({ kind, lesson }: PlanStep, ofClass: DeskView['lessons
     case 'arrive':
     case 'sit':
       return '';
-  }
-}
-
-export interface PressWords {
-  readonly name: string;
-  readonly hint: string;
-  readonly icon: IconName;
-}
-
-/** The texts and icon of the Next button. */
-export function pressWords(
-  { does }: NextPress,
-  { plan, discussion, students, lessons, settings }: DeskView,
-): PressWords {
-  switch (does) {
-    case 'arrive':
-      return { name: m.plan_arrive(), hint: '', icon: 'person' };
-    case 'brief':
-      return { name: m.plan_next_brief(), hint: m.plan_brief_words(), icon: 'eye' };
-    case 'slide':
-      return {
-        name: m.plan_next_slide({ number: plan.slide + 2, count: SLIDES.length }),
-        hint: classPart(settings.room, 'dashboard')?.lecture.slides[slideOf({ slide: plan.slide + 1 })].title() ?? '',
-        icon: 'forward',
-      };
-    case 'warm-up':
-      return { name: m.plan_next_warm_up(), hint: m.plan_warm_up_words(), icon: 'play' };
-    case 'missions':
-      return { name: m.plan_next_missions(), hint: m.plan_next_missions_hint(), icon: 'play' };
-    case 'discuss':
-      return { name: m.plan_next_discuss(), hint: m.plan_discuss_words(), icon: 'back' };
-    case 'ticket':
-      return { name: m.plan_next_ticket(), hint: m.plan_ticket_words(), icon: 'write' };
-    case 'sit':
-      return { name: m.plan_next_sit(), hint: m.plan_next_sit_hint(), icon: 'person' };
-    case 'play': {
-      const step = plan.steps[plan.at + 1];
-      return { name: m.plan_next_play(), hint: step === undefined ? '' : stepWords(step, lessons), icon: 'play' };
-    }
-    case 'first-vote':
-      return { name: m.plan_next_discuss(), hint: m.plan_discuss_words(), icon: 'ask' };
-    case 'talk':
-      return { name: m.discuss_next_talk(), hint: votedWords(discussion, students), icon: 'person' };
-    case 'second-vote':
-      return { name: m.discuss_next_vote(), hint: m.discuss_next_vote_hint(), icon: 'ask' };
-    case 'revealed':
-      return { name: m.discuss_next_reveal(), hint: votedWords(discussion, students), icon: 'eye' };
-    case 'look-back':
-      return { name: m.plan_next_look(), hint: m.plan_next_look_hint(), icon: 'back' };
-    case 'end':
-      return { name: m.plan_next_end(), hint: m.plan_next_end_hint(), icon: 'dawn' };
   }
 }

@@ -30,15 +30,15 @@ export function rehearsalOf({ code, rehearsal }: Pick<DeskView, 'code' | 'rehear
 }
 
 export async function openRehearsal(view: DeskView, password: string): Promise<Reply<'openClass'>> {
-  const { code: real, plan, settings } = view;
-  const reply = await openClass(password, plan.steps, {
+  const { code: real, agenda, settings } = view;
+  const reply = await openClass(password, agenda.steps, {
     settings: { ...settings, room: defaultSettings(settings.room) },
     rehearsal: true,
   });
   if (!reply.ok) return reply;
   remember(`rehearsal/${reply.code}`, real);
   forgetOwnClass(reply.code);
-  const named = view.lessons.filter(({ id }) => plan.steps.some((step) => 'lesson' in step && step.lesson === id));
+  const named = view.lessons.filter(({ id }) => agenda.steps.some((step) => 'lesson' in step && step.lesson === id));
   const own = recallOwnClass(real);
   for (const { id } of named) {
     const copied = own === null ? null : await copyLesson(id, own, reply);

@@ -40,7 +40,7 @@ export function rulesOf(step: StoredStep | undefined): Partial<StepRules<StoredS
   return kind === undefined ? {} : STEP_RULES[kind];
 }
 
-const knownKind = v.looseObject({ kind: v.picklist(STEP_KINDS) }) as v.GenericSchema<unknown, never>;
+const knownKind = v.looseObject({ kind: v.picklist(STEP_KINDS) });
 
 export const STEP_SCHEMA = v.lazy((input) => rulesOf(input as Step).schema ?? knownKind) as v.GenericSchema<
   unknown,

@@ -1,5 +1,5 @@
 /** A class at its instructor's desk, as short as a test can say it: real rooms, each on a line that the test holds. */
-import { FIRST_STEP } from './plan.ts';
+import { agenda, FIRST_STEP } from './plan.ts';
 import { vi } from 'vitest';
 import { CLASS_DEFAULTS } from '../../../shared/class/state.ts';
 import type { GameEvent } from '../../../shared/paxos/play/events.ts';
@@ -38,6 +38,7 @@ export function deskView(rest: Partial<DeskView> = {}): DeskView {
     asks: [],
     discussion: null,
     plan: FIRST_STEP,
+    agenda: agenda(),
     roster: [],
     rosterOnly: false,
     recoverable: false,

@@ -2,7 +2,7 @@
 import type { StudentDiscussion } from '../../../shared/class/discussion.ts';
 import type { Question } from '../../../shared/paxos/questions/question.ts';
 import { marksOf } from '../../../shared/class/marks.ts';
-import { FIRST_STEP } from './plan.ts';
+import { agenda, FIRST_STEP } from './plan.ts';
 import { CLASS_DEFAULTS } from '../../../shared/class/state.ts';
 import type { DeskView, StudentView } from '../../../shared/wire/class-view.ts';
 import { KEEPING } from './retention.ts';
@@ -15,6 +15,7 @@ export function studentView(rest: Partial<StudentView> = {}): StudentView {
     name: 'Ada',
     round: 1,
     step: 'play',
+    activity: { kind: 'play', games: 'none' },
     more: true,
     place: null,
     roomNumber: null,
@@ -71,6 +72,7 @@ export function deskView(rooms: readonly string[], rest: Partial<DeskView> = {})
     asks: [],
     discussion: null,
     plan: FIRST_STEP,
+    agenda: agenda(),
     roster: [],
     rosterOnly: false,
     recoverable: false,

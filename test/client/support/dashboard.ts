@@ -1,5 +1,5 @@
 /** A class as its instructor sees it, and a model of it that notes what it is asked. */
-import { FIRST_STEP } from './plan.ts';
+import { agenda, FIRST_STEP } from './plan.ts';
 import { vi } from 'vitest';
 import type { ClassModel } from '../../../client/class/class-model.svelte.ts';
 import type { ClassCommand } from '../../../shared/class/commands.ts';
@@ -55,6 +55,7 @@ export function deskView(rest: Partial<DeskView> = {}): DeskView {
     asks: [],
     discussion: null,
     plan: FIRST_STEP,
+    agenda: agenda(),
     roster: [],
     records: { changes: 0, requests: 0, unlisted: 0 },
     linksOnly: false,

@@ -1,13 +1,13 @@
-import { FIRST_PLAN } from '../../../shared/class/plan.ts';
-import type { PlanView } from '../../../shared/wire/class-view.ts';
+import type { Agenda, Step } from '../../../shared/class/plan.ts';
+import { PLANS } from '../../../shared/class/plan.ts';
+import { NO_CLASS } from '../../../shared/class/state.ts';
+import { upgradedSteps } from '../../../shared/compat/stored-plans.ts';
+import { oldDeskView } from '../../../shared/compat/views.ts';
 
 /** Of a class that has just been opened. */
-export const FIRST_STEP: PlanView = {
-  steps: FIRST_PLAN.steps,
-  at: 0,
-  slide: 0,
-  elapsed: null,
-  round: 1,
-  scene: 'code',
-  held: false,
-};
+export const FIRST_STEP = oldDeskView(NO_CLASS, null).plan;
+
+export function agenda(rest: Partial<Omit<Agenda, 'steps'>> = {}, steps: readonly Step[] = PLANS[50]): Agenda {
+  const start = { at: 0, slide: 0, beat: 0, elapsed: null, held: null, games: 'none', previous: null } as const;
+  return { ...start, steps: upgradedSteps(steps), ...rest };
+}

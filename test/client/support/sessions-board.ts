@@ -1,5 +1,5 @@
 /** The board of a class's sessions, with a server that answers when the test says so. */
-import { FIRST_STEP } from './plan.ts';
+import { agenda, FIRST_STEP } from './plan.ts';
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { vi } from 'vitest';
@@ -65,6 +65,7 @@ export const desk = (rest: Partial<DeskView> = {}): DeskView => ({
     asks: [],
     discussion: null,
     plan: FIRST_STEP,
+    agenda: agenda(),
     claims: [],
     roster: [],
     records: { changes: 0, requests: 0, unlisted: 0 },

@@ -1,7 +1,7 @@
 /** A class at real browsers: its instructor, and students who come in by its code. */
 import { setTimeout } from 'node:timers/promises';
 import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
-import { FIRST_PLAN } from '../../../shared/class/plan.ts';
+import { FIRST_STEPS } from '../../../shared/compat/stored-plans.ts';
 import { LiveInstructor } from '../../support/live-class.ts';
 import { expect } from '../fixtures.ts';
 import { Person } from './person.ts';
@@ -75,7 +75,7 @@ export async function besideDesk(desk: Page, act: (instructor: LiveInstructor) =
 
 /** Replaces the prepared plan with one game and its debrief. */
 export async function planOneGame(desk: Page): Promise<void> {
-  const steps = FIRST_PLAN.steps.toSpliced(3, 4);
+  const steps = FIRST_STEPS.toSpliced(3, 4);
   await besideDesk(desk, (instructor) => instructor.rule({ type: 'plan', steps }));
 }
 

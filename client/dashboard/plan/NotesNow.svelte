@@ -5,9 +5,9 @@
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
   import Later from '../../parts/Later.svelte';
-  import NoteList from '../plan/NoteList.svelte';
-  import { notesFor } from '../plan/notes.ts';
-  import { STEP_NAMES, slideOf } from '../plan/plan-words.ts';
+  import NoteList from './NoteList.svelte';
+  import { notesFor } from './notes.ts';
+  import { STEP_NAMES, slideOf } from './plan-words.ts';
   import type { Lecture } from '../../class/protocol-parts.ts';
 
   /** The notes for the current step. During the briefing, the current slide and a list of all slides go with them. */
@@ -55,7 +55,7 @@
   {/if}
 </div>
 {#if readsAll}
-  <Later part={() => import('../plan/PlanSheet.svelte')}>
+  <Later part={() => import('./PlanSheet.svelte')}>
     {#snippet children(PlanSheet)}<PlanSheet {view} {lecture} onclose={() => (readsAll = false)} />{/snippet}
   </Later>
 {/if}

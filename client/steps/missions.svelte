@@ -1,0 +1,33 @@
+<script lang="ts" module>
+  import { m } from '../i18n/generated/messages.js';
+  import Later from '../parts/Later.svelte';
+  import type { DashboardProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
+
+  export const missions: StepViews<'missions'> = {
+    name: m.plan_missions,
+    summary: () => m.plan_missions_words(),
+    blank: () => ({ kind: 'missions', minutes: 10 }),
+    notes: ({ notes }) => notes.missions,
+    start: m.plan_next_missions,
+    dashboard,
+    projector,
+    phone,
+    editor: null,
+  };
+</script>
+
+{#snippet dashboard({ model, view, onroom }: DashboardProps<'missions'>)}
+  <Later part={() => import('../dashboard/now/GameNow.svelte')}>
+    {#snippet children(GameNow)}<GameNow {model} {view} {onroom} />{/snippet}
+  </Later>
+{/snippet}
+
+{#snippet projector({ model, view, left }: ProjectorProps<'missions'>)}
+  <Later part={() => import('../dashboard/wall/WallGame.svelte')}>
+    {#snippet children(WallGame)}<WallGame {model} {view} {left} />{/snippet}
+  </Later>
+{/snippet}
+
+{#snippet phone({ room }: PhoneProps)}
+  {@render room()}
+{/snippet}

@@ -1,0 +1,77 @@
+/** What a kind of step supplies to the pages. Each function that returns text reads the current language. */
+import type { Snippet } from 'svelte';
+import type { ClassCommand } from '../../shared/class/commands.ts';
+import type { StepKind, StepOf } from '../../shared/class/plan.ts';
+import type { DeskView, StudentView } from '../../shared/wire/class-view.ts';
+import type { DebriefPlace } from '../../shared/wire/debrief.ts';
+import type { ClassModel } from '../class/class-model.svelte.ts';
+import type { Lecture, Notes } from '../class/protocol-parts.ts';
+
+/** The class at this step, as the dashboard and the projector know it. */
+export interface AtStep<Kind extends StepKind> {
+  readonly model: ClassModel;
+  readonly view: DeskView;
+  readonly step: StepOf<Kind>;
+}
+
+export interface DashboardProps<Kind extends StepKind> extends AtStep<Kind> {
+  /** The code of the room that is shown in full, which is part of the page's address. */
+  readonly room: string | null;
+  readonly onroom: (code: string | null) => void;
+  /** Presents a game to one room, or with null to the whole class. */
+  readonly onlead: (session: string, room: string | null, from?: DebriefPlace) => void;
+  /** The instructor's link and passphrase. */
+  readonly access: Snippet;
+}
+
+export interface ProjectorProps<Kind extends StepKind> extends AtStep<Kind> {
+  /** Milliseconds left in this step. Null if it isn't timed. */
+  readonly left: number | null;
+}
+
+export interface PhoneProps {
+  readonly model: ClassModel;
+  readonly view: StudentView;
+  /** The student's room with the notices, or the waiting room if they have none. */
+  readonly room: Snippet;
+  /** A view that doesn't show `room` begins with these. */
+  readonly notices: Snippet;
+}
+
+export interface EditorProps<Kind extends StepKind> {
+  readonly model: ClassModel;
+  readonly view: DeskView;
+  readonly step: StepOf<Kind>;
+  readonly onchange: (step: StepOf<Kind>) => void;
+}
+
+/** What a press of Next or Back does. */
+export interface Press {
+  readonly name: string;
+  readonly hint?: string;
+  /** What the press can't undo, or what it cuts short. */
+  readonly warning?: string;
+  readonly command: ClassCommand;
+}
+
+export interface StepViews<Kind extends StepKind> {
+  readonly name: () => string;
+  /** A line about this step, shown below its name. */
+  readonly summary: (step: StepOf<Kind>, view: DeskView) => string;
+  /** The step as the editor adds it. */
+  readonly blank: () => StepOf<Kind>;
+  readonly notes: (lecture: Lecture, view: DeskView) => Notes | null;
+  /** What Next says when it leads to this step. */
+  readonly start: () => string;
+  /** The presses within the step. Without one, Next and Back go to the neighbouring steps. */
+  readonly next?: (at: AtStep<Kind>) => Press | null;
+  readonly back?: (at: AtStep<Kind>) => Press | null;
+  /** What Next cuts short, and what Back can't undo, when they leave this step. */
+  readonly nextWarning?: (at: AtStep<Kind>) => string;
+  readonly backWarning?: (at: AtStep<Kind>) => string;
+  readonly dashboard: Snippet<[DashboardProps<Kind>]>;
+  readonly projector: Snippet<[ProjectorProps<Kind>]>;
+  readonly phone: Snippet<[PhoneProps]>;
+  /** The step's own fields in the plan editor. Null if it has none. */
+  readonly editor: Snippet<[EditorProps<Kind>]> | null;
+}

@@ -1,0 +1,30 @@
+/** The views of every kind of step. A kind or a view that is missing here is a compile error. */
+import type { StepKind } from '../../shared/class/plan.ts';
+import { arrive } from './arrive.svelte';
+import { brief } from './brief.svelte';
+import { discuss } from './discuss.svelte';
+import { end } from './end.svelte';
+import { missions } from './missions.svelte';
+import { play } from './play.svelte';
+import { slides } from './slides.svelte';
+import type { StepViews } from './step-views.ts';
+import { ticket } from './ticket.svelte';
+import { vote } from './vote.svelte';
+import { warmUp } from './warm-up.svelte';
+
+const STEP_VIEWS: { readonly [Kind in StepKind]: StepViews<Kind> } = {
+  arrive,
+  brief,
+  slides,
+  'warm-up': warmUp,
+  missions,
+  play,
+  discuss,
+  vote,
+  ticket,
+  end,
+};
+
+export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }): StepViews<Kind> {
+  return STEP_VIEWS[kind];
+}

@@ -1,0 +1,42 @@
+<script lang="ts" module>
+  import { m } from '../i18n/generated/messages.js';
+  import Later from '../parts/Later.svelte';
+  import type { DashboardProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
+
+  export const ticket: StepViews<'ticket'> = {
+    name: m.plan_ticket,
+    summary: () => m.plan_ticket_words(),
+    blank: () => ({ kind: 'ticket', minutes: 6 }),
+    notes: () => ({ goal: m.notes_ticket_goal, say: m.notes_ticket_say, tip: m.notes_ticket_tip }),
+    start: m.plan_next_ticket,
+    nextWarning: ({
+      view: {
+        ticket: { students, finished },
+      },
+    }) => (finished < students ? m.plan_next_unfinished({ count: students - finished }) : ''),
+    dashboard,
+    projector,
+    phone,
+    editor: null,
+  };
+</script>
+
+{#snippet dashboard({ model, view }: DashboardProps<'ticket'>)}
+  <Later part={() => import('../dashboard/now/TicketNow.svelte')}>
+    {#snippet children(TicketNow)}<TicketNow {model} {view} />{/snippet}
+  </Later>
+{/snippet}
+
+{#snippet projector({ view, left }: ProjectorProps<'ticket'>)}
+  <Later part={() => import('../dashboard/wall/WallTicket.svelte')}>
+    {#snippet children(WallTicket)}<WallTicket of={view.settings.room} ticket={view.ticket} {left} />{/snippet}
+  </Later>
+{/snippet}
+
+{#snippet phone({ model, view, room, notices }: PhoneProps)}
+  {#if view.quiz?.purpose === 'ticket'}{@const { quiz } = view}{@render notices()}<Later
+      part={() => import('../class/ExitTicket.svelte')}
+    >
+      {#snippet children(ExitTicket)}<ExitTicket {model} {view} {quiz} />{/snippet}
+    </Later>{:else}{@render room()}{/if}
+{/snippet}
