@@ -2,6 +2,7 @@
   import { countStars } from '../../../shared/game/verdict.ts';
   import { nightOf } from '../../../shared/room/campaign.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { NightView } from '../../../shared/wire/room-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { STARS_A_NIGHT } from '../../room/campaign/score.ts';
   import type { RoomProgress } from '../rooms/mission-progress.ts';
@@ -28,18 +29,17 @@
   const showsNames = $derived(progress.length === 0 || count <= FEW);
   const showsNights = $derived(progress.length > 0 && count <= MANY);
   /** What a tile needs, in ems. */
-  const need = $derived.by(() => {
-    const heading = 1.7 + (showsNights ? 0.9 : 0);
-    return { width: 9.5, heading, height: heading + (showsNames ? 2.7 : 0) };
-  });
+  const need = $derived({ width: 9.5, height: 1.75 + (showsNights ? 0.8 : 0) + (showsNames ? 2.6 : 0) });
   const { columns, size } = $derived(
     Array.from({ length: Math.max(1, count) }, (_, i) => ({
       columns: i + 1,
       size: Math.min(width / (i + 1) / need.width, height / Math.ceil(count / (i + 1)) / need.height, height / 8),
     })).reduce((best, one) => (one.size > best.size ? one : best)),
   );
-  const tileWidth = $derived(Math.min(width / columns, size * 14));
+  const tileWidth = $derived(Math.min((width - 1) / columns, size * 14));
   const waiting = $derived(waitingIn(view));
+
+  const starsOf = ({ stars }: NightView) => '★'.repeat(stars === null ? 0 : countStars(stars)).padEnd(STARS_A_NIGHT, '☆');
 </script>
 
 <div class="wall">
@@ -55,13 +55,8 @@
           </p>
           {#if showsNights && own !== undefined}
             {@const { number: night, length } = nightOf(own, own.mission)}
-            <p class="nights spread">
-              {m.clock_night({ night, length })}
-              <span class="stars" aria-hidden="true">
-                {own.nights
-                  .map(({ stars }) => '★'.repeat(stars ? countStars(stars) : 0).padEnd(STARS_A_NIGHT, '☆'))
-                  .join(' ')}
-              </span>
+            <p class="nights" class:stars={own.nights.length > 0} aria-hidden={own.nights.length > 0}>
+              {own.nights.map(starsOf).join(' ') || m.clock_night({ night, length })}
             </p>
           {/if}
           {#if showsNames}
@@ -95,7 +90,10 @@
     display: flex;
     flex-wrap: wrap;
     place-content: center;
+  }
+  li p {
     line-height: 1.2;
+    white-space: nowrap;
   }
   li {
     display: grid;
@@ -111,8 +109,7 @@
     color: var(--lantern);
   }
   .nights {
-    font-size: 0.45em;
-    line-height: 2;
+    font-size: 0.56em;
   }
   .names {
     display: grid;
