@@ -96,6 +96,9 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
       return done(...decideSheets(state.sheets, command));
     case 'discuss':
     case 'advance-discussion':
+    case 'show-shortlist':
+    case 'open-moment':
+    case 'show-shot':
       return decideDiscussion(state, command, context.subject);
     case 'next-round':
     case 'freeze':

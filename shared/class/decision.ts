@@ -1,7 +1,7 @@
 /** What a class's commands are decided from, and what a decision is. */
 import type { ClassRefusal } from './commands.ts';
 import type { ClassEvent, Moment, GroundTruth } from './events.ts';
-import type { Subject } from './discussion.ts';
+import type { Opening } from './discussion.ts';
 
 export type ClassDecision =
   | { readonly ok: true; readonly events: readonly ClassEvent[] }
@@ -23,7 +23,7 @@ export interface DecisionContext {
   /** The current position of each of these games. */
   readonly moments: Readonly<Record<string, Moment>>;
   /** The subject of the next discussion, for a command that opens one. */
-  readonly subject?: Subject;
+  readonly subject?: Opening;
   /** For `remove`: the student's pseudonyms in homework. */
   readonly people?: readonly string[];
   /** Milliseconds since 1970. */

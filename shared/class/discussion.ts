@@ -3,12 +3,14 @@ import type { RuleId } from '../protocols.ts';
 import type { Seat } from '../game/seats.ts';
 import { withoutKey, type ClassQuestion, type PosedClassQuestion } from './class-question.ts';
 import type { ClassCommand } from './commands.ts';
-import type { ClassDecision } from './decision.ts';
+import { done, refuse, type ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import type { Evidence } from './evidence.ts';
+import type { Film, Shot } from './film.ts';
 import { memo } from './memo.ts';
 import { withEntry } from './persistent-map.ts';
 import { stepId } from './plan.ts';
+import { momentId } from './shortlist.ts';
 import type { ClassState } from './state.ts';
 
 export const STAGES = ['first-vote', 'talk', 'second-vote', 'revealed'] as const;
@@ -47,13 +49,37 @@ export interface Discussion extends Subject {
   readonly stage: DiscussionStage;
   readonly first: Votes;
   readonly second: Votes;
+  /** Missing without a game, and for a question that an older client opened. */
+  readonly film?: Film;
+  /** The index of the film's picture on the projector. The film is no stage, because older pages know only four. */
+  readonly shot?: number | null;
+  /** The instructor went back to the shortlist, or chose another question from it. */
+  readonly aside?: boolean;
+  /** The answer was revealed without a second vote. */
+  readonly skipped?: boolean;
+  /** The answer was revealed, and the instructor then went back. */
+  readonly seen?: true;
 }
+
+/** A new question, or the number of one that was set aside. */
+export type Opening = (Subject & { readonly film?: Film }) | { readonly resume: number };
 
 export type DiscussionCommand =
   /** Opens the next question, unless another one than `after` is open already. 0 stands for none. */
   | { readonly type: 'discuss'; readonly after: number }
-  /** Does nothing unless `stage` is the one that comes next, so a double press advances once. */
-  | { readonly type: 'advance-discussion'; readonly discussion: number; readonly stage: DiscussionStage };
+  /** Does nothing unless `stage` is one ahead or one back, so a double press moves once. `skip` reveals after the first vote. */
+  | {
+      readonly type: 'advance-discussion';
+      readonly discussion: number;
+      readonly stage: DiscussionStage;
+      readonly skip?: true;
+    }
+  /** Sets question `after` aside, or none for 0, and highlights an entry of the shortlist. Null stands for the default, and no `moment` for that question. */
+  | { readonly type: 'show-shortlist'; readonly after: number; readonly moment?: string | null }
+  /** Opens the shortlist's highlighted entry, unless a question is open. */
+  | { readonly type: 'open-moment' }
+  /** Shows a picture of the film. Null shows the question. */
+  | { readonly type: 'show-shot'; readonly discussion: number; readonly shot: number | null };
 
 /** Replaces the student's earlier vote in the same round. */
 export interface Vote {
@@ -63,7 +89,10 @@ export interface Vote {
 }
 
 export type DiscussionEvent =
-  | (Subject & { readonly type: 'discussion-opened' })
+  | (Subject & { readonly type: 'discussion-opened'; readonly film?: Film })
+  | { readonly type: 'discussion-resumed'; readonly discussion: number }
+  | { readonly type: 'shortlist-shown'; readonly moment: string | null }
+  | { readonly type: 'shot-shown'; readonly shot: number | null }
   | { readonly type: 'discussion-advanced'; readonly stage: DiscussionStage }
   | { readonly type: 'discussion-voted'; readonly student: Student; readonly option: string };
 
@@ -86,13 +115,27 @@ export interface DiscussionView {
   } | null;
 }
 
+export interface FilmView extends Pick<Origin, 'session' | 'seq' | 'seat'> {
+  readonly shots: readonly Shot[];
+  /** Null while the projector shows the question. */
+  readonly shot: number | null;
+}
+
 export interface StudentDiscussion extends DiscussionView {
   /** This student's own votes. */
   readonly first: string | null;
   readonly second: string | null;
+  /** The projector is showing the film that leads up to the question. */
+  readonly watching: boolean;
 }
 
 export interface DeskDiscussion extends DiscussionView {
+  /** The stage that Back leads to. */
+  readonly previous: DiscussionStage | null;
+  /** Students have seen the answer, although it is hidden again. */
+  readonly seen: boolean;
+  /** The part of the film that belongs to this stage. Null if there is none, or the game has been deleted. */
+  readonly film: FilmView | null;
   /** How many students have voted in each round. */
   readonly voted: { readonly first: number; readonly second: number };
 }
@@ -107,22 +150,33 @@ export interface DiscussionNotes extends Subject {
   }[];
 }
 
-const isDiscussStep = ({ plan }: ClassState): boolean => plan.steps[plan.at]?.kind === 'discuss';
+export const isDiscussStep = ({ plan }: ClassState): boolean => plan.steps[plan.at]?.kind === 'discuss';
+const isVotingStep = (state: ClassState): boolean =>
+  isDiscussStep(state) || state.plan.steps[state.plan.at]?.kind === 'vote';
 
 export function discussionsOfMeeting({ discussions, meeting }: ClassState): readonly Discussion[] {
   return discussions.filter((discussion) => discussion.meeting === meeting);
 }
 
-/** The last discussion of the current step. It is there again, with its votes, when the class returns to the step. */
-export function currentDiscussion(state: ClassState): Discussion | null {
+/** The questions that have been opened at the current step. They are there again, with their votes, when the class returns. */
+export function discussionsOfStep(state: ClassState): readonly Discussion[] {
   const id = stepId(state.plan);
-  if (!isDiscussStep(state)) return null;
-  return state.discussions.findLast(({ meeting, step }) => meeting === state.meeting && step === id) ?? null;
+  return isVotingStep(state) ? discussionsOfMeeting(state).filter(({ step }) => step === id) : [];
 }
 
-/** Whether a question is open whose answer has not been revealed. */
+/** A discussion lasts until the next one opens, the instructor returns to the shortlist, or the class leaves the step. */
+export function currentDiscussion(state: ClassState): Discussion | null {
+  return discussionsOfStep(state).findLast(({ aside }) => aside !== true) ?? null;
+}
+
+/** Whether the answer of the open question is hidden. At the shortlist, that of any question which may be taken up again. */
 export function isAnswerSecret(state: ClassState): boolean {
-  return (currentDiscussion(state)?.stage ?? 'revealed') !== 'revealed';
+  const current = currentDiscussion(state);
+  return (current === null ? discussionsOfStep(state) : [current]).some(({ stage }) => stage !== 'revealed');
+}
+
+function stageBefore({ stage, skipped }: Discussion): DiscussionStage | null {
+  return stage === 'revealed' && skipped === true ? 'first-vote' : (STAGES[STAGES.indexOf(stage) - 1] ?? null);
 }
 
 export function stageAfter(stage: DiscussionStage): DiscussionStage | null {
@@ -133,29 +187,54 @@ export function stageAfter(stage: DiscussionStage): DiscussionStage | null {
 export function wantsSubject(state: ClassState, command: ClassCommand): boolean {
   const { steps, at } = state.plan;
   if (command.type === 'step') return at === command.from && steps[command.to]?.kind === 'discuss';
-  return (
-    command.type === 'discuss' && isDiscussStep(state) && (currentDiscussion(state)?.number ?? 0) === command.after
-  );
+  const open = isDiscussStep(state) ? (currentDiscussion(state)?.number ?? 0) : null;
+  return command.type === 'open-moment' ? open === 0 : command.type === 'discuss' && open === command.after;
 }
 
-export function opening(subject: Subject | undefined): readonly ClassEvent[] {
-  return subject === undefined ? [] : [{ type: 'discussion-opened', ...subject }];
+export function opening(subject: Opening | undefined): readonly ClassEvent[] {
+  if (subject === undefined) return [];
+  return [
+    'resume' in subject
+      ? { type: 'discussion-resumed', discussion: subject.resume }
+      : { type: 'discussion-opened', ...subject },
+  ];
 }
 
-export function decideDiscussion(state: ClassState, command: DiscussionCommand, subject?: Subject): ClassDecision {
-  if (!isDiscussStep(state)) return { ok: false, code: 'no-discussion' };
-  if (command.type === 'discuss') return { ok: true, events: wantsSubject(state, command) ? opening(subject) : [] };
+export function decideDiscussion(state: ClassState, command: DiscussionCommand, subject?: Opening): ClassDecision {
+  if (!(command.type === 'advance-discussion' ? isVotingStep : isDiscussStep)(state)) return refuse('no-discussion');
   const discussion = currentDiscussion(state);
-  const { stage } = command;
-  if (discussion?.number !== command.discussion || stageAfter(discussion.stage) !== stage)
-    return { ok: true, events: [] };
-  const marks = stage === 'revealed' ? marksFor(state, discussion) : [];
-  return { ok: true, events: [{ type: 'discussion-advanced', stage }, ...marks] };
+  switch (command.type) {
+    case 'discuss':
+    case 'open-moment':
+      return done(...(wantsSubject(state, command) ? opening(subject) : []));
+    case 'show-shortlist': {
+      const { after, moment = discussion && momentId(discussion) } = command;
+      const isShown = discussion === null && highlightedMoment(state) === moment;
+      return isShown || (discussion?.number ?? 0) !== after ? done() : done({ type: 'shortlist-shown', moment });
+    }
+    case 'show-shot': {
+      const { shot } = command;
+      const film = discussion?.number === command.discussion ? filmView(state, discussion) : null;
+      const isNew = film !== null && film.shot !== shot && (shot === null || shot in film.shots);
+      return isNew ? done({ type: 'shot-shown', shot }) : done();
+    }
+    case 'advance-discussion': {
+      if (discussion?.number !== command.discussion) return done();
+      const { stage, skip } = command;
+      const ahead = skip === true && discussion.stage === 'first-vote' ? 'revealed' : stageAfter(discussion.stage);
+      if (stage !== ahead && stage !== stageBefore(discussion)) return done();
+      return done({ type: 'discussion-advanced', stage }, ...(stage === 'revealed' ? marksFor(state, discussion) : []));
+    }
+  }
+}
+
+export function highlightedMoment({ highlight, meeting, plan }: ClassState): string | null {
+  return highlight?.meeting === meeting && highlight.step === stepId(plan) ? highlight.moment : null;
 }
 
 /** Students can read their own evidence, so it is stored only with the answer. A skipped question is not marked. */
 function marksFor({ students }: ClassState, discussion: Discussion): readonly ClassEvent[] {
-  const { number, meeting, question, origin, first, second } = discussion;
+  const { number, meeting, question, origin, first, second, seen } = discussion;
   const scope = { meeting };
   const activity = `vote ${number}` as const;
   const seated = [...students].flatMap(([student, { place }]) => (place === null ? [] : [student]));
@@ -174,11 +253,11 @@ function marksFor({ students }: ClassState, discussion: Discussion): readonly Cl
     return [{ type: 'observed', scope, who, evidence: [evidence] }];
   });
   if (voters.length === 0) return [];
-  return [
-    { type: 'participated', scope, who: seated, activity, done: false },
-    { type: 'participated', scope, who: voters, activity, done: true },
-    ...observed,
-  ];
+  const voted: ClassEvent = { type: 'participated', scope, who: voters, activity, done: true };
+  // A vote after the answer shows no understanding, and nobody loses by missing it.
+  if (seen === true) return [voted];
+  const offered = seated.length > 0 ? seated : [...students.keys()];
+  return [{ type: 'participated', scope, who: offered, activity, done: false }, voted, ...observed];
 }
 
 export function decideVote(state: ClassState, { discussion: number, option }: Vote, student: Student): ClassDecision {
@@ -195,30 +274,55 @@ export function roundOf(stage: DiscussionStage): 'first' | 'second' | null {
   return stage === 'first-vote' ? 'first' : stage === 'second-vote' ? 'second' : null;
 }
 
-export function evolveDiscussions(state: ClassState, event: DiscussionEvent): readonly Discussion[] {
-  const { discussions, meeting, plan } = state;
+export function evolveDiscussions(state: ClassState, event: DiscussionEvent): ClassState {
+  const { discussions, meeting } = state;
+  const step = stepId(state.plan);
   if (event.type === 'discussion-opened') {
-    const { question, origin } = event;
+    const { question, origin, film } = event;
     const number = discussions.length + 1;
-    return [
-      ...discussions,
-      {
-        number,
-        meeting,
-        step: stepId(plan),
-        question,
-        origin,
-        stage: 'first-vote',
-        first: new Map(),
-        second: new Map(),
-      },
-    ];
+    const opened: Discussion = {
+      number,
+      meeting,
+      step,
+      question,
+      origin,
+      stage: 'first-vote',
+      first: new Map(),
+      second: new Map(),
+    };
+    return { ...state, discussions: [...discussions, film === undefined ? opened : { ...opened, film, shot: 0 }] };
   }
-  const last = currentDiscussion(state) ?? discussions.at(-1);
-  if (last === undefined) return discussions;
-  if (event.type === 'discussion-advanced') return discussions.with(last.number - 1, { ...last, stage: event.stage });
-  const round = roundOf(last.stage) ?? 'first';
-  return discussions.with(last.number - 1, { ...last, [round]: withEntry(last[round], event.student, event.option) });
+  if (event.type === 'shortlist-shown' || event.type === 'discussion-resumed') {
+    const own = discussionsOfStep(state);
+    const resumed = event.type === 'discussion-resumed' ? event.discussion : 0;
+    return {
+      ...state,
+      ...(event.type === 'shortlist-shown' && { highlight: { meeting, step, moment: event.moment } }),
+      discussions: discussions.map((one) => (own.includes(one) ? { ...one, aside: one.number !== resumed } : one)),
+    };
+  }
+  const current = currentDiscussion(state) ?? discussions.at(-1);
+  if (current === undefined) return state;
+  return { ...state, discussions: discussions.with(current.number - 1, { ...current, ...changeIn(current, event) }) };
+}
+
+function changeIn(
+  discussion: Discussion,
+  event: Extract<DiscussionEvent, { type: 'shot-shown' | 'discussion-advanced' | 'discussion-voted' }>,
+): Partial<Discussion> {
+  const { stage, film, skipped = false } = discussion;
+  if (event.type === 'shot-shown') return { shot: event.shot };
+  if (event.type === 'discussion-voted') {
+    const round = roundOf(stage) ?? 'first';
+    return { [round]: withEntry(discussion[round], event.student, event.option) };
+  }
+  const skips = stage === 'first-vote' && event.stage === 'revealed';
+  return {
+    stage: event.stage,
+    ...(film !== undefined && { shot: null }),
+    ...(skips !== skipped && { skipped: skips }),
+    ...(stage === 'revealed' && { seen: true }),
+  };
 }
 
 function viewOf({ number, stage, question, origin, first, second }: Discussion): DiscussionView {
@@ -248,14 +352,29 @@ export function studentDiscussion(state: ClassState, student: Student): StudentD
   const discussion = currentDiscussion(state);
   if (discussion === null) return null;
   const { first, second } = discussion;
-  return { ...viewOf(discussion), first: first.get(student) ?? null, second: second.get(student) ?? null };
+  const watching = discussion.stage === 'first-vote' && (filmView(state, discussion)?.shot ?? null) !== null;
+  return { ...viewOf(discussion), first: first.get(student) ?? null, second: second.get(student) ?? null, watching };
 }
 
 export function deskDiscussion(state: ClassState): DeskDiscussion | null {
   const discussion = currentDiscussion(state);
-  return (
-    discussion && { ...viewOf(discussion), voted: { first: discussion.first.size, second: discussion.second.size } }
-  );
+  if (discussion === null) return null;
+  return {
+    ...viewOf(discussion),
+    voted: { first: discussion.first.size, second: discussion.second.size },
+    previous: stageBefore(discussion),
+    seen: discussion.seen === true,
+    film: filmView(state, discussion),
+  };
+}
+
+function filmView({ played }: ClassState, { film, origin, stage, shot = null }: Discussion): FilmView | null {
+  const shots = stage === 'first-vote' ? film?.before : stage === 'revealed' ? film?.after : undefined;
+  if (shots === undefined || origin === null) return null;
+  const { session, seq, seat } = origin;
+  return played.findLast((game) => game.session === session)?.gone === false
+    ? { session, seq, seat, shots, shot }
+    : null;
 }
 
 export function discussionNotes(state: ClassState): DiscussionNotes | null {

@@ -6,6 +6,7 @@ import type { Letter } from '../game/message-log.ts';
 import type { SessionRecord } from '../game/record.ts';
 import type { Seat } from '../game/seats.ts';
 import type { GameState } from '../game/state.ts';
+import type { Verdict } from '../game/verdict.ts';
 import type { PlayerView } from '../game/view.ts';
 import type { Role } from '../lessons/goals.ts';
 import type { Lesson } from '../lessons/lesson.ts';
@@ -68,8 +69,22 @@ export interface Turn<Command = Move> {
   readonly alone?: true;
 }
 
-export interface Discussing<Command = Move, Event = GameEvent, Header = GameHeader> {
+/** How a game's agreement failed. */
+export interface Upset {
+  /** `split`: two different decisions stood. `alone`: an army attacked alone. */
+  readonly kind: 'split' | 'alone';
+  /** The events that brought it about. `rule` is null where the player did nothing wrong. */
+  readonly causes: readonly { readonly seq: number; readonly seat: Seat; readonly rule: RuleId | null }[];
+}
+
+export interface Discussing<Command = Move, Event = GameEvent, Header = GameHeader, Judged = Verdict> {
   readonly turnsIn: (header: Header, events: readonly Event[]) => readonly Turn<Command>[];
+  readonly upsetIn: (header: Header, events: readonly Event[], verdict: Judged) => Upset | null;
+  /** The turning points of the game's dawn, in the order in which the page's story tells them. */
+  readonly pointsIn: (
+    record: SessionRecord,
+    verdict: Judged,
+  ) => readonly { readonly seq: number; readonly letters: readonly Letter[] }[];
   /** Whether a move that breaks this rule is worth discussing as a mistake. */
   readonly isMistake: (rule: RuleId) => boolean;
   /** A question about what the seat had read before its turn. Null if no fair question fits. */

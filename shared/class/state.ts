@@ -106,6 +106,8 @@ export interface ClassState {
   /** The first one is number 1. */
   readonly asks: readonly Ask[];
   readonly discussions: readonly Discussion[];
+  /** The entry of a discussion's shortlist that the instructor last highlighted. */
+  readonly highlight?: { readonly meeting: number; readonly step: string; readonly moment: string | null };
   readonly plan: Plan;
   readonly sheets: Sheets;
 }
@@ -286,7 +288,10 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'discussion-opened':
     case 'discussion-advanced':
     case 'discussion-voted':
-      return { ...state, discussions: evolveDiscussions(state, event) };
+    case 'discussion-resumed':
+    case 'shortlist-shown':
+    case 'shot-shown':
+      return evolveDiscussions(state, event);
     case 'kept':
       return { ...state, keepDays: event.days };
     case 'frozen':

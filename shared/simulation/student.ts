@@ -175,7 +175,7 @@ export class SimulatedStudent {
     if (this.#class === null) return null;
     const { warmUp, discussion, quiz } = this.#class;
     const round = discussion && roundOf(discussion.stage);
-    if (discussion !== null && round !== null && discussion[round] === null) {
+    if (discussion !== null && round !== null && discussion[round] === null && !discussion.watching) {
       const { number, question } = discussion;
       // After talking to a neighbour, half of the students get it right.
       const habit = round === 'second' && this.#dice.pick([true, false]) ? 'correct' : this.#options.habit;

@@ -3,14 +3,18 @@ import type { Columns, Discussing, Marking, Playing, Test, Turn } from '../class
 import { isRain } from '../game/events.ts';
 import { acceptorsOf, isAcceptor, quorumOf } from '../game/seats.ts';
 import type { RuleId as AnyRuleId } from '../protocols.ts';
+import { indexRecord } from '../replay/session-index.ts';
 import { moverOf, type GameEvent, type MoveEvent, type PlayerCommand } from './events.ts';
 import type { GameHeader } from './header.ts';
 import { hintsOn, nextMove } from './help.ts';
+import type { Verdict } from './judge.ts';
 import { isDecision, REPLIES, statesOf, decisionIn, STATE_OF } from './letters.ts';
+import { notation } from './notation.ts';
 import { OFFICER, RULES } from './outline.ts';
 import { isProtocolEvent } from './record.ts';
 import { advance, newReferee } from './referee.ts';
 import { isInDoubt, findingOn, newSeatState, noteLetter, noteRaid, type Effect } from './rules.ts';
+import { factsOf, fatalSlip } from './story.ts';
 import type { PlayerView } from './view.ts';
 import { missionSettings } from './missions.ts';
 import { questionBefore } from './questions/from-game.ts';
@@ -79,7 +83,7 @@ const marking: Marking<PlayerView, PlayerCommand, GameEvent, GameHeader> = {
 /** The rules on when a seat may decide. */
 const DECIDING: ReadonlySet<AnyRuleId> = new Set(['T1', 'T2', 'T3', 'T9']);
 
-const discussing: Discussing<PlayerCommand, GameEvent, GameHeader> = {
+const discussing: Discussing<PlayerCommand, GameEvent, GameHeader, Verdict> = {
   turnsIn(header, events) {
     const referee = newReferee(header);
     return events.flatMap((event): Turn<PlayerCommand>[] => {
@@ -92,6 +96,11 @@ const discussing: Discussing<PlayerCommand, GameEvent, GameHeader> = {
       return [{ seq: event.seq - 1, seat: moverOf(event), move, rule, interest }];
     });
   },
+  upsetIn(_header, _events, verdict) {
+    const slip = fatalSlip(verdict);
+    return slip && { kind: 'split', causes: [{ seq: slip.seq, seat: slip.by, rule: slip.world ? null : slip.rule }] };
+  },
+  pointsIn: (record, verdict) => factsOf(indexRecord(record, notation), verdict).points,
   isMistake,
   questionBefore: (header, before, { seat, move, rule }, seed) => {
     const isAboutDeciding = rule === null ? move.type !== 'answer' : DECIDING.has(rule);

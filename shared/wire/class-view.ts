@@ -209,6 +209,8 @@ export interface DeskView extends OldDeskView {
   readonly warnings: readonly LimitWarning[];
   /** Null outside a discussion. The `discussion` request returns the answer and the votes by name. */
   readonly discussion: DeskDiscussion | null;
+  /** The `id` of the entry that the instructor has highlighted in a discussion's shortlist. Null for the default. */
+  readonly highlight: string | null;
   readonly agenda: Agenda;
   /** The roster as submitted. Empty if there is none. */
   readonly roster: readonly RosterEntry[];

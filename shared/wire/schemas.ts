@@ -201,7 +201,19 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
   }),
   v.strictObject({ type: v.literal('hold-wall'), scene: v.nullable(v.picklist(WALL_SCENES)) }),
   v.strictObject({ type: v.literal('discuss'), after: numberOrNone }),
-  v.strictObject({ type: v.literal('advance-discussion'), discussion: number, stage: v.picklist(STAGES) }),
+  v.strictObject({
+    type: v.literal('advance-discussion'),
+    discussion: number,
+    stage: v.picklist(STAGES),
+    skip: v.exactOptional(v.literal(true)),
+  }),
+  v.strictObject({
+    type: v.literal('show-shortlist'),
+    after: numberOrNone,
+    moment: v.exactOptional(v.nullable(v.pipe(v.string(), v.maxLength(200)))),
+  }),
+  v.strictObject({ type: v.literal('open-moment') }),
+  v.strictObject({ type: v.literal('show-shot'), discussion: number, shot: v.nullable(numberOrNone) }),
   ...roundsCommands(code, protocolId),
   ...SHEET_COMMANDS,
 ]);
@@ -358,6 +370,8 @@ export const REQUESTS = {
   results: v.strictObject({ assignment: number }),
   /** The instructor's notes on the current discussion. */
   discussion: v.strictObject({}),
+  /** The moments that the current discussion could be about. */
+  shortlist: v.strictObject({}),
   /** All progress sheets that students have uploaded. */
   sheets: v.strictObject({}),
   /** Deletes a finished game, including its record. */

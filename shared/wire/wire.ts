@@ -12,6 +12,7 @@ import type { Student } from '../class/events.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Extent } from '../judge/judge.ts';
 import type { DiscussionNotes } from '../class/discussion.ts';
+import type { ShortlistEntry } from '../class/shortlist.ts';
 import type { SheetView } from '../class/progress-sheets.ts';
 import type { WorksheetView } from '../class/worksheets.ts';
 import type { Member } from '../room/events.ts';
@@ -124,6 +125,7 @@ interface Data {
   readonly beginWorksheet: Joined;
   readonly worksheet: { readonly worksheet: WorksheetView };
   readonly discussion: { readonly notes: DiscussionNotes | null };
+  readonly shortlist: { readonly moments: readonly ShortlistEntry[] };
   readonly sheets: { readonly sheets: readonly SheetView[] };
   /** `worksheets` is present for puzzles and generated questions, which have no attempts. */
   readonly results: { readonly attempts: readonly AttemptView[]; readonly worksheets?: readonly WorksheetResult[] };

@@ -1,5 +1,7 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Subject } from '../../shared/class/discussion.ts';
+import { filmAround } from '../../shared/class/film.ts';
 import { candidatesIn, mostInstructive, type FinishedGame } from '../../shared/class/instructive-moments.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
@@ -10,6 +12,11 @@ import { generalIn } from '../../shared/paxos/referee.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
 import { questionBefore } from '../../shared/paxos/questions/from-game.ts';
 import type { RuleId } from '../../shared/paxos/rules.ts';
+import { readRecord } from '../../shared/judge/judge.ts';
+import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import { partOf, protocolOf } from '../../shared/protocols.ts';
+import { conceptOfRule } from '../../shared/questions/concepts.ts';
+import { momentId } from '../../shared/class/shortlist.ts';
 import { headerFor } from '../support/play.ts';
 import { randomGame } from '../support/random-game.ts';
 
@@ -18,11 +25,15 @@ const SEATS = seatsOf(3);
 /** A student sits on every seat, and is named after it. */
 function gameOf(session: string, events: readonly object[], rest: Partial<FinishedGame> = {}): FinishedGame {
   const seated = SEATS.map((seat) => ({ type: 'seated', seat, player: seat, bot: false }));
+  const header = rest.header ?? headerFor('seed');
+  const all = [...seated, ...events].map((event, i) => ({ ...event, seq: i + 1, at: i }) as GameEvent);
   return {
     session,
-    header: headerFor('seed'),
-    events: [...seated, ...events].map((event, i) => ({ ...event, seq: i + 1, at: i }) as GameEvent),
-    students: new Map(SEATS.map((seat) => [seat, `at ${seat}`])),
+    room: session,
+    header,
+    events: all,
+    verdict: judgeRecord({ header, events: all }),
+    students: new Map(SEATS.map((seat) => [seat, `${session} ${seat}`])),
     stopped: [],
     ...rest,
   };
@@ -65,12 +76,99 @@ function stoppedAt(seat: Seat, command: PlayerCommand, rule: RuleId): FinishedGa
   return { ...FLAWLESS, session: 'stopped', stopped: [{ student: 's9', source }] };
 }
 
-const pick = (games: readonly FinishedGame[], earlier: readonly Subject[] = []): Subject =>
-  mostInstructive(games.flatMap(candidatesIn), earlier, `seed ${earlier.length}`);
+const listOf = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) =>
+  mostInstructive(games.flatMap(candidatesIn), earlier, () => `seed ${earlier.length}`, games[0]?.header);
+const pick = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) => listOf(games, earlier)[0];
+
+/** A record of `examples/`, played by bots. */
+function example(name: string): FinishedGame {
+  const read = readRecord(readFileSync(`examples/${name}`, 'utf8'));
+  if (!read.ok) throw new Error(`${name} is no record`);
+  const verdict = protocolOf(read.record.header).judge(read.record);
+  const header = { ...headerFor('seed'), ...read.record.header };
+  return { ...read.record, header, session: name, room: name, verdict, students: new Map(), stopped: [] };
+}
+
+/** 06:00 is chosen, and then 07:00 too, because officer 2 ignores a report. */
+const split = (session: string): FinishedGame =>
+  gameOf(session, [
+    ...OPENING,
+    ...exchange('P1', 'A2', 1, '06:00'),
+    ...exchange('P2', 'A1', 2, '07:00'),
+    ...exchange('P2', 'A3', 2, '07:00'),
+  ]);
+/** An officer proposes with one promise, which does no harm. */
+const hasty = (session: string): FinishedGame =>
+  gameOf(session, [...exchange('P1', 'A1', 1, null), ...exchange('P1', 'A1', 1, '06:00')]);
+
+test('the game that broke agreement leads, although another mistake was commoner', () => {
+  const games = [...['a', 'b', 'c', 'd', 'e'].map(hasty), split('split'), FLAWLESS];
+  expect(listOf(games).slice(0, 2)).toMatchObject([
+    { upset: 'split', erring: 1, origin: { session: 'split', seat: 'P2', rule: 'O3', similar: false } },
+    { upset: null, erring: 5, origin: { rule: 'O1' } },
+  ]);
+  expect(pick([...games, ALONE], [pick(games)])).toMatchObject({ upset: 'alone', origin: { rule: 'X1' } });
+});
+
+test('the decisive move is the one that the referee blames, and not the game’s first mistake', () => {
+  const early = exchange('P3', 'A3', 3, null).slice(0, 1);
+  const claim = { type: 'claimed', by: 'P1', n: 1, value: '06:00' };
+  const game = gameOf('both', [...early, claim, ...split('').events.slice(SEATS.length)]);
+  expect(game.verdict.violations[0]?.rule).toBe('O7');
+  expect(pick([game]).origin?.rule).toBe('O3');
+});
+
+test('among mistakes that did no harm, the commoner one comes first', () => {
+  expect(pick([OWN_VALUE, hasty('a'), hasty('b')]).origin?.rule).toBe('O1');
+});
+
+test('an army that was only the first to give its order in a night cut short is no upset', () => {
+  const chosen = [...OPENING, ...exchange('P1', 'A2', 1, '06:00')];
+  const order = { type: 'ordered', army: 1, by: 'P1', value: '06:00' };
+  const holds = [2, 3].map((army) => ({ type: 'ordered', army, by: `P${army}`, value: null }));
+  expect(pick([gameOf('cut', [...chosen, order]), OWN_VALUE]).origin?.session).toBe('own-value');
+  expect(pick([gameOf('whole', [...chosen, order, ...holds]), OWN_VALUE]).upset).toBe('alone');
+});
+
+test('many rooms that broke the same way leave space for other concepts', () => {
+  const list = listOf([...['a', 'b', 'c', 'd', 'e', 'f', 'g'].map(split), hasty('hasty'), ALONE]);
+  expect(list.map(({ origin }) => origin?.rule)).toEqual(['O3', 'O3', 'O3', 'O3', 'X1', 'O1']);
+  expect(new Set(list.map(({ origin }) => origin?.session)).size).toBe(6);
+});
+
+const EXAMPLES = ['', 'two-phase-commit/'].flatMap((folder) =>
+  readdirSync(`examples/${folder}`).flatMap((file) => (file.endsWith('.jsonl') ? folder + file : [])),
+);
+
+test.each(EXAMPLES)('%s gives three to six different moments, led by what broke agreement', (name) => {
+  const game = example(name);
+  const { header, events, verdict } = game;
+  const { discussing } = partOf(header, 'teaching');
+  const list = listOf([game]);
+  expect(list.length).toBeGreaterThanOrEqual(3);
+  expect(list.length).toBeLessThanOrEqual(6);
+  expect(new Set(list.map(momentId)).size).toBe(list.length);
+  expect(list[0].upset === 'split').toBe(verdict.outcome === 'broken');
+  const blamed = discussing.upsetIn(header, events, verdict)?.causes.flatMap(({ rule }) => rule ?? []) ?? [];
+  const [{ origin }] = list;
+  expect(blamed.length === 0 || blamed.map(conceptOfRule).includes(conceptOfRule(origin?.rule ?? 'D3'))).toBe(true);
+
+  const points = discussing.pointsIn(game, verdict);
+  for (const moment of list.flatMap((one) => one.origin ?? [])) {
+    const { before } = filmAround(moment, points);
+    expect(before.filter((shot) => (points[Number(shot)]?.seq ?? 0) > moment.seq)).toEqual([]);
+  }
+});
 
 test('a broken rule comes before a flawless game, and the move that was made is a wrong option', () => {
   const { origin, question } = pick([FLAWLESS, OWN_VALUE, FLAWLESS]);
-  expect(origin).toMatchObject({ session: 'own-value', seat: 'P2', what: 'broken', rule: 'O3', students: ['at P2'] });
+  expect(origin).toMatchObject({
+    session: 'own-value',
+    seat: 'P2',
+    what: 'broken',
+    rule: 'O3',
+    students: ['own-value P2'],
+  });
   expect(question).toMatchObject({ concept: 'choosing', key: 'time-06:00' });
   expect(question.explanation.misconceptions['time-07:00']).toBe('own-value');
   expect(question.position.letters.map(({ kind }) => kind)).toEqual(['prepare', 'promise', 'prepare', 'promise']);

@@ -20,6 +20,7 @@ export const BARE: readonly string[] = [
   'record',
   'debrief',
   'discussion',
+  'shortlist',
   'sheets',
 ];
 
@@ -51,6 +52,10 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['teach', { id: ID, command: { type: 'advance-discussion', discussion: 1, stage: 'talk' } }],
   ['study', { id: ID, command: { type: 'vote', discussion: 1, option: 'yes' } }],
   ['discussion', {}],
+  ['shortlist', {}],
+  ['teach', { id: ID, command: { type: 'show-shortlist', after: 0, moment: 'generated choosing' } }],
+  ['teach', { id: ID, command: { type: 'open-moment' } }],
+  ['teach', { id: ID, command: { type: 'show-shot', discussion: 1, shot: 1 } }],
   ['stuck', { on: { session: 'a-session', rule: 'O4', since: 1000 } }],
   ['relink', { token: TOKEN }],
   ['recover', { code: 'ZZZZ99', passphrase: 'words', token: TOKEN }],

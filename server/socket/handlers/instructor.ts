@@ -65,6 +65,8 @@ export const INSTRUCTOR_ONLY = {
 
   discussion: asInstructor(({ state }) => ({ ok: true, notes: discussionNotes(state) })),
 
+  shortlist: asInstructor((classroom) => classroom.shortlist()),
+
   sheets: asInstructor(({ state, names }) => ({
     ok: true,
     sheets: sheetViews(state.sheets, (student) => names.of(student)),

@@ -1,6 +1,6 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
 import { NO_WORK, workIn } from '../../class/evidence.ts';
-import { deskDiscussion, studentDiscussion } from '../../class/discussion.ts';
+import { deskDiscussion, highlightedMoment, studentDiscussion } from '../../class/discussion.ts';
 import type { Student } from '../../class/events.ts';
 import { conceptsToRevisit, meetingMarks } from '../../class/meetings.ts';
 import { memo } from '../../class/memo.ts';
@@ -77,6 +77,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     keeping,
     warnings: classroom.warnings,
     discussion: deskDiscussion(state),
+    highlight: highlightedMoment(state),
     agenda: agendaOf(state, elapsed),
     ...oldDeskView(state, elapsed),
     roster: names.roster,

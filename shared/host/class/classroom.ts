@@ -165,6 +165,10 @@ export class Classroom implements Running {
     return this.#teaching.run(id, command, answer);
   }
 
+  shortlist(): ReturnType<Teaching['shortlist']> {
+    return this.#teaching.shortlist();
+  }
+
   study(student: Student, id: string, command: StudentCommand, answer: Answer): void {
     const own = `${student}:${id}`;
     const aliases = this.names.recordOf(student)?.pseudonyms;

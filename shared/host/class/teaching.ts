@@ -1,10 +1,11 @@
 /** Carries out the instructor's commands, which may open rooms, end games or look for a question to discuss. */
 import type { ClassCommand } from '../../class/commands.ts';
 import { decideClass, newRoomsFor } from '../../class/decide.ts';
-import { wantsSubject, type Subject } from '../../class/discussion.ts';
+import { isDiscussStep, wantsSubject, type Opening } from '../../class/discussion.ts';
 import type { ClassEvent, Moment, GroundTruth } from '../../class/events.ts';
 import { effectOf } from '../../class/decide-plan.ts';
 import { isPaused, stepId } from '../../class/plan.ts';
+import type { ShortlistEntry } from '../../class/shortlist.ts';
 import type { ClassState } from '../../class/state.ts';
 import { askThatIsOn } from '../../compat/poll.ts';
 import { oldStepEndsGames } from '../../compat/rounds.ts';
@@ -17,7 +18,7 @@ import { ClassPresence } from './class-presence.ts';
 import { ClassRooms, settingsFor } from './class-rooms.ts';
 import type { ClassDeps } from './deps.ts';
 import { GameMarker } from './game-marker.ts';
-import { nextSubject } from './discussion-subject.ts';
+import { bestSubject, chosenSubject, shortlistOf } from './discussion-subject.ts';
 import { TermKeeper } from './term-keeper.ts';
 import type { DecisionContext, ClassDecision } from '../../class/decision.ts';
 import { payerOf, type ClassLog, type Decision } from './class-log.ts';
@@ -65,7 +66,7 @@ export class Teaching {
       return;
     }
     const rooms = await this.#rooms.all();
-    const subject = wantsSubject(this.#log.decided, command) ? { subject: await this.#subject(rooms) } : {};
+    const subject = wantsSubject(this.#log.decided, command) ? { subject: await this.#subject(command, rooms) } : {};
     // Other commands may have run during the await.
     if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
     this.#term.callRoll();
@@ -98,7 +99,7 @@ export class Teaching {
     this.#log.writer.pay(payer, this.#log.gathered - gathered);
     if (endsMeeting) this.#term.callRoll();
     const hasMovedOn = endsMeeting || stepId(this.#log.decided.plan) !== stepId(before.plan);
-    if (hasMovedOn || this.#log.decided.discussions.length > before.discussions.length) this.#presence.presenter.stop();
+    if (hasMovedOn || 'subject' in subject) this.#presence.presenter.stop();
     // The room changes below go into the same commit as the class's decision. A crash cannot separate them.
     const { settings } = this.#log.decided;
     if (settings !== before.settings) {
@@ -117,12 +118,25 @@ export class Teaching {
     return others.some((who) => who.startsWith('s')) ? [] : others;
   }
 
-  /** A question covers every phone, so nobody could give last orders. Running games end at once, and can be discussed too. */
-  async #subject(rooms: readonly Room[]): Promise<Subject> {
-    if (!isPaused(this.#log.decided.plan)) await endGames(rooms);
-    // The moves that the referee stopped are known from the marks.
+  async shortlist(): Promise<Refused | { readonly ok: true; readonly moments: readonly ShortlistEntry[] }> {
+    await this.#markGames(await this.#rooms.all());
+    const state = this.#log.decided;
+    return isDiscussStep(state)
+      ? { ok: true, moments: await shortlistOf(this.#deps, state) }
+      : refused('no-discussion');
+  }
+
+  async #subject({ type }: ClassCommand, rooms: readonly Room[]): Promise<Opening> {
+    // An older client's question covers every phone at once, so nobody could give last orders.
+    if (type !== 'open-moment' && !isPaused(this.#log.decided.plan)) for (const room of rooms) room.classControl.end();
+    await this.#markGames(rooms);
+    return (type === 'open-moment' ? chosenSubject : bestSubject)(this.#deps, this.#log.decided);
+  }
+
+  /** Games that have just been ended can be discussed too. The moves that the referee stopped are known from the marks. */
+  async #markGames(rooms: readonly Room[]): Promise<void> {
+    await Promise.all(rooms.map((room) => room.settled()));
     await this.#marker.catchUp(({ assignment }) => assignment === undefined);
-    return nextSubject(this.#deps, this.#log.decided);
   }
 
   /** Ends the meeting's games, and stores what they showed. */

@@ -3,16 +3,22 @@ import { isRain } from '../../game/events.ts';
 import type { GameEvent } from '../play/events.ts';
 import type { GameHeader } from '../play/header.ts';
 import { evolve, newGame } from '../play/game.ts';
-import { isProtocolEvent } from '../play/record.ts';
+import { isProtocolEvent, type SessionRecord } from '../play/record.ts';
 import { battleOf } from '../judge/battle.ts';
+import type { Verdict } from '../judge/verdict.ts';
 import { findings, generalIn, officerIn, type Referee } from '../referee.ts';
 import { causeOf, severityOf, type RuleId } from '../rules.ts';
 import type { Seat } from '../../game/seats.ts';
 import { questionBefore, type Move, type Turn as Moved } from '../questions/from-game.ts';
-import type { Discussing, Turn } from '../../class/part.ts';
+import { sessionIndexOf } from '../replay/session-index.ts';
+import { gameOf } from '../story/ballots.ts';
+import { pointsIn } from '../story/points.ts';
+import type { Discussing, Turn, Upset } from '../../class/part.ts';
 
-export const discussing: Discussing<Move, GameEvent, GameHeader> = {
+export const discussing: Discussing<Move, GameEvent, GameHeader, Verdict> = {
   turnsIn,
+  upsetIn,
+  pointsIn: (record, verdict) => pointsIn(gameOf(sessionIndexOf(record as SessionRecord), verdict)),
   isMistake: (rule) => isMistake(rule as RuleId),
   questionBefore: (header, before, turn, seed) => questionBefore(header, before, turn as Moved, seed),
   fallbacks: ['choosing', 'knowing', 'chosen', 'accepting', 'majorities', 'reporting'],
@@ -25,7 +31,7 @@ function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Tur
   for (const event of events) {
     const turn = turnOf(state.referee, event);
     // A letter to several seats is one decision.
-    const broadcast = event.type === 'sent' ? JSON.stringify([turn?.seat, turn?.move]) : String(event.seq);
+    const broadcast = event.type === 'sent' ? JSON.stringify(turn) : String(event.seq);
     if (turn !== null && !broadcasts.has(broadcast)) {
       broadcasts.add(broadcast);
       bySeq.set(event.seq, { ...turn, seq: event.seq - 1, interest: interestOf(state.referee, event) });
@@ -43,6 +49,35 @@ function turnsIn(header: GameHeader, events: readonly GameEvent[]): readonly Tur
     bySeq.set(seq, { ...order, rule: justified ? null : 'X1', interest, ...(isAlone && { alone: true }) });
   }
   return [...bySeq.values()];
+}
+
+function upsetIn(header: GameHeader, events: readonly GameEvent[], verdict: Verdict): Upset | null {
+  const { outcome, blame, battle, violations } = verdict;
+  if (outcome === 'broken') {
+    const causes = blame.map(({ seq, by, rule, world }) => ({ seq, seat: by as Seat, rule: world ? null : rule }));
+    return { kind: 'split', causes };
+  }
+  const orders = events.filter((event) => event.type === 'ordered');
+  const wasCutShort =
+    new Set(orders.map(({ army }) => army)).size < header.armies &&
+    (events.at(-1)?.at ?? 0) < (header.campaign?.ends ?? Infinity);
+  const causes = battle.armies.flatMap(({ army, value, justified }): Upset['causes'] => {
+    const order = orders.findLast((one) => one.army === army);
+    if (value === null || order === undefined) return [];
+    if (battle.armies.some((other) => other.army !== army && other.value === value)) return [];
+    if (!justified) return [{ seq: order.seq, seat: order.by, rule: 'X1' }];
+    // An army that trusted an unproven announcement isn't to blame.
+    const news = violations.find(({ rule, seq }) => {
+      const event = events[seq - 1];
+      return (
+        rule === 'O8' && event?.type === 'sent' && event.letter.kind === 'announce' && event.letter.value === value
+      );
+    });
+    if (news !== undefined) return [{ seq: news.seq, seat: news.by as Seat, rule: 'O8' }];
+    // The first army to give its order is alone only because the others had no time to give theirs.
+    return wasCutShort ? [] : [{ seq: order.seq, seat: order.by, rule: null }];
+  });
+  return causes.length === 0 ? null : { kind: 'alone', causes };
 }
 
 function isMistake(rule: RuleId): boolean {

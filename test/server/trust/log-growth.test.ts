@@ -244,6 +244,14 @@ describe('in a class', () => {
         if (i === 0) await teach({ type: 'plan', steps: steps.map(() => ({ kind: 'discuss', minutes: 1 })) });
         await teach({ type: 'discuss', after: instructor.desk.discussion?.number ?? 0 });
       },
+      'show-shortlist': (i) =>
+        teach({ type: 'show-shortlist', after: instructor.desk.discussion?.number ?? 0, moment: `moment ${i}` }),
+      'open-moment': async () => {
+        await teach({ type: 'show-shortlist', after: instructor.desk.discussion?.number ?? 0, moment: null });
+        await teach({ type: 'open-moment' });
+      },
+      'show-shot': (i) =>
+        teach({ type: 'show-shot', discussion: instructor.desk.discussion?.number ?? 1, shot: i % 2 }),
       'advance-discussion': (i) =>
         teach({
           type: 'advance-discussion',
@@ -304,6 +312,7 @@ describe('in a class', () => {
         });
       },
       ...{ stuck: null, nudge: null, lead: null, follow: null, debrief: null, discussion: null },
+      shortlist: null,
       claim: async (i) => {
         await guest.request('claim', { code: room, name: 'guest', token: newToken(), again: false });
         await host.request('answerClaim', { claim: i + 1, admit: true, room });
