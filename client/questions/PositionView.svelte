@@ -22,7 +22,10 @@
 </script>
 
 {#if text !== ''}
-  <p>{text}</p>
+  <!-- Most pages with questions never need the parser. -->
+  <Later part={() => import('../parts/Markdown.svelte')}>
+    {#snippet children(Markdown)}<Markdown {text} />{/snippet}
+  </Later>
 {:else if picture === undefined}
   <Later part={() => loadPresenter(named)} />
 {:else if picture !== null}

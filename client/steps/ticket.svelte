@@ -1,11 +1,12 @@
 <script lang="ts" module>
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
-  import type { DashboardProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
+  import type { DashboardProps, EditorProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
 
   export const ticket: StepViews<'ticket'> = {
     name: m.plan_ticket,
-    summary: () => m.plan_ticket_words(),
+    summary: ({ questions: { length } = [] }) =>
+      length > 0 ? m.own_question_ticket_summary({ count: length }) : m.plan_ticket_words(),
     blank: () => ({ kind: 'ticket', minutes: 6 }),
     notes: () => ({ goal: m.notes_ticket_goal, say: m.notes_ticket_say, tip: m.notes_ticket_tip }),
     start: m.plan_next_ticket,
@@ -17,7 +18,7 @@
     dashboard,
     projector,
     phone,
-    editor: null,
+    editor,
   };
 </script>
 
@@ -39,4 +40,17 @@
     >
       {#snippet children(ExitTicket)}<ExitTicket {model} {view} {quiz} />{/snippet}
     </Later>{:else}{@render room()}{/if}
+{/snippet}
+
+{#snippet editor({ view, step, onchange }: EditorProps<'ticket'>)}
+  <Later part={() => import('../questions/TicketQuestions.svelte')}>
+    {#snippet children(TicketQuestions)}
+      <TicketQuestions
+        questions={step.questions ?? []}
+        of={view.settings.room}
+        fixed={view.ticket.fixed}
+        onchange={(questions) => onchange({ ...step, questions })}
+      />
+    {/snippet}
+  </Later>
 {/snippet}

@@ -1,18 +1,19 @@
 <script lang="ts" module>
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
-  import type { DashboardProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
+  import { BLANK_QUESTION } from '../questions/question-draft.ts';
+  import type { DashboardProps, EditorProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
 
   export const vote: StepViews<'vote'> = {
     name: m.plan_vote,
     summary: ({ question }) => question.text,
-    blank: () => ({ kind: 'vote', minutes: 4, question: { text: '', options: ['', ''], answer: 0 } }),
+    blank: () => ({ kind: 'vote', minutes: 4, question: BLANK_QUESTION }),
     notes: () => ({ goal: m.notes_discuss_goal, say: m.notes_discuss_say, tip: m.notes_discuss_tip }),
     start: m.plan_vote,
     dashboard,
     projector,
     phone,
-    editor: null,
+    editor,
   };
 </script>
 
@@ -41,4 +42,17 @@
     >
       {#snippet children(Discussion)}<Discussion {model} {discussion} />{/snippet}
     </Later>{/if}
+{/snippet}
+
+{#snippet editor({ view, step, onchange }: EditorProps<'vote'>)}
+  <Later part={() => import('../questions/QuestionForm.svelte')}>
+    {#snippet children(QuestionForm)}
+      <p class="muted small">{m.own_question_vote_hint()}</p>
+      <QuestionForm
+        question={step.question}
+        of={view.settings.room}
+        onchange={(question) => onchange({ ...step, question })}
+      />
+    {/snippet}
+  </Later>
 {/snippet}

@@ -1,5 +1,6 @@
 /** Sends the frames of rooms and classes to one socket, as long as the client keeps reading. */
 import type { Socket as BareSocket } from 'socket.io';
+import { viewForVersion } from '../../shared/compat/own-questions.ts';
 import { protocolField, type Named } from '../../shared/protocols.ts';
 import type { Member } from '../../shared/room/events.ts';
 import type { Followers, DebriefCursor } from '../../shared/wire/debrief.ts';
@@ -106,8 +107,9 @@ export function classSubscriber(
   return {
     who,
     atServer: isAtServer(socket.handshake),
-    show: (view) => {
+    show: (latest) => {
       if (!reads()) return;
+      const view = viewForVersion(latest, Number(socket.handshake.auth['version']));
       if (owner.lastViews === null || view.role === 'student') socket.emit('class', view);
       else {
         const frame = owner.lastViews.deskFrame(view);

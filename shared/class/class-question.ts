@@ -1,6 +1,8 @@
 /** A question as a class meets it, in a vote or an exit ticket. It is either generated, or written by the instructor. */
-import type { Concept, Misconception } from '../questions/concepts.ts';
+import type { Named } from '../protocols.ts';
+import { conceptsOf, type Concept, type Misconception } from '../questions/concepts.ts';
 import type { PosedQuestion, Question } from '../questions/question.ts';
+import type { OwnQuestion } from './own-question.ts';
 
 /** The part of an instructor's question that a student may see before answering. */
 export interface PosedOwn {
@@ -19,6 +21,18 @@ export interface KeyedOwn extends PosedOwn {
 
 export type PosedClassQuestion = PosedQuestion | PosedOwn;
 export type ClassQuestion = Question | KeyedOwn;
+
+/** A question of the plan, as it is asked in a meeting on this protocol. Another protocol's concept is dropped. */
+export function keyedOwn({ text, options, answer, explanation = '', concept }: OwnQuestion, named: Named): KeyedOwn {
+  const idOf = (index: number): string => 'abcdef'.charAt(index);
+  return {
+    concept: conceptsOf(named).find((one) => one === concept) ?? null,
+    text,
+    options: options.map((option, i) => ({ id: idOf(i), text: option })),
+    key: idOf(answer),
+    explanation: { text: explanation, misconceptions: {} },
+  };
+}
 
 export function isOwn(question: PosedClassQuestion): question is PosedOwn {
   return 'text' in question;

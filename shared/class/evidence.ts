@@ -53,6 +53,13 @@ interface QuestionSource {
   readonly option: string | null;
 }
 
+/** An instructor's question in an exit ticket. Its wording is stored once, in `Term.ticketQuestions`. */
+interface OwnSource {
+  readonly kind: 'own';
+  readonly index: number;
+  readonly option: string;
+}
+
 /** A student's first vote in a discussion. Students can read their evidence, so store it only once the answer is revealed. */
 interface VoteSource {
   readonly kind: 'vote';
@@ -71,7 +78,7 @@ export interface Evidence {
   readonly misconception?: Misconception;
   /** It belongs to an exit ticket. Missing in older logs. */
   readonly ticket?: true;
-  readonly source: MoveSource | QuestionSource | VoteSource;
+  readonly source: MoveSource | QuestionSource | OwnSource | VoteSource;
 }
 
 /** What a pair of marks is for. Both are counted from 1. */
@@ -158,6 +165,7 @@ export function firstAttempts(known: readonly Evidence[], added: readonly Eviden
 
 function itemKey({ source }: Evidence): string {
   if (source.kind === 'move') return `move ${source.session} ${source.decision}`;
+  if (source.kind === 'own') return `own ${source.index}`;
   return source.kind === 'vote' ? `vote ${source.discussion}` : `question ${source.topic} ${source.seed}`;
 }
 

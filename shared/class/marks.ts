@@ -83,12 +83,14 @@ function countMarks({ evidence, activities, shelved }: Work): Marks {
   const counts = ALL_CONCEPTS.map((concept) => [concept, countOf(evidence, concept)] as const).filter(
     ([, { asked }]) => asked > 0,
   );
-  const points = counts.reduce((sum, [, { right, wrong, asked }]) => sum + (right - PENALTY * wrong) / asked, 0);
+  // An instructor's questions without a concept weigh as much as one more.
+  const groups = [...counts.map(([, count]) => count), countOf(evidence, null)].filter(({ asked }) => asked > 0);
+  const points = groups.reduce((sum, { right, wrong, asked }) => sum + (right - PENALTY * wrong) / asked, 0);
   const offered = Object.values(activities);
   const done = offered.filter(Boolean).length;
   return {
     participation: percent(done, offered.length),
-    understanding: shelved?.understanding ?? percent(points, counts.length),
+    understanding: shelved?.understanding ?? percent(points, groups.length),
     activities: { done, offered: offered.length },
     byConcept: Object.fromEntries(counts),
     weakest: weakestOf(counts),
@@ -103,7 +105,7 @@ export function joinWork(all: readonly Work[]): Work {
   return { evidence: all.flatMap(({ evidence }) => evidence), activities: Object.fromEntries(activities) };
 }
 
-function countOf(evidence: readonly Evidence[], concept: Concept): ConceptCount {
+function countOf(evidence: readonly Evidence[], concept: Concept | null): ConceptCount {
   const outcomes = evidence.filter((one) => one.concept === concept).map(outcomeOf);
   const count = (outcome: AttemptOutcome): number => outcomes.filter((one) => one === outcome).length;
   return { asked: outcomes.length, right: count('right'), wrong: count('wrong'), helped: count('helped') };

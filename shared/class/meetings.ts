@@ -3,6 +3,7 @@
  * seats, asks or marks the others. They wait in `absent` with their identities until they open the class again.
  */
 import { ALL_CONCEPTS, type Concept } from '../questions/concepts.ts';
+import type { KeyedOwn } from './class-question.ts';
 import type { Student } from './events.ts';
 import { NO_WORK, workIn, type Work } from './evidence.ts';
 import type { Grade } from './grade.ts';
@@ -40,9 +41,18 @@ export interface Term {
   readonly ticketsFrom: number | null;
   /** The number of questions in each meeting's ticket. The first answer fixes it, whatever happens to the plan. */
   readonly ticketSizes: Readonly<Record<number, number>>;
+  /** The instructor's questions among those, fixed at the same moment. A meeting without any is missing. */
+  readonly ticketQuestions: Readonly<Record<number, readonly KeyedOwn[]>>;
 }
 
-export const NO_TERM: Term = { ended: [], began: null, legacyGrades: null, ticketsFrom: null, ticketSizes: {} };
+export const NO_TERM: Term = {
+  ended: [],
+  began: null,
+  legacyGrades: null,
+  ticketsFrom: null,
+  ticketSizes: {},
+  ticketQuestions: {},
+};
 
 /** Ends meeting `from` and begins the next. Does nothing if that meeting has already ended. */
 export interface NextMeeting {
@@ -63,7 +73,7 @@ export type TermRecord =
 export type MeetingEvent =
   | TermRecord
   | { readonly type: 'tickets-graded'; readonly from: number }
-  | { readonly type: 'ticket-begun'; readonly size: number }
+  | { readonly type: 'ticket-begun'; readonly size: number; readonly questions?: readonly KeyedOwn[] }
   /** The next meeting begins with nobody present, and with `steps` as its plan. */
   | {
       readonly type: 'meeting-ended';
@@ -108,8 +118,12 @@ export function evolveMeetings(state: ClassState, event: MeetingEvent): ClassSta
       return state;
     case 'tickets-graded':
       return { ...state, term: { ...term, ticketsFrom: event.from } };
-    case 'ticket-begun':
-      return { ...state, term: { ...term, ticketSizes: { ...term.ticketSizes, [state.meeting]: event.size } } };
+    case 'ticket-begun': {
+      const { size, questions } = event;
+      const ticketSizes = { ...term.ticketSizes, [state.meeting]: size };
+      const ticketQuestions = { ...term.ticketQuestions, ...(questions && { [state.meeting]: questions }) };
+      return { ...state, term: { ...term, ticketSizes, ticketQuestions } };
+    }
     case 'meeting-ended': {
       const round = state.round + 1;
       // State that belongs to a single meeting is reset here.

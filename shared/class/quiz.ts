@@ -1,12 +1,13 @@
 /**
- * Generated questions in a class: the exit ticket, homework, and predictions during older clients' missions. Pages contain
- * the generator, so a question's seed is as secret as its key. Answers are stored only once, as evidence.
+ * Series of questions in a class: the exit ticket, homework, and predictions during older clients' missions. Pages contain
+ * the generator, so a generated question's seed is as secret as its key. Answers are stored only once, as evidence.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { conceptsOf, type Concept, type Misconception } from '../questions/concepts.ts';
-import { generateQuestion, type PosedQuestion, type Question } from '../questions/question.ts';
+import { generateQuestion, type Question } from '../questions/question.ts';
 import { blueprint } from './blueprint.ts';
+import { withoutKey, type ClassQuestion, type KeyedOwn, type PosedClassQuestion } from './class-question.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from './evidence.ts';
@@ -15,9 +16,8 @@ import { memo } from './memo.ts';
 import { nextConcept } from './next-concept.ts';
 import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
+import { ticketContents } from './ticket-contents.ts';
 
-/** An exit ticket has two more questions than its step has minutes, within these bounds. */
-const TICKET = { least: 5, most: 8 };
 /** Whoever has begun a ticket and runs out of time can finish it during this much of the wrap-up, in milliseconds. */
 const EXTRA_TIME_MS = 10 * 60_000;
 /** How many seeds are tried for a question about a new situation, and how many for one that is new at all. */
@@ -35,14 +35,22 @@ export interface Quiz {
   readonly student: Student | null;
   readonly concepts: readonly Concept[];
   readonly size: number;
-  /** The concept of each question. Null: it is chosen by what is least certain about the student. */
+  /**
+   * The instructor's questions, which `size` includes. They come last, so the ticket is fixed before anybody is shown one,
+   * and no edit of the plan can change a question that is on a screen.
+   */
+  readonly own: readonly KeyedOwn[];
+  /** The concept of each generated question. Null: it is chosen by what is least certain about the student. */
   readonly blueprint: (() => readonly Concept[]) | null;
 }
 
-interface Posed {
+interface Generated {
   readonly concept: Concept;
   readonly seed: string;
 }
+
+/** `own` is an index in `Quiz.own`. */
+type Posed = Generated | { readonly own: number };
 
 /** The questions posed so far, by `quizId`. All but the last of each are answered. */
 export type Quizzes = ReadonlyMap<string, readonly Posed[]>;
@@ -53,10 +61,7 @@ export type QuizCommand =
   /** Answers the question with this id. The first answer is final. */
   | { readonly type: 'pick'; readonly question: string; readonly option: string };
 
-export interface QuizEvent extends Posed {
-  readonly type: 'posed';
-  readonly quiz: string;
-}
+export type QuizEvent = Posed & { readonly type: 'posed'; readonly quiz: string };
 
 export interface QuizView {
   readonly purpose: Quiz['purpose'];
@@ -65,8 +70,8 @@ export interface QuizView {
   readonly right: number;
   /** The latest question, with its key and explanation once it is answered. Null before the first. */
   readonly current:
-    | { readonly id: string; readonly question: PosedQuestion; readonly answer: null }
-    | { readonly id: string; readonly question: Question; readonly answer: string }
+    | { readonly id: string; readonly question: PosedClassQuestion; readonly answer: null }
+    | { readonly id: string; readonly question: ClassQuestion; readonly answer: string }
     | null;
 }
 
@@ -75,6 +80,10 @@ export interface TicketView {
   /** How many students are in the meeting, and how many of them have answered every question. */
   readonly students: number;
   readonly finished: number;
+  /** Somebody has answered, so changes to the plan no longer affect the ticket. */
+  readonly fixed: boolean;
+  /** The instructor's questions, each with the number of answers for every option that got any. */
+  readonly own: readonly { readonly question: KeyedOwn; readonly tally: Readonly<Record<string, number>> }[];
   /** The concepts with wrong answers, most missed first, each with its commonest misconception. */
   readonly revisit: readonly {
     readonly concept: Concept;
@@ -96,7 +105,7 @@ export function quizAtStep(
 ): Quiz | null {
   const kind = state.plan.steps[state.plan.at]?.kind;
   if (kind === 'missions' && !state.plan.campaign)
-    return { ...ticketOf(state, student), purpose: 'prediction', size: MOST_PREDICTIONS, blueprint: null };
+    return { ...ticketOf(state, student), purpose: 'prediction', size: MOST_PREDICTIONS, own: [], blueprint: null };
   const ticket = ticketOf(state, ticketHolder(state, student, aliases));
   if (kind === 'ticket') return ticket;
   const isExtraTime = kind === 'end' && now < (state.plan.since ?? 0) + EXTRA_TIME_MS;
@@ -118,28 +127,46 @@ export function decideQuiz(state: ClassState, quiz: Quiz | null, command: QuizCo
   const isWaiting = answersTo(state, quiz).length < posed.length;
   if (command.type === 'pose') {
     if (isWaiting || posed.length >= quiz.size) return { ok: true, events: [] };
-    return { ok: true, events: [{ type: 'posed', quiz: quizId(quiz), ...draw(state, quiz, posed) }] };
+    const own = posed.length - (quiz.size - quiz.own.length);
+    const next = own < 0 ? draw(state, quiz, generatedIn(posed)) : { own };
+    // The answers so far may date from a release that didn't fix tickets.
+    return {
+      ok: true,
+      events: [{ type: 'posed', quiz: quizId(quiz), ...next }, ...(own < 0 ? [] : fixing(state, quiz))],
+    };
   }
   const index = posed.findIndex((_, i) => questionId(quiz, i) === command.question);
   const asked = posed[index];
   if (asked === undefined) return { ok: false, code: 'not-offered' };
   if (!isWaiting || index < posed.length - 1) return { ok: true, events: [] };
-  const question = questionOf(asked);
-  if (!question.options.some(({ id }) => id === command.option)) return { ok: false, code: 'not-offered' };
+  const answer = evidenceFor(quiz, asked, command.option);
+  if (answer === null) return { ok: false, code: 'not-offered' };
   const { purpose, scope, who } = quiz;
-  const answer = answerEvidence(question, asked.concept, asked.seed, command.option);
   const isTicket = purpose === 'ticket';
   const events: ClassEvent[] = [
     { type: 'observed', scope, who, evidence: [isTicket ? { ...answer, ticket: true } : answer] },
   ];
   if (isTicket && index === 0) events.push({ type: 'participated', scope, who: [who], activity: purpose, done: true });
-  if (isTicket && state.term.ticketSizes[state.meeting] === undefined)
-    events.push({ type: 'ticket-begun', size: quiz.size });
-  return { ok: true, events };
+  return { ok: true, events: isTicket ? [...events, ...fixing(state, quiz)] : events };
 }
 
-export function evolveQuizzes(quizzes: Quizzes, { quiz, concept, seed }: QuizEvent): Quizzes {
-  return withEntry(quizzes, quiz, [...(quizzes.get(quiz) ?? []), { concept, seed }]);
+function fixing({ term, meeting }: ClassState, { size, own }: Quiz): readonly ClassEvent[] {
+  if (term.ticketSizes[meeting] !== undefined) return [];
+  return [{ type: 'ticket-begun', size, ...(own.length > 0 && { questions: own }) }];
+}
+
+/** Null if the question has no such option. */
+function evidenceFor(quiz: Quiz, asked: Posed, option: string): Evidence | null {
+  const question = questionIn(quiz, asked);
+  if (question?.options.some(({ id }) => id === option) !== true) return null;
+  if ('seed' in asked) return answerEvidence(questionOf(asked), asked.concept, asked.seed, option);
+  const source = { kind: 'own', index: asked.own, option } as const;
+  return { concept: question.concept, right: option === question.key, helped: false, source };
+}
+
+export function evolveQuizzes(quizzes: Quizzes, event: QuizEvent): Quizzes {
+  const posed = 'own' in event ? { own: event.own } : { concept: event.concept, seed: event.seed };
+  return withEntry(quizzes, event.quiz, [...(quizzes.get(event.quiz) ?? []), posed]);
 }
 
 /**
@@ -153,7 +180,7 @@ export function closeTicket(state: ClassState): readonly ClassEvent[] {
   const scope = { meeting: state.meeting };
   const unanswered = tickets.flatMap((quiz): ClassEvent[] => {
     if (answersTo(state, quiz).length > 0) return [];
-    const evidence = posedIn(state, quiz)
+    const evidence = generatedIn(posedIn(state, quiz))
       .filter(({ seed }) => evidenceOf(state, quiz, seed) === undefined)
       .map(({ concept, seed }): Evidence => {
         return {
@@ -170,7 +197,7 @@ export function closeTicket(state: ClassState): readonly ClassEvent[] {
   return [...unanswered, { type: 'participated', scope, who, activity: 'ticket', done: false }];
 }
 
-const LATEST = memo<Question>();
+const LATEST = memo<ClassQuestion | undefined>();
 
 export function quizView(state: ClassState, quiz: Quiz): QuizView {
   const posed = posedIn(state, quiz);
@@ -178,21 +205,22 @@ export function quizView(state: ClassState, quiz: Quiz): QuizView {
   const { purpose, size } = quiz;
   const counts = { purpose, size, answered: answers.length, right: answers.filter(({ right }) => right).length };
   const last = posed.at(-1);
-  if (last === undefined) return { ...counts, current: null };
-  const question = LATEST([posed], () => questionOf(last));
+  const question = last && LATEST([posed], () => questionIn(quiz, last));
+  if (question === undefined) return { ...counts, current: null };
   const id = questionId(quiz, posed.length - 1);
   const source = answers[posed.length - 1]?.source;
-  const answer = source?.kind === 'question' ? source.option : null;
+  const answer = source === undefined || source.kind === 'move' ? null : source.option;
   if (answer !== null) return { ...counts, current: { id, question, answer } };
-  const { concept, prompt, position, options } = question;
-  return { ...counts, current: { id, question: { concept, prompt, position, options }, answer } };
+  return { ...counts, current: { id, question: withoutKey(question), answer } };
 }
 
 const TICKETS = memo<TicketView>();
 
 export function ticketView(state: ClassState): TicketView {
   const { students, portfolio, meeting, settings } = state;
-  return TICKETS([students, workIn(portfolio, { meeting }), settings, ticketSize(state)], () => countTickets(state));
+  return TICKETS([students, workIn(portfolio, { meeting }), settings, ticketContents(state)], () =>
+    countTickets(state),
+  );
 }
 
 function countTickets(state: ClassState): TicketView {
@@ -205,16 +233,25 @@ function countTickets(state: ClassState): TicketView {
     const [misconception = null] = [...new Set(beliefs)].sort((a, b) => count(b) - count(a));
     return { concept, answered: answers.length, wrong: answers.filter(({ right }) => !right).length, misconception };
   });
+  const { size, own, fixed } = ticketContents(state);
+  const tallyOf = (index: number): Record<string, number> => {
+    const tally: Record<string, number> = {};
+    for (const { source } of all)
+      if (source.kind === 'own' && source.index === index) tally[source.option] = (tally[source.option] ?? 0) + 1;
+    return tally;
+  };
   return {
     students: byStudent.length,
-    finished: byStudent.filter(({ length }) => length >= ticketSize(state)).length,
+    finished: byStudent.filter(({ length }) => length >= size).length,
+    fixed,
+    own: own.map((question, i) => ({ question, tally: tallyOf(i) })),
     revisit: revisit.filter(({ wrong }) => wrong > 0).toSorted((a, b) => b.wrong - a.wrong),
   };
 }
 
 function ticketOf(state: ClassState, student: Student): Quiz {
   const { meeting } = state;
-  const [concepts, size] = [conceptsOf(state.settings.room), ticketSize(state)];
+  const [concepts, { size, own }] = [conceptsOf(state.settings.room), ticketContents(state)];
   return {
     purpose: 'ticket',
     scope: { meeting },
@@ -222,13 +259,9 @@ function ticketOf(state: ClassState, student: Student): Quiz {
     student,
     concepts,
     size,
-    blueprint: isGradedByTicket(state, meeting) ? () => blueprint(concepts, size, meeting - 1) : null,
+    own,
+    blueprint: isGradedByTicket(state, meeting) ? () => blueprint(concepts, size - own.length, meeting - 1) : null,
   };
-}
-
-function ticketSize({ plan: { steps }, term, meeting }: ClassState): number {
-  const minutes = steps.find(({ kind }) => kind === 'ticket')?.minutes ?? Infinity;
-  return term.ticketSizes[meeting] ?? Math.min(TICKET.most, Math.max(TICKET.least, minutes + 2));
 }
 
 function quizId({ purpose, scope, who }: Quiz): string {
@@ -241,6 +274,14 @@ function questionId(quiz: Quiz, index: number): string {
 
 function posedIn({ quizzes }: ClassState, quiz: Quiz): readonly Posed[] {
   return quizzes.get(quizId(quiz)) ?? [];
+}
+
+function generatedIn(posed: readonly Posed[]): readonly Generated[] {
+  return posed.filter((one) => 'seed' in one);
+}
+
+function questionIn({ own }: Quiz, posed: Posed): ClassQuestion | undefined {
+  return 'own' in posed ? own[posed.own] : questionOf(posed);
 }
 
 function evidenceIn({ portfolio }: ClassState, scope: Scope, who: string | null): readonly Evidence[] {
@@ -257,15 +298,17 @@ function answersTo(state: ClassState, quiz: Quiz): readonly Evidence[] {
   if (posed.length === 0) return [];
   const evidence = evidenceIn(state, quiz.scope, quiz.who);
   return ANSWERS([posed, evidence], () => {
-    const seeds = new Set(posed.map(({ seed }) => seed));
-    return evidence.filter((one) => one.source.kind === 'question' && seeds.has(one.source.seed) && !isUnanswered(one));
+    const seeds = new Set(generatedIn(posed).map(({ seed }) => seed));
+    const isPosed = ({ source }: Evidence): boolean =>
+      source.kind === 'own' ? quiz.purpose === 'ticket' : source.kind === 'question' && seeds.has(source.seed);
+    return evidence.filter((one) => isPosed(one) && !isUnanswered(one));
   });
 }
 
 const ANSWERS = memo<readonly Evidence[]>();
 
 /** The question after `posed`. Its seed is derived from the hash of the instructor's token, which no view contains. */
-function draw(state: ClassState, quiz: Quiz, posed: readonly Posed[]): Posed {
+function draw(state: ClassState, quiz: Quiz, posed: readonly Generated[]): Generated {
   const seed = hashOf(`${state.link} ${questionId(quiz, posed.length)}`);
   const concept = quiz.blueprint?.()[posed.length] ?? conceptInDoubt(state, quiz, posed.at(-1)?.concept, seed);
   const seen = new Set(posed.flatMap((one) => Object.values(likenessOf(one))));
@@ -281,7 +324,7 @@ function draw(state: ClassState, quiz: Quiz, posed: readonly Posed[]): Posed {
 const RECENT = new Map<string, Question>();
 const MOST_RECENT = 1000;
 
-function questionOf({ concept, seed }: Posed): Question {
+function questionOf({ concept, seed }: Generated): Question {
   const key = `${concept} ${seed}`;
   const question = RECENT.get(key) ?? generateQuestion(concept, seed);
   const [oldest = ''] = RECENT.set(key, question).keys();
@@ -293,9 +336,9 @@ function questionOf({ concept, seed }: Posed): Question {
 type Likeness = Readonly<Record<keyof typeof TRIES, string>>;
 
 /** Each new question is compared with all before it, which would otherwise be generated again and again. */
-const LIKENESSES = new WeakMap<Posed, Likeness>();
+const LIKENESSES = new WeakMap<Generated, Likeness>();
 
-function likenessOf(posed: Posed): Likeness {
+function likenessOf(posed: Generated): Likeness {
   const known = LIKENESSES.get(posed);
   if (known !== undefined) return known;
   const { prompt, position, key, explanation } = questionOf(posed);

@@ -223,6 +223,7 @@ function quizOf(
     student,
     concepts: task.concepts,
     size: task.count,
+    own: [],
     blueprint: isUniform(state, assignment) ? () => coveringBlueprint(task.concepts, task.count, assignment) : null,
   };
 }

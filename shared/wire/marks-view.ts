@@ -5,7 +5,6 @@ import type { ClassQuestion } from '../class/class-question.ts';
 import type { Grade } from '../class/grade.ts';
 import type { ClassState } from '../class/state.ts';
 import { marksFor } from '../class/worksheets.ts';
-import type { Subject } from '../class/discussion.ts';
 import { isAboutOwnGame, type Concept, type Misconception } from '../questions/concepts.ts';
 import { generateQuestion } from '../questions/question.ts';
 
@@ -53,17 +52,21 @@ export function workView(state: ClassState, scope: Scope, who: string): WorkView
     outcome: outcomeOf(one),
     graded: !isTicketOnly || one.ticket === true,
     misconception: one.misconception ?? null,
-    source: sourceView(one, state.discussions),
+    source: sourceView(one, state, scope),
   }));
   return { marks, evidence };
 }
 
-function sourceView({ source }: Evidence, discussions: readonly Subject[]): EvidenceView['source'] {
+function sourceView({ source }: Evidence, { discussions, term }: ClassState, scope: Scope): EvidenceView['source'] {
   if (source.kind === 'move') return source;
   const { option } = source;
   if (source.kind === 'vote') {
     const question = discussions[source.discussion - 1]?.question;
     return { kind: 'vote', answered: question === undefined || option === null ? null : { question, option } };
+  }
+  if (source.kind === 'own') {
+    const question = 'meeting' in scope ? term.ticketQuestions[scope.meeting]?.[source.index] : undefined;
+    return { kind: 'question', answered: question === undefined ? null : { question, option: source.option } };
   }
   const { topic, seed } = source;
   if (option === null || isAboutOwnGame(topic)) return { kind: 'question', answered: null };

@@ -4,6 +4,7 @@ import { NO_WORK, workIn } from '../../../shared/class/evidence.ts';
 import type { Gradebook } from '../../../shared/class/gradebook.ts';
 import { recordsIn, type RecordId } from '../../../shared/class/records.ts';
 import { countedIn, gradebookOf } from '../../../shared/class/term-marks.ts';
+import { workForVersion } from '../../../shared/compat/own-questions.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '../../../shared/class/marking.ts';
 import { marksIn } from '../../../shared/class/worksheets.ts';
@@ -52,7 +53,7 @@ export const MARKS = {
     return { ok: true, gradebook: { ...book, rows } };
   },
 
-  evidence: async ({ class: place }, { scope, who: handle }) => {
+  evidence: async ({ class: place, version }, { scope, who: handle }) => {
     if (place === null) return refused('not-entered');
     const { classroom, subscriber } = place;
     const record = classroom.names.recordOf(handle);
@@ -61,7 +62,7 @@ export const MARKS = {
     const state = await classroom.archive.recall(scope);
     const who =
       record && handle.startsWith('r') ? (countedIn(state, scope, marksIn(state, scope), record) ?? '') : handle;
-    return { ok: true, ...workView(state, scope, who) };
+    return { ok: true, ...workForVersion(workView(state, scope, who), version) };
   },
 
   attemptEvidence: withClassCode(async (classroom, { token }) => {

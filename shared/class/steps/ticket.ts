@@ -5,7 +5,7 @@ import { closeTicket } from '../quiz.ts';
 import { stepSchema, type StepBase, type StepRules } from './step-rules.ts';
 
 export interface TicketStep extends StepBase<'ticket'> {
-  /** The instructor's own questions, which are asked with the generated ones. */
+  /** The instructor's own questions, which are asked after the generated ones. */
   readonly questions?: readonly OwnQuestion[];
 }
 

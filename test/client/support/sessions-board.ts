@@ -84,7 +84,7 @@ export const desk = (rest: Partial<DeskView> = {}): DeskView => ({
     lessons: [],
     assignments: [],
     warmUp: { puzzle: 'accept-everything', solved: 0, shown: null },
-    ticket: { students: 0, finished: 0, revisit: [] },
+    ticket: { students: 0, finished: 0, fixed: false, own: [], revisit: [] },
   },
   ...rest,
 });

@@ -1,0 +1,41 @@
+<script lang="ts">
+  import type { TicketView } from '../../shared/class/quiz.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import OptionStamps from './OptionStamps.svelte';
+  import { questionSummary } from './words.ts';
+
+  /** How the class has answered the instructor's questions in the ticket. Keys are folded away from passing students. */
+  let { ticket }: { ticket: TicketView } = $props();
+</script>
+
+{#if ticket.own.length > 0}
+  <section class="card stack-1 pad-4">
+    <h3 class="heading-4">{m.own_question_results()}</h3>
+    {#each ticket.own as { question, tally }, i (i)}
+      {@const answered = Object.values(tally).reduce((sum, count) => sum + count, 0)}
+      <details>
+        <summary class="breaks">
+          {questionSummary(question)}
+          <b>{m.own_question_score({ right: tally[question.key] ?? 0, answered })}</b>
+        </summary>
+        <OptionStamps {question} key={question.key}>
+          {#snippet below(id)}<p class="muted small">{m.own_question_picked({ count: tally[id] ?? 0 })}</p>{/snippet}
+        </OptionStamps>
+      </details>
+    {/each}
+  </section>
+{/if}
+
+<style>
+  section {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  summary {
+    min-height: var(--touch);
+    padding: var(--s-2) 0 var(--s-3);
+    cursor: pointer;
+  }
+  b {
+    white-space: nowrap;
+  }
+</style>

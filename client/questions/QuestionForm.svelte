@@ -1,0 +1,195 @@
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import { keyedOwn } from '../../shared/class/class-question.ts';
+  import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/own-question.ts';
+  import type { Named } from '../../shared/protocols.ts';
+  import { conceptsOf } from '../../shared/questions/concepts.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import Icon from '../parts/Icon.svelte';
+  import { optionLetter } from '../words/discussion.ts';
+  import OptionStamps from './OptionStamps.svelte';
+  import PositionView from './PositionView.svelte';
+  import { faultsOf, withoutOption } from './question-draft.ts';
+  import { conceptWords, questionWords } from './words.ts';
+
+  /** Edits an instructor's question beside a preview. `onchange` gets every draft, with or without faults. */
+  interface Props {
+    question: OwnQuestion;
+    /** The meeting's protocol. */
+    of: Named;
+    onchange: (question: OwnQuestion) => void;
+  }
+  let { question, of, onchange }: Props = $props();
+
+  const uid = $props.id();
+
+  let form = $state<HTMLElement>();
+  /** A new question isn't faulted for what is still missing until the instructor turns to something else. */
+  let isChecked = $state(untrack(() => question.text !== ''));
+
+  const { text, options, answer, explanation = '' } = $derived(question);
+  const asked = $derived(keyedOwn(question, of));
+  const faults = $derived(faultsOf(question));
+  const textFault = $derived(isChecked ? faults.text : null);
+  const answerFault = $derived(isChecked ? faults.answer : null);
+
+  function setConcept(id: string): void {
+    const { concept: _old, ...rest } = question;
+    const concept = conceptsOf(of).find((one) => one === id);
+    onchange(concept === undefined ? rest : { ...rest, concept });
+  }
+
+  /** The pressed button may be gone afterwards, so the focus moves to an option. */
+  async function changeOptions(changed: OwnQuestion, focus: number): Promise<void> {
+    onchange(changed);
+    await tick();
+    form?.querySelectorAll<HTMLElement>('input[type=text]')[Math.min(focus, changed.options.length - 1)]?.focus();
+  }
+
+  function onfocusout({ relatedTarget }: FocusEvent): void {
+    if (relatedTarget instanceof Node && form?.contains(relatedTarget) === false) isChecked = true;
+  }
+</script>
+
+{#snippet fault(id: string, words: string | null)}
+  {#if words !== null}<p id="{uid}-{id}-fault" class="fault-text small" role="alert">{words}</p>{/if}
+{/snippet}
+
+<div class="form" bind:this={form} {onfocusout}>
+  <div class="stack-3">
+    <div class="stack-1">
+      <label class="bold" for="{uid}-text">{m.own_question_heading()}</label>
+      <textarea
+        id="{uid}-text"
+        class="framed"
+        rows="4"
+        maxlength={QUESTION_LIMITS.text}
+        value={text}
+        aria-invalid={textFault !== null}
+        aria-describedby="{uid}-text-{textFault === null ? 'hint' : 'fault'}"
+        oninput={({ currentTarget }) => onchange({ ...question, text: currentTarget.value })}></textarea>
+      {@render fault('text', textFault)}
+      <p id="{uid}-text-hint" class="muted small">{m.own_question_text_hint({ most: QUESTION_LIMITS.text })}</p>
+    </div>
+    <fieldset class="stack-1" aria-describedby={answerFault === null ? null : `${uid}-answer-fault`}>
+      <legend class="legend">{m.own_question_options()}</legend>
+      {#each asked.options as { id, text: option }, i (id)}
+        {@const letter = optionLetter(asked, id)}
+        {@const optionFault = isChecked || option !== '' ? (faults.options[i] ?? null) : null}
+        <div class="row-2">
+          <label class="option bold">
+            <input
+              class="tick-box"
+              type="radio"
+              name="{uid}-answer"
+              aria-label={m.own_question_is_right({ letter })}
+              checked={i === answer}
+              onchange={() => onchange({ ...question, answer: i })}
+            />{letter}
+          </label>
+          <input
+            class="framed"
+            type="text"
+            maxlength={QUESTION_LIMITS.option}
+            value={option}
+            aria-label={m.own_question_option({ letter })}
+            aria-invalid={optionFault !== null}
+            aria-describedby={optionFault === null ? null : `${uid}-${id}-fault`}
+            oninput={({ currentTarget }) => onchange({ ...question, options: options.with(i, currentTarget.value) })}
+          />
+          {#if options.length > 2}
+            <button
+              class="button plain square"
+              type="button"
+              aria-label={m.own_question_remove_option({ letter })}
+              onclick={({ detail }) => detail > 1 || changeOptions(withoutOption(question, i), i)}
+            >
+              <Icon name="close" />
+            </button>
+          {/if}
+        </div>
+        {@render fault(id, optionFault)}
+      {/each}
+      {@render fault('answer', answerFault)}
+      {#if options.length < QUESTION_LIMITS.options}
+        <p>
+          <button
+            class="button"
+            type="button"
+            onclick={() => changeOptions({ ...question, options: [...options, ''] }, options.length)}
+          >
+            {m.own_question_add_option()}
+          </button>
+        </p>
+      {/if}
+    </fieldset>
+    <div class="stack-1">
+      <label class="bold" for="{uid}-why">{m.own_question_explanation()}</label>
+      <textarea
+        id="{uid}-why"
+        class="framed"
+        rows="2"
+        maxlength={QUESTION_LIMITS.explanation}
+        value={explanation}
+        oninput={({ currentTarget }) => onchange({ ...question, explanation: currentTarget.value })}></textarea>
+    </div>
+    <div class="stack-1">
+      <label class="bold" for="{uid}-concept">{m.own_question_concept()}</label>
+      <select
+        id="{uid}-concept"
+        class="select"
+        value={asked.concept ?? ''}
+        onchange={({ currentTarget }) => setConcept(currentTarget.value)}
+      >
+        <option value="">{m.own_question_no_concept()}</option>
+        {#each conceptsOf(of) as concept (concept)}<option value={concept}>{conceptWords(concept)}</option>{/each}
+      </select>
+    </div>
+  </div>
+  <div class="preview stack-3 breaks" role="group" aria-labelledby="{uid}-preview">
+    <p id="{uid}-preview" class="eyebrow">{m.own_question_preview()}</p>
+    <p class="heading-4">{questionWords(asked)}</p>
+    <PositionView question={asked} />
+    <!-- The options repeat the fields, so they would only add stops for the keyboard. -->
+    <div inert><OptionStamps question={asked} key={asked.key} /></div>
+    {#if explanation !== ''}<p>{explanation}</p>{/if}
+  </div>
+</div>
+
+<style>
+  .form {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
+    align-items: start;
+    gap: var(--s-4);
+  }
+  .form > div,
+  .stack-1 {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  textarea,
+  input[type='text'] {
+    width: 100%;
+    min-width: 0;
+    min-height: var(--touch);
+    padding: var(--s-2);
+  }
+  textarea {
+    resize: vertical;
+  }
+  [aria-invalid='true'] {
+    border-color: var(--violation);
+  }
+  .option,
+  .square {
+    flex: none;
+  }
+  .option {
+    min-width: var(--touch);
+  }
+  .preview {
+    padding: var(--s-3) var(--s-4);
+    border: 1px dashed var(--line);
+    border-radius: var(--r-control);
+  }
+</style>

@@ -1,0 +1,63 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/own-question.ts';
+  import type { Named } from '../../shared/protocols.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import SureButton from '../parts/SureButton.svelte';
+  import { BLANK_QUESTION } from './question-draft.ts';
+  import QuestionForm from './QuestionForm.svelte';
+
+  /** Edits the instructor's questions in an exit ticket. */
+  interface Props {
+    questions: readonly OwnQuestion[];
+    of: Named;
+    /** Somebody has answered this meeting's ticket. */
+    fixed: boolean;
+    onchange: (questions: readonly OwnQuestion[]) => void;
+  }
+  let { questions, of, fixed, onchange }: Props = $props();
+
+  let list = $state<HTMLElement>();
+
+  async function add(): Promise<void> {
+    onchange([...questions, BLANK_QUESTION]);
+    await tick();
+    [...(list?.querySelectorAll('section') ?? [])].at(-1)?.querySelector('textarea')?.focus();
+  }
+
+  async function remove(index: number): Promise<void> {
+    onchange(questions.filter((_, i) => i !== index));
+    await tick();
+    list?.querySelector<HTMLElement>('.add')?.focus();
+  }
+</script>
+
+<div class="list stack-3" bind:this={list}>
+  <p class={fixed ? 'bold' : 'muted small'}>{fixed ? m.own_question_ticket_fixed() : m.own_question_ticket_hint()}</p>
+  {#each questions as question, i (i)}
+    <section class="stack-2" aria-label={m.own_question_numbered({ number: i + 1 })}>
+      <header class="line-2">
+        <b class="heading-3">{m.own_question_numbered({ number: i + 1 })}</b>
+        <SureButton sure={m.own_question_remove_sure()} onsure={() => remove(i)}>{m.own_question_remove()}</SureButton>
+      </header>
+      <QuestionForm {question} {of} onchange={(changed: OwnQuestion) => onchange(questions.with(i, changed))} />
+    </section>
+  {/each}
+  {#if questions.length < QUESTION_LIMITS.inTicket}
+    <p><button class="add button" type="button" onclick={add}>{m.own_question_add()}</button></p>
+  {/if}
+</div>
+
+<style>
+  .list,
+  section {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  section {
+    padding-top: var(--s-3);
+    border-top: 1px solid var(--edge);
+  }
+  header {
+    justify-content: space-between;
+  }
+</style>

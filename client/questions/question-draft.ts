@@ -1,0 +1,30 @@
+/** An instructor's question while it is being written. The plan's schema refuses it until it has no faults. */
+import type { OwnQuestion } from '../../shared/class/own-question.ts';
+import { m } from '../i18n/generated/messages.js';
+
+const NO_ANSWER = -1;
+
+export const BLANK_QUESTION: OwnQuestion = { text: '', options: ['', ''], answer: NO_ANSWER };
+
+/** The right answer stays with its option. If that is removed, none is marked. */
+export function withoutOption(question: OwnQuestion, index: number): OwnQuestion {
+  const { options, answer } = question;
+  return {
+    ...question,
+    options: options.filter((_, i) => i !== index),
+    answer: answer === index ? NO_ANSWER : answer > index ? answer - 1 : answer,
+  };
+}
+
+/** A sentence for each field that has a fault, and null for the others. */
+export function faultsOf({ text, options, answer }: OwnQuestion) {
+  const trimmed = options.map((option) => option.trim());
+  return {
+    text: text.trim() === '' ? m.own_question_no_text() : null,
+    options: trimmed.map((option, i) => {
+      if (option === '') return m.own_question_empty_option();
+      return trimmed.indexOf(option) < i ? m.own_question_repeated_option() : null;
+    }),
+    answer: answer in options ? null : m.own_question_no_answer(),
+  };
+}

@@ -1,0 +1,35 @@
+/** What a meeting's exit ticket asks. It follows the plan until the first answer, and is fixed from then on. */
+import type { Named } from '../protocols.ts';
+import { keyedOwn, type KeyedOwn } from './class-question.ts';
+import { memo } from './memo.ts';
+import type { StoredStep } from './plan.ts';
+import type { ClassState } from './state.ts';
+
+/** An exit ticket has two more generated questions than its step has minutes, within these bounds. */
+const GENERATED = { least: 5, most: 8 };
+
+interface TicketContents {
+  /** The number of all its questions. */
+  readonly size: number;
+  readonly own: readonly KeyedOwn[];
+  readonly fixed: boolean;
+}
+
+const CONTENTS = memo<TicketContents>();
+
+export function ticketContents({ plan: { steps }, term, meeting, settings }: ClassState): TicketContents {
+  return CONTENTS([steps, term, meeting, settings], () => {
+    const size = term.ticketSizes[meeting];
+    if (size === undefined) return plannedTicket(steps, settings.room);
+    return { size, own: term.ticketQuestions[meeting] ?? [], fixed: true };
+  });
+}
+
+/** A meeting has one ticket, however many steps open it. It asks the questions of them all, each once. */
+function plannedTicket(steps: readonly StoredStep[], named: Named): TicketContents {
+  const tickets = steps.filter((step) => step.kind === 'ticket');
+  const all = tickets.flatMap(({ questions = [] }) => questions.map((question) => keyedOwn(question, named)));
+  const own = [...new Map(all.map((one) => [JSON.stringify([one.text, one.options]), one])).values()];
+  const generated = Math.min(GENERATED.most, Math.max(GENERATED.least, (tickets[0]?.minutes ?? Infinity) + 2));
+  return { size: generated + own.length, own, fixed: false };
+}
