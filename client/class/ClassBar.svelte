@@ -28,10 +28,7 @@
     <div class="stack-2">
       <h2 class="heading-4">{m.class_title({ code: formatCode(code) })}</h2>
       <p class="breaks">{m.class_waiting_as()} <b><PersonName name={view.name} /></b></p>
-      <p class="breaks">
-        {#if view.roomNumber !== null}<b>{m.desk_room({ number: view.roomNumber })}</b> ·{/if}
-        {m.class_round({ round: view.round })}
-      </p>
+      {#if view.roomNumber !== null}<p><b>{m.desk_room({ number: view.roomNumber })}</b></p>{/if}
       {#if view.partners.length > 0}
         <p class="breaks">
           {m.class_with()}

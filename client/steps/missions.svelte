@@ -1,6 +1,7 @@
 <script lang="ts" module>
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
+  import { backWarning, gamesUnderWay } from './game-warnings.ts';
   import type { DashboardProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
 
   export const missions: StepViews<'missions'> = {
@@ -9,6 +10,8 @@
     blank: () => ({ kind: 'missions', minutes: 10 }),
     notes: ({ notes }) => notes.missions,
     start: m.plan_next_missions,
+    nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_stops() : ''),
+    backWarning,
     dashboard,
     projector,
     phone,
@@ -16,9 +19,9 @@
   };
 </script>
 
-{#snippet dashboard({ model, view, onroom }: DashboardProps<'missions'>)}
-  <Later part={() => import('../dashboard/now/GameNow.svelte')}>
-    {#snippet children(GameNow)}<GameNow {model} {view} {onroom} />{/snippet}
+{#snippet dashboard({ model, view, step, onroom }: DashboardProps<'missions'>)}
+  <Later part={() => import('./missions/MissionsNow.svelte')}>
+    {#snippet children(MissionsNow)}<MissionsNow {model} {view} {step} {onroom} />{/snippet}
   </Later>
 {/snippet}
 

@@ -2,25 +2,30 @@
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { titleWith } from '../dashboard/lessons/lesson-titles.ts';
-  import type { DashboardProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
+  import { backWarning, gamesUnderWay } from './game-warnings.ts';
+  import type { DashboardProps, EditorProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
 
   export const play: StepViews<'play'> = {
     name: m.plan_play,
-    summary: ({ lesson }, { lessons }) =>
-      lesson === undefined ? m.plan_play_free() : lesson === null ? m.plan_play_all() : titleWith(lesson, lessons),
+    summary: ({ lesson, settings }, { lessons }) => {
+      if (settings !== undefined) return m.plan_play_own();
+      return lesson === undefined ? m.plan_play_free() : lesson === null ? m.plan_play_all() : titleWith(lesson, lessons);
+    },
     blank: () => ({ kind: 'play', minutes: 10, lesson: null }),
     notes: ({ notes }) => notes.play,
     start: m.plan_next_play,
+    nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_cuts({ count: gamesUnderWay(at) }) : ''),
+    backWarning,
     dashboard,
     projector,
     phone,
-    editor: null,
+    editor,
   };
 </script>
 
 {#snippet dashboard({ model, view, onroom }: DashboardProps<'play'>)}
-  <Later part={() => import('../dashboard/now/GameNow.svelte')}>
-    {#snippet children(GameNow)}<GameNow {model} {view} {onroom} />{/snippet}
+  <Later part={() => import('./play/PlayNow.svelte')}>
+    {#snippet children(PlayNow)}<PlayNow {model} {view} {onroom} />{/snippet}
   </Later>
 {/snippet}
 
@@ -32,4 +37,10 @@
 
 {#snippet phone({ room }: PhoneProps)}
   {@render room()}
+{/snippet}
+
+{#snippet editor(props: EditorProps<'play'>)}
+  <Later part={() => import('./play/PlayEditor.svelte')}>
+    {#snippet children(PlayEditor)}<PlayEditor {...props} />{/snippet}
+  </Later>
 {/snippet}

@@ -67,10 +67,10 @@
       {@const about = (what: string): string => m.own_lesson_about({ what, name: title })}
       <li class="line-2 ruled">
         <b>{title}</b>
-        <button class="button" aria-label={about(m.desk_lesson_edit())} onclick={() => void withWhole(lesson.id, edit)}>
+        <button type="button" class="button" aria-label={about(m.desk_lesson_edit())} onclick={() => void withWhole(lesson.id, edit)}>
           {m.desk_lesson_edit()}
         </button>
-        <button
+        <button type="button"
           class="button"
           aria-label={about(m.own_lesson_export())}
           onclick={() => void withWhole(lesson.id, exportLesson)}
@@ -85,7 +85,7 @@
     {#each drafts as { value, title, lesson } (value)}
       <li class="line-2 ruled">
         <b>{title} <span class="chip">{m.desk_lesson_browser()}</span></b>
-        <button
+        <button type="button"
           class="button"
           aria-label={m.own_lesson_about({ what: m.desk_lesson_save(), name: title })}
           onclick={() => void save(lesson)}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { FEWEST_IN_NEW_ROOM } from '../../../shared/class/steps/missions.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { tabMemory } from '../../browser/storage.ts';
@@ -13,7 +13,7 @@
   import { nameWords } from '../seats/seat-options.ts';
   import { BoardView } from './board-view.svelte.ts';
   import { outcomeWords } from './card-words.ts';
-  import { missionProgress } from './mission-progress.ts';
+  import type { RoomProgress } from './mission-progress.ts';
   import RoomCard from './RoomCard.svelte';
   import RunControls from './RunControls.svelte';
 
@@ -21,12 +21,14 @@
   interface Props {
     model: ClassModel;
     view: DeskView;
-    /** The rooms play night after night by themselves, and not a single game. */
-    missions: boolean;
+    /** Given during missions, whose nights end by themselves. */
+    progress?: readonly RoomProgress[];
     /** Opens the room with this code. */
     onroom: (code: string) => void;
+    /** The first line, while this step's games are on. */
+    children?: Snippet;
   }
-  let { model, view, missions, onroom }: Props = $props();
+  let { model, view, progress, onroom, children }: Props = $props();
 
   const board = new BoardView();
   // svelte-ignore state_referenced_locally (another class makes another component)
@@ -40,7 +42,9 @@
   const people = $derived(peopleOf(view, cards));
   const troubled = $derived(new Set(people.filter(isStuck).map(({ room }) => room.code)));
   const waiting = $derived(waitingIn(view));
-  const progress = $derived(missionProgress(view, (code) => model.rooms.get(code)?.view ?? null));
+  const { at, games, elapsed } = $derived(view.agenda);
+  /** A plan may open with this step, and then nobody has started it yet. */
+  const isOn = $derived(games === 'on' && elapsed !== null);
 
   /** Screen readers announce that a room has decided, broken agreement or got stuck. */
   let news = $state('');
@@ -55,18 +59,30 @@
   });
 </script>
 
+{#if isOn}
+  {@render children?.()}
+{:else if games === 'paused'}
+  <p class="large">{m.now_games_paused()}</p>
+{:else}
+  <p class="line-2 large">
+    {#if elapsed !== null}{m.now_games_idle()}{/if}
+    <button class="button" onclick={() => void model.teach({ type: 'go', from: at, to: at })}>
+      {elapsed === null ? m.plan_next_play() : m.now_play_on()}
+    </button>
+  </p>
+{/if}
 {#if cards.length > 0}
   <div class="line-2 spread">
-    <RunControls {cards} pauses ends={!missions} />
+    {#if isOn}<RunControls {cards} pauses ends={progress === undefined} />{/if}
     <button class="button plain" onclick={() => (hidden = !hidden)}>
       <Icon name="eye" />{hidden ? m.now_show_outcomes() : m.now_hide_outcomes()}
     </button>
   </div>
 {/if}
-{#if waiting.length > 0}
+{#if isOn && waiting.length > 0}
   <p class="line-2">
     {m.wall_waits({ names: waiting.map(nameWords).join(m.list_comma()) })}
-    {#if progress.length > 0 && waiting.length < FEWEST_IN_NEW_ROOM}
+    {#if progress !== undefined && cards.length > 0 && waiting.length < FEWEST_IN_NEW_ROOM}
       <span>{m.now_seat_mission()}</span>
     {:else}
       <button class="button" onclick={() => void model.teach({ type: 'seat', all: false })}>{m.now_seat_late()}</button>
@@ -85,7 +101,7 @@
         {card}
         {hidden}
         troubled={troubled.has(card.code)}
-        progress={progress.find(({ room }) => room === card.number)}
+        progress={progress?.find(({ room }) => room === card.number)}
         onopen={() => onroom(card.code)}
       />
     {/each}

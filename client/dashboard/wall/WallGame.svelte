@@ -19,7 +19,10 @@
 
   const { armies, lesson } = $derived(view.settings.room);
   const part = $derived(classPart(view.settings.room, 'dashboard'));
-  const [heading = '', ...lines] = $derived(part?.lecture.task(armies) ?? []);
+  const { games } = $derived(view.agenda);
+  const [heading = '', ...lines] = $derived(
+    games === 'on' ? (part?.lecture.task(armies) ?? []) : [games === 'paused' ? m.wall_games_paused() : m.wall_games_idle()],
+  );
   const tally = $derived(part?.rooms.tally);
 
   const board = new BoardView();
@@ -37,7 +40,7 @@
     <p class="spread aside">
       <span>{lesson === undefined ? '' : titleIn(lesson)}</span>
       <!-- In words, because "13:07" reads as a time to attack. -->
-      {#if left !== null && left > 0}<span role="timer">
+      {#if games === 'on' && left !== null && left > 0}<span role="timer">
           {m.wall_minutes_left({ minutes: Math.ceil(left / 60_000) })}
         </span>{/if}
     </p>

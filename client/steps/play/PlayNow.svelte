@@ -1,0 +1,24 @@
+<script lang="ts">
+  import RoomsBoard from '../../dashboard/rooms/RoomsBoard.svelte';
+  import { m } from '../../i18n/generated/messages.js';
+  import type { DashboardProps } from '../step-views.ts';
+
+  /** The rooms, below a line that says how many are still playing. */
+  let { model, view, onroom }: Pick<DashboardProps<'play'>, 'model' | 'view' | 'onroom'> = $props();
+
+  const phases = $derived(view.rooms.map((code) => model.rooms.get(code)?.view?.phase));
+  const playing = $derived(phases.filter((phase) => phase === 'playing').length);
+  const isOver = $derived(playing === 0 && phases.includes('over'));
+  const { at } = $derived(view.agenda);
+</script>
+
+<RoomsBoard {model} {view} {onroom}>
+  <div class="line-2 spread">
+    <p class="large" role="status">
+      {#if isOver}{m.now_play_over()}{:else if playing > 0}{m.now_play_running({ count: playing })}{/if}
+    </p>
+    {#if isOver}
+      <button class="button" onclick={() => void model.teach({ type: 'go', from: at, to: at })}>{m.now_play_again()}</button>
+    {/if}
+  </div>
+</RoomsBoard>
