@@ -1,0 +1,83 @@
+import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import * as v from 'valibot';
+import { afterEach, expect, test } from 'vitest';
+import EvidenceList from '../../client/class/EvidenceList.svelte';
+import OwnResults from '../../client/questions/OwnResults.svelte';
+import { BLANK_QUESTION } from '../../client/questions/question-draft.ts';
+import QuestionForm from '../../client/questions/QuestionForm.svelte';
+import { splitText } from '../../client/questions/words.ts';
+import { keyedOwn } from '../../shared/class/class-question.ts';
+import { ownQuestion, type OwnQuestion } from '../../shared/class/own-question.ts';
+
+afterEach(cleanup);
+
+const QUESTION: OwnQuestion = { text: 'How many?', options: ['one', 'two', 'three', 'four'], answer: 2 };
+
+function formFor(question: OwnQuestion): { question: OwnQuestion } {
+  const draft = { question };
+  const onchange = (changed: OwnQuestion): void => {
+    draft.question = changed;
+    void rerender({ question: changed });
+  };
+  const { rerender } = render(QuestionForm, { question, of: {}, onchange });
+  return draft;
+}
+
+const type = (label: string, value: string) => fireEvent.input(screen.getByLabelText(label), { target: { value } });
+const press = (label: string) => fireEvent.click(screen.getByLabelText(label));
+const faults = () => screen.queryAllByRole('alert').map(({ textContent }) => textContent);
+
+test('a new question shows its faults once the form is left, and the schema accepts it when they are gone', async () => {
+  const draft = formFor(BLANK_QUESTION);
+  expect(faults()).toEqual([]);
+  await fireEvent.focusOut(screen.getByLabelText('Question'), { relatedTarget: document.body });
+  expect(faults()).toHaveLength(4);
+  await type('Question', 'Is it safe?');
+  await type('Option A', 'Yes');
+  await type('Option B', ' Yes ');
+  expect(faults()).toEqual(['This option repeats an earlier one.', 'Select the right answer.']);
+  await type('Option B', 'No');
+  expect(v.is(ownQuestion, draft.question)).toBe(false);
+  await press('B is the right answer');
+  for (const value of ['majorities', '']) await fireEvent.change(screen.getByRole('combobox'), { target: { value } });
+  expect(faults()).toEqual([]);
+  expect(v.parse(ownQuestion, draft.question)).toEqual({ text: 'Is it safe?', options: ['Yes', 'No'], answer: 1 });
+});
+
+test('removing an option keeps the right answer, and removing that one marks no other', async () => {
+  const draft = formFor(QUESTION);
+  await press('Remove option A');
+  expect(draft.question.options[draft.question.answer]).toBe('three');
+  await press('Remove option B');
+  expect(screen.queryByRole('radio', { checked: true })).toBeNull();
+  expect(faults()).toEqual(['Select the right answer.']);
+});
+
+test.each([
+  ['Is 3 > 2?', 'Is 3 > 2?', ''],
+  ['What is printed?\n```\nx\n```', 'What is printed?', '```\nx\n```'],
+  ['Read this.\n\n- one', 'Read this.', '- one'],
+  ['Is `n` new?', '', 'Is `n` new?'],
+  ['1. one', '', '1. one'],
+  ['Title\n=====', '', 'Title\n====='],
+])('only a plain first paragraph becomes the heading: %j', (text, lead, rest) => {
+  expect(splitText(text)).toEqual({ lead, rest });
+});
+
+test('evidence shows what was asked and answered, with markup as text', async () => {
+  const markup = '<img src=x>';
+  const question = keyedOwn({ text: `${markup} \`n\``, options: [markup, 'no'], answer: 1, explanation: markup }, {});
+  const source = { kind: 'question', answered: { question, option: 'a' } };
+  const evidence = [{ concept: null, outcome: 'wrong', graded: true, misconception: null, source }];
+  const { container } = render(EvidenceList, { evidence });
+  expect((await screen.findByText('n')).tagName).toBe('CODE');
+  expect(screen.getByLabelText(`A ${markup} (your answer)`)).toBeTruthy();
+  expect(screen.getByLabelText('B no (right answer)')).toBeTruthy();
+  expect(container.querySelector('img')).toBeNull();
+});
+
+test('the results count the right answers to each question', () => {
+  const own = [{ question: keyedOwn(QUESTION, {}), tally: { a: 1, c: 3 } }];
+  render(OwnResults, { ticket: { students: 5, finished: 4, fixed: true, own, revisit: [] } });
+  expect(screen.getByText('3 of 4 right')).toBeTruthy();
+});

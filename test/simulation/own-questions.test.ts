@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest';
+import { keyedOwn, withoutKey } from '../../shared/class/class-question.ts';
+import { Dice } from '../../shared/game/dice.ts';
+import { optionFor } from '../../shared/simulation/habits.ts';
+
+test('simulated students spread over the options of an instructor’s question, and have a favourite', () => {
+  const question = withoutKey(keyedOwn({ text: 'Why?', options: ['Luck', 'A majority', 'Speed'], answer: 0 }, {}));
+  const dice = new Dice('own');
+  const picks = Array.from({ length: 100 }, () => optionFor('correct', question, dice));
+  expect(new Set(picks)).toEqual(new Set(['a', 'b', 'c']));
+  expect(picks.filter((id) => id === 'b').length).toBeGreaterThan(60);
+});
