@@ -9,7 +9,11 @@
     name: m.plan_play,
     summary: ({ lesson, settings }, { lessons }) => {
       if (settings !== undefined) return m.plan_play_own();
-      return lesson === undefined ? m.plan_play_free() : lesson === null ? m.plan_play_all() : titleWith(lesson, lessons);
+      return lesson === undefined
+        ? m.plan_play_free()
+        : lesson === null
+          ? m.plan_play_all()
+          : titleWith(lesson, lessons);
     },
     blank: () => ({ kind: 'play', minutes: 10, lesson: null }),
     notes: ({ notes }) => notes.play,

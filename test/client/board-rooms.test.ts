@@ -10,6 +10,7 @@ import RoomsBoard from '../../client/dashboard/rooms/RoomsBoard.svelte';
 import RoomFull from '../../client/dashboard/rooms/RoomFull.svelte';
 import { settled } from './support/fake-socket.ts';
 import { deskRoom, fakeClass, hostedRoom, type DeskRoom } from './support/board.ts';
+import { PLAYING } from './support/plan.ts';
 
 let rooms: readonly DeskRoom[] = [];
 
@@ -25,11 +26,11 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-async function board(all: readonly DeskRoom[], rest: Partial<DeskView> = {}, missions = false) {
+async function board(all: readonly DeskRoom[], rest: Partial<DeskView> = {}, progress?: readonly []) {
   rooms = all;
-  const one = fakeClass(all, rest);
+  const one = fakeClass(all, { agenda: PLAYING, ...rest });
   const onroom = vi.fn();
-  render(RoomsBoard, { model: one.model, view: one.view, missions, onroom });
+  render(RoomsBoard, { model: one.model, view: one.view, progress, onroom });
   await settled();
   return { ...one, onroom };
 }
@@ -160,7 +161,7 @@ describe('running rooms', () => {
   });
 
   test('missions can be paused, and end by themselves', async () => {
-    await board([await deskRoom('ROOM01')], {}, true);
+    await board([await deskRoom('ROOM01')], {}, []);
     const controls = within(screen.getByRole('group', { name: 'Room controls' }));
     expect(controls.getAllByRole('button').map(({ textContent }) => textContent.trim())).toEqual(['Pause']);
   });

@@ -38,7 +38,7 @@ const LETTER: readonly GameEvent[] = [
 async function board(all: readonly DeskRoom[], students: readonly StudentOfClass[]) {
   rooms = all;
   const one = fakeClass(all, { students });
-  render(RoomsBoard, { model: one.model, view: one.view, missions: false, onroom: vi.fn() });
+  render(RoomsBoard, { model: one.model, view: one.view, onroom: vi.fn() });
   await settled();
   return one;
 }

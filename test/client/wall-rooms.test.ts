@@ -4,6 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import WallGame from '../../client/dashboard/wall/WallGame.svelte';
 import { deskRoom, fakeClass, type DeskRoom } from './support/board.ts';
 import { student } from './support/dashboard.ts';
+import { PLAYING } from './support/plan.ts';
 
 let room: DeskRoom;
 afterEach(() => {
@@ -23,7 +24,7 @@ async function wall(count: number, left: number | null = null): Promise<HTMLElem
   room = await deskRoom('ROOM0', { events: [PROPOSAL], rest });
   const all = Array.from({ length: count }, (_, i) => ({ ...room, code: `ROOM${i}` }));
   const students = [student('s1', 'Ann', { room: 'ROOM0', seat: 'P1', role: 'player' }), student('s2', 'Eve')];
-  const { model, view } = fakeClass(all, { students });
+  const { model, view } = fakeClass(all, { students, agenda: PLAYING });
   return render(WallGame, { model, view, left }).container;
 }
 

@@ -7,7 +7,7 @@ import { look, PHONE } from './table/look.ts';
 import { Person } from './table/person.ts';
 
 const steps = (['arrive', 'missions', 'end'] as const).map((kind) => ({ kind, minutes: 10 }));
-const TO_MISSIONS = { type: 'step', from: 0, to: 1, campaign: true } as const;
+const TO_MISSIONS = { type: 'go', from: 0, to: 1 } as const;
 
 test('each meeting opens with the first night of its own protocol', async ({ browser, baseURL: origin }) => {
   const baseURL = origin ?? '';
@@ -17,7 +17,7 @@ test('each meeting opens with the first night of its own protocol', async ({ bro
   const [paxos, commit] = [page.getByText(/Rival plans/), page.getByText(/All or none/)];
   for (const [i, protocol] of ['paxos', 'two-phase-commit', 'paxos'].entries()) {
     if (i > 0) await instructor.rule({ type: 'next-meeting', from: i });
-    await instructor.rule({ type: 'plan', steps, protocol });
+    await instructor.rule({ type: 'set-steps', steps, protocol });
     // A fresh page has loaded nothing of the protocol yet.
     await page.reload();
     await expect(page.getByRole('heading', { name: 'You’re in' })).toBeVisible();
@@ -41,7 +41,7 @@ test('a class sees each room’s night and stars, and a latecomer joins people @
   const student = await attend(browser, code, 'Ann', { baseURL, viewport: PHONE });
   const others = Array.from({ length: 11 }, (_, i) => new LiveStudent(baseURL, `student ${i}`));
   for (const [i, other] of others.entries()) await other.attend(code, `Student ${i}`);
-  await instructor.rule({ type: 'plan', steps });
+  await instructor.rule({ type: 'set-steps', steps });
   await instructor.rule(TO_MISSIONS);
   await expect(student.page.getByText('Night 1: Rival plans')).toBeVisible();
   await look(student.page, 'mission', 'student');
@@ -63,12 +63,14 @@ test('a class sees each room’s night and stars, and a latecomer joins people @
 
   await page.goto(`/desk/${code}#${instructor.token}`);
   await expect(page.getByText('Let them play.')).toBeVisible();
-  await expect(page.getByRole('button', { name: /Room 1.*Night 2: The lost proposal.*1 of 3 stars/ })).toBeVisible();
+  const card = page.getByRole('listitem', { name: 'Room 1' });
+  await expect(card).toContainText('Night 2: The lost proposal');
+  await expect(card.getByRole('img', { name: '1 of 3 stars so far' })).toBeVisible();
   await look(page, 'mission', 'dashboard');
   await page.goto(`/desk/${code}/wall`);
   await expect(page.getByRole('listitem').filter({ hasText: /^Room/ })).toHaveText([
-    'Room 1 Night 2: The lost proposal ★ 1/3',
-    'Room 2 Night 1: Rival plans',
+    /^Room 1 ★\s1\/3 ★☆☆ .*Lee/s,
+    /^Room 2\s+Night 1\/5/,
   ]);
   await look(page, 'mission', 'projector');
   for (const one of [instructor, ...others]) one.close();

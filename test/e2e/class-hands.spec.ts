@@ -2,8 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { withOffersKept } from './table/changing-page.ts';
-import { instructorAt, planOneGame, type Instructor, setSpeed } from './table/class.ts';
+import { instructorAt, planOneGame, type Instructor } from './table/class.ts';
 
 async function fill(instructor: Instructor, origin: string, count: number): Promise<readonly LiveStudent[]> {
   const students = Array.from({ length: count }, (_, i) => new LiveStudent(origin, `student ${i + 1}`));
@@ -27,7 +26,7 @@ async function byKeyboard(page: Page, control: Locator, key = 'Enter'): Promise<
   throw new Error(`the Tab key never comes to ${control.toString()}`);
 }
 
-test('everything by keyboard: seats, a move by hand, begin, one room and back, end, next round @long', async ({
+test('everything by keyboard: seats, a move by hand, begin, one room and back, end, play again @long', async ({
   page,
   baseURL,
 }) => {
@@ -48,7 +47,8 @@ test('everything by keyboard: seats, a move by hand, begin, one room and back, e
   expect(room).not.toBe('');
 
   await byKeyboard(page, tab('Students'), 'ArrowLeft');
-  await byKeyboard(page, instructor.button(/^Start$/));
+  await planOneGame(page);
+  await byKeyboard(page, instructor.next('Start games'));
   await expect(instructor.card(2)).toContainText('undecided');
   await expect(instructor.opener(2)).toHaveAccessibleName('Open room 2, undecided');
   await expect(page.getByRole('heading', { name: 'No one needs help right now' })).toBeVisible();
@@ -57,36 +57,28 @@ test('everything by keyboard: seats, a move by hand, begin, one room and back, e
   await page.keyboard.press('Escape');
   await byKeyboard(page, instructor.button('End now'));
   await byKeyboard(page, instructor.button('Yes, end 2 games'));
-  await byKeyboard(page, instructor.button('Next round, rotate seats'));
-  await first?.until(() => first.desk.round === 2, 'the second round');
+  await byKeyboard(page, instructor.button('Play again'));
+  await expect(page.getByText('2 games are running.')).toBeVisible();
 });
 
 /** From one step of the plan to the next; `press` is how the button is pressed. What it does, a student sees. */
 async function leadOn(instructor: Instructor, first: LiveStudent, press: (next: Locator) => Promise<void>) {
-  await press(instructor.next('Seat everyone'));
+  await press(instructor.next('Start games'));
   await first.enterRoom();
-  await press(instructor.next('Start game'));
   await first.until(() => first.room?.game?.running === true, 'the game');
-  await setSpeed(instructor.page, 8);
-  await press(instructor.next('Start debrief'));
-  await first.until(() => first.room?.phase === 'over', 'the end of the game');
   await press(instructor.next('Wrap up'));
+  await first.until(() => first.room?.phase === 'over', 'the end of the game');
   await press(instructor.rail.getByRole('button', { name: 'View results' }));
   await expect(instructor.page.getByRole('tab', { name: 'Marks' })).toHaveAttribute('aria-selected', 'true');
 }
 
-test('the plan by keyboard: its length, each step, one taken back @long', async ({ page, baseURL }) => {
+test('the plan by keyboard: its length, and each step @long', async ({ page, baseURL }) => {
   const instructor = await instructorAt(page);
   const [first] = await fill(instructor, baseURL ?? '', 2);
   if (!first) throw new Error('nobody came');
   await byKeyboard(page, instructor.rail.getByRole('button', { name: '20', exact: true }));
   await expect(instructor.rail.getByRole('listitem')).toHaveCount(7);
   await planOneGame(page);
-  await withOffersKept(page, async () => {
-    await byKeyboard(page, instructor.next('Seat everyone'));
-    await first.until(() => first.desk.place !== null, 'a seat');
-    await byKeyboard(page, instructor.button(/^Undo$/));
-  });
   await leadOn(instructor, first, async (next) => byKeyboard(page, next));
 });
 
@@ -119,10 +111,8 @@ test.describe('on a phone', () => {
   test('all rooms are held, opened and ended with a thumb', async ({ page, baseURL }) => {
     const instructor = await instructorAt(page);
     const [first] = await fill(instructor, baseURL ?? '', 6);
-    await instructor.seatWaiting(6);
+    await instructor.startGames();
     await first?.enterRoom();
-    await instructor.tab('Teach');
-    await instructor.button(/^Start$/).tap();
     await expect(instructor.card(1)).toContainText('undecided');
     for (const name of ['Pause', 'End now']) {
       const box = await page.getByRole('button', { name, exact: true }).boundingBox();

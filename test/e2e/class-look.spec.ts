@@ -2,7 +2,7 @@
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { inLastOrders, planDiscussion, planOneGame, setSpeed } from './table/class.ts';
+import { planDiscussion, planOneGame, setSpeed } from './table/class.ts';
 import { look, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
 import { variantsFor } from './table/sample.ts';
 
@@ -75,7 +75,7 @@ async function lookAtWalls(walls: readonly Page[], state: string): Promise<void>
 }
 
 /** On the wall until the next step, whatever the plan says. */
-const hold = (page: Page, scene: 'rooms' | 'end') =>
+const hold = (page: Page, scene: 'seats') =>
   page.getByRole('combobox', { name: /^(On the projector|大屏幕正在显示)$/ }).selectOption(scene);
 
 const TABS = ['teach', 'students', 'marks'] as const;
@@ -129,17 +129,17 @@ test('a class, from its opening to its records @long', async ({ page, browser, b
   const partner = third && (await pageFor(third, code, browser, options));
 
   await goTo(page, 'teach');
-  await lookAround(page, 'class-rooms-lobby', LOOKS);
-  await press(page, /^(Start|开始)$/);
+  await planOneGame(page);
+  await press(page, /Start games|开始对局/);
   await expect(player.getByRole('heading', { level: 1 })).toBeVisible();
-  await press(page, /^8×$/);
+  await page.getByLabel('速度').selectOption('8');
   await expect(
     page
       .getByRole('listitem')
       .filter({ hasText: /knows|知道/ })
       .first(),
   ).toBeVisible();
-  await press(page, /^1×$/);
+  await page.getByLabel('速度').selectOption('1');
   await lookAround(page, 'class-rooms', LOOKS);
   await press(page, /^(Open room|打开房间)/);
   await lookAround(page, 'class-room', LOOKS);
@@ -164,11 +164,6 @@ test('a class, from its opening to its records @long', async ({ page, browser, b
   await expect(page.getByRole('button', { name: /^(Show verdict|显示裁决)/ }).first()).toBeVisible();
   await lookAround(page, 'class-sessions', LOOKS);
   for (const one of [player, red, partner]) await one?.context().close();
-
-  await hold(page, 'end');
-  const walls = await openWalls(page, code, browser, origin);
-  for (const wall of walls) await expect(wall.getByText(/^Well played|^打得好/)).toBeVisible();
-  await lookAtWalls(walls, 'end-without-lesson');
 });
 
 test('the plan: what the instructor sees at each step, and what the wall shows to it @long', async ({
@@ -203,35 +198,18 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   await onWall('code', '3 students have joined');
   await lookAround(page, 'class-now-arrive', LOOKS);
 
-  await press(page, /Seat everyone|全部入座/);
+  await press(page, /Start games|开始对局/);
   await ann.enterRoom();
-  await onWall('seats', 'Ann');
-  await expect(wall.getByRole('row', { name: /Room 1/ })).toContainText('Ann');
-  await lookAround(page, 'class-now-sit', LOOKS);
-
-  await press(page, /Start game|开始对局/);
   await ann.until(() => ann.room?.game?.running === true, 'the game');
   await onWall('game', 'Agree on one attack time.');
+  await expect(wall.getByRole('listitem').filter({ hasText: 'Room 1' })).toContainText('Ann');
   await lookAround(page, 'class-now-play', LOOKS);
-
-  const call = () => press(page, /Start debrief|开始复盘/);
-  await inLastOrders(page, call, async () => {
-    await onWall('last-orders', 'Last orders');
-    await lookAround(page, 'class-now-last-orders', LOOKS);
-  });
-  await setSpeed(page, 8);
-  await onWall('replay', /^Room \d$/);
-  await lookAround(page, 'class-now-lead', LOOKS);
-  await press(page, /^(End debrief|结束复盘)$/);
-  await expect(page.getByRole('button', { name: /^(Show the class: |给全班看：)/ })).toBeVisible();
-  await onWall('look-back', 'One of your games will be shown here.');
-  await lookAround(page, 'class-now-look-back', LOOKS);
 
   await press(page, /Wrap up|收尾/);
   await onWall('end', 'Key points');
   await lookAround(page, 'class-now-end', LOOKS);
-  await hold(page, 'rooms');
-  await onWall('rooms', 'Room 1');
+  await hold(page, 'seats');
+  await onWall('seats', 'Room 1');
 });
 
 test('the prepared plan: every slide and step, with its notes on the dashboard alone @long', async ({

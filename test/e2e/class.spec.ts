@@ -12,7 +12,7 @@ const NAMES = ['Ann', 'Bo', '王小明', 'Chen', 'Dina', 'Eli', 'Fay', 'Gus', 'H
 /** Those whose pages are looked at. Programs sit where the others would. */
 const IN_BROWSERS: ReadonlySet<string> = new Set(['Ann', 'Bo', 'Fay', 'Hana', 'Kim']);
 
-test('an instructor and twelve students: seating, a drop-out, the red army, the next round, export @long', async ({
+test('an instructor and twelve students: seating, a drop-out, the red army, a second game, export @long', async ({
   browser,
   page,
   baseURL,
@@ -47,8 +47,7 @@ test('an instructor and twelve students: seating, a drop-out, the red army, the 
   });
 
   await test.step('all rooms begin', async () => {
-    await instructor.tab('Teach');
-    await instructor.button(/^Start$/).click();
+    await instructor.startGames();
     await student('Ann').atTable('P1');
     await student('Bo').atTable('P1');
     await student('Kim').atTable('A3');
@@ -88,18 +87,15 @@ test('an instructor and twelve students: seating, a drop-out, the red army, the 
   });
 
   await test.step('the games end', async () => {
-    await instructor.button('End now').click();
-    await instructor.button('Yes, end 2 games').click();
+    await instructor.endGames();
   });
 
-  await test.step('the next round, with officers and generals changed', async () => {
+  await test.step('a second game, with officers and generals changed', async () => {
     await expect(student('Ann').page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
-    await instructor.button('Next round, rotate seats').click();
-    await instructor.button(/^Start$/).click();
+    await instructor.button('Play again').click();
     await student('Ann').atTable('A1');
     await student('Fay').atTable('P2');
-    await instructor.button('End now').click();
-    await instructor.button('Yes, end 2 games').click();
+    await instructor.endGames();
   });
 
   await test.step('the sessions are kept: records, verdicts and acts of four games in one file', async () => {

@@ -26,14 +26,11 @@ test('an instructor leads three students; one wanders off and comes back, one re
   const cem = await attend(browser, instructor.code, '王小明', { ...PHONE, colorScheme: 'dark' });
   await cem.page.getByRole('button', { name: '中文' }).click();
   const students = [ann, bo];
-  await instructor.seatWaiting(3);
-  await instructor.tab('Teach');
-  await instructor.button(/^Start$/).click();
+  await instructor.startGames();
   await ann.atTable('P1');
 
   await test.step('the game ends', async () => {
-    await instructor.button('End now').click();
-    await instructor.button('Yes, end 1 game').click();
+    await instructor.endGames();
     await expect(ann.page.getByRole('heading', { name: 'Verdict' })).toBeVisible();
   });
 
@@ -111,8 +108,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
 
   await test.step('nobody is torn out of a game: it is offered, and the seat’s board is kept', async () => {
     await instructor.tab('Teach');
-    await instructor.button('Next round').first().click();
-    await instructor.button(/^Start$/).click();
+    await instructor.button('Play again').click();
     await ann.atTable('P1');
     const board = await ann.page.locator('.board').elementHandle();
     await instructor.tab('Marks');

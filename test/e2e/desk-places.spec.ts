@@ -3,7 +3,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { instructorAt } from './table/class.ts';
 
-test('a tab, an opened room, the selection and the order last; going back leads from a room to the board @long', async ({
+test('a tab, an open room and hidden outcomes last; going back leads from a room to the board @long', async ({
   page,
   baseURL,
 }) => {
@@ -15,19 +15,16 @@ test('a tab, an opened room, the selection and the order last; going back leads 
       return student;
     }),
   );
-  await instructor.seatWaiting(12);
+  await instructor.startGames();
   const tab = (name: string) => page.getByRole('tab', { name });
   const room = (number: number) => page.getByRole('region', { name: `Room ${number}` });
 
   await test.step('what was chosen on the board is there after another tab', async () => {
-    await instructor.tab('Teach');
-    await page.getByRole('checkbox', { name: 'Select room 2' }).check();
-    await page.getByLabel('Sort by').selectOption('outcome');
+    await instructor.button('Hide outcomes').click();
     await instructor.tab('Marks');
     await expect(tab('Marks')).toHaveAttribute('aria-selected', 'true');
     await instructor.tab('Teach');
-    await expect(page.getByRole('checkbox', { name: 'Select room 2' })).toBeChecked();
-    await expect(page.getByLabel('Sort by').locator('option:checked')).toHaveText('outcome');
+    await instructor.button('Show outcomes').click();
   });
 
   await test.step('a room stays open through tabs and a reload', async () => {

@@ -44,9 +44,8 @@ test('a red commander holds, slows down, copies, captures and releases, and noth
   });
   await red.page.reload();
 
-  await instructor.tab('Teach');
-  await instructor.button(/^Start$/).click();
-  await page.getByRole('group', { name: 'Speed' }).getByRole('button', { name: '½×' }).click();
+  await instructor.startGames();
+  await page.getByLabel('Speed').selectOption('0.5');
   await expect(red.page.getByRole('heading', { name: 'You command the red army' })).toBeAttached();
   await instructor.opener(1).click();
   const valley = page.getByRole('region', { name: 'In the valley' });

@@ -94,11 +94,7 @@ test('a class: a place, a game, a question, a vote, the answer', async ({ page, 
 
   await instructor.seatWaiting(1);
   await ear.hears(/officer 1/);
-  await instructor.tab('Teach');
-  await instructor
-    .button(/^Start$/)
-    .first()
-    .click();
+  await instructor.startGames();
   await ear.hears(/^→ /);
   await planDiscussion(page);
   await instructor.next('Start discussion').click();

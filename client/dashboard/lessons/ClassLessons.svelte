@@ -67,10 +67,16 @@
       {@const about = (what: string): string => m.own_lesson_about({ what, name: title })}
       <li class="line-2 ruled">
         <b>{title}</b>
-        <button type="button" class="button" aria-label={about(m.desk_lesson_edit())} onclick={() => void withWhole(lesson.id, edit)}>
+        <button
+          type="button"
+          class="button"
+          aria-label={about(m.desk_lesson_edit())}
+          onclick={() => void withWhole(lesson.id, edit)}
+        >
           {m.desk_lesson_edit()}
         </button>
-        <button type="button"
+        <button
+          type="button"
           class="button"
           aria-label={about(m.own_lesson_export())}
           onclick={() => void withWhole(lesson.id, exportLesson)}
@@ -85,7 +91,8 @@
     {#each drafts as { value, title, lesson } (value)}
       <li class="line-2 ruled">
         <b>{title} <span class="chip">{m.desk_lesson_browser()}</span></b>
-        <button type="button"
+        <button
+          type="button"
           class="button"
           aria-label={m.own_lesson_about({ what: m.desk_lesson_save(), name: title })}
           onclick={() => void save(lesson)}

@@ -21,7 +21,9 @@
   const part = $derived(classPart(view.settings.room, 'dashboard'));
   const { games } = $derived(view.agenda);
   const [heading = '', ...lines] = $derived(
-    games === 'on' ? (part?.lecture.task(armies) ?? []) : [games === 'paused' ? m.wall_games_paused() : m.wall_games_idle()],
+    games === 'on'
+      ? (part?.lecture.task(armies) ?? [])
+      : [games === 'paused' ? m.wall_games_paused() : m.wall_games_idle()],
   );
   const tally = $derived(part?.rooms.tally);
 

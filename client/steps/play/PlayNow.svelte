@@ -18,7 +18,9 @@
       {#if isOver}{m.now_play_over()}{:else if playing > 0}{m.now_play_running({ count: playing })}{/if}
     </p>
     {#if isOver}
-      <button class="button" onclick={() => void model.teach({ type: 'go', from: at, to: at })}>{m.now_play_again()}</button>
+      <button class="button" onclick={() => void model.teach({ type: 'go', from: at, to: at })}>
+        {m.now_play_again()}
+      </button>
     {/if}
   </div>
 </RoomsBoard>

@@ -11,3 +11,6 @@ export function agenda(rest: Partial<Omit<Agenda, 'steps'>> = {}, steps: readonl
   const start = { at: 0, slide: 0, beat: 0, elapsed: null, held: null, games: 'none', previous: null } as const;
   return { ...start, steps: upgradedSteps(steps), ...rest };
 }
+
+/** The prepared plan at its missions. */
+export const PLAYING = agenda({ at: 3, elapsed: 0, games: 'on' });

@@ -1,7 +1,6 @@
 /** A class at real browsers: its instructor, and students who come in by its code. */
 import { setTimeout } from 'node:timers/promises';
 import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
-import { FIRST_STEPS } from '../../../shared/compat/stored-plans.ts';
 import { LiveInstructor } from '../../support/live-class.ts';
 import { expect } from '../fixtures.ts';
 import { Person } from './person.ts';
@@ -41,6 +40,18 @@ export class Instructor extends Person {
     await this.button(`Seat waiting students (${count})`).click();
   }
 
+  /** Goes to an Everyone plays step, which seats whoever waits and starts a game in every room. */
+  async startGames(): Promise<void> {
+    await planOneGame(this.page);
+    await besideDesk(this.page, (instructor) => instructor.rule({ type: 'go', from: 0, to: 1 }));
+    await this.tab('Teach');
+  }
+
+  async endGames(): Promise<void> {
+    await this.button('End now').click();
+    await this.button(/^Yes, end/).click();
+  }
+
   /** It opens a room, whatever that has come to: a minute without an act makes it stuck. */
   opener(number: number): Locator {
     return this.button(new RegExp(`^Open room ${number}, `));
@@ -73,10 +84,10 @@ export async function besideDesk(desk: Page, act: (instructor: LiveInstructor) =
   instructor.close();
 }
 
-/** Replaces the prepared plan with one game and its debrief. */
+/** Replaces the prepared plan with one game, for which the rooms keep their settings. */
 export async function planOneGame(desk: Page): Promise<void> {
-  const steps = FIRST_STEPS.toSpliced(3, 4);
-  await besideDesk(desk, (instructor) => instructor.rule({ type: 'plan', steps }));
+  const steps = (['arrive', 'play', 'end'] as const).map((kind) => ({ kind, minutes: 10 }));
+  await besideDesk(desk, (instructor) => instructor.rule({ type: 'set-steps', steps }));
 }
 
 /** Game time in all rooms of the class that this page leads. Nobody reads along while the last orders take their 30 seconds. */
@@ -117,8 +128,11 @@ export async function inLastOrders(desk: Page, call: () => Promise<void>, look: 
 /** Makes a discussion the next step. */
 export async function planDiscussion(desk: Page): Promise<void> {
   await besideDesk(desk, (instructor) => {
-    const { steps, at } = instructor.desk.plan;
-    return instructor.rule({ type: 'plan', steps: steps.toSpliced(at + 1, 0, { kind: 'discuss', minutes: null }) });
+    const { steps, at } = instructor.desk.agenda;
+    return instructor.rule({
+      type: 'set-steps',
+      steps: steps.toSpliced(at + 1, 0, { id: 'added', kind: 'discuss', minutes: null }),
+    });
   });
 }
 
