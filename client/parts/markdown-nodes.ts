@@ -155,18 +155,3 @@ export function readMarkdown(text: string): MarkdownNode[] {
     return [{ tag: 'pre', children: [text] }];
   }
 }
-
-const textOf = (node: MarkdownNode): string =>
-  typeof node === 'string'
-    ? node
-    : node.tag === 'br'
-      ? '\n'
-      : (node.children ?? []).map(textOf).join(separator(node.tag));
-const separator = (tag: string): string =>
-  ['ul', 'ol', 'table', 'thead'].includes(tag) ? '\n' : tag === 'tr' ? ' ' : '';
-
-/** The first line without its markup, to name a slide or a question in a list. */
-export function firstLine(text: string): string {
-  const lines = readMarkdown(text).flatMap((node) => textOf(node).split('\n'));
-  return lines.find((line) => line.trim() !== '')?.trim() ?? '';
-}

@@ -5,6 +5,7 @@
 
   export const arrive: StepViews<'arrive'> = {
     name: m.plan_arrive,
+    about: m.plan_about_arrive,
     summary: () => '',
     blank: () => ({ kind: 'arrive', minutes: 3 }),
     notes: () => ({ goal: m.notes_arrive_goal, say: m.notes_arrive_say, tip: m.notes_arrive_tip }),

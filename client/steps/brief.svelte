@@ -6,6 +6,7 @@
 
   export const brief: StepViews<'brief'> = {
     name: m.plan_brief,
+    about: m.plan_about_brief,
     summary: () => m.plan_brief_words(),
     blank: () => ({ kind: 'brief', minutes: 7 }),
     notes: ({ slides }, { agenda }) => slides[SLIDES[agenda.slide] ?? 'problem'].notes,

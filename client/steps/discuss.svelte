@@ -6,6 +6,7 @@
 
   export const discuss: StepViews<'discuss'> = {
     name: m.plan_discuss,
+    about: m.plan_about_discuss,
     summary: () => m.plan_discuss_words(),
     blank: () => ({ kind: 'discuss', minutes: 5 }),
     notes: () => ({ goal: m.notes_discuss_goal, say: m.notes_discuss_say, tip: m.notes_discuss_tip }),

@@ -5,6 +5,7 @@
 
   export const end: StepViews<'end'> = {
     name: m.plan_end,
+    about: m.plan_about_end,
     summary: () => m.plan_end_words(),
     blank: () => ({ kind: 'end', minutes: 3 }),
     notes: ({ notes }) => notes.end,

@@ -6,6 +6,7 @@
 
   export const missions: StepViews<'missions'> = {
     name: m.plan_missions,
+    about: m.plan_about_missions,
     summary: () => m.plan_missions_words(),
     blank: () => ({ kind: 'missions', minutes: 10 }),
     notes: ({ notes }) => notes.missions,

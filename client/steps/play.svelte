@@ -7,6 +7,7 @@
 
   export const play: StepViews<'play'> = {
     name: m.plan_play,
+    about: m.plan_about_play,
     summary: ({ lesson, settings }, { lessons }) => {
       if (settings !== undefined) return m.plan_play_own();
       return lesson === undefined

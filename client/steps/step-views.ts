@@ -56,8 +56,12 @@ export interface Press {
 
 export interface StepViews<Kind extends StepKind> {
   readonly name: () => string;
+  /** What this kind of step is for, where the editor offers it. */
+  readonly about: () => string;
   /** A line about this step, shown below its name. */
   readonly summary: (step: StepOf<Kind>, view: DeskView) => string;
+  /** The instructor's own material on the printed plan, a line for each slide or question. */
+  readonly outline?: (step: StepOf<Kind>) => readonly string[];
   /** The step as the editor adds it. */
   readonly blank: () => StepOf<Kind>;
   readonly notes: (lecture: Lecture, view: DeskView) => Notes | null;

@@ -13,17 +13,20 @@ import { vote } from './vote.svelte';
 import { warmUp } from './warm-up.svelte';
 
 const STEP_VIEWS: { readonly [Kind in StepKind]: StepViews<Kind> } = {
+  slides,
+  vote,
   arrive,
   brief,
-  slides,
   'warm-up': warmUp,
   missions,
   play,
   discuss,
-  vote,
   ticket,
   end,
 };
+
+/** In the order in which the plan editor offers them. */
+export const OFFERED_KINDS = Object.keys(STEP_VIEWS) as readonly StepKind[];
 
 export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }): StepViews<Kind> {
   return STEP_VIEWS[kind];

@@ -1,12 +1,15 @@
 <script lang="ts" module>
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
+  import { firstLine } from '../words/first-line.ts';
   import type { DashboardProps, EditorProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
 
   export const ticket: StepViews<'ticket'> = {
     name: m.plan_ticket,
+    about: m.plan_about_ticket,
     summary: ({ questions: { length } = [] }) =>
       length > 0 ? m.own_question_ticket_summary({ count: length }) : m.plan_ticket_words(),
+    outline: ({ questions = [] }) => questions.map(({ text }) => firstLine(text)),
     blank: () => ({ kind: 'ticket', minutes: 6 }),
     notes: () => ({ goal: m.notes_ticket_goal, say: m.notes_ticket_say, tip: m.notes_ticket_tip }),
     start: m.plan_next_ticket,

@@ -2,11 +2,14 @@
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { BLANK_QUESTION } from '../questions/question-draft.ts';
+  import { firstLine } from '../words/first-line.ts';
   import type { DashboardProps, EditorProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
 
   export const vote: StepViews<'vote'> = {
     name: m.plan_vote,
+    about: m.plan_about_vote,
     summary: ({ question }) => question.text,
+    outline: ({ question }) => [firstLine(question.text)],
     blank: () => ({ kind: 'vote', minutes: 4, question: BLANK_QUESTION }),
     notes: () => ({ goal: m.notes_discuss_goal, say: m.notes_discuss_say, tip: m.notes_discuss_tip }),
     start: m.plan_vote,

@@ -7,6 +7,7 @@
 
   export const warmUp: StepViews<'warm-up'> = {
     name: m.plan_warm_up,
+    about: m.plan_about_warm_up,
     summary: () => m.plan_warm_up_words(),
     blank: () => ({ kind: 'warm-up', minutes: 5 }),
     notes: ({ notes }) => notes['warm-up'],

@@ -26,6 +26,8 @@ export interface SetSteps {
   readonly type: 'set-steps';
   readonly steps: readonly Step[];
   readonly protocol?: string;
+  /** The digest of the steps that were edited. If the class has others by now, the command is refused. */
+  readonly replaces?: string;
 }
 
 /** A change of step, before the waiting students are seated. */

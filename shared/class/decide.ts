@@ -9,9 +9,10 @@ import { adoptTickets, endMeeting, isStudent } from './meetings.ts';
 import { beforeSeating, changeFor, leaveStep, repeatedPlan, setSteps, showSlide, takeStep } from './decide-plan.ts';
 import type { StepChange } from './decide-plan.ts';
 import { decideRounds, oldChangeFor } from '../compat/rounds.ts';
-import { withoutRounds } from '../compat/stored-plans.ts';
+import { upgradedSteps, withoutRounds } from '../compat/stored-plans.ts';
 import { decideHandIn, decideSheets, sheetKey } from './progress-sheets.ts';
 import { decideQuiz, quizAtStep } from './quiz.ts';
+import { digestOf } from './plan-edits.ts';
 import { evolveClass, type ClassState } from './state.ts';
 import { decideShowSolution, decideWarmUp } from './steps/warm-up.ts';
 import { decideGuess } from '../compat/poll.ts';
@@ -108,6 +109,8 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
     case 'plan':
       return withProtocol(state, command.protocol, decideRounds(state, command, context), context);
     case 'set-steps':
+      if (command.replaces !== undefined && command.replaces !== digestOf(upgradedSteps(state.plan.steps)))
+        return refuse('unknown-step');
       return withProtocol(state, command.protocol, setSteps(state, command.steps), context);
     case 'go':
     case 'step': {

@@ -192,7 +192,12 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
     until: v.nullable(moment),
   }),
   v.strictObject({ type: v.literal('drop-assignment'), assignment: number }),
-  v.strictObject({ type: v.literal('set-steps'), steps: planSteps, protocol: v.exactOptional(protocolId) }),
+  v.strictObject({
+    type: v.literal('set-steps'),
+    steps: planSteps,
+    protocol: v.exactOptional(protocolId),
+    replaces: v.exactOptional(v.pipe(v.string(), v.maxLength(16))),
+  }),
   v.strictObject({ type: v.literal('go'), from: numberOrNone, to: numberOrNone }),
   v.strictObject({
     type: v.literal('slide'),

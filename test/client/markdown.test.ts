@@ -2,7 +2,7 @@
 import { cleanup, render } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import Markdown from '../../client/parts/Markdown.svelte';
-import { firstLine } from '../../client/parts/markdown-nodes.ts';
+import { firstLine } from '../../client/words/first-line.ts';
 
 afterEach(cleanup);
 

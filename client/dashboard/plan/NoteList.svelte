@@ -2,16 +2,24 @@
   import { m } from '../../i18n/generated/messages.js';
   import type { Notes } from '../../class/protocol-parts.ts';
 
-  let { notes }: { notes: Notes } = $props();
+  /** `own`: the instructor's text, which replaces the built-in notes. */
+  let { notes, own }: { notes: Notes | null; own?: string | undefined } = $props();
 </script>
 
-<div class="notes stack-2">
-  <p><b>{m.notes_goal()}</b> {notes.goal()}</p>
-  <p class="say"><b>{m.notes_say()}</b> {notes.say()}</p>
-  <p class="muted"><b>{m.notes_tip()}</b> {notes.tip()}</p>
-</div>
+{#if own !== undefined}
+  <p class="own breaks">{own}</p>
+{:else if notes !== null}
+  <div class="notes stack-2">
+    <p><b>{m.notes_goal()}</b> {notes.goal()}</p>
+    <p class="say"><b>{m.notes_say()}</b> {notes.say()}</p>
+    <p class="muted"><b>{m.notes_tip()}</b> {notes.tip()}</p>
+  </div>
+{/if}
 
 <style>
+  .own {
+    white-space: pre-wrap;
+  }
   .say {
     padding-left: 0.6em;
     border-left: 3px solid var(--line);

@@ -5,8 +5,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
   import Later from '../../parts/Later.svelte';
-  import NoteList from './NoteList.svelte';
-  import { notesFor } from './notes.ts';
+  import NotesEditor from './NotesEditor.svelte';
   import { STEP_NAMES, slideOf } from './plan-words.ts';
   import type { Lecture } from '../../class/protocol-parts.ts';
 
@@ -27,7 +26,7 @@
     beside={step === 'brief' ? lecture.slides[slide].title() : STEP_NAMES[step]()}
     bind:open
   >
-    <NoteList notes={step === 'brief' ? lecture.slides[slide].notes : notesFor(step, lecture)} />
+    <NotesEditor {model} {view} {lecture} />
     <button class="all bare-button" type="button" onclick={() => (readsAll = true)}>{m.notes_all()}</button>
   </Fold>
   {#if step === 'brief'}

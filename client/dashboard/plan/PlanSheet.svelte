@@ -1,50 +1,48 @@
 <script lang="ts">
-  import { PLANS, SLIDES } from '../../../shared/class/plan.ts';
-  import type { OldStep as PlanStep } from '../../../shared/compat/views.ts';
+  import { minutesOf, PLANS } from '../../../shared/class/plan.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { Lecture } from '../../class/protocol-parts.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { formatCode } from '../../net/credentials.ts';
   import Dialog from '../../parts/Dialog.svelte';
   import PrintButton from '../../parts/PrintButton.svelte';
+  import { notesOf } from '../../steps/step-notes.ts';
+  import { viewsOf } from '../../steps/table.ts';
   import NoteList from './NoteList.svelte';
-  import { notesFor } from './notes.ts';
-  import { STEP_NAMES } from './plan-words.ts';
-  import type { Lecture } from '../../class/protocol-parts.ts';
 
-  /** The whole plan with its notes, to read beforehand or to print on one page. A repeated step's notes appear once. */
+  /** The whole plan with its notes, to read beforehand or to print. A repeated step's built-in notes appear once. */
   let { view, lecture, onclose }: { view: DeskView; lecture: Lecture; onclose: () => void } = $props();
 
-  const { steps } = $derived(view.plan);
-  const kinds = $derived([...new Set(steps.map(({ kind }) => kind))]);
-
-  const minutesOf = (some: readonly PlanStep[]): number => some.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0);
+  const { steps } = $derived(view.agenda);
+  const sections = $derived(
+    steps.flatMap((step, at) => {
+      const outline = viewsOf(step).outline?.(step) ?? [];
+      const isRepeated = steps.slice(0, at).some(({ kind, notes }) => kind === step.kind && notes === undefined);
+      return notesOf(step, lecture, view)
+        .map((notes) => ({ ...notes, outline, builtIn: isRepeated ? null : notes.builtIn }))
+        .filter(({ own, builtIn }) => own !== undefined || builtIn !== null || outline.length > 0);
+    }),
+  );
 </script>
 
 <Dialog title={m.notes_sheet({ code: formatCode(view.code) })} close={m.lesson_close()} {onclose} low>
-  <div class="plan-sheet stack-4" class:long={steps.length > PLANS[90].length || kinds.length > PLANS[50].length}>
+  <div class="plan-sheet stack-4 breaks" class:long={steps.length > PLANS[90].length}>
     <p class="screen-only"><PrintButton /></p>
     <ol>
-      {#each steps as { kind, minutes }, i (i)}
+      {#each steps as step, i (step.id)}
         {@const from = minutesOf(steps.slice(0, i))}
         <li>
-          <b>{STEP_NAMES[kind]()}</b>
-          {#if minutes !== null}{m.notes_span({ from, to: from + minutes })}{/if}
+          <b>{step.title ?? viewsOf(step).name()}</b>
+          {#if step.minutes !== null}{m.notes_span({ from, to: from + step.minutes })}{/if}
         </li>
       {/each}
     </ol>
-    {#each kinds as kind (kind)}
-      {#each kind === 'brief' ? SLIDES : [] as slide, i (slide)}
-        <section>
-          <h3 class="heading-4">{m.plan_slide({ number: i + 1, title: lecture.slides[slide].title() })}</h3>
-          <NoteList notes={lecture.slides[slide].notes} />
-        </section>
-      {/each}
-      {#if kind !== 'brief'}
-        <section>
-          <h3 class="heading-4">{STEP_NAMES[kind]()}</h3>
-          <NoteList notes={notesFor(kind, lecture)} />
-        </section>
-      {/if}
+    {#each sections as { heading, outline, builtIn, own }, i (i)}
+      <section>
+        <h3 class="heading-4">{heading}</h3>
+        {#each outline as line, at (at)}<p class="bold">{line}</p>{/each}
+        <NoteList notes={builtIn} {own} />
+      </section>
     {/each}
   </div>
 </Dialog>

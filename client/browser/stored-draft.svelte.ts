@@ -1,0 +1,33 @@
+import { createSubscriber } from 'svelte/reactivity';
+import { forget, onStored, recall, remember } from './storage.ts';
+
+/** Unsaved work. It outlasts its form and the page, and the browser's tabs share it. */
+export class StoredDraft<Value> {
+  readonly #key: string;
+  readonly #isValid: (value: unknown) => boolean;
+  readonly #subscribe: () => void;
+  #writes = $state(0);
+
+  constructor(key: string, isValid: (value: unknown) => boolean) {
+    this.#key = key;
+    this.#isValid = isValid;
+    this.#subscribe = createSubscriber((update) => onStored(key, update));
+  }
+
+  get value(): Value | null {
+    this.#subscribe();
+    void this.#writes;
+    try {
+      const value: unknown = JSON.parse(recall(this.#key) ?? '');
+      return this.#isValid(value) ? (value as Value) : null;
+    } catch {
+      return null;
+    }
+  }
+
+  set value(value: Value | null) {
+    if (value === null) forget(this.#key);
+    else remember(this.#key, JSON.stringify(value));
+    this.#writes += 1;
+  }
+}

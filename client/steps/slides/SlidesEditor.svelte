@@ -1,0 +1,103 @@
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { SLIDE_LIMITS } from '../../../shared/class/steps/slides.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import Icon from '../../parts/Icon.svelte';
+  import LimitedField from '../../parts/LimitedField.svelte';
+  import SureButton from '../../parts/SureButton.svelte';
+  import OwnSlide from './OwnSlide.svelte';
+
+  let { slides, onchange }: { slides: readonly string[]; onchange: (slides: readonly string[]) => void } = $props();
+
+  let list = $state<HTMLElement>();
+  const readable = $state<boolean[]>([]);
+
+  const spliced = (at: number, count: number, ...texts: readonly string[]): readonly string[] => [
+    ...slides.slice(0, at),
+    ...texts,
+    ...slides.slice(at + count),
+  ];
+
+  async function change(changed: readonly string[], at: number, focused = 'textarea'): Promise<void> {
+    onchange(changed);
+    await tick();
+    list?.children[at]?.querySelector<HTMLElement>(focused)?.focus();
+  }
+
+  function move(at: number, way: 'up' | 'down'): void {
+    const to = way === 'up' ? at - 1 : at + 1;
+    const first = Math.min(at, to);
+    if (to in slides) void change(spliced(first, 2, ...slides.slice(first, first + 2).reverse()), to, `.${way}`);
+  }
+</script>
+
+<p class="small muted">{m.slides_help()}</p>
+<ol class="stack-4" bind:this={list}>
+  {#each slides as text, at (at)}
+    {@const number = at + 1}
+    <li>
+      <LimitedField
+        code
+        label={m.slides_number({ number })}
+        rows={7}
+        most={SLIDE_LIMITS.text}
+        placeholder={m.slides_example()}
+        value={text}
+        oninput={(typed) => onchange(spliced(at, 1, typed))}
+      />
+      <div class="stack-1">
+        <span class="muted small">{m.slides_preview()}</span>
+        <div class="preview" inert>
+          <OwnSlide text={text.slice(0, SLIDE_LIMITS.text)} onfit={(fits) => (readable[at] = fits)} />
+        </div>
+        <p class="fault-text small no-gap" role="status">{readable[at] === false ? m.slides_too_small() : ''}</p>
+        {#if slides.length > 1}
+          <p class="line-1">
+            {#each ['up', 'down'] as const as way (way)}
+              <button
+                class="button plain square {way}"
+                type="button"
+                aria-label={(way === 'up' ? m.slides_up : m.slides_down)({ number })}
+                aria-disabled={at === (way === 'up' ? 0 : slides.length - 1)}
+                onclick={() => move(at, way)}
+              >
+                <Icon name={way} />
+              </button>
+            {/each}
+            <SureButton
+              icon
+              label={m.slides_remove({ number })}
+              sure={m.keep_delete_sure()}
+              onsure={() => void change(spliced(at, 1), Math.max(0, at - 1))}
+            >
+              <Icon name="close" />
+            </SureButton>
+          </p>
+        {/if}
+      </div>
+    </li>
+  {/each}
+</ol>
+{#if slides.length < SLIDE_LIMITS.slides}
+  <p>
+    <button class="button" type="button" onclick={() => void change([...slides, ''], slides.length)}>
+      {m.slides_add()}
+    </button>
+  </p>
+{:else}
+  <p class="small muted">{m.slides_full({ most: SLIDE_LIMITS.slides })}</p>
+{/if}
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
+    align-items: start;
+    gap: var(--s-2) var(--s-4);
+  }
+  .preview {
+    display: grid;
+    aspect-ratio: 16 / 9;
+    border: 1px solid var(--line);
+  }
+</style>

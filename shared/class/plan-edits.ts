@@ -1,0 +1,71 @@
+/** An instructor may edit the plan on two devices at once. Neither edit may silently undo the other. */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import type { Agenda } from './plan.ts';
+
+type Steps = Agenda['steps'];
+type Step = Steps[number];
+
+/** JSON that doesn't depend on the order of the keys. */
+function canonical(value: unknown): string {
+  return JSON.stringify([value], (_key, one: unknown) =>
+    typeof one !== 'object' || one === null || Array.isArray(one)
+      ? one
+      : Object.fromEntries(Object.entries(one).sort(([a], [b]) => (a < b ? -1 : 1))),
+  );
+}
+
+export const isSame = (a: unknown, b: unknown): boolean => canonical(a) === canonical(b);
+
+/** Names the plan that an edit was made to, so that the server can refuse an edit that arrives after another. */
+export function digestOf(steps: Steps): string {
+  return bytesToHex(sha256(utf8ToBytes(canonical(steps)))).slice(0, 16);
+}
+
+/** The steps of prepared plans have their indices as ids, so two plans may use one id for different kinds. */
+export const keyOf = ({ id, kind }: Step): string => `${kind} ${id}`;
+
+export interface Merged {
+  readonly steps: Steps;
+  /** The steps that both sides changed in different ways. */
+  readonly conflicts: Steps;
+}
+
+/** Combines two edits of `base`, step by step and field by field. Where they conflict, `first` wins. */
+export function mergeSteps(base: Steps, first: Steps, second: Steps): Merged {
+  const conflicts = new Set<Step>();
+  const find = (steps: Steps, step: Step): Step | undefined => steps.find((one) => keyOf(one) === keyOf(step));
+
+  function pick<Value>(step: Step, was: Value, one: Value, other: Value): Value {
+    if (isSame(was, one)) return other;
+    if (!isSame(was, other) && !isSame(one, other)) conflicts.add(step);
+    return one;
+  }
+
+  function merged(step: Step): Step | undefined {
+    const [was, one, other] = [base, first, second].map((steps) => find(steps, step));
+    if (one === undefined || other === undefined) return pick(step, was, one, other);
+    const fields = Object.keys({ ...one, ...other }).map((field) => {
+      const [a, b, c] = [was, one, other].map((version): unknown => version?.[field as keyof Step]);
+      return [field, pick(step, a, b, c)] as const;
+    });
+    return Object.fromEntries(fields.filter(([, value]) => value !== undefined)) as unknown as Step;
+  }
+
+  // The side that has moved steps gives the order. The other side's additional steps follow their predecessors.
+  const common = base.filter((step) => find(first, step) && find(second, step));
+  const [one = [], other = []] = [first, second].map((steps) => steps.flatMap((step) => find(common, step) ?? []));
+  const [leading, following] = isSame(one, common) ? [second, first] : [first, second];
+  const order = [...leading];
+  let at = 0;
+  for (const step of following) {
+    const found = order.findIndex((placed) => keyOf(placed) === keyOf(step));
+    if (found === -1) order.splice(at, 0, step);
+    at = (found === -1 ? at : found) + 1;
+  }
+  const steps = order.flatMap((step) => merged(step) ?? []);
+
+  const movedTwice = isSame(one, common) || isSame(other, common) ? [] : one.filter((step, i) => step !== other[i]);
+  for (const step of movedTwice) conflicts.add(find(order, step) ?? step);
+  return { steps, conflicts: [...conflicts] };
+}
