@@ -11,17 +11,20 @@
     rows?: number;
     placeholder?: string;
     code?: boolean;
+    /** What else is wrong with the text. */
+    fault?: string | null;
   }
-  let { label, value, most, oninput, rows, placeholder, code = false }: Props = $props();
+  let { label, value, most, oninput, rows, placeholder, code = false, fault = null }: Props = $props();
 
   const id = $props.id();
   const over = $derived(value.length - most);
+  const error = $derived(over > 0 ? m.field_too_long({ over, most }) : fault);
   const attributes = $derived({
     id,
     placeholder,
     class: ['code-text', { prose: !code }],
-    'aria-invalid': over > 0,
-    'aria-describedby': over > 0 ? `${id}-error` : null,
+    'aria-invalid': error !== null,
+    'aria-describedby': error === null ? null : `${id}-error`,
   });
 </script>
 
@@ -32,7 +35,7 @@
   {:else}
     <textarea {...attributes} {rows} style:--rows={rows} bind:value={() => value, oninput}></textarea>
   {/if}
-  {#if over > 0}<p class="fault-text small" id="{id}-error" role="alert">{m.field_too_long({ over, most })}</p>{/if}
+  {#if error !== null}<p class="fault-text small" id="{id}-error" role="alert">{error}</p>{/if}
 </div>
 
 <style>

@@ -6,6 +6,7 @@
   import { conceptsOf } from '../../shared/questions/concepts.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
+  import LimitedField from '../parts/LimitedField.svelte';
   import { optionLetter } from '../words/discussion.ts';
   import OptionStamps from './OptionStamps.svelte';
   import PositionView from './PositionView.svelte';
@@ -30,7 +31,6 @@
   const { text, options, answer, explanation = '' } = $derived(question);
   const asked = $derived(keyedOwn(question, of));
   const faults = $derived(faultsOf(question));
-  const textFault = $derived(isChecked ? faults.text : null);
   const answerFault = $derived(isChecked ? faults.answer : null);
 
   function setConcept(id: string): void {
@@ -57,22 +57,16 @@
 
 <div class="form" bind:this={form} {onfocusout}>
   <div class="stack-3">
-    <div class="stack-1">
-      <label class="bold" for="{uid}-text">{m.own_question_heading()}</label>
-      <textarea
-        id="{uid}-text"
-        class="framed"
-        rows="4"
-        maxlength={QUESTION_LIMITS.text}
-        value={text}
-        aria-invalid={textFault !== null}
-        aria-describedby="{uid}-text-{textFault === null ? 'hint' : 'fault'}"
-        oninput={({ currentTarget }) => onchange({ ...question, text: currentTarget.value })}></textarea>
-      {@render fault('text', textFault)}
-      <p id="{uid}-text-hint" class="muted small">{m.own_question_text_hint({ most: QUESTION_LIMITS.text })}</p>
-    </div>
+    <LimitedField
+      label={m.own_question_text()}
+      value={text}
+      most={QUESTION_LIMITS.text}
+      rows={3}
+      fault={isChecked ? faults.text : null}
+      oninput={(value: string) => onchange({ ...question, text: value })}
+    />
     <fieldset class="stack-1" aria-describedby={answerFault === null ? null : `${uid}-answer-fault`}>
-      <legend class="legend">{m.own_question_options()}</legend>
+      <legend class="muted small">{m.own_question_options()}</legend>
       {#each asked.options as { id, text: option }, i (id)}
         {@const letter = optionLetter(asked, id)}
         {@const optionFault = isChecked || option !== '' ? (faults.options[i] ?? null) : null}
@@ -88,9 +82,8 @@
             />{letter}
           </label>
           <input
-            class="framed"
+            class="code-text"
             type="text"
-            maxlength={QUESTION_LIMITS.option}
             value={option}
             aria-label={m.own_question_option({ letter })}
             aria-invalid={optionFault !== null}
@@ -123,18 +116,15 @@
         </p>
       {/if}
     </fieldset>
+    <LimitedField
+      label={m.own_question_explanation()}
+      value={explanation}
+      most={QUESTION_LIMITS.explanation}
+      rows={2}
+      oninput={(value: string) => onchange({ ...question, explanation: value })}
+    />
     <div class="stack-1">
-      <label class="bold" for="{uid}-why">{m.own_question_explanation()}</label>
-      <textarea
-        id="{uid}-why"
-        class="framed"
-        rows="2"
-        maxlength={QUESTION_LIMITS.explanation}
-        value={explanation}
-        oninput={({ currentTarget }) => onchange({ ...question, explanation: currentTarget.value })}></textarea>
-    </div>
-    <div class="stack-1">
-      <label class="bold" for="{uid}-concept">{m.own_question_concept()}</label>
+      <label class="muted small" for="{uid}-concept">{m.own_question_concept()}</label>
       <select
         id="{uid}-concept"
         class="select"
@@ -167,15 +157,10 @@
   .stack-1 {
     grid-template-columns: minmax(0, 1fr);
   }
-  textarea,
   input[type='text'] {
-    width: 100%;
     min-width: 0;
     min-height: var(--touch);
-    padding: var(--s-2);
-  }
-  textarea {
-    resize: vertical;
+    font-family: inherit;
   }
   [aria-invalid='true'] {
     border-color: var(--violation);

@@ -1,5 +1,5 @@
 /** An instructor's question while it is being written. The plan's schema refuses it until it has no faults. */
-import type { OwnQuestion } from '../../shared/class/own-question.ts';
+import { QUESTION_LIMITS, type OwnQuestion } from '../../shared/class/own-question.ts';
 import { m } from '../i18n/generated/messages.js';
 
 const NO_ANSWER = -1;
@@ -22,6 +22,8 @@ export function faultsOf({ text, options, answer }: OwnQuestion) {
   return {
     text: text.trim() === '' ? m.own_question_no_text() : null,
     options: trimmed.map((option, i) => {
+      const over = (options[i] ?? '').length - QUESTION_LIMITS.option;
+      if (over > 0) return m.field_too_long({ over, most: QUESTION_LIMITS.option });
       if (option === '') return m.own_question_empty_option();
       return trimmed.indexOf(option) < i ? m.own_question_repeated_option() : null;
     }),
