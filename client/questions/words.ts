@@ -3,6 +3,7 @@ import { isOwn, type ClassQuestion, type PosedClassQuestion } from '../../shared
 import { conceptOfMisconception, type Concept, type Misconception } from '../../shared/questions/concepts.ts';
 import type { PosedQuestion } from '../../shared/questions/question.ts';
 import { m } from '../i18n/generated/messages.js';
+import { firstLine } from '../words/first-line.ts';
 import { presenterOf } from './load.ts';
 import type { OptionFace } from './presenter.ts';
 
@@ -10,7 +11,7 @@ import type { OptionFace } from './presenter.ts';
 const PLAIN_LEAD = /^(?![-+>#=\s]|\d+[.)])([^\n`*_~[\\&<|]{1,160})(?:\n\s*\n|\n(?=```)|$)/;
 
 /** The most characters in a summary. */
-const SUMMARY = 120;
+const SUMMARY = 160;
 
 /** An instructor's text, divided into a heading and the Markdown below it. Either may be empty. */
 export function splitText(text: string): { readonly lead: string; readonly rest: string } {
@@ -27,12 +28,7 @@ export function questionWords(question: PosedClassQuestion): string {
 /** One line by which a question can be found in a list. */
 export function questionSummary(question: PosedClassQuestion): string {
   if (!isOwn(question)) return questionWords(question);
-  const letters = Array.from(
-    question.text
-      .replaceAll(/```.*|`|\*\*/g, '')
-      .replaceAll(/\s+/g, ' ')
-      .trim(),
-  );
+  const letters = Array.from(firstLine(question.text));
   return letters.length > SUMMARY ? `${letters.slice(0, SUMMARY).join('')}…` : letters.join('');
 }
 

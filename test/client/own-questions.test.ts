@@ -23,19 +23,21 @@ function formFor(question: OwnQuestion): { question: OwnQuestion } {
   return draft;
 }
 
-const type = (label: string, value: string) => fireEvent.input(screen.getByLabelText(label), { target: { value } });
+const type = (label: string | RegExp, value: string) => fireEvent.input(screen.getByLabelText(label), { target: { value } });
 const press = (label: string) => fireEvent.click(screen.getByLabelText(label));
 const faults = () => screen.queryAllByRole('alert').map(({ textContent }) => textContent);
 
 test('a new question shows its faults once the form is left, and the schema accepts it when they are gone', async () => {
   const draft = formFor(BLANK_QUESTION);
   expect(faults()).toEqual([]);
-  await fireEvent.focusOut(screen.getByLabelText('Question'), { relatedTarget: document.body });
+  await fireEvent.focusOut(screen.getByLabelText(/^Question/), { relatedTarget: document.body });
   expect(faults()).toHaveLength(4);
-  await type('Question', 'Is it safe?');
+  await type(/^Question/, 'Is it safe?');
   await type('Option A', 'Yes');
   await type('Option B', ' Yes ');
   expect(faults()).toEqual(['This option repeats an earlier one.', 'Select the right answer.']);
+  await type('Option B', 'n'.repeat(201));
+  expect(faults()[0]).toContain('200');
   await type('Option B', 'No');
   expect(v.is(ownQuestion, draft.question)).toBe(false);
   await press('B is the right answer');
