@@ -24,8 +24,8 @@ export interface Parts {
   readonly mistakes?: (log: PlayerLog) => readonly string[];
   readonly classWords: ClassWords;
   readonly dashboard: DashboardPart;
-  /** The picture on a slide of the briefing. */
-  readonly slide: Component<{ slide: Slide }>;
+  /** The picture on a slide of the briefing, after `beat` moves of its story. */
+  readonly slide: Component<{ slide: Slide; beat: number }>;
   readonly questions: Presenter;
   /** Prints a lesson, for playing it on paper. */
   readonly lessonSheet?: Component<{ lesson: Lesson }>;

@@ -37,6 +37,8 @@ export interface SlideText {
   readonly notes: Notes;
   /** Shown beside the slide's picture. */
   readonly points?: readonly Text[];
+  /** The puzzle moves that the picture plays, one for each click, after those made `before` the slide opens. */
+  readonly story?: { readonly before: readonly string[]; readonly moves: readonly string[] };
   /** Shown as cards, instead of a picture. */
   readonly terms?: readonly (readonly [story: Text, textbook: Text, meaning: Text])[];
 }

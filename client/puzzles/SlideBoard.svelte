@@ -1,23 +1,9 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
-  import { prefersReducedMotion } from 'svelte/motion';
   import PuzzleBoard from './PuzzleBoard.svelte';
   import type { Scene } from './scene.ts';
 
-  /** Plays scenes in turn on a phone's board, enlarged to fill its place on a slide. `children` gets the scene's index. */
-  let { scenes, children }: { scenes: readonly Scene[]; children?: Snippet<[number]> } = $props();
-
-  const MOVE_MS = 2500;
-
-  const last = $derived(scenes.length - 1);
-  let at = $derived(prefersReducedMotion.current ? last : 0);
-  const scene = $derived(scenes[at]);
-
-  $effect(() => {
-    if (at === last) return undefined;
-    const timer = setTimeout(() => (at += 1), MOVE_MS);
-    return () => clearTimeout(timer);
-  });
+  /** A phone's board, enlarged to fill its place on a slide. */
+  let { scene }: { scene: Scene } = $props();
 
   const size = $state({ width: 0, height: 0, board: 0 });
   const scale = $derived(size.width / size.board || 1);
@@ -25,10 +11,9 @@
 
 <div class="stage" bind:clientWidth={size.width} bind:clientHeight={size.height}>
   <div style:height="{size.height / scale}px" style:scale bind:clientWidth={size.board}>
-    {#if scene}<PuzzleBoard {scene} />{/if}
+    <PuzzleBoard {scene} />
   </div>
 </div>
-{@render children?.(at)}
 
 <style>
   .stage {

@@ -1,29 +1,64 @@
 <script lang="ts">
   import type { Slide } from '../../../shared/class/plan.ts';
+  import { PAXOS } from '../../../shared/paxos/puzzles/plan.ts';
+  import { movesNamed, positionsOf, type Setup } from '../../../shared/paxos/puzzles/position.ts';
   import NetworkPicture from '../../course/NetworkPicture.svelte';
   import { broadcast, inValley } from '../../course/opening-messages.ts';
   import { m } from '../../i18n/generated/messages.js';
   import SlideBoard from '../../puzzles/SlideBoard.svelte';
-  import SlideRound from './SlideRound.svelte';
+  import { sceneOf } from '../puzzles/scene.ts';
+  import { turnWords } from '../puzzles/words.ts';
+  import { lecture } from './lecture.ts';
 
-  let { slide }: { slide: Slide } = $props();
+  /** Shows a slide's picture. A story's board comes with the rule at work and the moves made so far. */
+  let { slide, beat }: { slide: Slide; beat: number } = $props();
 
+  const SETUP: Setup = { plan: PAXOS, cast: { generals: 3, officers: 2 } };
   const DISAGREEMENT = [
     ...broadcast(1, '06:00', (to) => (to === 1 ? 'delivered' : 'lost')).filter(({ to }) => to !== 3),
     ...broadcast(2, '07:00', () => 'delivered').filter(({ to }) => to === 3),
   ];
+  const RULES: Partial<Record<Slide, () => string>> = {
+    'phase-1': m.slide_prepare_rule,
+    'phase-2': m.slide_accept_rule,
+    failure: m.slide_adopt_rule,
+  };
+
+  const { story } = $derived(lecture.slides[slide]);
 </script>
 
 {#if slide === 'problem'}
-  <SlideBoard scenes={[inValley(DISAGREEMENT, m.term_red())]} />
+  <SlideBoard scene={inValley(DISAGREEMENT, m.term_red())} />
 {:else if slide === 'purpose'}
   <div class="picture"><NetworkPicture messages={broadcast(1, '06:00', () => 'delivered')} /></div>
-{:else if slide !== 'roles'}
-  {#key slide}<SlideRound part={slide} />{/key}
+{:else if story !== undefined}
+  {@const moves = story.moves.slice(0, beat)}
+  {@const game = positionsOf(SETUP, movesNamed(SETUP, [...story.before, ...moves]))}
+  {#key slide}
+    <SlideBoard scene={sceneOf(SETUP, game)} />
+    <div>
+      <p class="card">{RULES[slide]?.()}</p>
+      <ol aria-live="polite">
+        {#each moves as _, i (i)}
+          <li class:muted={i + 1 < moves.length}>{turnWords(SETUP, game.slice(0, story.before.length + i + 2))}</li>
+        {/each}
+      </ol>
+    </div>
+  {/key}
 {/if}
 
 <style>
   .picture {
     align-self: center;
+  }
+  ol {
+    display: grid;
+    gap: 14px;
+    font-size: 25px;
+  }
+  p {
+    margin-bottom: 20px;
+    padding: 14px 20px;
+    font: 700 27px / 1.25 var(--font-display);
   }
 </style>

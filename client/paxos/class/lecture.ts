@@ -3,6 +3,11 @@ import { quorumOf } from '../../../shared/game/seats.ts';
 import type { Lecture } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';
 
+/** One game runs through three slides. Officer 1 never reaches general 3, and officer 2 never reaches general 1. */
+const PREPARE = ['s10', 'd11', 'd12'];
+const ACCEPT = ['d11', 'd12'];
+const ADOPT = ['s20', 'd23', 'd22'];
+
 export const lecture: Lecture = {
   slides: {
     problem: {
@@ -23,14 +28,17 @@ export const lecture: Lecture = {
     'phase-1': {
       title: m.slide_prepare_title,
       notes: { goal: m.notes_prepare_goal, say: m.notes_prepare_say, tip: m.notes_prepare_tip },
+      story: { before: [], moves: PREPARE },
     },
     'phase-2': {
       title: m.slide_accept_title,
       notes: { goal: m.notes_accept_goal, say: m.notes_accept_say, tip: m.notes_accept_tip },
+      story: { before: PREPARE, moves: ACCEPT },
     },
     failure: {
       title: m.slide_adopt_title,
       notes: { goal: m.notes_adopt_goal, say: m.notes_adopt_say, tip: m.notes_adopt_tip },
+      story: { before: [...PREPARE, ...ACCEPT], moves: ADOPT },
     },
     purpose: {
       title: m.slide_purpose_title,

@@ -7,20 +7,15 @@
   import { cast } from '../parts.ts';
   import { sceneOf } from '../puzzles/scene.ts';
   import { turnWords } from '../puzzles/words.ts';
+  import { lecture } from './lecture.ts';
 
-  /** Plays a slide's story on the board. The last slide compares two protocols. */
-  let { slide }: { slide: Slide } = $props();
+  /** Shows a slide's story on the board. The last slide compares two protocols. */
+  let { slide, beat }: { slide: Slide; beat: number } = $props();
 
   const SOUND: Challenge = {
     plan: { commit: 'all', doubt: 'wait' },
     ready: [true, true, true],
     powers: { raid: 2, copy: 0 },
-  };
-  /** The moves of each story, and how many of them have been made when its slide opens. */
-  const STORIES: Partial<Record<Slide, readonly [moves: string, first: number]>> = {
-    'phase-1': ['d1 d2 d3', 0],
-    'phase-2': ['d1 d2 d3 v1 v2 v3 d1 d2 d3', 3],
-    failure: ['d1 d2 d3 v1 v2 v3 d1 r0 r1 t2', 6],
   };
   const UNREADY = { ...SOUND, ready: [true, true, false] };
 
@@ -30,22 +25,17 @@
     [m.tpc_slide_falls, m.tpc_slide_falls_commit, m.tpc_slide_falls_paxos],
   ] as const;
 
-  function gamesOf([moves, first]: readonly [string, number]) {
-    const game = GAME.positionsOf(SOUND, GAME.movesNamed(SOUND, moves.split(' ')));
-    return game.map((_, i) => game.slice(0, i + 1)).slice(first);
-  }
-  const story = $derived(STORIES[slide]);
+  const { story } = $derived(lecture.slides[slide]);
 </script>
 
 {#if slide === 'problem'}
-  <SlideBoard scenes={[{ ...sceneOf(UNREADY, []), stops: [], red: m.term_red() }]} />
+  <SlideBoard scene={{ ...sceneOf(UNREADY, []), stops: [], red: m.term_red() }} />
 {:else if story !== undefined}
-  {@const games = gamesOf(story)}
+  {@const game = GAME.positionsOf(SOUND, GAME.movesNamed(SOUND, [...story.before, ...story.moves.slice(0, beat)]))}
   {#key slide}
     <div class="story">
-      <SlideBoard scenes={games.map((game) => ({ ...sceneOf(SOUND, game), targets: undefined }))}>
-        {#snippet children(at)}<p>{turnWords(SOUND, games[at] ?? [])}</p>{/snippet}
-      </SlideBoard>
+      <SlideBoard scene={{ ...sceneOf(SOUND, game), targets: undefined }} />
+      <p aria-live="polite">{turnWords(SOUND, game)}</p>
     </div>
   {/key}
 {:else}

@@ -2,6 +2,9 @@
 import type { Lecture } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';
 
+const TO_ALL = ['d1', 'd2', 'd3'];
+const VOTES = ['v1', 'v2', 'v3'];
+
 export const lecture: Lecture = {
   slides: {
     problem: {
@@ -23,16 +26,19 @@ export const lecture: Lecture = {
       title: m.tpc_slide_vote,
       notes: { goal: m.tpc_notes_vote_goal, say: m.tpc_notes_vote_say, tip: m.tpc_notes_vote_tip },
       points: [m.tpc_slide_vote_1, m.tpc_slide_vote_2, m.tpc_slide_vote_3],
+      story: { before: [], moves: TO_ALL },
     },
     'phase-2': {
       title: m.tpc_slide_decide,
       notes: { goal: m.tpc_notes_decide_goal, say: m.tpc_notes_decide_say, tip: m.tpc_notes_decide_tip },
       points: [m.tpc_slide_decide_1, m.tpc_slide_decide_2, m.tpc_slide_decide_3],
+      story: { before: TO_ALL, moves: [...VOTES, ...TO_ALL] },
     },
     failure: {
       title: m.tpc_slide_blocked,
       notes: { goal: m.tpc_notes_blocked_goal, say: m.tpc_notes_blocked_say, tip: m.tpc_notes_blocked_tip },
       points: [m.tpc_slide_blocked_1, m.tpc_slide_blocked_2, m.tpc_slide_blocked_3],
+      story: { before: [...TO_ALL, ...VOTES], moves: ['d1', 'r0', 'r1', 't2'] },
     },
     purpose: {
       title: m.tpc_slide_purpose,
