@@ -32,7 +32,7 @@
     <button class="button" aria-haspopup="dialog" onclick={onmarks}><Icon name="slip" />{m.own_term()}</button>
     <a class="button" href="/replay"><Icon name="play" />{m.library_mine()}</a>
   </p>
-  <p class="muted large">{view.step === 'brief' ? m.class_waiting_brief() : m.class_waiting_words()}</p>
+  <p class="muted large">{view.activity.kind === 'brief' ? m.class_waiting_brief() : m.class_waiting_words()}</p>
   <section class="stack-1">
     <h2 class="heading-4">{m.class_waiting_game()}</h2>
     <p>{words?.task()} {m.class_waiting_captured()}</p>

@@ -20,7 +20,6 @@
   import DashboardTabs from '../dashboard/DashboardTabs.svelte';
   import type { Tab } from '../dashboard/tabs.ts';
   import { forgetOwnClass } from '../net/instructor-credentials.ts';
-  import { FirstShow } from '../dashboard/now/first-show.svelte.ts';
   import NoLink from '../dashboard/NoLink.svelte';
   import ClaimList from '../dashboard/people/ClaimList.svelte';
   import RecordNotices from '../dashboard/students/RecordNotices.svelte';
@@ -47,7 +46,6 @@
   const requests = new DashboardRequests(model);
   const where = new DashboardAddress(untrack(() => place.code));
   const look = new BoardView();
-  const first = new FirstShow();
   provideClassReplays(model);
   onDestroy(() => model.close());
 
@@ -88,23 +86,20 @@
     where.tab = tab;
   }
 
-  /** When the plan's step changes, shows the new step and stops presenting the previous step's game. */
+  /** When the class goes to another step, the page stops presenting the previous step's game. */
+  const stepId = $derived(view?.agenda.steps[view.agenda.at]?.id);
+  let shownId: string | undefined;
   $effect.pre(() => {
-    if (view === null || !first.follow(view.plan)) return;
-    // The URL may not yet show a debrief that has just begun.
-    const wasPresenting = untrack(() => model.debrief.leading);
-    // The server also ends the debrief, but the request that starts it may still be in flight.
-    untrack(() => model.debrief.stop());
-    if (wasPresenting || untrack(() => first.due || (debrief !== null && debrief.room === null))) where.showStep();
+    const hasMoved = shownId !== undefined && shownId !== stepId;
+    shownId = stepId;
+    untrack(() => {
+      // The URL may not yet show a debrief that has just begun.
+      if (!hasMoved || !(model.debrief.leading || debrief?.room === null)) return;
+      // The server also ends the debrief, but the request that starts it may still be in flight.
+      model.debrief.stop();
+      where.showStep();
+    });
   });
-  $effect(() => {
-    if (model.debrief.cursor !== null) first.due = false;
-  });
-
-  function next(): void {
-    first.press();
-    where.showStep();
-  }
 
   const gone = $derived(trouble !== null && trouble !== 'removed' && trouble.code === 'unknown-class');
 
@@ -154,7 +149,7 @@
       <div class="desk">
         <Later part={() => import('../dashboard/plan/PlanRail.svelte')}>
           {#snippet children(PlanRail)}
-            <PlanRail {model} {view} {seenAt} onnext={next} onresults={() => showTab('marks')} />
+            <PlanRail {model} {view} {seenAt} onnext={() => where.showStep()} onresults={() => showTab('marks')} />
           {/snippet}
         </Later>
         <div class="board">

@@ -1,9 +1,7 @@
 <script lang="ts">
   import { onDestroy, onMount, untrack } from 'svelte';
-  import type { WallScene } from '../../shared/compat/views.ts';
-  import { viewsOf } from '../steps/table.ts';
+  import { titleOf, viewsOf } from '../steps/table.ts';
   import { keepAwake } from '../browser/wake-lock.ts';
-  import { keyOf } from '../browser/keyboard.ts';
   import { ClassModel } from '../class/class-model.svelte.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
@@ -13,7 +11,7 @@
   import { Ticking } from '../parts/ticking.svelte.ts';
   import { refusalWords } from '../words/refusals.ts';
   import RoomNote from '../parts/RoomNote.svelte';
-  import { backPress, nextPress } from '../dashboard/plan/next-press.ts';
+  import { Pace } from '../dashboard/plan/pace.svelte.ts';
   import { timeLeft } from '../class/step-times.ts';
   import { roomWords } from '../dashboard/seats/seat-options.ts';
   import WallCode from '../dashboard/wall/WallCode.svelte';
@@ -23,7 +21,7 @@
   import WallSeats from '../dashboard/wall/WallSeats.svelte';
   import { provideCast } from '../parts/cast.ts';
 
-  /** The projector view for the class. It follows the dashboard and has no controls. */
+  /** The projector view for the class. It shows no controls, but obeys a clicker. */
   let { place }: { place: Credential } = $props();
 
   // A different credential creates a new component.
@@ -36,23 +34,28 @@
   const view = $derived(model.view?.role === 'instructor' ? model.view : null);
   provideCast(() => view?.settings.room ?? {});
   const cursor = $derived(model.debrief.cursor);
-  const scene = $derived(cursor === null ? (view?.plan.scene ?? 'code') : 'replay');
+  const step = $derived(view?.agenda.steps[view.agenda.at]);
+  const pace = new Pace(model, () => view);
 
-  const FEET: Readonly<Record<WallScene, () => string>> = {
-    code: () => '',
-    seats: m.wall_find,
-    game: m.wall_hint,
-    question: () => '',
-    result: () => '',
-    replay: m.wall_look,
-    end: () => '',
-    rooms: () => '',
-    brief: () => '',
-    'warm-up': m.wall_hint,
-    missions: m.wall_hint,
-    discuss: () => '',
-    ticket: m.wall_alone,
-  };
+  /** Clickers differ in the keys that they send. */
+  const CLICKER = {
+    PageDown: 'next',
+    ArrowRight: 'next',
+    ArrowDown: 'next',
+    ' ': 'next',
+    PageUp: 'back',
+    ArrowLeft: 'back',
+    ArrowUp: 'back',
+  } as const;
+
+  /** What the footer says. There is none while the class code fills the screen. */
+  const foot = $derived.by(() => {
+    if (pace.held !== null) return m.wall_held({ seconds: pace.held.seconds });
+    if (cursor !== null) return m.wall_look();
+    const held = view?.agenda.held ?? null;
+    if (held !== null) return held === 'seats' ? m.wall_find() : null;
+    return step === undefined || viewsOf(step).showsCode ? null : titleOf(step);
+  });
 
   $effect.pre(() => {
     if (view !== null) seenAt = performance.now();
@@ -71,23 +74,15 @@
   }
 
   /** A debrief led with the clicker ends when the plan's step changes. */
-  const at = $derived(view?.plan.at);
+  const at = $derived(step?.id);
   $effect(() => {
     void at;
     untrack(() => model.debrief.stop());
   });
-
-  /** Handles a presenter's clicker. */
-  function press(event: KeyboardEvent): void {
-    if (event.repeat || view === null) return;
-    const key = keyOf(event);
-    const command = (key === 'PageUp' ? backPress : key === 'PageDown' ? nextPress : null)?.(model, view)?.command;
-    if (command !== undefined) void model.teach(command);
-  }
 </script>
 
 <svelte:head><title>{m.page_title({ page: m.desk_wall_title({ code: formatCode(place.code) }) })}</title></svelte:head>
-<svelte:window onkeydown={press} />
+<svelte:window onkeydowncapture={(event) => pace.click(event, CLICKER)} />
 
 <main class="no-outline" id="content" tabindex="-1">
   {#if model.trouble !== null}
@@ -98,7 +93,6 @@
   {:else if view === null}
     <p class="muted waiting-note" role="status">{m.desk_entering()}</p>
   {:else}
-    {@const step = view.agenda.steps[view.agenda.at]}
     {#if cursor !== null}
       {#key cursor.session}
         <Later part={() => import('../dashboard/wall/WallDebrief.svelte')}>
@@ -119,7 +113,7 @@
         })}{/key}
     {/if}
     <RehearsalBadge rehearsal={rehearsalOf(view)} />
-    {#if scene !== 'code'}<WallFoot {view} words={FEET[scene]()} />{/if}
+    {#if foot !== null}<WallFoot {view} words={foot} />{/if}
   {/if}
 </main>
 
@@ -129,21 +123,5 @@
     grid-template-rows: minmax(0, 1fr) auto;
     height: 100vh;
     overflow: hidden;
-  }
-  .soon {
-    display: grid;
-    align-content: center;
-    justify-items: center;
-    gap: 2vh;
-  }
-  .soon h1 {
-    font: 700 9vh / 1.2 var(--font-display);
-  }
-  .soon p {
-    font-size: 4vh;
-  }
-  .soon .clock {
-    font: 700 26vh / 1 var(--font-display);
-    font-variant-numeric: tabular-nums lining-nums;
   }
 </style>

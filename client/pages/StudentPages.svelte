@@ -7,6 +7,7 @@
   import { formatCode } from '../net/credentials.ts';
   import DebriefPages from './DebriefPages.svelte';
   import LineNotice from '../room/LineNotice.svelte';
+  import Notice from '../room/Notice.svelte';
   import NoticeBoard from '../room/NoticeBoard.svelte';
   import RefusalNotice from '../room/RefusalNotice.svelte';
   import ResumedNotice from '../room/ResumedNotice.svelte';
@@ -108,6 +109,7 @@
 
 {#snippet said(offer: Snippet)}
   <ResumedNotice credentials={classCredentials} code={view.code} name={view.name} {acts} {onswitch} />
+  {#if view.activity.games === 'paused' && playing}<Notice icon="pause">{m.class_paused()}</Notice>{/if}
   {#if newSeat !== null}<NewSeat of={view} {...newSeat} onclose={() => tell('known')} />{/if}
   {@render offer()}
   <!-- A nudge applies only to a running game. -->

@@ -10,6 +10,7 @@
     blank: () => ({ kind: 'arrive', minutes: 3 }),
     notes: () => ({ goal: m.notes_arrive_goal, say: m.notes_arrive_say, tip: m.notes_arrive_tip }),
     start: m.plan_arrive,
+    showsCode: true,
     dashboard,
     projector,
     phone,
@@ -17,13 +18,9 @@
   };
 </script>
 
-{#snippet dashboard({ view, access }: DashboardProps<'arrive'>)}
-  <Later part={() => import('../dashboard/ArrivalCard.svelte')}>
-    {#snippet children(ArrivalCard)}<ArrivalCard {view} />{/snippet}
-  </Later><Later part={() => import('../dashboard/rehearsal/RehearseButton.svelte')}>
-    {#snippet children(RehearseButton)}<RehearseButton {view} />{/snippet}
-  </Later>{@render access()}<Later part={() => import('../dashboard/now/WhoIsHere.svelte')}>
-    {#snippet children(WhoIsHere)}<WhoIsHere {view} />{/snippet}
+{#snippet dashboard(props: DashboardProps<'arrive'>)}
+  <Later part={() => import('./arrive/ArriveNow.svelte')}>
+    {#snippet children(ArriveNow)}<ArriveNow {...props} />{/snippet}
   </Later>
 {/snippet}
 

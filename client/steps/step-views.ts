@@ -51,7 +51,8 @@ export interface Press {
   readonly hint?: string;
   /** What the press can't undo, or what it cuts short. */
   readonly warning?: string;
-  readonly command: ClassCommand;
+  /** What is sent to the class, or else what this page does. */
+  readonly command: ClassCommand | (() => void);
 }
 
 export interface StepViews<Kind extends StepKind> {
@@ -73,6 +74,8 @@ export interface StepViews<Kind extends StepKind> {
   /** What Next cuts short, and what Back can't undo, when they leave this step. */
   readonly nextWarning?: (at: AtStep<Kind>) => string;
   readonly backWarning?: (at: AtStep<Kind>) => string;
+  /** The projector's view shows the class code itself, so it needs no footer for latecomers. */
+  readonly showsCode?: true;
   readonly dashboard: Snippet<[DashboardProps<Kind>]>;
   readonly projector: Snippet<[ProjectorProps<Kind>]>;
   readonly phone: Snippet<[PhoneProps]>;

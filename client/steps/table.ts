@@ -1,5 +1,5 @@
 /** The views of every kind of step. A kind or a view that is missing here is a compile error. */
-import type { StepKind } from '../../shared/class/plan.ts';
+import type { Step, StepKind } from '../../shared/class/plan.ts';
 import { arrive } from './arrive.svelte';
 import { brief } from './brief.svelte';
 import { discuss } from './discuss.svelte';
@@ -30,4 +30,9 @@ export const OFFERED_KINDS = Object.keys(STEP_VIEWS) as readonly StepKind[];
 
 export function viewsOf<Kind extends StepKind>({ kind }: { readonly kind: Kind }): StepViews<Kind> {
   return STEP_VIEWS[kind];
+}
+
+/** The instructor's title for a step, or else the name of its kind. */
+export function titleOf(step: Step): string {
+  return step.title?.trim() || viewsOf(step).name();
 }

@@ -12,6 +12,7 @@
     blank: () => ({ kind: 'warm-up', minutes: 5 }),
     notes: ({ notes }) => notes['warm-up'],
     start: m.plan_next_warm_up,
+    backWarning: ({ view }) => (view.warmUp.solved > 0 ? m.plan_back_warm_up() : ''),
     dashboard,
     projector,
     phone,
@@ -20,13 +21,13 @@
 </script>
 
 {#snippet dashboard({ model, view }: DashboardProps<'warm-up'>)}
-  <Later part={() => import('../dashboard/now/WarmUpNow.svelte')}>
+  <Later part={() => import('./warm-up/WarmUpNow.svelte')}>
     {#snippet children(WarmUpNow)}<WarmUpNow {model} {view} />{/snippet}
   </Later>
 {/snippet}
 
 {#snippet projector({ view }: ProjectorProps<'warm-up'>)}
-  <Later part={() => import('../dashboard/wall/WallWarmUp.svelte')}>
+  <Later part={() => import('./warm-up/WallWarmUp.svelte')}>
     {#snippet children(WallWarmUp)}<WallWarmUp {view} />{/snippet}
   </Later>
 {/snippet}

@@ -63,12 +63,14 @@ export type PlanEvent =
 export type Games = 'on' | 'paused' | 'none';
 
 /** The plan as the dashboard and the projector see it. */
-export interface Agenda extends Pick<Plan, 'at' | 'slide' | 'beat'> {
+export interface Agenda extends Pick<Plan, 'at' | 'slide' | 'beat' | 'finished'> {
   readonly steps: readonly (Step & { readonly id: string })[];
   /** Milliseconds in this step when the view was sent. Null before the first step is taken. */
   readonly elapsed: number | null;
   readonly held: (typeof HELD_SCENES)[number] | null;
   readonly games: Games;
+  /** The index of the step whose games are on or paused. Null if there is none. */
+  readonly gamesAt: number | null;
   readonly previous: readonly Step[] | null;
 }
 

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, within, waitFor } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseHost, chosenHost, hostsFor, joinLink } from '../../client/net/invite-address.ts';
-import ArrivalCard from '../../client/dashboard/ArrivalCard.svelte';
+import ArrivalCard from '../../client/steps/arrive/ArrivalCard.svelte';
 import { DashboardRequests } from '../../client/dashboard/requests.svelte.ts';
 
 import DashboardTabs from '../../client/dashboard/DashboardTabs.svelte';

@@ -1,33 +1,64 @@
-/** What Next and Back do. The current kind of step has the first word, and otherwise they go to its neighbours. */
+/** What Next and Back do, and what they say, wherever the class is. */
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { ClassModel } from '../../class/class-model.svelte.ts';
+import { m } from '../../i18n/generated/messages.js';
 import type { Press } from '../../steps/step-views.ts';
-import { viewsOf } from '../../steps/table.ts';
+import { titleOf, viewsOf } from '../../steps/table.ts';
 
-/** Null at the last step. */
+/** Null at the end of the plan. */
 export function nextPress(model: ClassModel, view: DeskView): Press | null {
   const { steps, at } = view.agenda;
-  const [step, after] = [steps[at], steps[at + 1]];
+  const step = steps[at];
   if (step === undefined) return null;
-  const [views, here] = [viewsOf(step), { model, view, step }];
-  const within = views.next?.(here) ?? null;
-  if (within !== null || after === undefined) return within;
-  return {
-    name: viewsOf(after).start(),
-    hint: viewsOf(after).summary(after, view),
-    warning: views.nextWarning?.(here) ?? '',
-    command: { type: 'go', from: at, to: at + 1 },
-  };
+  const { debrief } = model;
+  // A page that hasn't loaded the presented game doesn't know its turning points.
+  if (debrief.goesOn && (debrief.leading || debrief.halts?.session === debrief.cursor?.session))
+    return { name: m.plan_next_stop(), command: () => debrief.step(1) };
+  return viewsOf(step).next?.({ model, view, step }) ?? pressTo(model, view, at + 1) ?? endDebrief(model);
 }
 
 /** Null at the very start. */
 export function backPress(model: ClassModel, view: DeskView): Press | null {
   const { steps, at } = view.agenda;
-  const [step, before] = [steps[at], steps[at - 1]];
+  const step = steps[at];
   if (step === undefined) return null;
+  const { debrief } = model;
+  const { cursor, halts } = debrief;
+  if (cursor !== null && halts?.session === cursor.session && halts.places.some(({ seq }) => seq < cursor.seq))
+    return { name: m.plan_back_stop(), command: () => debrief.step(-1) };
+  return endDebrief(model) ?? viewsOf(step).back?.({ model, view, step }) ?? pressTo(model, view, at - 1);
+}
+
+function endDebrief({ debrief }: ClassModel): Press | null {
+  return debrief.cursor && { name: m.debrief_end(), command: () => debrief.finish() };
+}
+
+/** Goes to another step of the plan. Null if there is no such step. */
+export function pressTo(model: ClassModel, view: DeskView, to: number): Press | null {
+  const { steps, at, gamesAt, finished } = view.agenda;
+  const [step, target] = [steps[at], steps[to]];
+  if (step === undefined || target === undefined || to === at) return null;
   const [views, here] = [viewsOf(step), { model, view, step }];
-  const within = views.back?.(here) ?? null;
-  if (within !== null || before === undefined) return within;
-  const warning = views.backWarning?.(here) ?? '';
-  return { name: viewsOf(before).name(), warning, command: { type: 'go', from: at, to: at - 1 } };
+  const command = { type: 'go', from: at, to } as const;
+  if (to < at) {
+    const pauses = gamesAt === at && isPlaying(model) ? m.plan_back_pauses() : '';
+    return { name: titleOf(target), warning: views.backWarning?.(here) || pauses, command };
+  }
+  const resumes = to === gamesAt && isPlaying(model);
+  const isNew = to !== gamesAt && !finished.includes(target.id);
+  return {
+    name: resumes ? m.plan_next_resume() : isNew && !target.title ? viewsOf(target).start() : titleOf(target),
+    hint: isNew ? viewsOf(target).summary(target, view) : m.plan_next_again(),
+    warning: views.nextWarning?.(here) || (endsGames(model, view, command) ? m.plan_next_ends() : ''),
+    command,
+  };
+}
+
+export function endsGames(model: ClassModel, { agenda }: DeskView, command: Press['command']): boolean {
+  const isPast = typeof command !== 'function' && command.type === 'go' && command.to > (agenda.gamesAt ?? Infinity);
+  return isPast && isPlaying(model);
+}
+
+function isPlaying({ rooms }: ClassModel): boolean {
+  return [...rooms.values()].some(({ view }) => view?.phase === 'playing');
 }

@@ -4,14 +4,14 @@
   import { formatCode } from '../../net/credentials.ts';
   import { chosenHost, hostsFor } from '../../net/invite-address.ts';
 
-  /** The current instruction, and the class code for latecomers. */
+  /** What the class is doing, and the class code for latecomers. */
   let { view, words }: { view: DeskView; words: string } = $props();
 
   const address = $derived(chosenHost(hostsFor(location, view.lan)));
 </script>
 
 <footer>
-  <b>{words}</b>
+  <b class="breaks">{words}</b>
   <p>{m.wall_late({ address })} <strong>{formatCode(view.code)}</strong></p>
 </footer>
 

@@ -5,7 +5,7 @@ import type { Student } from '../../class/events.ts';
 import { conceptsToRevisit, meetingMarks } from '../../class/meetings.ts';
 import { memo } from '../../class/memo.ts';
 import { gamesOf } from '../../class/decide-plan.ts';
-import { HELD_SCENES, type Activity, type Agenda, type Plan } from '../../class/plan.ts';
+import { gamesAt, HELD_SCENES, type Activity, type Agenda, type Plan } from '../../class/plan.ts';
 import { rulesOf } from '../../class/steps/table.ts';
 import { upgradedPlan, upgradedSteps } from '../../compat/stored-plans.ts';
 import { oldDeskView, oldStudentView } from '../../compat/views.ts';
@@ -92,9 +92,14 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
 
 function agendaOf(state: ClassState, elapsed: number | null): Agenda {
   const plan = upgradedPlan(state.plan);
-  const { steps, at, slide, beat, previous } = plan;
+  const { steps, at, slide, beat, finished, previous } = plan;
   const held = HELD_SCENES.find((scene) => scene === plan.held) ?? null;
-  return { steps, at, slide, beat, elapsed, held, games: gamesOf(plan), previous: previous && upgradedSteps(previous) };
+  const games = gamesOf(plan);
+  return {
+    ...{ steps, at, slide, beat, finished, elapsed, held, games },
+    gamesAt: games === 'none' ? null : gamesAt(plan),
+    previous: previous && upgradedSteps(previous),
+  };
 }
 
 const ACTIVITY = memo<Activity>();

@@ -1,11 +1,11 @@
 <script lang="ts">
-  import type { DeskView } from '../../shared/wire/class-view.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import { formatCode } from '../net/credentials.ts';
-  import { chosenHost, hostsFor, isOwnMachine, joinLink } from '../net/invite-address.ts';
-  import AddressChoice from '../parts/AddressChoice.svelte';
-  import QrCode from '../parts/QrCode.svelte';
-  import { conceptWords } from '../questions/words.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { formatCode } from '../../net/credentials.ts';
+  import { chosenHost, hostsFor, isOwnMachine, joinLink } from '../../net/invite-address.ts';
+  import AddressChoice from '../../parts/AddressChoice.svelte';
+  import QrCode from '../../parts/QrCode.svelte';
+  import { conceptWords } from '../../questions/words.ts';
 
   let { view }: { view: DeskView } = $props();
 

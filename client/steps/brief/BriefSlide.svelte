@@ -1,18 +1,19 @@
 <script lang="ts">
-  import type { Slide } from '../../../shared/class/plan.ts';
+  import { SLIDES } from '../../../shared/class/plan.ts';
   import type { Named } from '../../../shared/protocols.ts';
   import { classPart } from '../../class/load-parts.ts';
   import { provideCast } from '../../parts/cast.ts';
   import Part from '../../parts/Part.svelte';
 
   /** A slide of the briefing. It is laid out at one size and scaled to fit, so the dashboard's preview is exact. */
-  let { of, slide }: { of: Named; slide: Slide } = $props();
+  let { of, slide: index, beat }: { of: Named; slide: number; beat: number } = $props();
 
   const WIDTH = 1280;
   const HEIGHT = 720;
 
   provideCast(() => of);
 
+  const slide = $derived(SLIDES[index] ?? SLIDES[0]);
   const text = $derived(classPart(of, 'dashboard')?.lecture.slides[slide]);
 
   let width = $state(0);
@@ -28,7 +29,7 @@
   >
     <h1>{text?.title()}</h1>
     {#if text?.terms === undefined}
-      <Part {of} name="slide">{#snippet children(Picture)}<Picture {slide} />{/snippet}</Part>
+      <Part {of} name="slide">{#snippet children(Picture)}<Picture {slide} {beat} />{/snippet}</Part>
       {#if text?.points !== undefined}
         <ul>
           {#each text.points as point (point)}<li>{point()}</li>{/each}

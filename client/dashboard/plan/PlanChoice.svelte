@@ -1,0 +1,69 @@
+<script lang="ts">
+  import { digestOf } from '../../../shared/class/plan-edits.ts';
+  import { PLANS, preparedLengths, type Step } from '../../../shared/class/plan.ts';
+  import { OUTLINES, protocolIdOf } from '../../../shared/protocols.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { newId } from '../../net/new-id.ts';
+  import Dialog from '../../parts/Dialog.svelte';
+  import { castOf } from '../../protocols.ts';
+
+  /** Chooses the meeting's protocol and a prepared plan, before the meeting begins. */
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  const { steps, previous } = $derived(view.agenda);
+  const protocol = $derived(protocolIdOf(view.settings.room));
+  const lengths = $derived([...preparedLengths({ protocol }), 'free'] as const);
+  /** The choice that waits for confirmation. */
+  let asked = $state.raw<(() => void) | null>(null);
+
+  const contentOf = (step: Step): string => JSON.stringify({ ...step, id: undefined, minutes: undefined });
+  const isCurrent = (plan: readonly Step[]): boolean =>
+    plan.length === steps.length &&
+    steps.every((step, i) => step.minutes === plan[i]?.minutes && contentOf(step) === contentOf(plan[i]));
+
+  function choose(plan: readonly Step[], id = protocol): void {
+    if (id === protocol && isCurrent(plan)) return;
+    const replaces = digestOf(steps);
+    function replace(): void {
+      asked = null;
+      const fresh = plan.map((step) => ({ ...step, id: newId() }));
+      void model.teach({ type: 'set-steps', steps: fresh, replaces, ...(id !== protocol && { protocol: id }) });
+    }
+    // What the prepared plans or the last meeting's contain can be chosen again.
+    const kept = new Set([...Object.values(PLANS).flat(), ...(previous ?? [])].map(contentOf));
+    if (steps.every((step) => kept.has(contentOf(step)))) replace();
+    else asked = replace;
+  }
+
+  /** Takes the other protocol's plan of the same length, or else its shortest. */
+  function chooseProtocol(id: string): void {
+    const offered = preparedLengths({ protocol: id });
+    const length = [...offered, 'free' as const].find((one) => isCurrent(PLANS[one])) ?? offered[0] ?? 'free';
+    if (id !== protocol) choose(PLANS[length], id);
+  }
+</script>
+
+{#snippet option(words: string, chosen: boolean, onclick: () => void)}
+  <button class="toggle" aria-pressed={chosen} {onclick}>{words}</button>
+{/snippet}
+
+<div class="wrap-0-3" role="group" aria-label={m.plan_protocol()}>
+  {#each OUTLINES as { id } (id)}
+    {@render option(castOf({ protocol: id }).title(), id === protocol, () => chooseProtocol(id))}
+  {/each}
+</div>
+<div class="wrap-0-3" role="group" aria-label={m.plan_length()}>
+  {#each lengths as length (length)}
+    {@const words = length === 'free' ? m.plan_free() : m.lesson_minutes({ minutes: length })}
+    {@render option(words, isCurrent(PLANS[length]), () => choose(PLANS[length]))}
+  {/each}
+  {#if previous !== null}{@render option(m.plan_previous(), isCurrent(previous), () => choose(previous))}{/if}
+</div>
+{#if asked !== null}
+  <Dialog title={m.plan_replace_title()} close={m.plan_replace_keep()} onclose={() => (asked = null)}>
+    <p>{m.plan_replace_words()}</p>
+    <p><button class="button" onclick={asked}>{m.plan_replace()}</button></p>
+  </Dialog>
+{/if}

@@ -1,0 +1,99 @@
+/** Carries out the presses of Next and Back for the dashboard and the projector, from a pointer or from a clicker. */
+import type { DeskView } from '../../../shared/wire/class-view.ts';
+import { keyOf } from '../../browser/keyboard.ts';
+import type { ClassModel } from '../../class/class-model.svelte.ts';
+import { m } from '../../i18n/generated/messages.js';
+import type { Press } from '../../steps/step-views.ts';
+import { backPress, endsGames, nextPress } from './next-press.ts';
+
+/** Games that have ended can't be brought back, so a press that ends them can be undone for this long. */
+const HOLD_SECONDS = 5;
+/** A press this soon after another is a double click or a bouncing key. Only slides may follow each other quickly. */
+const SLIDE_GAP_MS = 250;
+const STEP_GAP_MS = 600;
+
+const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
+const isLight = ({ command }: Press): boolean => typeof command === 'function' || command.type === 'slide';
+
+/** Create it while a component is being set up. */
+export class Pace {
+  /** The press that is about to end the games, and the seconds left to undo it. */
+  held = $state.raw<{ readonly press: Press; readonly seconds: number } | null>(null);
+  #accepts = $state<'none' | 'light' | 'all'>('all');
+  #presses = 0;
+  readonly #model: ClassModel;
+  readonly #view: () => DeskView | null;
+  readonly #onmove: () => void;
+
+  /** `onmove` is called when a press of this page has moved the class on or back. */
+  constructor(model: ClassModel, view: () => DeskView | null, onmove = (): void => undefined) {
+    this.#model = model;
+    this.#view = view;
+    this.#onmove = onmove;
+    // A held press no longer applies once another page has moved the class or rearranged the plan.
+    const position = $derived(`${view()?.agenda.at} ${view()?.agenda.steps.map(({ id }) => id)}`);
+    $effect(() => {
+      void position;
+      this.held = null;
+    });
+    $effect(() => {
+      if (this.held === null) return undefined;
+      const { press, seconds } = this.held;
+      const timer = setTimeout(() => {
+        this.held = seconds > 1 ? { press, seconds: seconds - 1 } : null;
+        if (this.held === null) void this.#settle(press, this.#send(press));
+      }, 1000);
+      return () => clearTimeout(timer);
+    });
+  }
+
+  get next(): Press | null {
+    const view = this.#view();
+    return view && nextPress(this.#model, view);
+  }
+
+  get back(): Press | null {
+    const view = this.#view();
+    if (this.held !== null) return { name: m.plan_undo(), command: () => (this.held = null) };
+    return view && backPress(this.#model, view);
+  }
+
+  accepts(press: Press | null): press is Press {
+    if (press === null) return false;
+    if (this.held !== null) return typeof press.command === 'function';
+    return this.#accepts === 'all' || (this.#accepts === 'light' && isLight(press));
+  }
+
+  /** `clicks` is a pointer's count of clicks in a row, which follows the user's own setting for a double click. */
+  take(press: Press | null, clicks = 0): void {
+    const view = this.#view();
+    if (view === null || clicks === 2 || !this.accepts(press)) return;
+    if (endsGames(this.#model, view, press.command)) this.held = { press, seconds: HOLD_SECONDS };
+    else void this.#settle(press, this.#send(press));
+  }
+
+  /** Takes a clicker's key if it is among `keys`, which maps it to a direction. */
+  click(event: KeyboardEvent, keys: Readonly<Record<string, 'next' | 'back'>>): void {
+    const way = keys[keyOf(event)];
+    if (way === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    event.preventDefault();
+    if (!event.repeat) this.take(this[way]);
+  }
+
+  async #send({ command }: Press): Promise<void> {
+    if (typeof command === 'function') return command();
+    // A presented game would go on covering whatever comes next.
+    if (this.#model.debrief.cursor !== null) this.#model.debrief.finish();
+    if ((await this.#model.teach(command)) === null) this.#onmove();
+  }
+
+  /** The gap lasts beyond the server's answer, so a second click can't land on a label that has only just changed. */
+  async #settle(press: Press, sent: Promise<void>): Promise<void> {
+    const turn = ++this.#presses;
+    this.#accepts = 'none';
+    await Promise.all([sent, pause(SLIDE_GAP_MS)]);
+    if (turn === this.#presses && isLight(press)) this.#accepts = 'light';
+    await pause(STEP_GAP_MS - SLIDE_GAP_MS);
+    if (turn === this.#presses) this.#accepts = 'all';
+  }
+}
