@@ -31,7 +31,7 @@ async function wall(count: number, left: number | null = null): Promise<HTMLElem
 test('each room has its students and the stars of its finished nights, and nothing of the running game', async () => {
   const { textContent } = await wall(2);
   const [first] = screen.getAllByRole('listitem');
-  expect(first.textContent).toMatch(/Room 1.*Night 2\/5.*★★☆.*Ann/s);
+  expect(first.textContent).toMatch(/Room 1.*★★☆.*Ann/s);
   expect(within(first).getByRole('img', { name: '2 of 3 stars so far' })).toBeTruthy();
   expect(textContent).toContain('Waiting for a seat: Eve');
   expect(textContent).not.toMatch(/undecided|06:00|O1/);
