@@ -66,7 +66,7 @@
 
   function nameOf(session: string): string {
     const game = view?.played.find((one) => one.session === session);
-    return game === undefined ? '' : gameWords(game);
+    return view && game ? gameWords(game, view) : '';
   }
 
   function lead(session: string, room: string | null, from?: DebriefPlace): void {

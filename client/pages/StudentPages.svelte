@@ -123,7 +123,7 @@
 
 <p class="hidden" role="status">{placed}</p>
 <!-- The explanations would give away the answers of a discussion or an exit ticket, so a plan shows the marks at its end. -->
-{#if (view.step === 'end' || view.step === 'arrive') && ticket === null && playing === false && view.marks.activities.offered > 0}
+{#if view.step === 'arrive' && ticket === null && playing === false && view.marks.activities.offered > 0}
   <Later part={() => import('../class/MeetingMarks.svelte')}>
     {#snippet children(MeetingMarks)}<MeetingMarks {model} {view} />{/snippet}
   </Later>
@@ -147,14 +147,10 @@
           <button class="button" onclick={() => model.again()}>{m.room_again()}</button>
         </div>
       {:else}
-        {#if view.step === 'end' && view.homework.length > 0}<div class="page-body"><HomeworkList {view} /></div>{/if}
-        <!-- The last mission was probably cut short, so its verdict would be a poor end to the meeting. -->
-        {#if view.step !== 'end' || !room.view?.mission || view.marks.activities.offered === 0}
           {#key room}
             {#snippet notices()}{@render said(offer)}{/snippet}
             <RoomPages model={room} {notices} number={view.roomNumber} more={view.more} />
           {/key}
-        {/if}
       {/if}
     {/snippet}
     {@render viewsOf(view.activity).phone({ model, view, room: own, notices })}

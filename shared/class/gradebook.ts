@@ -57,6 +57,10 @@ export interface Gradebook {
   readonly staleIn: number | null;
 }
 
+export function homeworkColumn(assignment: number): ColumnId {
+  return `homework_${assignment}`;
+}
+
 export type CellState =
   | 'marked'
   | 'overridden'

@@ -3,7 +3,7 @@ import { scopeKey, type EvidenceEvent, type Scope } from './evidence.ts';
 import type { MarkKind } from './marks.ts';
 import { withEntry } from './persistent-map.ts';
 import type { ColumnId } from './records.ts';
-import type { ClassState } from './state.ts';
+import type { ClassState, Played } from './state.ts';
 
 export interface Marking {
   /** The games that count, by session. Games that an earlier release began are missing, and keep their old grades. */
@@ -84,11 +84,13 @@ export function hasUnstoredGrades(state: ClassState): boolean {
   return state.term.legacyGrades === null && hasLegacyGrades(state, { meeting: 1 });
 }
 
-/** The games of a scope that are still stored. Those of an earlier release belong to the first meeting. */
+/** The games of an earlier release belong to the first meeting. */
+export function scopeOfGame({ games }: Marking, { session, assignment }: Played): Scope {
+  return games.get(session)?.scope ?? (assignment === undefined ? { meeting: 1 } : { assignment });
+}
+
+/** The games of a scope that are still stored. */
 export function sessionsIn({ played, marking }: ClassState, scope: Scope): readonly string[] {
   const key = scopeKey(scope);
-  return played.flatMap(({ session, assignment, gone }) => {
-    const its = marking.games.get(session)?.scope ?? (assignment === undefined ? { meeting: 1 } : { assignment });
-    return scopeKey(its) === key && !gone ? [session] : [];
-  });
+  return played.flatMap((game) => (scopeKey(scopeOfGame(marking, game)) === key && !game.gone ? [game.session] : []));
 }

@@ -97,14 +97,6 @@ function countMarks({ evidence, activities, shelved }: Work): Marks {
   };
 }
 
-/** Joins work from several scopes, for example to find a student's weakest concept over a meeting and its homework. */
-export function joinWork(all: readonly Work[]): Work {
-  const activities = all.flatMap((work, i) =>
-    Object.entries(work.activities).map(([activity, done]) => [`${activity} ${i}`, done] as const),
-  );
-  return { evidence: all.flatMap(({ evidence }) => evidence), activities: Object.fromEntries(activities) };
-}
-
 function countOf(evidence: readonly Evidence[], concept: Concept | null): ConceptCount {
   const outcomes = evidence.filter((one) => one.concept === concept).map(outcomeOf);
   const count = (outcome: AttemptOutcome): number => outcomes.filter((one) => one === outcome).length;

@@ -2,13 +2,14 @@
  * The meetings of a class. `ClassState.students` holds only those who have come to the current meeting, so nothing
  * seats, asks or marks the others. They wait in `absent` with their identities until they open the class again.
  */
-import { ALL_CONCEPTS, type Concept } from '../questions/concepts.ts';
+import type { Concept } from '../questions/concepts.ts';
 import type { KeyedOwn } from './class-question.ts';
+import { diagnosisOf } from './diagnosis.ts';
 import type { Student } from './events.ts';
 import { NO_WORK, workIn, type Work } from './evidence.ts';
 import type { Grade } from './grade.ts';
 import { hasLegacyGrades, sessionsIn } from './marking.ts';
-import { joinWork, marksOf, ticketMarks, type Marks } from './marks.ts';
+import { marksOf, ticketMarks, type Marks } from './marks.ts';
 import { newPlan, type StoredStep } from './plan.ts';
 import type { ClassState } from './state.ts';
 import { NO_WARM_UP } from './steps/warm-up.ts';
@@ -165,16 +166,11 @@ export function meetingsOf(state: ClassState): readonly Meeting[] {
   });
 }
 
-/** The concepts on which the class missed at least a quarter of its attempts in the previous meeting, worst first. */
+/** The concepts of the previous meeting's diagnosis that at least a quarter of the students missed. */
 export function conceptsToRevisit({ portfolio, meeting }: ClassState): readonly Concept[] {
-  const { byConcept } = marksOf(joinWork([...workIn(portfolio, { meeting: meeting - 1 }).values()]));
-  const missed = (concept: Concept): number => {
-    const count = byConcept[concept];
-    return count === undefined ? 0 : (count.wrong + count.helped) / count.asked;
-  };
-  return ALL_CONCEPTS.filter((concept) => missed(concept) >= 1 / 4)
-    .toSorted((a, b) => missed(b) - missed(a))
-    .slice(0, 3);
+  return diagnosisOf(workIn(portfolio, { meeting: meeting - 1 }))
+    .filter(({ missedBy, students }) => missedBy.length >= students / 4)
+    .map(({ concept }) => concept);
 }
 
 function currentMarks(state: ClassState): Meeting['marks'] {

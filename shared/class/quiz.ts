@@ -18,7 +18,7 @@ import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
 import { ticketContents } from './ticket-contents.ts';
 
-/** Whoever has begun a ticket and runs out of time can finish it during this much of the wrap-up, in milliseconds. */
+/** Whoever has begun a ticket and runs out of time can finish it during this many milliseconds of the wrap-up, or until its key points. */
 const EXTRA_TIME_MS = 10 * 60_000;
 /** How many seeds are tried for a question about a new situation, and how many for one that is new at all. */
 const TRIES = { situation: 12, question: 100 };
@@ -80,6 +80,8 @@ export interface TicketView {
   /** How many students are in the meeting, and how many of them have answered every question. */
   readonly students: number;
   readonly finished: number;
+  /** How many have begun, but not finished. */
+  readonly finishing: number;
   /** Somebody has answered, so changes to the plan no longer affect the ticket. */
   readonly fixed: boolean;
   /** The instructor's questions, each with the number of answers for every option that got any. */
@@ -108,7 +110,7 @@ export function quizAtStep(
     return { ...ticketOf(state, student), purpose: 'prediction', size: MOST_PREDICTIONS, own: [], blueprint: null };
   const ticket = ticketOf(state, ticketHolder(state, student, aliases));
   if (kind === 'ticket') return ticket;
-  const isExtraTime = kind === 'end' && now < (state.plan.since ?? 0) + EXTRA_TIME_MS;
+  const isExtraTime = kind === 'end' && state.plan.slide === 0 && now < (state.plan.since ?? 0) + EXTRA_TIME_MS;
   if (!isExtraTime || !isGradedByTicket(state, state.meeting)) return null;
   const { length } = answersTo(state, ticket);
   return length > 0 && length < ticket.size ? ticket : null;
@@ -243,6 +245,7 @@ function countTickets(state: ClassState): TicketView {
   return {
     students: byStudent.length,
     finished: byStudent.filter(({ length }) => length >= size).length,
+    finishing: byStudent.filter(({ length }) => length > 0 && length < size).length,
     fixed,
     own: own.map((question, i) => ({ question, tally: tallyOf(i) })),
     revisit: revisit.filter(({ wrong }) => wrong > 0).toSorted((a, b) => b.wrong - a.wrong),

@@ -4,7 +4,7 @@ import { assignmentIn, attemptsAt, isAssignedTo, isTaking, questionCount, type A
 import { askingIn } from './departures.ts';
 import { scopeKey, type Scope } from './evidence.ts';
 import { assignmentGrade, isBetter } from './grade.ts';
-import type { Gradebook, GradebookColumn, GradebookRow } from './gradebook.ts';
+import { homeworkColumn, type Gradebook, type GradebookColumn, type GradebookRow } from './gradebook.ts';
 import { hasLegacyGrades } from './marking.ts';
 import { meetingsOf, type LegacyGrades, type MarkPair, type Meeting } from './meetings.ts';
 import { memo } from './memo.ts';
@@ -12,7 +12,6 @@ import {
   recordsIn,
   recordViews,
   type Adjustment,
-  type ColumnId,
   type NameOf,
   type RecordId,
   type Register,
@@ -124,10 +123,6 @@ function progressOf(state: ClassState, scope: Scope, who: string): number | null
   const assignment = assignmentIn(state, scope.assignment);
   const sheet = state.worksheets.get(scope.assignment)?.get(who);
   return sheet && assignment && 'task' in assignment ? worksheetScore(state, assignment.task, sheet).done : null;
-}
-
-export function homeworkColumn(assignment: number): ColumnId {
-  return `homework_${assignment}`;
 }
 
 /** The deadline that the instructor has given this student alone. */

@@ -65,6 +65,8 @@ export interface PlayedGame {
   readonly gone: boolean;
   /** The number of the assignment, for games that were attempts at one. */
   readonly assignment?: number;
+  /** The meeting in which any other game was played. */
+  readonly meeting?: number;
 }
 
 interface AssignmentHeading {

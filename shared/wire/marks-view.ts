@@ -2,6 +2,7 @@
 import { outcomeOf, type AttemptOutcome, type Marks } from '../class/marks.ts';
 import { NO_WORK, workIn, type Evidence, type MoveSource, type Scope } from '../class/evidence.ts';
 import type { ClassQuestion } from '../class/class-question.ts';
+import type { Difficulty } from '../class/diagnosis.ts';
 import type { Grade } from '../class/grade.ts';
 import type { ClassState } from '../class/state.ts';
 import { marksFor } from '../class/worksheets.ts';
@@ -14,6 +15,8 @@ export interface MarksView {
   readonly marks: Readonly<Record<string, Marks>>;
   /** By record: the pseudonym whose marks count. */
   readonly counted: Readonly<Record<string, string>>;
+  /** It names the students by record. */
+  readonly diagnosis: readonly Difficulty[];
   /** An earlier release has graded this meeting or assignment, and the `grade` column keeps those grades. */
   readonly legacy: boolean;
   /** Those grades by student, if this is a meeting. They outlive its games. */

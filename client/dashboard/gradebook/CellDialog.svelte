@@ -1,10 +1,11 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { cellOf, type Gradebook, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
+  import { cellOf, homeworkColumn, type Gradebook, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '../../../shared/class/marks.ts';
   import { LONGEST_NOTE, type Adjustment } from '../../../shared/class/records.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
   import { plainText } from '../../../shared/room/typed-text.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import EvidenceList from '../../class/EvidenceList.svelte';
   import { m } from '../../i18n/generated/messages.js';
@@ -16,13 +17,14 @@
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import DeadlineField from '../DeadlineField.svelte';
-  import AssignPractice from './AssignPractice.svelte';
+  import Attempts from './Attempts.svelte';
   import { scopeOf } from './column-details.ts';
   import { cellWords, columnWords } from '../../words/gradebook.ts';
 
   /** One student's meeting or homework: the computed marks, the instructor's adjustments, and the evidence. */
   interface Props {
-    model: Pick<ClassModel, 'request' | 'teach' | 'view'>;
+    model: ClassModel;
+    view: DeskView;
     book: Gradebook;
     row: GradebookRow;
     column: GradebookColumn;
@@ -31,7 +33,7 @@
     onsaved: () => Promise<unknown>;
     onclose: () => void;
   }
-  let { model, book, row, column, concept, onsaved, onclose }: Props = $props();
+  let { model, view, book, row, column, concept, onsaved, onclose }: Props = $props();
 
   const uid = $props.id();
 
@@ -39,6 +41,8 @@
     cellOf(book, row, book.columns.indexOf(one), kind);
   const stored = untrack(() => cellAt(column).adjustment);
   const work = untrack(() => withRetry(() => model.request('evidence', { scope: scopeOf(column), who: row.record })));
+
+  const assignment = $derived(view.assignments.find((one) => homeworkColumn(one.assignment) === column.id));
 
   const typed = $state({
     understanding: String(stored.understanding ?? ''),
@@ -119,7 +123,7 @@
 {#snippet evidence()}
   <section class="stack-2">
     <h3 class="heading-3">{concept === undefined ? m.book_evidence() : conceptWords(concept)}</h3>
-    {#if concept !== undefined}<AssignPractice {model} {concept} />{/if}
+    {#if concept === undefined && assignment && 'lesson' in assignment}<Attempts {model} {assignment} record={row.record} />{/if}
     {#await work}
       <p class="quiet">{m.keep_coming()}</p>
     {:then reply}

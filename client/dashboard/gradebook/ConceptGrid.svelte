@@ -7,16 +7,15 @@
   import { conceptWords } from '../../questions/words.ts';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import AssignPractice from './AssignPractice.svelte';
   import { marksFor, scopeOf } from './column-details.ts';
   import { Fetched } from '../fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
   import { columnWords } from '../../words/gradebook.ts';
 
-  /** One column of the gradebook: both marks, and the diagnosis by concept. */
+  /** One column of the gradebook: both marks, and the results by concept. */
   interface Props {
-    model: Pick<ClassModel, 'request' | 'teach' | 'view'>;
+    model: Pick<ClassModel, 'request'>;
     book: Gradebook;
     column: GradebookColumn;
     /** The rows that pass the filter. */
@@ -36,12 +35,6 @@
   const diagnosis = (row: GradebookRow) => (fetched.answer === null ? undefined : marksFor(fetched.answer, row));
   const everyone = $derived(book.rows.flatMap((row) => diagnosis(row) ?? []));
   const concepts = $derived(ALL_CONCEPTS.filter((concept) => everyone.some(({ byConcept }) => concept in byConcept)));
-  const [weakest] = $derived(
-    concepts
-      .map((concept) => ({ concept, count: everyone.filter((marks) => marks.weakest.includes(concept)).length }))
-      .filter(({ count }) => count > 0)
-      .toSorted((one, other) => other.count - one.count),
-  );
   const homework = $derived('what' in column ? column.what : undefined);
 
   function understandingRule(): string {
@@ -55,12 +48,6 @@
 </script>
 
 {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
-{#if weakest !== undefined}
-  <div class="line-2">
-    <p>{m.marks_class_weakest({ concept: conceptWords(weakest.concept), count: weakest.count })}</p>
-    {#key weakest.concept}<AssignPractice {model} concept={weakest.concept} />{/key}
-  </div>
-{/if}
 <MarksGrid label={m.assign_about({ what: m.grades_heading(), title: columnWords(column) })} {rows} {onstudent}>
   {#snippet headings()}
     {#each MARK_KINDS as kind (kind)}<th scope="col">{markWords(kind)}</th>{/each}

@@ -116,7 +116,7 @@
   {:else}
     <fieldset>
       <legend class="legend">{m.book_columns({ mark: markWords(book.gradeBy) })}</legend>
-      <div class="columns">
+      <div class="tick-columns">
         {#each book.columns as column (column.id)}
           <label class="option">
             <input
@@ -168,15 +168,3 @@
     {/if}
   {/if}
 </Dialog>
-
-<style>
-  .columns {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(8.5rem, 1fr));
-  }
-  @media (pointer: fine) {
-    .columns .option {
-      min-height: 2rem;
-    }
-  }
-</style>

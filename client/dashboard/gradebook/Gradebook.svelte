@@ -1,6 +1,5 @@
 <script lang="ts">
-  import { tick, untrack } from 'svelte';
-  import { scopeKey, type Scope } from '../../../shared/class/evidence.ts';
+  import { tick } from 'svelte';
   import { averageOf, cellOf, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
   import { MARK_KINDS } from '../../../shared/class/marks.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
@@ -8,7 +7,6 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Choice from '../../parts/Choice.svelte';
-  import Icon from '../../parts/Icon.svelte';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { byName, fitsSearch } from '../students/search.ts';
@@ -16,14 +14,15 @@
   import CellDialog from './CellDialog.svelte';
   import { scopeOf } from './column-details.ts';
   import ConceptGrid from './ConceptGrid.svelte';
+  import Diagnosis from './Diagnosis.svelte';
   import ExportDialog from './ExportDialog.svelte';
   import { Fetched } from '../fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
   import { columnDetail, columnWords } from '../../words/gradebook.ts';
 
-  /** Every student's marks for the term. A column opens by concept. With `only`, just that column is shown. */
-  let { model, view, only }: { model: ClassModel; view: DeskView; only?: Scope } = $props();
+  /** Every student's marks for the term. A column opens by concept. */
+  let { model, view, onassign }: { model: ClassModel; view: DeskView; onassign: () => void } = $props();
 
   const uid = $props.id();
 
@@ -46,17 +45,14 @@
   let isExporting = $state(false);
 
   const book = $derived(fetched.answer?.gradebook ?? null);
-  const opened = $derived(
-    book?.columns
-      .filter((column) => (only ? scopeKey(scopeOf(column)) === scopeKey(only) : column.id === openedId))
-      .at(-1),
-  );
+  const opened = $derived(book?.columns.find(({ id }) => id === openedId));
+  const diagnosed = $derived(opened ?? book?.columns.findLast((column) => 'meeting' in column));
   const sorted = $derived(book?.rows.toSorted(byName) ?? []);
+  const hasMarks = $derived(sorted.length > 0 && book?.columns.length !== 0);
   const rows = $derived(filter === '' ? sorted : sorted.filter((row) => fitsSearch(row, filter)));
-  const isInCard = untrack(() => only !== undefined && 'assignment' in only);
 
-  /** The pressed button disappears, so the focus moves to its counterpart. */
-  async function open(id: string | null): Promise<void> {
+  /** Shows a column, or with null the term. The pressed button may disappear, so the focus moves to its counterpart. */
+  export async function open(id: string | null): Promise<void> {
     const before = openedId;
     openedId = id;
     await tick();
@@ -72,6 +68,8 @@
     await fetched.refresh();
   }
 
+  const openStudent = ({ record }: GradebookRow): string => (student = record);
+
   async function closeStudent(): Promise<void> {
     student = null;
     await fetched.refresh();
@@ -81,38 +79,14 @@
   }
 </script>
 
-<section class="stack-2" aria-labelledby={isInCard ? null : uid} bind:this={section}>
-  {#if !isInCard}
-    <div class="line-2">
-      <h2 class="heading-5 no-outline breaks" id={uid} tabindex="-1">
-        {only ? m.grades_heading() : opened ? columnWords(opened) : m.term_gradebook()}
-        {#if opened}<span class="heading-3 muted">{columnDetail(opened)}</span>{/if}
-      </h2>
-      {#if opened && !only}<button class="button" onclick={() => void open(null)}>{m.book_back()}</button>{/if}
-    </div>
-  {/if}
-  {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
-  {#if book === null}
-    {#if fetched.refusal === null}<p class="quiet" role="status">{m.keep_coming()}</p>{/if}
-  {:else if sorted.length === 0}
-    <p class="quiet">{m.grades_nobody()}</p>
-  {:else if only ? opened === undefined : book.columns.length === 0}
-    <p class="quiet">{m.term_gradebook_empty()}</p>
-  {:else}
-    {@const shown = book}
-    {@const kind = shown.gradeBy}
-    <div class="line-2">
+<section class="stack-2" aria-labelledby={uid} bind:this={section}>
+  <div class="tools line-1-2">
+    {#if opened}<button class="button" onclick={() => void open(null)}>{m.book_back()}</button>{/if}
+    <h2 class="heading-4 no-outline" class:hidden={!opened} id={uid} tabindex="-1">
+      {opened ? columnWords(opened) : m.term_gradebook()}
+    </h2>
+    {#if book !== null && hasMarks}
       <input class="select" type="search" aria-label={m.book_find()} placeholder={m.book_find()} bind:value={filter} />
-      <span class="small muted" aria-hidden="true">{m.marks_grade_by()}</span>
-      <Choice
-        inline
-        legend={m.marks_grade_by()}
-        options={MARK_KINDS.map((mark) => ({
-          ...{ label: markWords(mark), hint: null, chosen: mark === kind },
-          choose: () => void teach({ type: 'grade-by', mark }),
-        }))}
-      />
-      <button class="button" onclick={() => (isExporting = true)}><Icon name="save" />{m.grades_save()}</button>
       {#if opened}
         {@const { id, leftOut } = opened}
         <label class="option">
@@ -120,26 +94,39 @@
             class="tick-box"
             type="checkbox"
             checked={leftOut !== true}
-            onchange={({ currentTarget }) =>
-              void teach({ type: 'count-column', column: id, on: currentTarget.checked })}
+            onchange={({ currentTarget }) => void teach({ type: 'count-column', column: id, on: currentTarget.checked })}
           />{m.book_counts()}
         </label>
+      {:else}
+        <span class="small muted" aria-hidden="true">{m.marks_grade_by()}</span>
+        <Choice
+          inline
+          legend={m.marks_grade_by()}
+          options={MARK_KINDS.map((mark) => ({
+            ...{ label: markWords(mark), hint: null, chosen: mark === book.gradeBy },
+            choose: () => void teach({ type: 'grade-by', mark }),
+          }))}
+        />
       {/if}
-    </div>
+      <button class="button" aria-haspopup="dialog" onclick={() => (isExporting = true)}>{m.grades_save()}</button>
+    {/if}
+    {#if !opened}<button class="button" aria-haspopup="dialog" onclick={onassign}>{m.assign_new()}</button>{/if}
+  </div>
+  {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+  {#if book === null}
+    {#if fetched.refusal === null}<p class="quiet" role="status">{m.keep_coming()}</p>{/if}
+  {:else if !hasMarks}
+    <p class="quiet">{sorted.length === 0 ? m.grades_nobody() : m.term_gradebook_empty()}</p>
+  {:else}
+    {@const shown = book}
+    {@const kind = shown.gradeBy}
     <p class="small no-gap" role="status">{filter === '' ? '' : m.book_found({ count: rows.length })}</p>
     {#if opened}
       {#key opened.id}
-        <ConceptGrid
-          {model}
-          book={shown}
-          column={opened}
-          {rows}
-          oncell={openCell}
-          onstudent={({ record }: GradebookRow) => (student = record)}
-        />
+        <ConceptGrid {model} book={shown} column={opened} {rows} oncell={openCell} onstudent={openStudent} />
       {/key}
     {:else}
-      <MarksGrid label={m.term_gradebook_table()} {rows} onstudent={({ record }: GradebookRow) => (student = record)}>
+      <MarksGrid label={m.term_gradebook_table()} {rows} onstudent={openStudent}>
         {#snippet headings()}
           <th scope="col">{m.term_average()}</th>
           {#each shown.columns as column (column.id)}
@@ -159,8 +146,9 @@
           {/each}
         {/snippet}
       </MarksGrid>
-      <p class="readable small muted">{m.book_help()}</p>
+      <p class="small muted">{m.book_help()}</p>
     {/if}
+    {#if diagnosed}{#key diagnosed.id}<Diagnosis {model} {view} scope={scopeOf(diagnosed)} />{/key}{/if}
     {#if cell !== null}
       {@const { record, column: id, concept } = cell}
       {@const row = shown.rows.find((one) => one.record === record)}
@@ -168,6 +156,7 @@
       {#if row && column}
         <CellDialog
           {model}
+          {view}
           book={shown}
           {row}
           {column}
@@ -192,11 +181,16 @@
 </section>
 
 <style>
+  @media (pointer: fine) {
+    .tools {
+      --touch: 2.25rem;
+    }
+  }
   section {
     grid-template-columns: minmax(0, 1fr);
   }
   input[type='search'] {
-    width: 11rem;
+    width: 10rem;
   }
   input::placeholder {
     color: var(--ink-3);

@@ -10,7 +10,8 @@
 
 <td class:small={!isNumber} class:muted={!isNumber} class:bold={cell.state === 'overridden'}>
   <button tabindex="-1" {onclick}>
-    {cellWords(cell, column)}
+    {#if cell.state === 'unassigned'}<span aria-hidden="true">–</span>{/if}
+    <span class:hidden={cell.state === 'unassigned'}>{cellWords(cell, column)}</span>
     {#if cell.state === 'overridden'}
       <span class="hidden">{m.book_instead_of()}</span>
       <s class="small quiet">{cell.computed ?? '–'}</s>

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { GradebookRow } from '../../../shared/class/gradebook.ts';
-  import { identifiersOf } from '../../../shared/class/roster.ts';
+  import { grouped, identifiersOf } from '../../../shared/class/roster.ts';
+  import { plainKey } from '../../../shared/room/names.ts';
   import { keyOf } from '../../browser/keyboard.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Choice from '../../parts/Choice.svelte';
@@ -35,7 +36,16 @@
   const start = $derived(starts[chosenPage] ?? 0);
   const shown = $derived(rows.slice(start, start + PAGE));
 
-  let table: HTMLTableElement;
+  /** A class of usual size is split into two blocks if they fit side by side. Otherwise its rows shrink to fit the screen. */
+  const ONE_SCREEN = { least: 16, most: 40 };
+  const widths = $state<Record<number | 'all', number>>({ all: 0 });
+  const isOneScreen = $derived(rows.length >= ONE_SCREEN.least && rows.length <= ONE_SCREEN.most);
+  const isSplit = $derived(isOneScreen && 2 * (widths[0] ?? Infinity) + 32 < widths.all);
+  const half = $derived(Math.ceil(shown.length / 2));
+  const blocks = $derived(isSplit ? [shown.slice(0, half), shown.slice(half)] : [shown]);
+  const namesakes = $derived(grouped(rows, ({ name }) => [plainKey(name ?? '')]));
+
+  let container: HTMLElement;
   /** Set by hand, so that a key press doesn't update thousands of cells. */
   let tabStop: HTMLElement | null = null;
 
@@ -47,8 +57,8 @@
   }
 
   $effect(() => {
-    void shown;
-    if (tabStop?.isConnected !== true) makeTabStop(table.querySelector('button'));
+    void blocks;
+    if (tabStop?.isConnected !== true) makeTabStop(container.querySelector('button'));
   });
 
   function move(event: KeyboardEvent): void {
@@ -57,10 +67,11 @@
     if (down === undefined || right === undefined || from === null || event.altKey || event.metaKey) return;
     event.preventDefault();
     const row = from.parentElement as HTMLTableRowElement;
+    const lines = [...container.querySelectorAll('tr')].filter((one) => one.rowIndex > 0 || one === container.querySelector('tr') || one === row);
     const [line, at] =
       down === 0
         ? [[...row.cells], from.cellIndex]
-        : [[...table.rows].map((one) => one.cells[from.cellIndex]), row.rowIndex];
+        : [lines.map((one) => one.cells[from.cellIndex]), lines.indexOf(row)];
     const ahead = down + right > 0 ? line.slice(at + 1) : line.slice(0, at).reverse();
     const buttons = ahead.flatMap((cell) => cell?.querySelector('button') ?? []);
     (buttons[Math.abs(down + right) - 1] ?? buttons.at(-1))?.focus();
@@ -77,63 +88,66 @@
     }))}
   />
 {/if}
-<div class="scrolls">
-  <table
-    role="grid"
-    aria-label={label}
-    bind:this={table}
-    onkeydown={move}
-    onfocusin={({ target }) => makeTabStop(target)}
-  >
-    <thead>
-      <tr>
-        <th scope="col">{m.assign_person()}</th>
-        {@render headings()}
-      </tr>
-    </thead>
-    <tbody>
-      {#each shown as row (row.record)}
-        <tr>
-          <th scope="row">
-            <button tabindex="-1" onclick={() => onstudent(row)}>
-              <PersonName name={row.name} />
-              {#if row.unlisted !== undefined}
-                <span class="small fault-text">{m.desk_unlisted()}</span>
-              {:else}
-                <span class="small quiet breaks">{identifiersOf(row)[0] ?? ''}</span>
-              {/if}
-            </button>
-          </th>
-          {@render cells(row)}
-        </tr>
-      {/each}
-    </tbody>
-  </table>
+<div class="blocks" style:--rows={isOneScreen && !isSplit ? rows.length : 1} bind:this={container} bind:clientWidth={widths.all}>
+  {#each blocks as block, i (i)}
+    <div class="scrolls">
+      <table
+        role="grid"
+        aria-label={i === 0 ? label : m.book_more_rows({ label })}
+        bind:offsetWidth={widths[i]}
+        onkeydown={move}
+        onfocusin={({ target }) => makeTabStop(target)}
+      >
+        <thead><tr><th scope="col">{m.assign_person()}</th>{@render headings()}</tr></thead>
+        <tbody>
+          {#each block as row (row.record)}
+            <tr>
+              <th scope="row">
+                <button tabindex="-1" onclick={() => onstudent(row)}>
+                  <PersonName name={row.name} />
+                  {#if row.unlisted !== undefined}
+                    <span class="small fault-text">{m.desk_unlisted()}</span>
+                  {:else if namesakes.get(plainKey(row.name ?? ''))?.length !== 1}
+                    <span class="small quiet">{identifiersOf(row)[0] ?? ''}</span>
+                  {/if}
+                </button>
+              </th>
+              {@render cells(row)}
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </div>
+  {/each}
 </div>
 
 <style>
+  .blocks {
+    /* The page's header, the tabs, the tools and the headings take the rest of the height. */
+    --row: clamp(1.125rem, (100vh - 13.75rem) / var(--rows), 1.5rem);
+    display: flex;
+    align-items: start;
+    gap: var(--s-4);
+    min-width: 0;
+  }
+  @media (pointer: coarse) {
+    .blocks {
+      --row: var(--touch);
+    }
+  }
   .scrolls {
-    --row: 1.5rem;
     position: relative;
-    justify-self: start;
-    max-width: 100%;
     max-height: calc(100vh - 2rem);
-    overflow-y: auto;
     /* Keeps the focused cell clear of the headings and the names. */
     scroll-padding: 4.5rem 0 0 min(17rem, 38vw);
     background: var(--raised);
-  }
-  @media (pointer: coarse) {
-    .scrolls {
-      --row: var(--touch);
-      max-height: 70vh;
-    }
   }
   table {
     border-collapse: separate;
     border-spacing: 0;
     font-variant-numeric: tabular-nums;
-    line-height: 1.2;
+    font-size: min(var(--text-2), 0.78 * var(--row));
+    line-height: 1.15;
     text-align: center;
   }
   table :global(:where(th, td)) {
@@ -170,7 +184,7 @@
     position: sticky;
     top: 0;
     z-index: 1;
-    min-width: 4.25rem;
+    min-width: 3.5rem;
     padding: var(--s-1);
     border-bottom: 1px solid var(--line);
     background: var(--raised);
@@ -193,6 +207,7 @@
     width: max-content;
     min-width: 100%;
     max-width: min(17rem, 38vw);
+    overflow-wrap: anywhere;
     text-align: start;
   }
 </style>

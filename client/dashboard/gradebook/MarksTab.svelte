@@ -1,10 +1,20 @@
 <script lang="ts">
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { untrack } from 'svelte';
+  import { homeworkColumn } from '../../../shared/class/gradebook.ts';
+  import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import LessonsBoard from '../lessons/LessonsBoard.svelte';
-  import SessionsBoard from '../sessions/SessionsBoard.svelte';
+  import { m } from '../../i18n/generated/messages.js';
+  import { withRetry } from '../../net/retry-when-busy.ts';
+  import Fold from '../../parts/Fold.svelte';
+  import Later from '../../parts/Later.svelte';
+  import { homeworkTitle } from '../../words/homework.ts';
+  import AssignDialog from '../lessons/AssignDialog.svelte';
+  import AssignmentCard from '../lessons/AssignmentCard.svelte';
+  import ClassLessons from '../lessons/ClassLessons.svelte';
+  import { sheetsCsv } from '../lessons/sheets-csv.ts';
   import NextMeeting from '../term/NextMeeting.svelte';
+  import CsvButton from './CsvButton.svelte';
   import Gradebook from './Gradebook.svelte';
 
   interface Props {
@@ -16,9 +26,67 @@
     onstarted: () => void;
   }
   let { model, view, onlead, onstarted }: Props = $props();
+
+  const uid = $props.id();
+  /** Later assignments unfold as they appear, to show their links. */
+  const lastKnown = untrack(() => view.assignments.at(-1)?.assignment ?? 0);
+
+  let gradebook = $state<Gradebook>();
+  let heading = $state<HTMLElement>();
+  let isAssigning = $state(false);
+  let said = $state.raw<() => string>(() => '');
+
+  /** No view arrives when a deadline passes. */
+  let now = $state(Date.now());
+  $effect(() => {
+    const timer = setInterval(() => (now = Date.now()), 10_000);
+    return () => clearInterval(timer);
+  });
+
+  function closeDialog(isAssigned: boolean): void {
+    isAssigning = false;
+    if (!isAssigned) return;
+    said = m.quiz_assigned;
+    heading?.focus();
+  }
+
+  async function drop(one: AssignmentView): Promise<void> {
+    const refusal = await model.teach({ type: 'drop-assignment', assignment: one.assignment });
+    if (refusal === null) said = () => m.assign_dropped({ title: homeworkTitle(one) });
+  }
+
+  async function sheets() {
+    const reply = await withRetry(() => model.request('sheets', {}));
+    return reply.ok ? sheetsCsv(reply.sheets) : reply;
+  }
 </script>
 
-<Gradebook {model} {view} />
-<LessonsBoard {model} {view} />
+<Gradebook bind:this={gradebook} {model} {view} onassign={() => (isAssigning = true)} />
+{#if isAssigning}<AssignDialog {model} {view} onclose={closeDialog} />{/if}
+<section class="stack-2" aria-labelledby={uid}>
+  <h2 class="heading-5 no-outline" id={uid} tabindex="-1" bind:this={heading}>{m.homework_heading()}</h2>
+  <p class="no-gap" role="status">{said()}</p>
+  {#each view.assignments.toReversed() as assignment (assignment.assignment)}
+    <AssignmentCard
+      {model}
+      {view}
+      {assignment}
+      {now}
+      open={assignment.assignment > lastKnown}
+      onresults={() => void gradebook?.open(homeworkColumn(assignment.assignment))}
+      ondrop={() => void drop(assignment)}
+    />
+  {:else}
+    <p class="readable muted">{m.assign_words()}</p>
+  {/each}
+</section>
 <NextMeeting {model} {view} {onstarted} />
-<SessionsBoard {model} {view} {onlead} />
+<Fold level={2} heading={m.keep_heading()} beside={String(view.played.length)}>
+  <Later part={() => import('../sessions/SessionsBoard.svelte')}>
+    {#snippet children(SessionsBoard)}<SessionsBoard {model} {view} {onlead} />{/snippet}
+  </Later>
+</Fold>
+<Fold level={2} heading={m.desk_lesson_own()} beside={String(view.lessons.length)}><ClassLessons {model} {view} /></Fold>
+{#if view.sheets.count > 0}
+  <p class="line-2">{m.sheets_stored(view.sheets)} <CsvButton name="progress.csv" label={m.sheets_csv()} text={sheets} /></p>
+{/if}

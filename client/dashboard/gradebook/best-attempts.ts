@@ -1,7 +1,6 @@
-/** Summarizes an assignment's attempts: each student's best attempt, and the rules broken. */
+/** Summarizes an assignment's attempts: each student's best attempt. */
 import { isBetter } from '../../../shared/class/grade.ts';
-import type { RuleId } from '../../../shared/protocols.ts';
-import type { LessonAssignmentView, AttemptView } from '../../../shared/wire/class-view.ts';
+import type { AttemptView } from '../../../shared/wire/class-view.ts';
 import type { Students } from './students.ts';
 
 /** An attempt with its student's record, which may hold the attempts of several pseudonyms. */
@@ -14,7 +13,7 @@ export function withStudents(attempts: readonly AttemptView[], students: Student
   });
 }
 
-export function ownerOf({ student, person }: Attempt): string {
+function ownerOf({ student, person }: Attempt): string {
   return student?.record ?? person;
 }
 
@@ -33,21 +32,4 @@ export function bestAttempts(attempts: readonly Attempt[]): ReadonlySet<Attempt>
 export function peopleDone(attempts: readonly Attempt[]): number {
   return [...bestAttempts(attempts)].filter(({ result }) => result?.acted !== false && result?.goals.every(Boolean))
     .length;
-}
-
-/** Counts violations per rule, except for rules that the lesson asks the player to break. */
-export function mistakesIn(
-  { goals }: Pick<LessonAssignmentView['lesson'], 'goals'>,
-  attempts: readonly AttemptView[],
-): Readonly<Partial<Record<RuleId, number>>> {
-  const asked = goals.flatMap((goal) => (goal.kind === 'break' ? [goal.rule] : []));
-  const counts: Partial<Record<RuleId, number>> = {};
-  for (const { rule, root } of attempts.flatMap(({ result }) => result?.broken ?? []))
-    if (root && !asked.includes(rule)) counts[rule] = (counts[rule] ?? 0) + 1;
-  return counts;
-}
-
-/** Groups attempts by student, in order of each student's first attempt. */
-export function byPerson(attempts: readonly Attempt[]): readonly Attempt[] {
-  return [...new Set(attempts.map(ownerOf))].flatMap((owner) => attempts.filter((one) => ownerOf(one) === owner));
 }

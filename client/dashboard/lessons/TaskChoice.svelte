@@ -11,17 +11,19 @@
   }
   let { legend, itemsOf, words, chosen = $bindable() }: Props = $props();
 
+  const protocols = $derived(OUTLINES.map(({ id }) => id).filter((protocol) => itemsOf({ protocol }).length > 0));
+
   function choose(item: Item, on: boolean): void {
     chosen = on ? [...chosen, item] : chosen.filter((other) => other !== item);
   }
 </script>
 
 <fieldset>
-  <legend class="muted small">{legend}</legend>
-  {#each OUTLINES as { id: protocol } (protocol)}
+  <legend class="legend">{legend}</legend>
+  {#each protocols as protocol (protocol)}
     {@const title = castOf({ protocol }).title()}
-    <p class="bold small" aria-hidden="true">{title}</p>
-    <div class="wrap-0-3" role="group" aria-label={title}>
+    {#if protocols.length > 1}<p class="small muted" aria-hidden="true">{title}</p>{/if}
+    <div class="tick-columns" role="group" aria-label={title}>
       {#each itemsOf({ protocol }) as item (item)}
         <label class="option">
           <input

@@ -1,17 +1,15 @@
 <script lang="ts">
   import { KEEP_DAYS } from '../../../shared/class/retention-days.ts';
   import type { Keeping } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { refusalWords } from '../../words/refusals.ts';
   import Choice from '../../parts/Choice.svelte';
-  import type { SessionsModel } from './sessions-model.ts';
 
   /** Chooses how long games are kept. A shorter period deletes older games, so a change needs confirmation. */
-  let { teach, keeping }: { teach: SessionsModel['teach']; keeping: Keeping } = $props();
+  let { teach, keeping }: { teach: ClassModel['teach']; keeping: Keeping } = $props();
 
   /** Undefined while the selection equals the current setting. */
   let wanted = $state.raw<number | null | undefined>(undefined);
-  let error = $state.raw<(() => string) | null>(null);
   let saved = $state(false);
 
   const chosen = $derived(wanted === undefined ? keeping.chosen : wanted);
@@ -31,35 +29,23 @@
   async function save(): Promise<void> {
     if (wanted === undefined) return;
     const refusal = await teach({ type: 'keep', days: wanted });
-    error = refusal && (() => refusalWords(refusal));
     saved = refusal === null;
     if (refusal === null) wanted = undefined;
   }
 </script>
 
-<section class="stack-2" aria-labelledby="keep-long-heading">
-  <h2 class="heading-5" id="keep-long-heading">{m.keep_long_heading()}</h2>
+<section class="stack-2 ruled" aria-labelledby="keep-long-heading">
+  <h3 class="heading-4" id="keep-long-heading">{m.keep_long_heading()}</h3>
   <Choice legend={m.keep_long_legend()} {options} />
   {#if wanted !== undefined}<p><b>{m.keep_long_pending()}</b></p>{/if}
-  <ul class="quiet">
+  <ul class="small quiet">
     <li>{m.keep_long_over({ days })}</li>
     <li>{m.keep_long_unfinished({ days: Math.min(keeping.unfinished, days) })}</li>
     <li>{m.keep_long_whole({ days: Math.max(keeping.whole, days) })}</li>
   </ul>
   {#if wanted !== undefined}
     {#if days < keeping.over}<p class="fault-text">{m.keep_long_less({ days })}</p>{/if}
-    <button class="button primary" onclick={() => void save()}>{m.keep_long_save({ days })}</button>
+    <p><button class="button primary" onclick={() => void save()}>{m.keep_long_save({ days })}</button></p>
   {/if}
   <p role="status">{saved ? m.keep_long_saved({ days: keeping.over }) : ''}</p>
-  {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
 </section>
-
-<style>
-  section {
-    justify-items: start;
-  }
-  ul {
-    padding-inline-start: 1.2em;
-    list-style: disc;
-  }
-</style>

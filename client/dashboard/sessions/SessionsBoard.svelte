@@ -1,153 +1,121 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { oneAtATime } from '../../../shared/host/base/one-at-a-time.ts';
   import type { DeskView, PlayedGame } from '../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
+  import { FILE_TYPES, saveFile } from '../../browser/save-file.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import { withRetry } from '../../net/retry-when-busy.ts';
+  import SureButton from '../../parts/SureButton.svelte';
   import { refusalWords } from '../../words/refusals.ts';
-  import { titleWith } from '../lessons/lesson-titles.ts';
-  import AllGames from './AllGames.svelte';
-  import RetentionChoice from './RetentionChoice.svelte';
-  import type { SessionsModel } from './sessions-model.ts';
-  import { watchRecords } from '../students/records.svelte.ts';
   import { byAlias } from '../gradebook/students.ts';
-  import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
+  import { watchRecords } from '../students/records.svelte.ts';
+  import { actsCsv, zipOf, type JudgedGame } from './exports.ts';
+  import { fetchGame } from './fetch-game.ts';
+  import RetentionChoice from './RetentionChoice.svelte';
+  import { gameWords, occasionWords } from './session-words.ts';
   import SessionRow from './SessionRow.svelte';
-  import WorthShowing from './WorthShowing.svelte';
-  import { goalsOf } from './session-goal.ts';
-  import { GamesCache } from './games-cache.svelte.ts';
-  import { gameWords } from './session-words.ts';
 
+  /** The class's finished games, newest first. */
   interface Props {
-    model: SessionsModel;
+    model: ClassModel;
     view: DeskView;
     /** Starts a debrief of a game with the whole class. */
-    onlead?: (session: string, from?: DebriefPlace) => void;
+    onlead: (session: string, from?: DebriefPlace) => void;
   }
   let { model, view, onlead }: Props = $props();
 
-  const cache = untrack(() => new GamesCache(model.request));
-
-  /** The page size. The newest games come first, and earlier ones are fetched on demand. */
+  /** Each listed game is fetched, so earlier ones are listed on demand. */
   const PAGE = 12;
+  const inTurn = oneAtATime();
+  const fetch = (game: PlayedGame) => inTurn(() => fetchGame(model.request, game));
+
   let shown = $state(PAGE);
+  let chosen = $state('');
+  let isNamed = $state(false);
+  let isBusy = $state(false);
+  let said = $state.raw<() => string>(() => '');
+  let failed = $state.raw<(() => string) | null>(null);
 
-  const newest = $derived(view.played.toReversed());
-  const listed = $derived(newest.slice(0, shown));
-  const kept = $derived(newest.filter(({ gone }) => !gone));
-  const over = $derived(kept.filter((game) => !isOn(game)));
-
-  /** Attempts at assignments belong to no round. */
-  const inRounds = $derived(over.filter(({ assignment }) => assignment === undefined));
-  const latest = $derived(inRounds.filter(({ round }) => round === inRounds[0]?.round).toReversed());
-
-  let named = $state(false);
+  const stored = $derived(view.played.filter(({ gone }) => !gone));
+  const finished = $derived(stored.filter((game) => !isOn(game)).toReversed());
+  const occasions = $derived([...new Set(finished.map(occasionWords))]);
+  const occasion = $derived(occasions.includes(chosen) ? chosen : '');
+  const games = $derived(finished.filter((game) => occasion === '' || occasionWords(game) === occasion));
   const records = watchRecords(
     untrack(() => model),
-    () => named,
+    () => isNamed,
   );
-  const students = $derived(named && records.all !== null ? byAlias(records.all) : null);
-
-  let deleted = $state.raw<PlayedGame | null>(null);
-  let error = $state.raw<(() => string) | null>(null);
-  let heading = $state<HTMLElement>();
-
-  $effect(() => {
-    const wanted = listed.filter((game) => !game.gone && !isOn(game));
-    untrack(() => {
-      for (const { session } of wanted) cache.want(session);
-    });
-  });
+  const students = $derived(isNamed && records.all !== null ? byAlias(records.all) : null);
 
   function isOn({ room, session }: PlayedGame): boolean {
-    const its = model.rooms.get(room)?.view ?? null;
+    const its = model.rooms.get(room)?.view;
     return its?.phase === 'playing' && its.game?.session === session;
   }
 
-  async function remove({ session }: PlayedGame): Promise<Refusal | null> {
-    const reply = await withRetry(() => model.request('deleteSession', { session }));
-    if (!reply.ok) return reply;
-    cache.forget(session);
-    return null;
+  /** Runs `step` on each game in turn, and names those for which it failed. Returns how many succeeded. */
+  async function each(some: readonly PlayedGame[], step: (game: PlayedGame) => Promise<boolean>, failure: typeof m.keep_left_out) {
+    const missing: PlayedGame[] = [];
+    [isBusy, failed] = [true, null];
+    for (const [done, game] of some.entries()) {
+      said = () => m.keep_progress({ done, count: some.length });
+      if (!(await step(game))) missing.push(game);
+    }
+    isBusy = false;
+    if (missing.length > 0) failed = () => failure({ games: missing.map((game) => gameWords(game, view)).join(m.list_comma()) });
+    return some.length - missing.length;
   }
 
-  async function removeOne(game: PlayedGame): Promise<void> {
-    const refusal = await remove(game);
-    deleted = refusal === null ? game : null;
-    error = refusal && (() => refusalWords(refusal));
-    if (refusal === null) focusHeading();
+  async function save(name: string, type: string, make: typeof zipOf | typeof actsCsv): Promise<void> {
+    if (isBusy) return;
+    const kept: JudgedGame[] = [];
+    const keep = async (game: PlayedGame): Promise<boolean> => {
+      const found = await fetch(game);
+      if (!found.error) kept.push(found);
+      return !found.error;
+    };
+    const count = await each(games, keep, m.keep_left_out);
+    if (count > 0) saveFile(name, make(kept, students), type);
+    said = () => m.keep_saved({ count });
   }
 
-  /** The button that was pressed is gone. */
-  function focusHeading(): void {
-    heading?.focus();
+  async function remove(some: readonly PlayedGame[]): Promise<void> {
+    const erase = async ({ session }: PlayedGame) => (await withRetry(() => model.request('deleteSession', { session }))).ok;
+    const count = await each(some, erase, m.keep_not_deleted);
+    said = () => m.keep_deleted({ count });
   }
 </script>
 
-<div class="board stack-3">
-  {#if onlead !== undefined && latest.length > 0}
-    <WorthShowing {cache} {view} rooms={model.rooms} games={latest} {onlead} />
+<div class="stack-2">
+  {#if games.length === 0}
+    <p class="quiet">{m.keep_none()}</p>
+  {:else}
+    <div class="line-2">
+      <select class="select" aria-label={m.keep_show()} value={occasion} onchange={({ currentTarget }) => (chosen = currentTarget.value)}>
+        <option value="">{m.keep_all()}</option>
+        {#each occasions as one (one)}<option>{one}</option>{/each}
+      </select>
+      <button class="button" aria-disabled={isBusy} onclick={() => void save('three-armies.zip', FILE_TYPES.zip, zipOf)}>{m.keep_all_zip()}</button>
+      <button class="button" aria-disabled={isBusy} onclick={() => void save('acts.csv', FILE_TYPES.csv, actsCsv)}>{m.keep_all_csv()}</button>
+      <SureButton sure={m.keep_all_delete_sure({ count: games.length })} disabled={isBusy} onsure={() => void remove(games)}>
+        {m.keep_all_delete()}
+      </SureButton>
+    </div>
+    <label class="option"><input class="tick-box" type="checkbox" bind:checked={isNamed} />{m.keep_names()}</label>
+    {#if isNamed}<p class="readable small quiet">{records.refusal ? refusalWords(records.refusal) : m.keep_names_words()}</p>{/if}
   {/if}
-  <section class="stack-3" aria-labelledby="sessions-heading">
-    <h2 class="heading-5" id="sessions-heading" tabindex="-1" bind:this={heading}>{m.keep_heading()}</h2>
-    {#if newest.length === 0}<p class="quiet">{m.keep_none()}</p>{/if}
-    <AllGames
-      {cache}
-      games={over}
-      more={over.length < kept.length}
-      gone={newest.length - kept.length}
-      {students}
-      {remove}
-      onremoved={focusHeading}
-    />
-    {#if newest.length > 0}
-      <div class="readable">
-        <label class="option">
-          <input class="tick-box" type="checkbox" bind:checked={named} aria-describedby="names-words" />{m.keep_names()}
-        </label>
-        <p class="small quiet" id="names-words">{m.keep_names_words()}</p>
-        {#if named && records.refusal !== null}<p class="fault-text" role="alert">
-            {refusalWords(records.refusal)}
-          </p>{/if}
-      </div>
-      <ol class="stack-3" aria-labelledby="sessions-heading">
-        {#each listed as game (game.session)}
-          <SessionRow
-            {game}
-            number={view.rooms.indexOf(game.room) + 1}
-            code={view.code}
-            entry={cache.entries.get(game.session)}
-            on={isOn(game)}
-            {students}
-            onlead={onlead && (() => onlead(game.session))}
-            lesson={game.lesson === null ? null : titleWith(game.lesson, view.lessons)}
-            goals={goalsOf(game.lesson, model.rooms)}
-            onagain={() => void cache.fetch(game.session)}
-            ondelete={() => void removeOne(game)}
-          />
-        {/each}
-      </ol>
-      {#if newest.length > shown}
-        <button class="button" onclick={() => (shown += PAGE)}>{m.keep_more({ count: newest.length - shown })}</button>
-      {/if}
-    {/if}
-    <p role="status">{deleted === null ? '' : m.keep_deleted({ game: gameWords(deleted) })}</p>
-    {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
-  </section>
+  {#if stored.length < view.played.length}<p class="small quiet">{m.keep_gone_out({ count: view.played.length - stored.length })}</p>{/if}
+  {#if finished.length < stored.length}<p class="small quiet">{m.keep_on_out()}</p>{/if}
+  <p class="no-gap" role="status">{said()}</p>
+  {#if failed !== null}<p class="fault-text" role="alert">{failed()}</p>{/if}
+  <ol aria-label={m.keep_heading()}>
+    {#each games.slice(0, shown) as game (game.session)}
+      <SessionRow {game} {view} {students} {fetch} {onlead} ondelete={() => void remove([game])} />
+    {/each}
+  </ol>
+  {#if games.length > shown}
+    <p><button class="button" onclick={() => (shown += PAGE)}>{m.keep_more({ count: games.length - shown })}</button></p>
+  {/if}
   <RetentionChoice teach={model.teach} keeping={view.keeping} />
 </div>
-
-<style>
-  .board {
-    gap: var(--s-6);
-  }
-  section {
-    justify-items: start;
-  }
-  ol {
-    justify-self: stretch;
-  }
-  label {
-    font-weight: 600;
-    cursor: pointer;
-  }
-</style>

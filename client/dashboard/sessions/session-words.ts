@@ -1,16 +1,14 @@
-import type { PlayedGame } from '../../../shared/wire/class-view.ts';
+import type { DeskView, PlayedGame } from '../../../shared/wire/class-view.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { formatCode } from '../../net/credentials.ts';
 
-export function gameWords({ round, room }: PlayedGame): string {
-  return m.keep_game({ round, room: formatCode(room) });
+/** The meeting or the homework in which a game was played. */
+export function occasionWords({ meeting = 1, assignment }: PlayedGame): string {
+  return assignment === undefined ? m.term_meeting({ meeting }) : m.term_homework({ number: assignment });
 }
 
-export function gamesWords(games: readonly PlayedGame[]): string {
-  return games.map(gameWords).join(m.list_comma());
-}
-
-export function violationsWords(count: number): string {
-  if (count === 0) return m.keep_violations_none();
-  return m.keep_violations({ count });
+/** A room has its number only while it is open, and after that its code. */
+export function gameWords(game: PlayedGame, { rooms }: Pick<DeskView, 'rooms'>): string {
+  const number = rooms.indexOf(game.room) + 1;
+  return m.keep_game({ occasion: occasionWords(game), room: number === 0 ? formatCode(game.room) : number });
 }

@@ -19,14 +19,8 @@
 </script>
 
 <div class="card line-1-2 pad-4">
-  <p id={uid}>{m.term_next_words({ meeting: view.meeting })}</p>
+  <p id={uid} style:flex="1 1 20rem">{m.term_next_words({ meeting: view.meeting })}</p>
   <SureButton sure={m.term_next_sure({ meeting: view.meeting })} describedby={uid} onsure={() => void start()}>
     {m.term_next()}
   </SureButton>
 </div>
-
-<style>
-  p {
-    flex: 1 1 20rem;
-  }
-</style>

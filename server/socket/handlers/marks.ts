@@ -1,5 +1,6 @@
 /** Handlers for marks: everyone's for the instructor, and their own for a student. */
 import { attemptWith } from '../../../shared/class/assignments.ts';
+import { diagnosisOf } from '../../../shared/class/diagnosis.ts';
 import { NO_WORK, workIn } from '../../../shared/class/evidence.ts';
 import type { Gradebook } from '../../../shared/class/gradebook.ts';
 import { recordsIn, type RecordId } from '../../../shared/class/records.ts';
@@ -27,7 +28,9 @@ export const MARKS = {
       const who = countedIn(state, scope, marks, record);
       return who === null ? [] : [[record.id, who] as const];
     });
-    return { ok: true, marks, counted: Object.fromEntries(counted), legacy, ...grades, sessions };
+    const work = workIn(state.portfolio, scope);
+    const diagnosis = diagnosisOf(counted.map(([record, who]) => [record, work.get(who) ?? NO_WORK]));
+    return { ok: true, marks, counted: Object.fromEntries(counted), diagnosis, legacy, ...grades, sessions };
   }),
 
   gradebook: asInstructor(async (classroom) => ({ ok: true, gradebook: await gradebookIn(classroom) })),

@@ -26,7 +26,8 @@ const STEP_RULES = {
   discuss,
   vote,
   ticket,
-  end: plain('end'),
+  // Its first slide lets students finish the ticket, and its second shows the key points regardless.
+  end: { ...plain('end'), slides: () => 2 },
 } as const;
 
 export type StepKind = keyof typeof STEP_RULES;

@@ -3,6 +3,7 @@ import { NO_WORK, workIn } from '../../class/evidence.ts';
 import { deskDiscussion, highlightedMoment, studentDiscussion } from '../../class/discussion.ts';
 import type { Student } from '../../class/events.ts';
 import { conceptsToRevisit, meetingMarks } from '../../class/meetings.ts';
+import { scopeOfGame } from '../../class/marking.ts';
 import { memo } from '../../class/memo.ts';
 import { gamesOf } from '../../class/decide-plan.ts';
 import { gamesAt, HELD_SCENES, type Activity, type Agenda, type Plan } from '../../class/plan.ts';
@@ -66,8 +67,7 @@ export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
     claims: claims.waiting.map(({ whose, ...claim }) => ({ ...claim, student: whose })),
     rooms: state.rooms,
     unreadable: state.rooms.filter((room) => unreadable.has(room)),
-    // An unfinished or abandoned attempt is listed only with its assignment.
-    played: PLAYED([state.played, state.unscored], () => state.played.filter(({ room }) => !state.unscored.has(room))),
+    played: PLAYED([state.played, state.unscored], () => playedGames(state)),
     lessons: [...state.lessons.values()].map(({ id, title }) => ({ id, title })),
     assignments: assignmentViews(state),
     warmUp: warmUpView(state, (student) => names.of(student)),
@@ -111,6 +111,13 @@ function activityOf(stored: Plan): Activity {
     const slide = step && rulesOf(step).slideText?.(step, plan.slide);
     return { kind: step?.kind ?? 'arrive', games: gamesOf(plan), ...(slide !== undefined && { slide }) };
   });
+}
+
+/** An unfinished or abandoned attempt is listed only with its assignment. */
+function playedGames({ played, unscored, marking }: ClassState): DeskView['played'] {
+  return played
+    .filter(({ room }) => !unscored.has(room))
+    .map((game) => ({ ...game, ...scopeOfGame(marking, game) }));
 }
 
 /** Null if the student is no longer in the class. */

@@ -1,0 +1,112 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { questionSet, type Task } from '../../../shared/class/assignments.ts';
+  import type { Difficulty } from '../../../shared/class/diagnosis.ts';
+  import { LONGEST_TITLE } from '../../../shared/lessons/schema.ts';
+  import { ALL_SOLVABLE, solvableOf } from '../../../shared/puzzles/puzzles.ts';
+  import { conceptsOf } from '../../../shared/questions/concepts.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import Said from '../../lessons/Said.svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import TextField from '../../parts/TextField.svelte';
+  import { conceptWords } from '../../questions/words.ts';
+  import { taskWords } from '../../words/homework.ts';
+  import { puzzleTitle } from '../../words/puzzles.ts';
+  import { refusalWords } from '../../words/refusals.ts';
+  import DeadlineField from '../DeadlineField.svelte';
+  import { choicesOf } from './lesson-choices.ts';
+  import LessonOptions from './LessonOptions.svelte';
+  import StudentChoice from './StudentChoice.svelte';
+  import TaskChoice from './TaskChoice.svelte';
+
+  /** Assigns a lesson, puzzles or generated questions, to the class or to some of its students. */
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    /** Makes it practice on these concepts, for the students who missed them. */
+    diagnosis?: readonly Difficulty[] | undefined;
+    onclose: (isAssigned: boolean) => void;
+  }
+  let { model, view, diagnosis, onclose }: Props = $props();
+
+  const uid = $props.id();
+  const KINDS = [
+    ['lesson', m.assign_kind_lesson],
+    ['questions', m.assign_kind_questions],
+    ['puzzles', m.assign_kind_puzzles],
+  ] as const;
+
+  /** Answers may still be arriving, and the form must not change under the instructor's hands. */
+  const practice = untrack(() => diagnosis);
+  const protocol = untrack(() => view.settings.room);
+
+  let kind = $state<(typeof KINDS)[number][0]>(practice ? 'questions' : 'lesson');
+  let concepts = $state(practice?.map(({ concept }) => concept) ?? [...conceptsOf(protocol)]);
+  let puzzles = $state(solvableOf(protocol).slice(0, 3));
+  let lesson = $state(untrack(() => choicesOf([], [], protocol)[0]?.value));
+  let title = $state(practice ? m.assign_practice_title() : '');
+  let students = $state<StudentChoice>();
+  let deadline = $state<DeadlineField>();
+  let stage = $state<'editing' | 'sending' | 'assigned'>('editing');
+  let error = $state.raw<(() => string) | null>(null);
+
+  const choices = $derived(choicesOf(view.lessons, []));
+  const picked = $derived(choices.find(({ value }) => value === lesson));
+  const task = $derived<Task>(
+    kind === 'puzzles' ? { kind, puzzles: ALL_SOLVABLE.filter((id) => puzzles.includes(id)) } : questionSet([...concepts]),
+  );
+  /** Undefined while nothing is chosen. */
+  const homework = $derived.by(() => {
+    if (kind === 'lesson') return picked && { lesson: picked.id, own: picked.from === 'class' };
+    return (kind === 'puzzles' ? puzzles : concepts).length === 0 ? undefined : { task };
+  });
+  const suggested = $derived(practice?.flatMap((one) => (concepts.includes(one.concept) ? one.missedBy : [])));
+
+  async function submit(event: SubmitEvent & { currentTarget: HTMLFormElement }): Promise<void> {
+    event.preventDefault();
+    const dialog = event.currentTarget.closest('dialog');
+    const [records, until = null] = [students?.read(), deadline?.read()];
+    if (stage !== 'editing' || homework === undefined || records === 'invalid' || until === 'invalid') return;
+    stage = 'sending';
+    const terms = { title: title.trim() || null, until, ...(records && { records }) };
+    const refusal = await model.teach({ type: 'assign', ...homework, ...terms });
+    error = refusal && (() => refusalWords(refusal));
+    stage = refusal === null ? 'assigned' : 'editing';
+    // Closing the element, unlike removing it, returns the focus to the button that opened it.
+    if (refusal === null) dialog?.close();
+  }
+</script>
+
+<Dialog title={practice ? m.diagnosis_assign() : m.assign_new()} close={m.desk_close()} onclose={() => onclose(stage === 'assigned')}>
+  <form class="stack-3" onsubmit={(event) => void submit(event)} novalidate>
+    {#if !practice}
+      <div class="wrap-0-3" role="radiogroup" aria-label={m.assign_kind()}>
+        {#each KINDS as [value, words] (value)}
+          <label class="option"><input class="tick-box" type="radio" name={uid} {value} bind:group={kind} />{words()}</label>
+        {/each}
+      </div>
+    {/if}
+    {#if kind === 'lesson'}
+      <select class="select wide-select" aria-label={m.assign_lesson()} bind:value={lesson}><LessonOptions {choices} /></select>
+      {#if picked?.lesson}<p><Said text={picked.lesson.idea} /></p>{/if}
+      <p class="small quiet">{m.assign_level()}</p>
+    {:else}
+      {#if kind === 'puzzles'}
+        <TaskChoice legend={m.assign_kind_puzzles()} itemsOf={solvableOf} words={puzzleTitle} bind:chosen={puzzles} />
+      {:else}
+        {@const itemsOf: typeof conceptsOf = (of) =>
+          conceptsOf(of).filter((one) => practice?.some(({ concept }) => concept === one) ?? true)}
+        <TaskChoice legend={m.assign_concepts()} {itemsOf} words={conceptWords} bind:chosen={concepts} />
+      {/if}
+      {@const words = kind === 'puzzles' ? m.assign_puzzles_words() : m.assign_questions_words()}
+      <p class="small quiet">{homework === undefined ? m.assign_choose() : `${taskWords(task)} · ${words}`}</p>
+    {/if}
+    <StudentChoice bind:this={students} {model} {suggested} />
+    <TextField id="{uid}-title" label={m.assign_title()} bind:value={title} maxlength={LONGEST_TITLE} autocomplete="off" />
+    <DeadlineField bind:this={deadline} />
+    {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
+    <p><button class="button primary" aria-disabled={stage !== 'editing' || !homework}>{m.assign_button()}</button></p>
+  </form>
+</Dialog>

@@ -1,0 +1,9 @@
+<script lang="ts">
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import Diagnosis from '../../dashboard/gradebook/Diagnosis.svelte';
+
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+</script>
+
+<Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
