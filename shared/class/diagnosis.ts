@@ -21,7 +21,7 @@ export interface Difficulty {
 export function diagnosisOf(everyone: Iterable<readonly [who: string, work: Work]>): readonly Difficulty[] {
   const attempts = [...everyone].flatMap(([who, { evidence }]) => evidence.map((one) => ({ who, one })));
   const byConcept = grouped(attempts, ({ one }) => [one.concept]);
-  const whose = (some: typeof attempts): readonly string[] => [...new Set(some.map(({ who }) => who))];
+  const whose = (some: readonly { who: string }[]): readonly string[] => [...new Set(some.map(({ who }) => who))];
   const difficulties = ALL_CONCEPTS.map((concept): Difficulty => {
     const all = byConcept.get(concept) ?? [];
     const missed = all.filter(({ one }) => ['wrong', 'helped'].includes(outcomeOf(one)));

@@ -1,13 +1,7 @@
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
-import {
-  bestAttempts,
-  byPerson,
-  mistakesIn,
-  peopleDone,
-  withStudents,
-} from '../../client/dashboard/gradebook/best-attempts.ts';
+import { bestAttempts, peopleDone, withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 import type { LessonAssignmentView, AttemptView } from '../../shared/wire/class-view.ts';
 
@@ -104,30 +98,23 @@ describe('the best attempt', () => {
     const ann = { record: 'r1', name: 'Ann Lee', id: '0012', email: null, username: null };
     const students = new Map(['p1', 'p3'].map((who) => [who, ann]));
     const all = [attempt('p1', 1, RESULT, 'Annie'), attempt('p2', 1, RESULT, 'Bo'), attempt('p3', 1, RESULT, '0012')];
-    expect(cells(attemptsCsv(ASSIGNMENT, byPerson(withStudents(all, students)), true))).toMatchObject([
+    expect(cells(attemptsCsv(ASSIGNMENT, withStudents(all, students), true))).toMatchObject([
       { person: 'p1', name: 'Ann Lee', id: '0012', best: 'yes' },
-      { person: 'p3', name: 'Ann Lee', id: '0012', best: 'no' },
       { person: 'p2', name: 'Bo', id: '', best: 'yes' },
+      { person: 'p3', name: 'Ann Lee', id: '0012', best: 'no' },
     ]);
   });
 
-  test('each person has their own, and their attempts stand together', () => {
+  test('each person has their own', () => {
     const all = [attempt('p1', 1, RESULT), attempt('p2', 1, RESULT), attempt('p1', 2, null)];
     expect([...bestAttempts(all)]).toEqual([all[0], all[1]]);
-    expect(byPerson(all).map(({ person, number }) => `${person} ${number}`)).toEqual(['p1 1', 'p1 2', 'p2 1']);
   });
 });
 
-describe('what a class can, and should practise', () => {
+describe('what a class can', () => {
   test('whoever has reached all goals in one game counts once', () => {
     const done = better({ goals: [true, true, true] });
     const all = [attempt('p1', 1, done), attempt('p1', 2, done), attempt('p2', 1, RESULT), attempt('p3', 1, null)];
     expect(peopleDone(all)).toBe(1);
-  });
-
-  test('rules are counted as often as they were broken, but for consequences and what the lesson asks for', () => {
-    const all = [attempt('p1', 1, RESULT), attempt('p2', 1, RESULT), attempt('p3', 1, null)];
-    expect(mistakesIn({ goals: [{ kind: 'clean' }] }, all)).toEqual({ G1: 4 });
-    expect(mistakesIn(ASSIGNMENT.lesson, all)).toEqual({});
   });
 });

@@ -4,7 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import { peopleOf } from '../../client/dashboard/people/people.ts';
 import NextButton from '../../client/dashboard/plan/NextButton.svelte';
 import WallChoice from '../../client/dashboard/plan/WallChoice.svelte';
-import WallEnd from '../../client/dashboard/wall/WallEnd.svelte';
+import WallEnd from '../../client/steps/end/WallEnd.svelte';
 import { startOf } from '../../client/net/debrief-follow.svelte.ts';
 import type { AskView } from '../../shared/wire/class-view.ts';
 import { deskView, fakeModel, ROOM } from './support/dashboard.ts';

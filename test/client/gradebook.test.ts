@@ -1,11 +1,13 @@
 import { fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import Gradebook from '../../client/dashboard/gradebook/Gradebook.svelte';
+import MarksTab from '../../client/dashboard/gradebook/MarksTab.svelte';
 import { language } from '../../client/i18n/language.svelte.ts';
-import type { Evidence, Scope } from '../../shared/class/evidence.ts';
+import { conceptWords } from '../../client/questions/words.ts';
+import { questionSet } from '../../shared/class/assignments.ts';
+import type { Evidence } from '../../shared/class/evidence.ts';
 import { marksOf, outcomeOf } from '../../shared/class/marks.ts';
 import { deskView, fakeModel } from './support/dashboard.ts';
-import { bookOf, meeting, row, TERM } from './support/gradebook.ts';
+import { bookOf, homework, meeting, row, TERM } from './support/gradebook.ts';
 import { begin, end, press, saved } from './support/sessions-board.ts';
 
 afterEach(end);
@@ -19,20 +21,26 @@ const proposal = (rule: 'O3' | null): Evidence => ({
 });
 const ANN = { evidence: [proposal(null), proposal('O3')], activities: { ticket: true } };
 
-async function open(gradebook = TERM, only?: Scope) {
+const DIAGNOSIS = [
+  { concept: 'choosing', students: 4, missedBy: ['r-Ann', 'r-Bob'], misconception: null },
+  { concept: 'promising', students: 3, missedBy: ['r-Bob', 'r-Cy'], misconception: null },
+];
+
+async function open(gradebook = TERM, rest = {}) {
   begin();
-  const view = deskView();
+  const view = deskView(rest);
   const { model, request, taught } = fakeModel(view);
   const answers: Record<string, object> = {
     gradebook: { gradebook },
-    marks: { marks: { s1: marksOf(ANN) }, counted: { 'r-Ann': 's1' }, legacy: false, sessions: [] },
+    marks: { marks: { s1: marksOf(ANN) }, counted: { 'r-Ann': 's1' }, diagnosis: DIAGNOSIS, legacy: false, sessions: [] },
+    records: { records: gradebook.rows },
     evidence: {
       marks: marksOf(ANN),
       evidence: ANN.evidence.map((one) => ({ ...one, outcome: outcomeOf(one), misconception: null })),
     },
   };
   request.mockImplementation((name: string) => Promise.resolve({ ok: true, ...answers[name] }));
-  const { rerender, unmount } = render(Gradebook, { model, view, only });
+  const { rerender, unmount } = render(MarksTab, { model, view, onlead: vi.fn(), onstarted: vi.fn() });
   await vi.waitFor(() => screen.getByRole('grid'));
   const sent = (name: string) => request.mock.calls.filter(([one]) => one === name).map(([, payload]) => payload);
   const change = (changes: number) => rerender({ view: { ...view, marking: { ...view.marking, changes } } });
@@ -51,10 +59,10 @@ test('every state has its own words, and an override stands beside the computed 
   await open();
   expect(table()).toEqual([
     ['Student', 'Average', 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
-    ['Ann 0012', '85', '90 instead of 33 *with a note', 'Excused', 'Ungraded', '80'],
+    ['Ann', '85', '90 instead of 33 *with a note', 'Excused', 'Ungraded', '80'],
     ['Bob not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'Started'],
     ['Cy not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'Started'],
-    ['Zoe 0014', '0', 'Absent', 'Absent', 'Ungraded', 'Not due'],
+    ['Zoe', '0', 'Absent', 'Absent', 'Ungraded', 'Not due'],
   ]);
 });
 
@@ -67,7 +75,7 @@ test('it is one tab stop, the arrow keys move through it, and a filter finds nam
   expect([...document.querySelectorAll('table [tabindex="0"]')]).toEqual([at(4, 4)]);
   for (const text of ['ánn', 'annie', '0012']) {
     await type('Find a student', text);
-    expect(table().map(([name]) => name)).toEqual(['Student', 'Ann 0012']);
+    expect(table().map(([name]) => name)).toEqual(['Student', 'Ann']);
   }
   expect(document.querySelectorAll('table [tabindex="0"]')).toHaveLength(1);
 });
@@ -85,21 +93,84 @@ test('a large class is shown a hundred at a time, and the filter searches all of
   expect(table().map(([name]) => name)).toEqual(['Student', 'No 77']);
 });
 
-test('a heading opens its column by concept, with the evidence, practice, and the choice to leave it out', async () => {
+test('a heading opens its column by concept, with the evidence and the choice to leave it out', async () => {
   const { taught, sent } = await open();
   await press('Meeting 1');
   await fireEvent.click(await screen.findByRole('button', { name: /^Ann, Picking the time: 1 of 2 right, weakest/ }));
   const dialog = within(screen.getByRole('dialog'));
   expect(await dialog.findAllByText(/wrote “accept #1, 06:00”/)).toHaveLength(2);
   expect(sent('evidence')).toEqual([{ scope: { meeting: 1 }, who: 'r-Ann' }]);
-  await fireEvent.click(dialog.getByRole('button', { name: 'Assign practice: Picking the time' }));
   await tick('Count in the average');
+  await press('Back to the gradebook');
   await tick('Participation');
   expect(taught).toMatchObject([
-    { type: 'assign', title: 'Practice: Picking the time', task: { kind: 'questions', concepts: ['choosing'] } },
     { type: 'count-column', column: 'meeting_1', on: false },
     { type: 'grade-by', mark: 'participation' },
   ]);
+});
+
+test('namesakes are told apart, and homework that a student wasn’t given says so', async () => {
+  const rows = ['1', '2'].map((id) => row('Wang Wei', { record: `r${id}`, id, marks: [null], unassigned: ['homework_1'] }));
+  await open(bookOf(rows, [homework(1)]));
+  expect(table().slice(1)).toEqual(['1', '2'].map((id) => [`Wang Wei ${id}`, '–', '– Not assigned']));
+});
+
+describe('assigning', () => {
+  const chosen = () =>
+    within(screen.getByRole('group', { name: 'Chosen students' }))
+      .queryAllByRole('checkbox', { checked: true })
+      .map((box) => box.parentElement?.textContent.trim());
+
+  async function openForm(button: string) {
+    const opened = await open();
+    await fireEvent.click(await screen.findByRole('button', { name: button }));
+    await screen.findByRole('dialog');
+    return opened;
+  }
+
+  test('practice goes to those who missed the chosen concepts, unless the instructor changes that', async () => {
+    const { taught } = await openForm('Assign practice');
+    await waitFor(() => expect(chosen()).toEqual(['Ann · 0012', 'Bob', 'Cy']));
+    await tick(conceptWords('promising'));
+    expect(chosen()).toEqual(['Ann · 0012', 'Bob']);
+    await tick('Bob');
+    await tick('Zoe · 0014');
+    await press('Assign');
+    expect(taught).toMatchObject([{ task: { kind: 'questions', concepts: ['choosing'] }, records: ['r-Ann', 'r-Zoe'] }]);
+  });
+
+  test('practice can go to the whole class', async () => {
+    const { taught } = await openForm('Assign practice');
+    await tick('The whole class');
+    await press('Assign');
+    expect(taught).toEqual([{ type: 'assign', task: expect.anything(), title: 'Practice', until: null }]);
+  });
+
+  test('any homework can go to chosen students, but not to nobody', async () => {
+    const { taught } = await openForm('Assign homework');
+    await tick('Chosen students');
+    await press('Assign');
+    screen.getByText(/^Select at least one student/);
+    await fireEvent.click(await screen.findByLabelText('Cy'));
+    await press('Assign');
+    expect(taught).toMatchObject([{ type: 'assign', own: false, records: ['r-Cy'] }]);
+  });
+});
+
+test('a homework is closed, given a deadline and opened as a column from its card', async () => {
+  const assignment = { assignment: 1, title: 'Week 3', until: null, open: true, attempts: 2, scored: 1, done: 9 };
+  const { taught } = await open(TERM, { assignments: [{ ...assignment, task: questionSet(), records: ['r-Ann'] }] });
+  screen.getByText('open · for 1 student · 2 students have started · 1 finished');
+  await fireEvent.click(screen.getByText('Homework 1: Week 3'));
+  await fireEvent.click(await screen.findByRole('button', { name: 'Close' }));
+  await type(/^Deadline/, '2099-01-01T08:00');
+  await press('Save deadline');
+  expect(taught).toMatchObject([
+    { type: 'set-assignment', open: false, until: null },
+    { type: 'set-assignment', open: true, until: new Date('2099-01-01T08:00').getTime() },
+  ]);
+  await press('Show results');
+  await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'Homework 1' })));
 });
 
 describe('a cell’s dialog', () => {
@@ -189,7 +260,8 @@ describe('the export dialog', () => {
   });
 
   test('a homework’s column has one name in every language, and its earlier name on request', async () => {
-    await open(TERM, { assignment: 1 });
+    await open();
+    await press(/^Homework 1/);
     await press('Export grades');
     await tick('Canvas');
     language.choose('zh');

@@ -1,4 +1,4 @@
-import { fireEvent, screen, within } from '@testing-library/svelte';
+import { fireEvent, screen } from '@testing-library/svelte';
 import { unzipSync } from 'fflate';
 import { tick } from 'svelte';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
@@ -9,7 +9,6 @@ import { roomView } from './support/rooms.ts';
 import {
   MORNING,
   TEXT,
-  VERDICT,
   answerAll,
   asked,
   begin,
@@ -34,30 +33,37 @@ import {
 beforeEach(begin);
 afterEach(end);
 
-describe('the games worth showing', () => {
-  const game = { room: 'K7Q4MX', at: null, lesson: 'one-officer', gone: false } as const;
+describe('a game', () => {
+  const game = { room: 'K7Q4MX', at: null, lesson: 'one-officer', gone: false, round: 1, session: 'g1' } as const;
 
-  test('are those of the latest round, each with its goal, the reason and one button', async () => {
+  test('says how it went, and its debrief begins at its turning point', async () => {
     const onlead = vi.fn();
-    const facing = { seq: expect.any(Number) as number, at: expect.any(Number) as number };
-    const all = [1, 2, 2].map((round, i) => ({ ...game, round, session: `g${i + 1}` }));
-    openLeading(desk({ played: [...all, { ...game, round: 2, session: 'alone', assignment: 1 }] }), onlead);
-    const region = within(screen.getByRole('region', { name: 'Games worth showing, best first' }));
-    expect(region.queryAllByRole('listitem')).toEqual([]);
+    openLeading(desk({ played: [game] }), onlead);
     await answerAll();
-    const [first, ...others] = region.getAllByRole('listitem');
-    expect(others).toHaveLength(1);
-    expect(first?.textContent).toContain('was ever chosen');
-    expect(first?.textContent).toContain('goal reached');
-    await fireEvent.click(region.getAllByRole('button', { name: 'Show the class: Room 1' })[0] as HTMLElement);
-    expect(onlead).toHaveBeenCalledExactlyOnceWith('g2', facing);
+    screen.getByText(/was ever chosen/);
+    screen.getByText('goal reached');
+    await press('Lead the debrief: Meeting 1, room 1');
+    expect(onlead).toHaveBeenCalledExactlyOnceWith('g1', { seq: expect.any(Number), at: expect.any(Number) });
   });
 
-  test('a goal that was missed is told in the list, whatever the verdict', async () => {
-    open(desk({ played: [{ ...game, lesson: 'duel', round: 1, session: 'g1' }] }));
+  test('says that its goal was missed, whatever the verdict', async () => {
+    open(desk({ played: [{ ...game, lesson: 'duel' }] }));
     await answerAll();
-    const [row] = within(screen.getByRole('list', { name: 'Games played' })).getAllByRole('listitem');
-    expect(row?.textContent).toContain('goal missed');
+    screen.getByText('goal missed');
+  });
+
+  test('is named by its meeting or homework, which can be listed and downloaded alone', async () => {
+    const closed = { ...game, room: 'ZZZ222' };
+    const all = [closed, { ...closed, session: 'g2', assignment: 3 }, { ...game, session: 'g3', meeting: 2 }];
+    open(desk({ played: all }));
+    await answerAll();
+    const names = () => rows().map(({ textContent }) => textContent);
+    expect(names()).toEqual(['Meeting 2, room 1', 'Homework 3, room ZZZ 222', 'Meeting 1, room ZZZ 222']);
+    await fireEvent.change(screen.getByLabelText('Games to show'), { target: { value: 'Homework 3' } });
+    expect(names()).toEqual(['Homework 3, room ZZZ 222']);
+    await press('All moves (CSV)');
+    await answerAll();
+    expect(statuses()).toContain('Downloaded 1 game.');
   });
 });
 
@@ -68,45 +74,23 @@ describe('the list of games', () => {
     expect(screen.queryByRole('button', { name: /ZIP/ })).toBeNull();
   });
 
-  test('has the newest first, and asks for few at a time, each once', async () => {
-    const { rerender } = open(desk({ played: played(5) }));
+  test('has the newest first, and asks for one at a time, each once', async () => {
+    const { rerender } = open(desk({ played: played(3) }));
     await settled();
-    expect(asked.map(({ name, request }) => [name, sessionIn(request)])).toEqual([
-      ['session', 'g5'],
-      ['session', 'g4'],
-    ]);
-    const [first] = asked.splice(0, 1);
-    first?.answer(judged('g5'));
-    await settled();
-    expect(asked.map(({ request }) => sessionIn(request))).toEqual(['g4', 'g3']);
+    expect(asked.map(({ name, request }) => [name, sessionIn(request)])).toEqual([['session', 'g3']]);
     await answerAll();
-    await rerender({ view: desk({ played: played(5), round: 9 }) });
+    await rerender({ view: desk({ played: played(3), locked: true }) });
     await settled();
     expect(asked).toEqual([]);
-    expect(rows().map(({ textContent }) => textContent.replaceAll(/\s+/g, ' '))[0]).toContain('Round 5');
   });
 
-  test('each says when it was played, in the language of the page, and what was played', async () => {
-    const [game] = played(1);
-    if (game === undefined) throw new Error('no game');
-    open(desk({ played: [{ ...game, at: MORNING.begun }] }));
-    await settled();
-    const said = () => screen.getAllByRole('listitem')[0]?.textContent.replaceAll(/\s+/g, ' ');
-    expect(said()).toContain('started Mar 9, 2026, 10:03 AM');
+  test('each says when it was played, in the language of the page', async () => {
+    open(desk({ played: played(1).map((game) => ({ ...game, at: MORNING.begun })) }));
     await answerAll();
-    expect(said()).toContain('Mar 9, 2026, 10:03 – 10:21 AM');
-    expect(said()).toContain('3 armies');
-    expect(said()).toContain('calm valley');
+    screen.getByText('Mar 9, 2026, 10:03 AM');
     language.choose('zh');
     await tick();
-    expect(said()).toContain('2026/3/9 10:03–10:21');
-    expect(said()).toContain('山谷平静');
-  });
-
-  test('of when an old one was begun nothing is written down', async () => {
-    open(desk({ played: played(1) }));
-    await answerAll();
-    expect(screen.getByText('ended Mar 9, 2026, 10:21 AM')).toBeTruthy();
+    screen.getByText('2026年3月9日 10:03');
   });
 
   test('earlier ones are fetched when they are asked for', async () => {
@@ -115,7 +99,8 @@ describe('the list of games', () => {
     expect(rows()).toHaveLength(12);
     await press('Show earlier games (2)');
     await settled();
-    expect(asked.map(({ request }) => sessionIn(request))).toEqual(['g2', 'g1']);
+    expect(asked.map(({ request }) => sessionIn(request))).toEqual(['g2']);
+    expect(rows()).toHaveLength(14);
   });
 
   test('a game that is on is not asked for, and has nothing to save or delete', async () => {
@@ -124,20 +109,9 @@ describe('the list of games', () => {
       expect(sessionIn(request)).toBe('g1');
       return judged('g1');
     });
-    expect(screen.getByText('in progress')).toBeTruthy();
-    expect(screen.queryByRole('button', { name: /round 2/ })).toBeNull();
-    expect(button('Delete: round 1 in room K7Q 4MX')).toBeTruthy();
-  });
-
-  test('the verdict opens in its place, and closes', async () => {
-    open(desk({ played: played(1) }));
-    await answerAll();
-    const show = button(/^Show verdict/);
-    expect(show.getAttribute('aria-expanded')).toBe('false');
-    await fireEvent.click(show);
-    expect(screen.getByRole('button', { name: 'Download verdict (JSON)' })).toBeTruthy();
-    await press(/^Hide verdict/);
-    expect(screen.queryByRole('button', { name: 'Download verdict (JSON)' })).toBeNull();
+    expect(screen.getByText('Games in progress aren’t included.')).toBeTruthy();
+    expect(screen.queryByRole('button', { name: /Meeting 2/ })).toBeNull();
+    expect(button('Delete: Meeting 1, room 1')).toBeTruthy();
   });
 
   test('a game that is not judged yet is asked for again, and then on demand', async () => {
@@ -155,7 +129,7 @@ describe('the list of games', () => {
     expect(screen.getByText('not judged yet')).toBeTruthy();
     await press(/^Try again/);
     await answerAll();
-    expect(button(/^Show verdict/)).toBeTruthy();
+    expect(button(/^Replay/)).toBeTruthy();
   });
 
   test('asked faster than it may, it waits as long as it is told; another refusal is said', async () => {
@@ -175,18 +149,13 @@ describe('the list of games', () => {
 });
 
 describe('saving', () => {
-  test('one game: its record as it came, its acts, and its verdict where that is shown', async () => {
+  test('one game: its record as it came, and its acts', async () => {
     open(desk({ played: played(1) }));
     await answerAll();
     await press(/^Record: /);
     await press(/^Moves \(CSV\): /);
-    await press(/^Show verdict: /);
-    await press('Download verdict (JSON)');
-    expect(saved.map(({ name }) => name)).toEqual([
-      ...['round-1-K7Q4MX-g1.jsonl', 'round-1-K7Q4MX-g1.csv', `${VERDICT.record}.verdict.json`],
-    ]);
+    expect(saved.map(({ name }) => name)).toEqual(['round-1-K7Q4MX-g1.jsonl', 'round-1-K7Q4MX-g1.csv']);
     expect(await saved[0]?.blob.text()).toBe(TEXT);
-    expect(JSON.parse((await saved[2]?.blob.text()) ?? '')).toEqual(VERDICT);
   });
 
   test('all games: also those that were not on the list; it says how far it is, and what could not be had', async () => {
@@ -194,13 +163,13 @@ describe('saving', () => {
     await answerAll();
     await press('Everything (ZIP)');
     await settled();
-    expect(statuses()).toContain('12 of 14…');
+    expect(statuses()).toContain('0 of 14…');
     await answerAll(({ request }) =>
       sessionIn(request) === 'g1' ? refused('unknown-session') : judged(sessionIn(request)),
     );
     expect(statuses()).toContain('Downloaded 13 games.');
     expect(screen.getByRole('alert').textContent).toBe(
-      'The download leaves out what couldn’t be loaded: round 1 in room K7Q 4MX.',
+      'The download leaves out what couldn’t be loaded: Meeting 1, room 1.',
     );
     const files = unzipSync(new Uint8Array((await saved[0]?.blob.arrayBuffer()) ?? new ArrayBuffer()));
     expect(Object.keys(files)).toHaveLength(2 * 13 + 1);
@@ -213,20 +182,21 @@ describe('saving', () => {
       .join('');
     // Its room is closed, and so the page holds none.
     open(desk({ played: played(1), rooms: [] }));
-    await answerAll(() => ({ ...judged('g1'), text, players: { m2: 's7' } }));
+    const game = () => ({ ...judged('g1'), text, players: { m2: 's7' } });
+    await answerAll(game);
     const box = screen.getByRole<HTMLInputElement>('checkbox', {
       name: 'Include names alongside pseudonyms in the CSV',
     });
     expect(box.checked).toBe(false);
     await press('All moves (CSV)');
-    await settled();
+    await answerAll(game);
     await fireEvent.click(box);
     await answerAll(() => ({
       ok: true,
       records: [{ record: 'r1', name: 'Ada', id: '0012', aliases: [{ who: 's7' }] }],
     }));
     await press('All moves (CSV)');
-    await settled();
+    await answerAll(game);
     const [without, withNames] = await Promise.all(saved.map(({ blob }) => blob.text()));
     expect(without).toContain(',m2,s7,');
     expect(without).not.toContain('Ada');

@@ -60,11 +60,10 @@ describe('how long games are kept', () => {
       expect(sessionIn(request)).toBe('g2');
       return judged('g2');
     });
-    expect(screen.getByText('expired and deleted')).toBeTruthy();
     expect(screen.getByText('1 game has already been deleted and won’t be included in downloads.')).toBeTruthy();
-    expect(screen.queryByRole('button', { name: /round 1/ })).toBeNull();
+    expect(screen.queryByRole('button', { name: /Meeting 1/ })).toBeNull();
     await press('All moves (CSV)');
-    await settled();
+    await answerAll();
     expect(statuses()).toContain('Downloaded 1 game.');
   });
 });
@@ -73,16 +72,15 @@ describe('deleting', () => {
   test('a game goes only when the button is pressed a second time, and not by a double click or after it was left', async () => {
     open(desk({ played: played(2) }));
     await answerAll();
-    await press('Delete: round 2 in room K7Q 4MX');
+    await press('Delete: Meeting 2, room 1');
     await fireEvent.click(button('Yes, delete permanently'), { detail: 2 });
     await fireEvent.blur(button('Yes, delete permanently'));
     expect(asked).toEqual([]);
-    await press('Delete: round 2 in room K7Q 4MX');
+    await press('Delete: Meeting 2, room 1');
     await press('Yes, delete permanently');
     expect(asked.map(({ name, request }) => [name, request])).toEqual([['deleteSession', { session: 'g2' }]]);
     await answerAll(() => ({ ok: true }));
-    expect(statuses()).toContain('Game deleted (round 2 in room K7Q 4MX).');
-    expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'Games played' }));
+    expect(statuses()).toContain('Deleted 1 game.');
   });
 
   test('all that are over go one after another; what stays is told', async () => {
@@ -96,7 +94,7 @@ describe('deleting', () => {
       return sessionIn(request) === 'g2' ? refused('unknown-session') : { ok: true };
     });
     expect(order).toEqual(['deleteSession g3', 'deleteSession g2', 'deleteSession g1']);
-    expect(screen.getByRole('alert').textContent).toBe('Couldn’t delete round 2 in room K7Q 4MX.');
+    expect(screen.getByRole('alert').textContent).toBe('Couldn’t delete Meeting 2, room 1.');
     await rerender({ view: desk() });
     expect(statuses()).toContain('Deleted 2 games.');
   });
@@ -108,6 +106,6 @@ describe('deleting', () => {
     await press('Yes, delete permanently');
     await answerAll(() => OFFLINE);
     expect(screen.getByRole('alert').textContent).not.toBe('');
-    expect(statuses().some((words) => /^(Game deleted|Deleted)/.test(words))).toBe(false);
+    expect(statuses().join('')).toBe('');
   });
 });

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { tick } from 'svelte';
   import { customLessonIn } from '../../../shared/lessons/built-in.ts';
   import type { Lesson } from '../../../shared/lessons/lesson.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
@@ -22,7 +21,6 @@
 
   let said = $state.raw<() => string>(() => '');
   let failed = $state.raw<(() => string) | null>(null);
-  let list = $state<HTMLElement>();
 
   async function withWhole(id: string, use: (text: string) => void): Promise<void> {
     const reply = await model.request('lesson', { lesson: id });
@@ -50,23 +48,20 @@
   async function drop({ id, title }: Pick<Lesson, 'id' | 'title'>): Promise<void> {
     if ((await model.teach({ type: 'drop-lesson', lesson: id })) !== null) return;
     said = () => m.desk_lesson_dropped({ title: localized(title) });
-    await tick();
-    // The button that was pressed is gone.
-    list?.focus();
   }
 </script>
 
 <!-- A lesson may have been written in another tab. -->
 <svelte:window onfocus={() => ownLessons.look()} />
 
-<div class="stack-2 no-outline" tabindex="-1" bind:this={list}>
+<div class="stack-2">
   {#if view.lessons.length === 0}<p class="quiet">{m.desk_lesson_own_none()}</p>{/if}
   <ul class="stack-2">
     {#each view.lessons as lesson (lesson.id)}
       {@const title = localized(lesson.title)}
       {@const about = (what: string): string => m.own_lesson_about({ what, name: title })}
       <li class="line-2 ruled">
-        <b>{title}</b>
+        <b class="breaks" style:flex="1 1 12rem">{title}</b>
         <button
           type="button"
           class="button"
@@ -90,7 +85,7 @@
     {/each}
     {#each drafts as { value, title, lesson } (value)}
       <li class="line-2 ruled">
-        <b>{title} <span class="chip">{m.desk_lesson_browser()}</span></b>
+        <b class="breaks" style:flex="1 1 12rem">{title} <span class="chip">{m.desk_lesson_browser()}</span></b>
         <button
           type="button"
           class="button"
@@ -106,11 +101,3 @@
   {#if failed !== null}<p class="fault-text" role="alert">{failed()}</p>{/if}
   <p><a class="button" href="/lessons/edit">{m.desk_lesson_write()}</a></p>
 </div>
-
-<style>
-  b {
-    flex: 1 1 12rem;
-    min-width: 0;
-    overflow-wrap: anywhere;
-  }
-</style>

@@ -12,6 +12,7 @@
   import { dateWords } from '../../words/dates.ts';
   import type { Students } from '../gradebook/students.ts';
   import { titleWith } from '../lessons/lesson-titles.ts';
+  import GoalMark from '../rooms/GoalMark.svelte';
   import { actsCsv, nameFor } from './exports.ts';
   import type { fetchGame } from './fetch-game.ts';
   import { gameWords } from './session-words.ts';
@@ -56,6 +57,7 @@
         {@const review = found.review?.(lessonWith(game.lesson ?? '')?.goals ?? [])}
         <p class="line-2 full-line">
           <QuadrantChip of={verdict} quadrant={verdict.quadrant} />
+          <GoalMark goal={review?.goal ?? null} />
           {review?.why(review.mistake === null ? '' : castOf(verdict).label(review.mistake.by))}
         </p>
         {@render action(m.library_replay(), async () => (error = (await replays(game.session)?.(0)) ?? null))}

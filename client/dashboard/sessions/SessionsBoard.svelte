@@ -77,13 +77,13 @@
     };
     const count = await each(games, keep, m.keep_left_out);
     if (count > 0) saveFile(name, make(kept, students), type);
-    said = () => m.keep_saved({ count });
+    said = () => (count === 0 ? '' : m.keep_saved({ count }));
   }
 
   async function remove(some: readonly PlayedGame[]): Promise<void> {
     const erase = async ({ session }: PlayedGame) => (await withRetry(() => model.request('deleteSession', { session }))).ok;
     const count = await each(some, erase, m.keep_not_deleted);
-    said = () => m.keep_deleted({ count });
+    said = () => (count === 0 ? '' : m.keep_deleted({ count }));
   }
 </script>
 

@@ -28,7 +28,7 @@ export function deskView(rest: Partial<DeskView> = {}): DeskView {
     lessons: [],
     assignments: [],
     warmUp: { puzzle: 'accept-everything', solved: 0, shown: null },
-    ticket: { students: 0, finished: 0, fixed: false, own: [], revisit: [] },
+    ticket: { students: 0, finished: 0, finishing: 0, fixed: false, own: [], revisit: [] },
     meeting: 1,
     absent: [],
     revisit: [],

@@ -65,7 +65,7 @@ export function deskView(rooms: readonly string[], rest: Partial<DeskView> = {})
     lessons: [],
     assignments: [],
     warmUp: { puzzle: 'accept-everything', solved: 0, shown: null },
-    ticket: { students: 0, finished: 0, fixed: false, own: [], revisit: [] },
+    ticket: { students: 0, finished: 0, finishing: 0, fixed: false, own: [], revisit: [] },
     marking: { gradeBy: 'understanding', changes: 0 },
     sheets: { collecting: false, count: 0, changes: 0 },
     keeping: KEEPING,

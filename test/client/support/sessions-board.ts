@@ -3,7 +3,7 @@ import { agenda, FIRST_STEP } from './plan.ts';
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { vi } from 'vitest';
-import type { SessionsModel } from '../../../client/dashboard/sessions/sessions-model.ts';
+import type { ClassModel } from '../../../client/class/class-model.svelte.ts';
 import SessionsBoard from '../../../client/dashboard/sessions/SessionsBoard.svelte';
 import { language } from '../../../client/i18n/language.svelte.ts';
 import type { ClassCommand } from '../../../shared/class/commands.ts';
@@ -45,6 +45,7 @@ export const judged = (session: string) => ({
 export const played = (count: number): readonly PlayedGame[] =>
   Array.from({ length: count }, (_, i) => ({
     round: i + 1,
+    meeting: i + 1,
     room: 'K7Q4MX',
     session: `g${i + 1}`,
     at: null,
@@ -84,12 +85,12 @@ export const desk = (rest: Partial<DeskView> = {}): DeskView => ({
     lessons: [],
     assignments: [],
     warmUp: { puzzle: 'accept-everything', solved: 0, shown: null },
-    ticket: { students: 0, finished: 0, fixed: false, own: [], revisit: [] },
+    ticket: { students: 0, finished: 0, finishing: 0, fixed: false, own: [], revisit: [] },
   },
   ...rest,
 });
 
-function keeper(...rooms: readonly RoomView[]): SessionsModel {
+function keeper(...rooms: readonly RoomView[]): ClassModel {
   const request = (name: RequestName, request: unknown) =>
     new Promise((resolve) => {
       asked.push({ name, request, answer: resolve });
@@ -97,17 +98,17 @@ function keeper(...rooms: readonly RoomView[]): SessionsModel {
   return {
     view: desk(),
     status: { state: 'online' },
-    request: request as SessionsModel['request'],
+    request: request as ClassModel['request'],
     teach: (command) => {
       taught.push(command);
       return Promise.resolve(null);
     },
     rooms: new Map(rooms.map((view) => [view.code, { view }])),
-  };
+  } as ClassModel;
 }
 
 export const open = (view: DeskView, ...rooms: readonly RoomView[]) =>
-  render(SessionsBoard, { model: keeper(...rooms), view });
+  render(SessionsBoard, { model: keeper(...rooms), view, onlead: () => undefined });
 
 /** Where games can be gone through with the whole class. */
 export const openLeading = (view: DeskView, onlead: (session: string) => void) =>

@@ -120,3 +120,17 @@ test('deleting the last chosen student does not hand it to the class or to a nam
   expect(await assign([record])).toMatchObject({ code: 'unknown-student' });
   expect(await assign([])).toMatchObject({ code: 'bad-request' });
 });
+
+test('the diagnosis names the records that missed a concept, and the key points end the ticket’s extra time', async () => {
+  const [ann, bo] = [await term.attend('Ann'), await term.attend('Bo')];
+  await term.step('ticket');
+  await term.ticket(ann, [false]);
+  await term.ticket(bo, [true, true, true, true, true]);
+  await term.step('end');
+  const { diagnosis } = accepted(await term.instructor.request('marks', { scope: { meeting: 1 } }));
+  expect(diagnosis).toMatchObject([{ students: 2, missedBy: [await term.recordOf('Ann')] }]);
+  expect((await term.desk()).ticket).toMatchObject({ finished: 1, finishing: 1 });
+  expect((await term.enter(ann)).quiz).toMatchObject({ answered: 1 });
+  await term.teach({ type: 'slide', slide: 1 });
+  expect((await term.enter(ann)).quiz).toBeNull();
+});
