@@ -147,10 +147,10 @@
           <button class="button" onclick={() => model.again()}>{m.room_again()}</button>
         </div>
       {:else}
-          {#key room}
-            {#snippet notices()}{@render said(offer)}{/snippet}
-            <RoomPages model={room} {notices} number={view.roomNumber} more={view.more} />
-          {/key}
+        {#key room}
+          {#snippet notices()}{@render said(offer)}{/snippet}
+          <RoomPages model={room} {notices} number={view.roomNumber} more={view.more} />
+        {/key}
       {/if}
     {/snippet}
     {@render viewsOf(view.activity).phone({ model, view, room: own, notices })}

@@ -52,8 +52,11 @@
     {@const hasMarks = view.marks.activities.offered > 0}
     <!-- The last mission was probably cut short, so its verdict would be a poor end to the meeting. -->
     {@const showsRoom = !hasMarks || Boolean(view.place && !model.rooms.get(view.place.room)?.view?.mission)}
-    {#if !showsRoom}{@render notices()}<h1 class="hidden">{m.plan_end()}</h1>{/if}
-    {#if view.homework.length > 0 && (!showsRoom || view.place)}<div class="page-body"><HomeworkList {view} /></div>{/if}
+    {#if !showsRoom}{@render notices()}
+      <h1 class="hidden">{m.plan_end()}</h1>{/if}
+    {#if view.homework.length > 0 && (!showsRoom || view.place)}<div class="page-body">
+        <HomeworkList {view} />
+      </div>{/if}
     {#if hasMarks}
       <Later part={() => import('../class/MeetingMarks.svelte')}>
         {#snippet children(MeetingMarks)}<MeetingMarks {model} {view} />{/snippet}

@@ -32,7 +32,13 @@ async function open(gradebook = TERM, rest = {}) {
   const { model, request, taught } = fakeModel(view);
   const answers: Record<string, object> = {
     gradebook: { gradebook },
-    marks: { marks: { s1: marksOf(ANN) }, counted: { 'r-Ann': 's1' }, diagnosis: DIAGNOSIS, legacy: false, sessions: [] },
+    marks: {
+      marks: { s1: marksOf(ANN) },
+      counted: { 'r-Ann': 's1' },
+      diagnosis: DIAGNOSIS,
+      legacy: false,
+      sessions: [],
+    },
     records: { records: gradebook.rows },
     evidence: {
       marks: marksOf(ANN),
@@ -110,7 +116,9 @@ test('a heading opens its column by concept, with the evidence and the choice to
 });
 
 test('namesakes are told apart, and homework that a student wasn’t given says so', async () => {
-  const rows = ['1', '2'].map((id) => row('Wang Wei', { record: `r${id}`, id, marks: [null], unassigned: ['homework_1'] }));
+  const rows = ['1', '2'].map((id) =>
+    row('Wang Wei', { record: `r${id}`, id, marks: [null], unassigned: ['homework_1'] }),
+  );
   await open(bookOf(rows, [homework(1)]));
   expect(table().slice(1)).toEqual(['1', '2'].map((id) => [`Wang Wei ${id}`, '–', '– Not assigned']));
 });
@@ -136,7 +144,9 @@ describe('assigning', () => {
     await tick('Bob');
     await tick('Zoe · 0014');
     await press('Assign');
-    expect(taught).toMatchObject([{ task: { kind: 'questions', concepts: ['choosing'] }, records: ['r-Ann', 'r-Zoe'] }]);
+    expect(taught).toMatchObject([
+      { task: { kind: 'questions', concepts: ['choosing'] }, records: ['r-Ann', 'r-Zoe'] },
+    ]);
   });
 
   test('practice can go to the whole class', async () => {

@@ -33,7 +33,9 @@
         </p>
         {#if replay !== null}
           {@const label = m.assign_about({ what: m.library_replay(), title: m.assign_attempt({ number }) })}
-          <button class="button" aria-label={label} onclick={async () => (error = await replay(0))}>{m.library_replay()}</button>
+          <button class="button" aria-label={label} onclick={async () => (error = await replay(0))}>
+            {m.library_replay()}
+          </button>
         {/if}
       </li>
     {/each}

@@ -1,6 +1,12 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { cellOf, homeworkColumn, type Gradebook, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
+  import {
+    cellOf,
+    homeworkColumn,
+    type Gradebook,
+    type GradebookColumn,
+    type GradebookRow,
+  } from '../../../shared/class/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '../../../shared/class/marks.ts';
   import { LONGEST_NOTE, type Adjustment } from '../../../shared/class/records.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
@@ -123,7 +129,11 @@
 {#snippet evidence()}
   <section class="stack-2">
     <h3 class="heading-3">{concept === undefined ? m.book_evidence() : conceptWords(concept)}</h3>
-    {#if concept === undefined && assignment && 'lesson' in assignment}<Attempts {model} {assignment} record={row.record} />{/if}
+    {#if concept === undefined && assignment && 'lesson' in assignment}<Attempts
+        {model}
+        {assignment}
+        record={row.record}
+      />{/if}
     {#await work}
       <p class="quiet">{m.keep_coming()}</p>
     {:then reply}

@@ -50,7 +50,12 @@
 {#if isAssigning}
   <Later part={() => import('../lessons/AssignDialog.svelte')}>
     {#snippet children(AssignDialog)}
-      <AssignDialog {model} {view} {diagnosis} onclose={(done: boolean) => ([isAssigning, isAssigned] = [false, done])} />
+      <AssignDialog
+        {model}
+        {view}
+        {diagnosis}
+        onclose={(done: boolean) => ([isAssigning, isAssigned] = [false, done])}
+      />
     {/snippet}
   </Later>
 {/if}

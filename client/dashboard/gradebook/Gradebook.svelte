@@ -94,7 +94,8 @@
             class="tick-box"
             type="checkbox"
             checked={leftOut !== true}
-            onchange={({ currentTarget }) => void teach({ type: 'count-column', column: id, on: currentTarget.checked })}
+            onchange={({ currentTarget }) =>
+              void teach({ type: 'count-column', column: id, on: currentTarget.checked })}
           />{m.book_counts()}
         </label>
       {:else}

@@ -67,7 +67,9 @@
     if (down === undefined || right === undefined || from === null || event.altKey || event.metaKey) return;
     event.preventDefault();
     const row = from.parentElement as HTMLTableRowElement;
-    const lines = [...container.querySelectorAll('tr')].filter((one) => one.rowIndex > 0 || one === container.querySelector('tr') || one === row);
+    const lines = [...container.querySelectorAll('tr')].filter(
+      (one) => one.rowIndex > 0 || one === container.querySelector('tr') || one === row,
+    );
     const [line, at] =
       down === 0
         ? [[...row.cells], from.cellIndex]
@@ -88,7 +90,12 @@
     }))}
   />
 {/if}
-<div class="blocks" style:--rows={isOneScreen && !isSplit ? rows.length : 1} bind:this={container} bind:clientWidth={widths.all}>
+<div
+  class="blocks"
+  style:--rows={isOneScreen && !isSplit ? rows.length : 1}
+  bind:this={container}
+  bind:clientWidth={widths.all}
+>
   {#each blocks as block, i (i)}
     <div class="scrolls">
       <table

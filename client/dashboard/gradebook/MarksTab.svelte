@@ -86,7 +86,12 @@
     {#snippet children(SessionsBoard)}<SessionsBoard {model} {view} {onlead} />{/snippet}
   </Later>
 </Fold>
-<Fold level={2} heading={m.desk_lesson_own()} beside={String(view.lessons.length)}><ClassLessons {model} {view} /></Fold>
+<Fold level={2} heading={m.desk_lesson_own()} beside={String(view.lessons.length)}>
+  <ClassLessons {model} {view} />
+</Fold>
 {#if view.sheets.count > 0}
-  <p class="line-2">{m.sheets_stored(view.sheets)} <CsvButton name="progress.csv" label={m.sheets_csv()} text={sheets} /></p>
+  <p class="line-2">
+    {m.sheets_stored(view.sheets)}
+    <CsvButton name="progress.csv" label={m.sheets_csv()} text={sheets} />
+  </p>
 {/if}

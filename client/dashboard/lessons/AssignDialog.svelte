@@ -55,7 +55,9 @@
   const choices = $derived(choicesOf(view.lessons, []));
   const picked = $derived(choices.find(({ value }) => value === lesson));
   const task = $derived<Task>(
-    kind === 'puzzles' ? { kind, puzzles: ALL_SOLVABLE.filter((id) => puzzles.includes(id)) } : questionSet([...concepts]),
+    kind === 'puzzles'
+      ? { kind, puzzles: ALL_SOLVABLE.filter((id) => puzzles.includes(id)) }
+      : questionSet([...concepts]),
   );
   /** Undefined while nothing is chosen. */
   const homework = $derived.by(() => {
@@ -79,17 +81,25 @@
   }
 </script>
 
-<Dialog title={practice ? m.diagnosis_assign() : m.assign_new()} close={m.desk_close()} onclose={() => onclose(stage === 'assigned')}>
+<Dialog
+  title={practice ? m.diagnosis_assign() : m.assign_new()}
+  close={m.desk_close()}
+  onclose={() => onclose(stage === 'assigned')}
+>
   <form class="stack-3" onsubmit={(event) => void submit(event)} novalidate>
     {#if !practice}
       <div class="wrap-0-3" role="radiogroup" aria-label={m.assign_kind()}>
         {#each KINDS as [value, words] (value)}
-          <label class="option"><input class="tick-box" type="radio" name={uid} {value} bind:group={kind} />{words()}</label>
+          <label class="option">
+            <input class="tick-box" type="radio" name={uid} {value} bind:group={kind} />{words()}
+          </label>
         {/each}
       </div>
     {/if}
     {#if kind === 'lesson'}
-      <select class="select wide-select" aria-label={m.assign_lesson()} bind:value={lesson}><LessonOptions {choices} /></select>
+      <select class="select wide-select" aria-label={m.assign_lesson()} bind:value={lesson}>
+        <LessonOptions {choices} />
+      </select>
       {#if picked?.lesson}<p><Said text={picked.lesson.idea} /></p>{/if}
       <p class="small quiet">{m.assign_level()}</p>
     {:else}
@@ -104,7 +114,13 @@
       <p class="small quiet">{homework === undefined ? m.assign_choose() : `${taskWords(task)} · ${words}`}</p>
     {/if}
     <StudentChoice bind:this={students} {model} {suggested} />
-    <TextField id="{uid}-title" label={m.assign_title()} bind:value={title} maxlength={LONGEST_TITLE} autocomplete="off" />
+    <TextField
+      id="{uid}-title"
+      label={m.assign_title()}
+      bind:value={title}
+      maxlength={LONGEST_TITLE}
+      autocomplete="off"
+    />
     <DeadlineField bind:this={deadline} />
     {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
     <p><button class="button primary" aria-disabled={stage !== 'editing' || !homework}>{m.assign_button()}</button></p>

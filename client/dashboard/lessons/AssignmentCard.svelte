@@ -34,7 +34,9 @@
     taking ? m.assign_open() : m.assign_closed(),
     ...(until === null ? [] : [m.assign_until_time({ time: deadlineWords(until) })]),
     ...(records === undefined ? [] : [m.assign_for({ count: records.length })]),
-    'task' in assignment ? m.assign_sheet_counts({ people: attempts, done: scored }) : m.assign_counts({ attempts, over: scored }),
+    'task' in assignment
+      ? m.assign_sheet_counts({ people: attempts, done: scored })
+      : m.assign_counts({ attempts, over: scored }),
   ]);
 
   function set(isOpen: boolean, due: number | null | 'invalid' = until): void {
@@ -47,7 +49,11 @@
     <div class="stack-3">
       {#if assignment.title !== null}<p class="muted">{homeworkWords(assignment)}</p>{/if}
       <AssignmentLink {view} {assignment} />
-      <form class="line-2" novalidate onsubmit={(event) => (event.preventDefault(), set(assignment.open, deadline?.read()))}>
+      <form
+        class="line-2"
+        novalidate
+        onsubmit={(event) => (event.preventDefault(), set(assignment.open, deadline?.read()))}
+      >
         {#key until}<DeadlineField bind:this={deadline} initial={until} />{/key}
         <button class="button">{m.assign_until_save()}</button>
       </form>

@@ -23,8 +23,17 @@
   <div class="stack-2" style:flex="1 1 15rem">
     <p>{assignment.records === undefined ? m.assign_link_words() : m.assign_link_chosen()}</p>
     <div class="wrap-2">
-      <input class="link-text" style:flex="1 1 14rem" bind:this={field} readonly value={link} aria-label={m.assign_link()} />
-      <button class="button" onclick={() => void copying.copy(link, () => field)}><Icon name="copy" />{m.room_copy()}</button>
+      <input
+        class="link-text"
+        style:flex="1 1 14rem"
+        bind:this={field}
+        readonly
+        value={link}
+        aria-label={m.assign_link()}
+      />
+      <button class="button" onclick={() => void copying.copy(link, () => field)}>
+        <Icon name="copy" />{m.room_copy()}
+      </button>
     </div>
     {#if hosts.length > 1}<div class="host"><AddressChoice {hosts} bind:host /></div>{/if}
     <p class="no-gap" role="status">

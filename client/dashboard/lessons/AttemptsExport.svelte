@@ -16,11 +16,15 @@
     const results = await withRetry(() => model.request('results', { assignment: assignment.assignment }));
     if (!results.ok) return results;
     const reply = await withRetry(() => model.request('records', {}));
-    return reply.ok ? attemptsCsv(assignment, withStudents(results.attempts, byAlias(reply.records)), !isNameless) : reply;
+    return reply.ok
+      ? attemptsCsv(assignment, withStudents(results.attempts, byAlias(reply.records)), !isNameless)
+      : reply;
   }
 </script>
 
 <div class="line-2">
   <CsvButton name="assignment-{assignment.assignment}.csv" label={m.assign_csv()} {text} />
-  <label class="option"><input class="tick-box" type="checkbox" bind:checked={isNameless} />{m.assign_nameless()}</label>
+  <label class="option">
+    <input class="tick-box" type="checkbox" bind:checked={isNameless} />{m.assign_nameless()}
+  </label>
 </div>

@@ -34,7 +34,12 @@
   legend={m.assign_to()}
   options={[
     { label: m.assign_to_all(), hint: null, chosen: !isForSome, choose: () => (isForSome = false) },
-    { label: m.assign_to_some(), hint: m.assign_to_count({ count: chosen.length }), chosen: isForSome, choose: () => (isForSome = true) },
+    {
+      label: m.assign_to_some(),
+      hint: m.assign_to_count({ count: chosen.length }),
+      chosen: isForSome,
+      choose: () => (isForSome = true),
+    },
   ]}
 />
 {#if isForSome}

@@ -63,10 +63,16 @@
         {@render action(m.library_replay(), async () => (error = (await replays(game.session)?.(0)) ?? null))}
         {@render action(m.debrief_lead(), () => onlead(game.session, review?.from))}
         {@render action(m.keep_record(), () => saveFile(`${nameFor(game)}.jsonl`, found.text, FILE_TYPES.record))}
-        {@render action(m.keep_csv(), () => saveFile(`${nameFor(game)}.csv`, actsCsv([found], students), FILE_TYPES.csv))}
+        {@render action(m.keep_csv(), () =>
+          saveFile(`${nameFor(game)}.csv`, actsCsv([found], students), FILE_TYPES.csv),
+        )}
       {/if}
     {/await}
-    <SureButton sure={m.keep_delete_sure()} label={m.keep_named({ what: m.keep_delete(), game: name })} onsure={ondelete}>
+    <SureButton
+      sure={m.keep_delete_sure()}
+      label={m.keep_named({ what: m.keep_delete(), game: name })}
+      onsure={ondelete}
+    >
       {m.keep_delete()}
     </SureButton>
   </div>

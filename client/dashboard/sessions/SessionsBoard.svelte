@@ -55,7 +55,11 @@
   }
 
   /** Runs `step` on each game in turn, and names those for which it failed. Returns how many succeeded. */
-  async function each(some: readonly PlayedGame[], step: (game: PlayedGame) => Promise<boolean>, failure: typeof m.keep_left_out) {
+  async function each(
+    some: readonly PlayedGame[],
+    step: (game: PlayedGame) => Promise<boolean>,
+    failure: typeof m.keep_left_out,
+  ) {
     const missing: PlayedGame[] = [];
     [isBusy, failed] = [true, null];
     for (const [done, game] of some.entries()) {
@@ -63,7 +67,8 @@
       if (!(await step(game))) missing.push(game);
     }
     isBusy = false;
-    if (missing.length > 0) failed = () => failure({ games: missing.map((game) => gameWords(game, view)).join(m.list_comma()) });
+    if (missing.length > 0)
+      failed = () => failure({ games: missing.map((game) => gameWords(game, view)).join(m.list_comma()) });
     return some.length - missing.length;
   }
 
@@ -81,7 +86,8 @@
   }
 
   async function remove(some: readonly PlayedGame[]): Promise<void> {
-    const erase = async ({ session }: PlayedGame) => (await withRetry(() => model.request('deleteSession', { session }))).ok;
+    const erase = async ({ session }: PlayedGame) =>
+      (await withRetry(() => model.request('deleteSession', { session }))).ok;
     const count = await each(some, erase, m.keep_not_deleted);
     said = () => (count === 0 ? '' : m.keep_deleted({ count }));
   }
@@ -92,20 +98,41 @@
     <p class="quiet">{m.keep_none()}</p>
   {:else}
     <div class="line-2">
-      <select class="select" aria-label={m.keep_show()} value={occasion} onchange={({ currentTarget }) => (chosen = currentTarget.value)}>
+      <select
+        class="select"
+        aria-label={m.keep_show()}
+        value={occasion}
+        onchange={({ currentTarget }) => (chosen = currentTarget.value)}
+      >
         <option value="">{m.keep_all()}</option>
         {#each occasions as one (one)}<option>{one}</option>{/each}
       </select>
-      <button class="button" aria-disabled={isBusy} onclick={() => void save('three-armies.zip', FILE_TYPES.zip, zipOf)}>{m.keep_all_zip()}</button>
-      <button class="button" aria-disabled={isBusy} onclick={() => void save('acts.csv', FILE_TYPES.csv, actsCsv)}>{m.keep_all_csv()}</button>
-      <SureButton sure={m.keep_all_delete_sure({ count: games.length })} disabled={isBusy} onsure={() => void remove(games)}>
+      <button
+        class="button"
+        aria-disabled={isBusy}
+        onclick={() => void save('three-armies.zip', FILE_TYPES.zip, zipOf)}
+      >
+        {m.keep_all_zip()}
+      </button>
+      <button class="button" aria-disabled={isBusy} onclick={() => void save('acts.csv', FILE_TYPES.csv, actsCsv)}>
+        {m.keep_all_csv()}
+      </button>
+      <SureButton
+        sure={m.keep_all_delete_sure({ count: games.length })}
+        disabled={isBusy}
+        onsure={() => void remove(games)}
+      >
         {m.keep_all_delete()}
       </SureButton>
     </div>
     <label class="option"><input class="tick-box" type="checkbox" bind:checked={isNamed} />{m.keep_names()}</label>
-    {#if isNamed}<p class="readable small quiet">{records.refusal ? refusalWords(records.refusal) : m.keep_names_words()}</p>{/if}
+    {#if isNamed}<p class="readable small quiet">
+        {records.refusal ? refusalWords(records.refusal) : m.keep_names_words()}
+      </p>{/if}
   {/if}
-  {#if stored.length < view.played.length}<p class="small quiet">{m.keep_gone_out({ count: view.played.length - stored.length })}</p>{/if}
+  {#if stored.length < view.played.length}<p class="small quiet">
+      {m.keep_gone_out({ count: view.played.length - stored.length })}
+    </p>{/if}
   {#if finished.length < stored.length}<p class="small quiet">{m.keep_on_out()}</p>{/if}
   <p class="no-gap" role="status">{said()}</p>
   {#if failed !== null}<p class="fault-text" role="alert">{failed()}</p>{/if}
@@ -115,7 +142,9 @@
     {/each}
   </ol>
   {#if games.length > shown}
-    <p><button class="button" onclick={() => (shown += PAGE)}>{m.keep_more({ count: games.length - shown })}</button></p>
+    <p>
+      <button class="button" onclick={() => (shown += PAGE)}>{m.keep_more({ count: games.length - shown })}</button>
+    </p>
   {/if}
   <RetentionChoice teach={model.teach} keeping={view.keeping} />
 </div>

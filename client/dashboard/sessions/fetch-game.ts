@@ -19,7 +19,11 @@ export async function fetchGame(request: Connection['request'], game: PlayedGame
   const { text, ended, players } = reply;
   const { verdict } = reply.verdict;
   try {
-    const [read, part] = await Promise.all([openRecord(text), pagePart(verdict, 'dashboard'), loadPart(verdict, 'teaching')]);
+    const [read, part] = await Promise.all([
+      openRecord(text),
+      pagePart(verdict, 'dashboard'),
+      loadPart(verdict, 'teaching'),
+    ]);
     return { game, text, verdict, players, ended, review: read.ok ? part.default.review(read.record, verdict) : null };
   } catch {
     return { error: m.part_lost };

@@ -115,9 +115,7 @@ function activityOf(stored: Plan): Activity {
 
 /** An unfinished or abandoned attempt is listed only with its assignment. */
 function playedGames({ played, unscored, marking }: ClassState): DeskView['played'] {
-  return played
-    .filter(({ room }) => !unscored.has(room))
-    .map((game) => ({ ...game, ...scopeOfGame(marking, game) }));
+  return played.filter(({ room }) => !unscored.has(room)).map((game) => ({ ...game, ...scopeOfGame(marking, game) }));
 }
 
 /** Null if the student is no longer in the class. */
