@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { Setting } from '../../shared/game/header.ts';
+  import type { Seat } from '../../shared/game/seats.ts';
   import type { Verdict } from '../../shared/game/verdict.ts';
   import type { SessionIndex } from '../../shared/replay/session-index.ts';
   import { valueAt } from '../../shared/replay/value-timeline.ts';
@@ -10,8 +11,9 @@
   import Icon from '../parts/Icon.svelte';
   import { pagePartOf } from '../protocols.ts';
   import GameBoard from '../replay/GameBoard.svelte';
+  import type { Standing } from '../replay/replay-part.ts';
   import type { Story } from '../replay/story.ts';
-  import { frameAt } from './timeline.ts';
+  import { frameAt, heldFrame } from './timeline.ts';
 
   /**
    * Plays a finished game's dawn: the fog lifts, its turning points play, and the armies charge. It fills its container,
@@ -25,16 +27,20 @@
     story: Story;
     /** How many milliseconds ago the film began for everyone else. */
     since?: number;
-    onend: () => void;
+    /** Stops the film at this turning point, for a presenter. The fog comes before the first, and the charge after the last. */
+    held?: number;
+    /** The class is about to be asked for this seat's move. Its notebook is left out, and so are the referee's marks. */
+    secret?: Seat | null;
+    onend?: () => void;
     /** A control at the end of the top bar. */
     children?: Snippet;
   }
-  let { setting, verdict, index, story, since = 0, onend, children }: Props = $props();
+  let { setting, verdict, index, story, since = 0, held, secret = null, onend, children }: Props = $props();
 
   const TICK_MS = 100;
 
   const cast = castHere();
-  const began = performance.now() - untrack(() => since);
+  let began = performance.now() - untrack(() => since);
   let elapsed = $state(untrack(() => since));
   let waited = $state(0);
   $effect(() => {
@@ -45,15 +51,25 @@
     return () => clearInterval(timer);
   });
 
-  const frame = $derived(
-    index === undefined ? frameAt(0, 0, true) : frameAt(elapsed, story.beats.length, story.charge !== null, waited),
-  );
+  $effect.pre(() => {
+    if (held === undefined) return;
+    began = performance.now();
+    elapsed = 0;
+  });
+
+  const frame = $derived.by(() => {
+    if (index === undefined) return frameAt(0, 0, true);
+    const { beats, charge } = story;
+    return held === undefined
+      ? frameAt(elapsed, beats.length, charge !== null, waited)
+      : heldFrame(held, beats.length, elapsed);
+  });
   // These change only from one scene to the next, and not with every tick.
   const scene = $derived(frame.scene);
   const step = $derived(frame.scene === 'beat' ? frame.beat : scene === 'fog' ? -1 : story.beats.length);
   const beat = $derived(story.beats[step]);
   $effect(() => {
-    if (scene === 'over') untrack(onend);
+    if (scene === 'over') untrack(() => onend?.());
   });
 
   const part = $derived(pagePartOf(setting, 'replay'));
@@ -68,20 +84,25 @@
     }),
   );
   const caption = $derived(step < 0 ? m.dawn_opening() : cast.sentence(beat?.words ?? story.charge ?? ''));
+
+  function standingOf(seat: Seat): Standing | null {
+    const standing = seat === secret ? null : (standings?.(seat, seq) ?? null);
+    return standing === null || secret === null ? standing : { ...standing, look: undefined, note: undefined };
+  }
 </script>
 
 <section class="film" aria-label={m.dawn_film()}>
   <div class="bar">
     <p class="row-2 heading-4"><Icon name="dawn" />{m.dawn_film()}</p>
     <span class="pips" aria-hidden="true">
-      {#each { length: story.beats.length + 1 }, i (i)}<i class:lit={i <= step}></i>{/each}
+      {#each { length: story.beats.length + Number(secret === null) }, i (i)}<i class:lit={i <= step}></i>{/each}
     </span>
     {@render children?.()}
   </div>
   <div class="stage">
     <GameBoard
       {setting}
-      standing={(seat) => standings?.(seat, seq) ?? null}
+      standing={standingOf}
       down={index ? valueAt(index.down, seq) : []}
       lit={beat?.seats ?? []}
       {letters}

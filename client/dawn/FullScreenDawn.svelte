@@ -5,7 +5,7 @@
   import DawnFilm from './DawnFilm.svelte';
 
   /** The film on a player's own screen. It covers the page until it ends or is skipped. */
-  let film: Omit<ComponentProps<typeof DawnFilm>, 'children'> = $props();
+  let film: Omit<ComponentProps<typeof DawnFilm>, 'children'> & { onend: () => void } = $props();
 
   let cover: HTMLElement;
   // The film has the focus, and not its button, so that a key meant for the desk doesn't skip it.

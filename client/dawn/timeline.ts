@@ -19,5 +19,11 @@ export function frameAt(elapsed: number, beats: number, isFought: boolean, fog =
   return { scene: fought < CHARGE ? 'charge' : 'clash' };
 }
 
+/** The frame of a film that a presenter holds at one turning point. `elapsed` counts from the presenter's click. */
+export function heldFrame(beat: number, beats: number, elapsed: number): Frame {
+  if (beat < 0) return { scene: 'fog' };
+  return beat < beats ? { scene: 'beat', beat } : { scene: elapsed < CHARGE ? 'charge' : 'clash' };
+}
+
 /** No film is longer. */
 export const LONGEST_FILM = FOG + MOST_POINTS * BEAT + CHARGE + CLASH;

@@ -1,8 +1,37 @@
 <script lang="ts" module>
+  import type { DeskDiscussion } from '../../shared/class/discussion.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
-  import { stageAfter } from '../../shared/class/discussion.ts';
-  import type { DashboardProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
+  import type { AtStep, Press, StepViews } from './step-views.ts';
+  import { voting } from './voting.svelte';
+
+  /** Null for a picture outside the film, which stands for the question or its answer. */
+  function showing({ number, film }: DeskDiscussion, shot: number, name: string): Press {
+    const isInFilm = film !== null && shot in film.shots;
+    return { name, command: { type: 'show-shot', discussion: number, shot: isInFilm ? shot : null } };
+  }
+
+  /** The order is the shortlist, the film up to the move, the votes, the answer, and the rest of the film. */
+  function next(at: AtStep<'discuss'>): Press | null {
+    const { discussion } = at.view;
+    if (discussion === null) return { name: m.discuss_open(), command: { type: 'open-moment' } };
+    const { film, stage } = discussion;
+    if (film === null || (film.shot === null && stage !== 'revealed')) return voting.next(at);
+    const shot = (film.shot ?? -1) + 1;
+    if (shot in film.shots) return showing(discussion, shot, shot === 0 ? m.discuss_play_on() : m.discuss_shot_next());
+    return stage === 'revealed' ? null : showing(discussion, shot, m.discuss_ask());
+  }
+
+  function back(at: AtStep<'discuss'>): Press | null {
+    const { discussion } = at.view;
+    if (discussion === null) return null;
+    const { number, film, stage } = discussion;
+    const shot = film?.shot ?? (stage === 'first-vote' ? film?.shots.length : undefined) ?? -1;
+    if (shot > 0) return showing(discussion, shot - 1, m.discuss_shot_back());
+    if (stage === 'first-vote')
+      return { name: m.discuss_shortlist(), command: { type: 'show-shortlist', after: number } };
+    return shot === 0 ? showing(discussion, -1, m.discuss_the_answer()) : voting.back(at);
+  }
 
   export const discuss: StepViews<'discuss'> = {
     name: m.plan_discuss,
@@ -11,49 +40,36 @@
     blank: () => ({ kind: 'discuss', minutes: 5 }),
     notes: () => ({ goal: m.notes_discuss_goal, say: m.notes_discuss_say, tip: m.notes_discuss_tip }),
     start: m.plan_next_discuss,
-    next: ({ view: { discussion } }) => {
-      if (discussion === null) return { name: m.plan_next_discuss(), command: { type: 'discuss', after: 0 } };
-      const stage = stageAfter(discussion.stage);
-      const names = {
-        'first-vote': m.plan_next_discuss,
-        talk: m.discuss_next_talk,
-        'second-vote': m.discuss_next_vote,
-        revealed: m.discuss_next_reveal,
-      };
-      return (
-        stage && { name: names[stage](), command: { type: 'advance-discussion', discussion: discussion.number, stage } }
-      );
-    },
+    next,
+    back,
     dashboard,
     projector,
-    phone,
+    phone: voting.phone,
     editor: null,
   };
 </script>
 
-{#snippet dashboard({ model, view, onlead }: DashboardProps<'discuss'>)}
-  {#if view.discussion !== null}{@const { discussion } = view}<Later
-      part={() => import('../dashboard/now/DiscussNow.svelte')}
-    >
-      {#snippet children(DiscussNow)}<DiscussNow
-          {model}
-          {view}
-          {discussion}
-          onlead={(session, from) => onlead(session, null, from)}
-        />{/snippet}
-    </Later>{/if}
+{#snippet dashboard({ model, view }: AtStep<'discuss'>)}
+  {#if view.discussion === null}
+    <Later part={() => import('./discuss/Shortlist.svelte')}>
+      {#snippet children(Shortlist)}<Shortlist {model} {view} />{/snippet}
+    </Later>
+  {:else}
+    {@render voting.dashboard({ model, view })}
+  {/if}
 {/snippet}
 
-{#snippet projector({ view }: ProjectorProps<'discuss'>)}
-  <Later part={() => import('../dashboard/wall/WallDiscussion.svelte')}>
-    {#snippet children(WallDiscussion)}<WallDiscussion {view} />{/snippet}
-  </Later>
-{/snippet}
-
-{#snippet phone({ model, view, notices }: PhoneProps)}
-  {@render notices()}{#if view.discussion !== null}{@const { discussion } = view}<Later
-      part={() => import('../class/Discussion.svelte')}
-    >
-      {#snippet children(Discussion)}<Discussion {model} {discussion} />{/snippet}
-    </Later>{/if}
+{#snippet projector({ model, view }: AtStep<'discuss'>)}
+  {@const film = view.discussion?.film ?? null}
+  {#if film !== null && film.shot !== null}
+    {#key film.session}
+      <Later part={() => import('./discuss/NightFilm.svelte')}>
+        {#snippet children(NightFilm)}
+          <NightFilm {model} {film} origin={view.discussion?.outcome?.origin ?? null} />
+        {/snippet}
+      </Later>
+    {/key}
+  {:else}
+    {@render voting.projector({ model, view })}
+  {/if}
 {/snippet}

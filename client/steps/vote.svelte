@@ -3,7 +3,8 @@
   import Later from '../parts/Later.svelte';
   import { BLANK_QUESTION } from '../questions/question-draft.ts';
   import { firstLine } from '../words/first-line.ts';
-  import type { DashboardProps, EditorProps, PhoneProps, ProjectorProps, StepViews } from './step-views.ts';
+  import type { EditorProps, StepViews } from './step-views.ts';
+  import { voting } from './voting.svelte';
 
   export const vote: StepViews<'vote'> = {
     name: m.plan_vote,
@@ -13,39 +14,10 @@
     blank: () => ({ kind: 'vote', minutes: 4, question: BLANK_QUESTION }),
     notes: () => ({ goal: m.notes_discuss_goal, say: m.notes_discuss_say, tip: m.notes_discuss_tip }),
     start: m.plan_vote,
-    dashboard,
-    projector,
-    phone,
+    ...voting,
     editor,
   };
 </script>
-
-{#snippet dashboard({ model, view, onlead }: DashboardProps<'vote'>)}
-  {#if view.discussion !== null}{@const { discussion } = view}<Later
-      part={() => import('../dashboard/now/DiscussNow.svelte')}
-    >
-      {#snippet children(DiscussNow)}<DiscussNow
-          {model}
-          {view}
-          {discussion}
-          onlead={(session, from) => onlead(session, null, from)}
-        />{/snippet}
-    </Later>{/if}
-{/snippet}
-
-{#snippet projector({ view }: ProjectorProps<'vote'>)}
-  <Later part={() => import('../dashboard/wall/WallDiscussion.svelte')}>
-    {#snippet children(WallDiscussion)}<WallDiscussion {view} />{/snippet}
-  </Later>
-{/snippet}
-
-{#snippet phone({ model, view, notices }: PhoneProps)}
-  {@render notices()}{#if view.discussion !== null}{@const { discussion } = view}<Later
-      part={() => import('../class/Discussion.svelte')}
-    >
-      {#snippet children(Discussion)}<Discussion {model} {discussion} />{/snippet}
-    </Later>{/if}
-{/snippet}
 
 {#snippet editor({ view, step, onchange }: EditorProps<'vote'>)}
   <Later part={() => import('../questions/QuestionForm.svelte')}>

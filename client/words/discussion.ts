@@ -1,7 +1,7 @@
 /** The text of a class discussion. */
 import { isOwn, type PosedClassQuestion } from '../../shared/class/class-question.ts';
 import type { DiscussionStage, DiscussionView, Origin } from '../../shared/class/discussion.ts';
-import type { DeskView } from '../../shared/wire/class-view.ts';
+import type { DeskView, Student } from '../../shared/wire/class-view.ts';
 import { m } from '../i18n/generated/messages.js';
 
 /** Options have letters, so that students can name them when they talk. */
@@ -29,6 +29,16 @@ export function stageWords(stage: DiscussionStage): string {
 export function votedWords(discussion: DeskView['discussion'], students: DeskView['students']): string {
   const count = (discussion?.stage === 'second-vote' ? discussion.voted.second : discussion?.voted.first) ?? 0;
   return m.discuss_voted({ count, all: Math.max(count, students.filter(({ is }) => is === 'here').length) });
+}
+
+export function namesWords(students: readonly Student[], view: DeskView): string {
+  const nameOf = (student: Student) => view.students.find((one) => one.student === student)?.name ?? m.room_nameless();
+  return students.map(nameOf).join(m.list_comma());
+}
+
+/** Whose move it was. This is for the dashboard only. */
+export function moverWords({ students }: Origin, view: DeskView): string {
+  return students.length === 0 ? '' : m.discuss_whose({ names: namesWords(students, view) });
 }
 
 /** What happened in the game. It gives the answer away. */

@@ -19,7 +19,10 @@
 
 <div class="paper">
   {#if discussion === null}
-    <h1>{m.plan_discuss()}</h1>
+    <header class="waiting">
+      <h1>{m.plan_discuss()}</h1>
+      <p>{m.discuss_coming()}</p>
+    </header>
   {:else}
     {@const { question, outcome, stage } = discussion}
     <header>
@@ -64,6 +67,12 @@
   header,
   .below {
     grid-column: 1 / -1;
+  }
+  .waiting {
+    grid-row: 1 / -1;
+    place-self: center;
+    font-size: 1.6em;
+    text-align: center;
   }
   h1 {
     font: 700 1.65em / 1.15 var(--font-display);

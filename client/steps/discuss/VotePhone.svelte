@@ -1,12 +1,12 @@
 <script lang="ts">
-  import { roundOf, type StudentDiscussion } from '../../shared/class/discussion.ts';
-  import { m } from '../i18n/generated/messages.js';
-  import PositionView from '../questions/PositionView.svelte';
-  import VoteOptions from '../questions/VoteOptions.svelte';
-  import WitnessGames from '../questions/WitnessGames.svelte';
-  import { optionLetter, originWords, sourceWords, stageWords } from '../words/discussion.ts';
-  import { explanationWords, misconceptionWords, questionWords } from '../questions/words.ts';
-  import type { ClassModel } from './class-model.svelte.ts';
+  import { roundOf, type StudentDiscussion } from '../../../shared/class/discussion.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import PositionView from '../../questions/PositionView.svelte';
+  import VoteOptions from '../../questions/VoteOptions.svelte';
+  import WitnessGames from '../../questions/WitnessGames.svelte';
+  import { optionLetter, originWords, sourceWords, stageWords } from '../../words/discussion.ts';
+  import { explanationWords, misconceptionWords, questionWords } from '../../questions/words.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
 
   /** A student's page during a discussion. */
   let { model, discussion }: { model: ClassModel; discussion: StudentDiscussion } = $props();

@@ -1,26 +1,30 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { ClassCommand } from '../../../shared/class/commands.ts';
   import { roundOf, type DeskDiscussion, type DiscussionNotes } from '../../../shared/class/discussion.ts';
   import type { DeskView, Student } from '../../../shared/wire/class-view.ts';
-  import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Fold from '../../parts/Fold.svelte';
   import OptionStamps from '../../questions/OptionStamps.svelte';
   import PositionView from '../../questions/PositionView.svelte';
-  import { optionLetter, originWords, sourceWords, votedWords } from '../../words/discussion.ts';
+  import {
+    moverWords,
+    namesWords,
+    optionLetter,
+    originWords,
+    sourceWords,
+    votedWords,
+  } from '../../words/discussion.ts';
   import { explanationWords, misconceptionWords, questionWords } from '../../questions/words.ts';
-  import { nameWords } from '../seats/seat-options.ts';
 
   /** The instructor's notes on the current question: the answer, the usual wrong one, and who voted for what. */
   interface Props {
     model: ClassModel;
     view: DeskView;
     discussion: DeskDiscussion;
-    /** Opens the presenter's page for a game. */
-    onlead: (session: string, from: DebriefPlace) => void;
   }
-  let { model, view, discussion, onlead }: Props = $props();
+  let { model, view, discussion }: Props = $props();
 
   const ROUNDS = [
     ['first', m.discuss_first],
@@ -31,11 +35,16 @@
   /** A changed vote doesn't show in the view's count, so they are also fetched after this many intervals. */
   const QUIET_INTERVALS = 5;
 
+  /** When this share of the class is right at the first vote, few have anybody to convince. */
+  const NEARLY_ALL = 0.8;
+
   let fetched = $state.raw<DiscussionNotes | null>(null);
   let open = $state(true);
 
-  const { number, stage, question } = $derived(discussion);
-  const round = $derived(roundOf(stage));
+  const { number, stage, question, film } = $derived(discussion);
+  const shot = $derived(film?.shot ?? null);
+  const isFilming = $derived(shot !== null && stage === 'first-vote');
+  const round = $derived(isFilming ? null : roundOf(stage));
   const notes = $derived(fetched?.number === number ? fetched : null);
   const isStale = $derived(
     notes === null ||
@@ -53,15 +62,13 @@
       (a, b) => votersFor(b, 'first').length - votersFor(a, 'first').length,
     )[0],
   );
+  const right = $derived(notes === null ? 0 : votersFor(notes.question.key, 'first').length);
+  const isSettled = $derived(
+    round === 'first' && right > 0 && right >= NEARLY_ALL * (discussion.voted.first + missing.length),
+  );
 
   function votersFor(option: string, when: 'first' | 'second'): readonly Student[] {
     return notes?.votes.flatMap((vote) => (vote[when] === option ? vote.student : [])) ?? [];
-  }
-
-  function namesOf(students: readonly Student[]): string {
-    const nameOf = (student: Student) =>
-      nameWords(view.students.find((one) => one.student === student) ?? { name: null });
-    return students.map(nameOf).join(m.list_comma());
   }
 
   async function refresh(): Promise<void> {
@@ -79,29 +86,49 @@
     }, REFRESH_MS);
     return () => clearInterval(timer);
   });
-
-  // The Next button has begun the replay, and its controls are on the presenter's page.
-  $effect(() => {
-    const { leading, cursor } = model.debrief;
-    if (leading && cursor !== null) untrack(() => onlead(cursor.session, cursor));
-  });
 </script>
+
+{#snippet press(name: string, command: ClassCommand)}
+  <button class="button" type="button" onclick={() => void model.teach(command)}>{name}</button>
+{/snippet}
 
 <section class="discussion">
   <div class="stack-2">
+    {#if shot !== null}
+      <p class="bold" role="status">{m.discuss_filming({ shot: shot + 1, shots: film?.shots.length ?? 0 })}</p>
+    {:else if discussion.seen && stage !== 'revealed'}
+      <p class="bold" role="status">{m.discuss_seen()}</p>
+    {/if}
     <p class="eyebrow">{sourceWords(discussion)}</p>
     <h2 class="heading-5">{questionWords(question)}</h2>
     <PositionView {question} />
     {#if round !== null}
       <p class="bold">{votedWords(discussion, view.students)}</p>
       {#if missing.length > 0}
-        <p class="muted small">{m.discuss_missing({ names: namesOf(missing.map(({ student }) => student)) })}</p>
+        <p class="muted small">
+          {m.discuss_missing({
+            names: namesWords(
+              missing.map(({ student }) => student),
+              view,
+            ),
+          })}
+        </p>
       {/if}
     {/if}
     <p class="wrap-2">
-      <button class="button" type="button" onclick={() => void model.teach({ type: 'discuss', after: number })}>
-        {m.discuss_another()}
-      </button>
+      {#if isFilming}
+        {@render press(m.discuss_skip_film(), { type: 'show-shot', discussion: number, shot: null })}
+      {:else if stage === 'first-vote'}
+        {@render press(m.discuss_reveal_now(), {
+          type: 'advance-discussion',
+          discussion: number,
+          stage: 'revealed',
+          skip: true,
+        })}
+      {/if}
+      {#if view.agenda.steps[view.agenda.at]?.kind === 'discuss'}
+        {@render press(m.discuss_another(), { type: 'show-shortlist', after: number, moment: null })}
+      {/if}
     </p>
   </div>
   <Fold heading={m.discuss_notes()} beside={m.discuss_notes_private()} bind:open>
@@ -109,6 +136,7 @@
       {@const { key, explanation } = notes.question}
       <div class="stack-2">
         <p><b>{m.discuss_answer({ letter: optionLetter(question, key) })}</b> {explanationWords(notes.question)}</p>
+        {#if isSettled}<p class="soft-good pad-4" role="status">{m.discuss_settled({ count: right })}</p>{/if}
         {#if usual !== undefined}<p class="bold">{m.discuss_usual({ letter: optionLetter(question, usual) })}</p>{/if}
         <OptionStamps {question} {key} lettered>
           {#snippet below(id)}
@@ -119,17 +147,13 @@
               {/if}
               {#each ROUNDS as [when, name] (when)}
                 {@const voters = votersFor(id, when)}
-                {#if voters.length > 0}<p><b>{name()} ({voters.length})</b> {namesOf(voters)}</p>{/if}
+                {#if voters.length > 0}<p><b>{name()} ({voters.length})</b> {namesWords(voters, view)}</p>{/if}
               {/each}
             </div>
           {/snippet}
         </OptionStamps>
         {#if notes.origin !== null}
-          {@const { students } = notes.origin}
-          <p class="muted">
-            {originWords(notes.origin)}
-            {students.length === 0 ? '' : m.discuss_whose({ names: namesOf(students) })}
-          </p>
+          <p class="muted">{originWords(notes.origin)} {moverWords(notes.origin, view)}</p>
         {/if}
       </div>
     {/if}

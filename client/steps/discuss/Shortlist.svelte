@@ -1,0 +1,144 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { highlightedIn, type ShortlistEntry } from '../../../shared/class/shortlist.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { withRetry } from '../../net/retry-when-busy.ts';
+  import type { Reply } from '../../net/response.ts';
+  import { namedCast } from '../../parts/cast.ts';
+  import Part from '../../parts/Part.svelte';
+  import OptionStamps from '../../questions/OptionStamps.svelte';
+  import PositionView from '../../questions/PositionView.svelte';
+  import { conceptWords, explanationWords, questionWords } from '../../questions/words.ts';
+  import { moverWords, optionLetter, originWords } from '../../words/discussion.ts';
+  import { refusalWords } from '../../words/refusals.ts';
+
+  /** The moments that the class could discuss, with a preview of the one that Next opens. */
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
+
+  let reply = $state.raw<Reply<'shortlist'> | null>(null);
+  let requests = 0;
+
+  const moments = $derived(reply?.ok ? reply.moments : []);
+  /** The server keeps the choice, so that the projector's clicker opens the same entry. */
+  const sending = $derived(model.pending.flatMap(({ command }) => (command.type === 'show-shortlist' ? command : [])));
+  const chosen = $derived(highlightedIn(moments, sending.at(-1)?.moment ?? view.highlight));
+  const games = $derived(view.played.filter(({ gone, assignment }) => !gone && assignment === undefined).length);
+  const { at, steps } = $derived(view.agenda);
+
+  async function load(): Promise<void> {
+    const request = (requests += 1);
+    const answer = await withRetry(() => model.request('shortlist', {}));
+    if (request === requests) reply = answer;
+  }
+
+  $effect(() => {
+    void games;
+    if (model.status.state === 'online') untrack(() => void load());
+  });
+
+  function placeWords({ game, origin }: ShortlistEntry): string {
+    if (game === null) return origin === null ? m.discuss_made_up() : m.discuss_game_deleted();
+    const number = view.rooms.indexOf(game.room) + 1;
+    const room = number === 0 ? m.discuss_closed_room() : m.desk_room({ number });
+    return game.night === null ? room : m.discuss_night({ room, night: game.night });
+  }
+
+  function reasonWords({ upset, origin, erring }: ShortlistEntry): string {
+    if (upset !== null) return upset === 'split' ? m.discuss_why_split() : m.discuss_why_alone();
+    if (origin === null) return m.discuss_why_generated();
+    if (origin.what === 'staged') return m.discuss_why_staged();
+    if (origin.rule === null) return origin.what === 'alone' ? m.discuss_why_alone() : m.discuss_why_correct();
+    return erring === 0 ? m.discuss_why_staged() : m.discuss_why_mistake({ count: erring });
+  }
+</script>
+
+<section class="shortlist">
+  <div class="stack-2">
+    <h2 class="heading-5" id="shortlist">{m.discuss_choose()}</h2>
+    <p class="muted small">{m.discuss_choose_words()}</p>
+    {#if reply === null}
+      <p class="muted" role="status">{m.discuss_searching()}</p>
+    {:else if !reply.ok}
+      <p role="alert">{refusalWords(reply)}</p>
+      <p><button class="button" type="button" onclick={() => void load()}>{m.keep_again()}</button></p>
+    {/if}
+    <div class="stack-1" role="radiogroup" aria-labelledby="shortlist">
+      {#each moments as entry (entry.id)}
+        {@const { id, question, asked } = entry}
+        <label class="card">
+          <input
+            type="radio"
+            name="moment"
+            checked={id === chosen?.id}
+            onchange={() => void model.teach({ type: 'show-shortlist', after: 0, moment: id })}
+          />
+          <span>
+            <b>{reasonWords(entry)}</b>
+            <span class="muted small">
+              {[placeWords(entry), ...(question.concept ? [conceptWords(question.concept)] : [])].join(' · ')}
+            </span>
+            {#if asked !== null && (asked.voters > 0 || asked.stage === 'revealed')}
+              <span class="small">
+                {(asked.stage === 'revealed' ? m.discuss_done : m.discuss_begun)({ count: asked.voters })}
+              </span>
+            {/if}
+          </span>
+        </label>
+      {/each}
+    </div>
+    {#if at + 1 in steps}
+      <p>
+        <button class="button" type="button" onclick={() => void model.teach({ type: 'go', from: at, to: at + 1 })}>
+          {m.discuss_leave()}
+        </button>
+      </p>
+    {/if}
+  </div>
+  {#if chosen !== undefined}
+    {@const { question, origin, game } = chosen}
+    <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
+      {#if game !== null}
+        <Part of={game.verdict} name="replay">
+          {#snippet children(replay)}
+            {@const { headline } = replay.story(game.verdict, null, {
+              cast: namedCast(game.verdict),
+              seat: null,
+              red: null,
+            })}
+            <p class="bold">{placeWords(chosen)} · {headline.words}</p>
+          {/snippet}
+        </Part>
+      {/if}
+      {#if origin !== null}<p class="small">{originWords(origin)} {moverWords(origin, view)}</p>{/if}
+      <h3 class="heading-4">{questionWords(question)}</h3>
+      {#key chosen.id}<PositionView {question} />{/key}
+      <OptionStamps {question} key={question.key} lettered />
+      <p><b>{m.discuss_answer({ letter: optionLetter(question, question.key) })}</b> {explanationWords(question)}</p>
+    </section>
+  {/if}
+</section>
+
+<style>
+  .shortlist {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
+    align-items: start;
+    gap: var(--s-4);
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--s-3);
+    padding: var(--s-2) var(--s-3);
+    cursor: pointer;
+  }
+  label > span {
+    display: grid;
+  }
+  label:has(:checked) {
+    border-color: var(--ink);
+    box-shadow: inset 0 0 0 1px var(--ink);
+  }
+</style>
