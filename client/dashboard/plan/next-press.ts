@@ -40,10 +40,7 @@ export function pressTo(model: ClassModel, view: DeskView, to: number): Press | 
   if (step === undefined || target === undefined || to === at) return null;
   const [views, here] = [viewsOf(step), { model, view, step }];
   const command = { type: 'go', from: at, to } as const;
-  if (to < at) {
-    const pauses = gamesAt === at && isPlaying(model) ? m.plan_back_pauses() : '';
-    return { name: titleOf(target), warning: views.backWarning?.(here) || pauses, command };
-  }
+  if (to < at) return { name: titleOf(target), warning: views.backWarning?.(here) ?? '', command };
   const resumes = to === gamesAt && isPlaying(model);
   const isNew = to !== gamesAt && !finished.includes(target.id);
   return {
