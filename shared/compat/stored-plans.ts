@@ -5,7 +5,7 @@
 import type { ClassCommand } from '../class/commands.ts';
 import type { ClassEvent } from '../class/events.ts';
 import { memo } from '../class/memo.ts';
-import { minutesOf, PLANS, stepId, type Agenda, type Plan, type StoredStep } from '../class/plan.ts';
+import { minutesOf, PLANS, stepId, type Agenda, type Plan, type Step, type StoredStep } from '../class/plan.ts';
 import type { ClassState } from '../class/state.ts';
 import type { StepBase } from '../class/steps/step-rules.ts';
 
@@ -38,8 +38,8 @@ export function upgradedSteps(steps: readonly StoredStep[]): Agenda['steps'] {
       if (isDropped(step, at)) return [];
       if (isRetired(step)) return [{ kind: step.kind === 'look-back' ? 'discuss' : 'arrive', minutes, id }];
       // Any step could name a lesson, but only a game played it.
-      const { lesson: _unused, ...rest } = { lesson: null, ...step };
-      return [{ ...(step.kind === 'play' ? step : rest), id }];
+      const entries = Object.entries(step).filter(([field]) => field !== 'lesson' || step.kind === 'play');
+      return [{ ...(Object.fromEntries(entries) as Step), id }];
     }),
   );
 }

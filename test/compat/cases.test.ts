@@ -1,7 +1,7 @@
 /** Single cases that the scenario misses, each compared with what release 50e81d61 did. See README.md in this folder. */
 import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { fileIn, openFolder } from '../../server/store/open-data-folder.ts';
 import { cellOf } from '../../shared/class/gradebook.ts';
 import { judgeGame } from '../../shared/host/base/judge-game.ts';
@@ -28,6 +28,42 @@ test.each(['namesakes', 'shared-identifiers', 'user-agents'])(
     expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
   },
 );
+
+test.each([
+  ['50e81d61', 1],
+  ['6bffcfcf', 3],
+])('a client of %s runs a meeting in rounds', async (release, wireVersion) => {
+  const name = `rounds-${release}`;
+  const replayed = await replay(parseLines(read(`${name}.jsonl`)) as Step[], { ...VERSION_1, wireVersion });
+  expect(unexplained(name, 'wire', replayed.differences)).toEqual([]);
+});
+
+test("today's dashboard finishes a meeting that was stored in the middle of a poll", async () => {
+  const folder = temporaryFolder();
+  cpSync(path.join(CASES_FOLDER, 'mid-round.db'), fileIn(folder));
+  const store = await openFolder(folder, console);
+  if (typeof store === 'string') throw new Error(store);
+  const server = await startServer({ store, wallTime: () => RETURN_VISIT });
+  onTestFinished(server.close);
+  const [, code] =
+    /"code":"(\w{6})","link":"\w+","passphrase"/.exec(
+      readFileSync(path.join(CASES_FOLDER, 'mid-round.db'), 'latin1'),
+    ) ?? [];
+  const instructor = Object.assign(instructorAt(server), { code });
+  await instructor.enterClass(tokenOf('teacher'));
+  const kinds = (steps) => steps.map(({ kind }) => kind).join(' ');
+  expect(kinds(instructor.desk.agenda.steps)).toBe('arrive play discuss play discuss end');
+  // Looking changes nothing for an older client that is still running the class.
+  expect(instructor.desk).toMatchObject({ agenda: { at: 1 }, plan: { at: 3, scene: 'question' } });
+
+  for (let at = 1; at < 5; at += 1) {
+    await instructor.rule({ type: 'go', from: at, to: at + 1 });
+    await instructor.until(() => instructor.desk.agenda.at === at + 1, 'the next step');
+    if (at === 2) await instructor.until(() => instructor.desk.played.length === 2, 'the second game');
+  }
+  expect(kinds(instructor.desk.plan.steps)).toBe('arrive play discuss play discuss end');
+  expect(instructor.desk.asks).toMatchObject([{ on: false, guesses: [{ student: 's1' }] }]);
+});
 
 describe('a built-in lesson as homework', () => {
   const recorded = parseLines(read('homework.jsonl')) as (Homework & { readonly id: string })[];

@@ -70,6 +70,14 @@ const KNOWN: Readonly<Record<string, readonly KnownDifference[]>> = {
   ],
   '50e81d61': [LONGER_CLASSES, NOT_YET_DUE],
   'shared-identifiers': [LONGER_CLASSES],
+  'rounds-50e81d61': [LONGER_CLASSES],
+  'rounds-6bffcfcf': [
+    {
+      checks: ['wire'],
+      at: /\.(marking\.changes|ben\.\w+\.marks\.activities\.offered)$/,
+      reason: "A game that ends before an officer's turn to begin doesn't count against their participation.",
+    },
+  ],
   namesakes: [
     LONGER_CLASSES,
     {

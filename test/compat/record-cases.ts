@@ -97,6 +97,52 @@ async function apostrophes(recording: Recording): Promise<void> {
   await teacher.send('results', { assignment: 1 });
 }
 
+/** The default plan of rounds, step by step. Without `toTheEnd`, it stops in the middle of the first poll. */
+async function rounds(recording: Recording, toTheEnd: boolean): Promise<void> {
+  const { teacher, ada, ben, cem } = clientsOf(recording, 'teacher', 'ada', 'ben', 'cem');
+  const { token } = teacher;
+  const { code } = await teacher.send('openClass', { token, settings: { room: SETTINGS, leftovers: 'bots' } });
+  const desk = async () => (await teacher.send('enterClass', { code, token })).class;
+  const attend = async (student: typeof ada, name: string) => {
+    await student.send('attend', { code, name, token: student.token });
+    await student.send('enterClass', { code, token: student.token });
+  };
+  const next = async () => {
+    const { at } = (await desk()).plan;
+    await teacher.teach('step', { from: at, to: at + 1 });
+  };
+  const guess = { chosen: false, value: null, open: true, known: [] };
+  // The games keep the class's settings, because built-in lessons may change.
+  const steps = (await desk()).plan.steps.map(({ kind, minutes }) => ({ kind, minutes }));
+  await teacher.teach('plan', { steps });
+  await attend(ada, 'Ada');
+  await attend(ben, 'Ben');
+  await next();
+  await next();
+  await attend(cem, 'Cem');
+  const [room = ''] = (await desk()).rooms;
+  const session = (await ada.enter(room)).room.game?.session;
+  await ada.act('prepare', { to: ['A1'], n: 1 });
+  await next();
+  await ada.study('guess', { guess });
+  if (!toTheEnd) return;
+  await teacher.teach('thaw');
+  await next();
+  await ben.study('guess', { guess });
+  await teacher.teach('show');
+  await ada.wait(2000);
+  await next();
+  await teacher.send('lead', { cursor: { session, seq: 2, at: 0, eyes: 'all' } });
+  await ada.send('debrief', {});
+  await next();
+  await ada.enter(room);
+  await teacher.teach('step', { from: 5, to: 7 });
+  await ada.wait(2000);
+  await teacher.teach('next-round', { rotate: false });
+  await next();
+  await desk();
+}
+
 /** The grades of the meeting and of the homework by student id, as the release's dashboard gave them. */
 function gradesIn(code: ReleaseCode, steps: readonly Step[]) {
   const desk = Object.values(steps.at(-1)?.views?.['teacher'] ?? {}).find(
@@ -139,7 +185,12 @@ async function recordCases(commit: string): Promise<void> {
     store: code.sqliteStore(made(`${name}.db`), () => Date.now()),
   });
 
+  await record(code, visit(`rounds-${commit}`), (recording) => rounds(recording, true));
+  keep(`rounds-${commit}.jsonl`);
+
   if (commit === '6bffcfcf') {
+    await record(code, visit('mid-round'), (recording) => rounds(recording, false));
+    keep('mid-round.db');
     const stored = JSON.parse(fs.readFileSync(kept('apostrophes.json'), 'utf8')) as { code: string };
     fs.cpSync(kept('apostrophes.db'), made('apostrophes-6bffcfcf.db'));
     await record(code, visit('apostrophes-6bffcfcf', RETURN_VISIT), (recording) => nextMeeting(recording, stored.code));

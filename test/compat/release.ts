@@ -32,7 +32,11 @@ const MODULES = [
   ...['client/desk/sessions/csv.ts', 'client/dashboard/sessions/acts-csv.ts'],
   ...['client/desk/lessons/attempts-csv.ts', 'client/dashboard/lessons/attempts-csv.ts'],
   ...['grade-files', 'column-details', 'students'].map((file) => `client/dashboard/gradebook/${file}.ts`),
-  ...['client/dashboard/gradebook/best-attempts.ts', 'shared/class/gradebook.ts'],
+  ...[
+    'client/dashboard/results/grade-rows.ts',
+    'client/dashboard/gradebook/best-attempts.ts',
+    'shared/class/gradebook.ts',
+  ],
   ...['client/desk/lessons/sheets-csv.ts', 'client/dashboard/lessons/sheets-csv.ts', 'shared/lessons/ladder.ts'],
   ...['shared/protocols.ts', 'shared/judge/judge.ts', 'shared/lessons/built-in.ts', 'shared/lessons/settings-of.ts'],
   ...['shared/puzzles/puzzles.ts', 'shared/course/course.ts'],

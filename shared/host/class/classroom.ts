@@ -250,6 +250,8 @@ export class Classroom implements Running {
       if (now !== token) this.claims.drop(student);
       // This runs before the rooms are reconciled, so the old connections learn why they were dismissed.
       if (now !== undefined && now !== token) this.presence.dismissStudent(student);
+      // A student who has left can be back, under a new token, before the next views are sent.
+      if (now === undefined) this.presence.dismiss('removed', ({ who }) => who === student);
     }
     this.#forgetGone(before).catch((error: unknown) => {
       this.#deps.log.error({ error, class: this.code }, 'failed to delete a name');

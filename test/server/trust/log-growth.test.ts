@@ -270,6 +270,8 @@ describe('in a class', () => {
       show: (i) => turns(i, freeze(), { type: 'show' }, { type: 'thaw' }),
       thaw: (i) => turns(i, { type: 'thaw' }, freeze()),
       step: (i) => teach({ type: 'step', from: instructor.desk.plan.at, to: i % 40 }),
+      go: (i) => teach({ type: 'go', from: instructor.desk.agenda.at, to: i % 40 }),
+      'set-steps': () => teach({ type: 'set-steps', steps: instructor.desk.agenda.steps }),
       dismiss: () => teach({ type: 'dismiss', student: 's1' }),
       remove: (i) => teach({ type: 'remove', student: `s${(i % 7) + 1}` }),
     };

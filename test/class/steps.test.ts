@@ -1,0 +1,176 @@
+/** Moving through a plan in both directions, and editing it on the way. */
+import * as v from 'valibot';
+import { describe, expect, test } from 'vitest';
+import { gamesOf } from '../../shared/class/decide-plan.ts';
+import { decideClass, newRoomsFor } from '../../shared/class/decide.ts';
+import { PLANS } from '../../shared/class/plan.ts';
+import { CLASS_DEFAULTS, evolveClass, NO_CLASS } from '../../shared/class/state.ts';
+import { planSteps, STEP_KINDS } from '../../shared/class/steps/table.ts';
+import { FIRST_STEPS, upgrade, upgradedPlan } from '../../shared/compat/stored-plans.ts';
+import { oldDeskView } from '../../shared/compat/views.ts';
+import { defaultSettings } from '../../shared/room/settings.ts';
+
+const QUESTION = { text: 'Why?', options: ['Because', 'No'], answer: 0 };
+const OWN = { slides: { slides: ['one', 'two', 'three'] }, vote: { question: QUESTION } };
+const step = (kind, fields = {}) => ({ kind, minutes: 3, ...OWN[kind], ...fields });
+const planOf = (kinds) => kinds.split(' ').map((kind) => step(kind));
+
+function given(steps, students = 6) {
+  const arrivals = Array.from({ length: students }, (_, i) => ({ type: 'arrived', student: `s${i}`, token: `t${i}` }));
+  const opened = { type: 'opened', code: 'CLASS1', link: 'l', passphrase: 'p', settings: CLASS_DEFAULTS };
+  return [opened, { type: 'planned', steps }, ...arrivals].reduce(evolveClass, NO_CLASS);
+}
+
+function decided(state, command, playing = []) {
+  const context = { fresh: [], playing: new Set(playing), truths: {}, moments: {}, now: 5000 };
+  const fresh = Array.from({ length: newRoomsFor(state, command, context) }, (_, i) => `R${state.rooms.length + i}`);
+  return decideClass(state, command, { ...context, fresh });
+}
+
+function after(state, command) {
+  const decision = decided(state, command);
+  return decision.ok ? decision.events.reduce(evolveClass, state) : expect.fail(decision.code);
+}
+
+const walk = (state, ...path) => path.reduce((now, to) => after(now, { type: 'go', from: now.plan.at, to }), state);
+
+describe('going forwards and back', () => {
+  const start = given(planOf('arrive slides missions discuss play ticket end'));
+
+  test.each([
+    [[1], 'none'],
+    [[1, 2], 'on'],
+    [[1, 2, 1], 'paused'],
+    [[1, 2, 1, 0, 1], 'paused'],
+    [[1, 2, 1, 2], 'on'],
+    [[1, 2, 1, 3], 'none'],
+    [[1, 2, 3, 2], 'none'],
+    [[1, 2, 3, 2, 1, 2], 'none'],
+    [[1, 2, 3, 2, 2], 'on'],
+    [[2, 3, 4, 3, 2], 'paused'],
+    [[2, 3, 4, 3, 2, 2], 'on'],
+    [[2, 3, 4, 3, 2, 3, 4], 'on'],
+    [[6, 4], 'none'],
+  ])('after steps %j, the games are %s', (path, games) => {
+    expect(gamesOf(walk(start, ...path).plan)).toBe(games);
+  });
+
+  test('looking through the plan before anybody has come finishes no step', () => {
+    const previewed = walk(given(start.plan.steps, 0), 1, 2, 3, 2, 1, 0);
+    const begun = evolveClass(previewed, { type: 'arrived', student: 's1', token: 't' });
+    expect(walk(begun, 1, 2)).toMatchObject({ rooms: ['R0'], plan: { at: 2 } });
+  });
+
+  test('a repeated request takes one step, and does not restart a running game', () => {
+    const playing = walk(start, 4);
+    expect(decided(playing, { type: 'go', from: 0, to: 4 })).toEqual({ ok: true, events: [] });
+    expect(decided(playing, { type: 'go', from: 4, to: 4 }, ['R0'])).toEqual({ ok: true, events: [] });
+    expect(decided(playing, { type: 'go', from: 4, to: 7 })).toEqual({ ok: false, code: 'unknown-step' });
+  });
+
+  test('slides begin with the first, and with the last on the way back', () => {
+    expect([walk(start, 1).plan.slide, walk(start, 2, 1).plan.slide]).toEqual([0, 2]);
+    expect(decided(walk(start, 1), { type: 'slide', slide: 3 })).toEqual({ ok: false, code: 'unknown-step' });
+  });
+});
+
+describe('a step in which everyone plays', () => {
+  const settings = { ...defaultSettings({}), armies: 2 };
+
+  test('seats the class for its own settings, and rotates the roles for a second game', () => {
+    const first = walk(given([step('arrive'), step('play', { settings })], 8), 1);
+    expect(first).toMatchObject({ rooms: ['R0', 'R1'], settings: { room: { armies: 2 } } });
+    const second = walk(evolveClass(first, { type: 'played', room: 'R0', session: 'x' }), 1);
+    expect(second.students.get('s0').place.seat).not.toBe(first.students.get('s0').place.seat);
+  });
+
+  test("never changes the meeting's protocol", () => {
+    const other = step('play', { settings: defaultSettings({ protocol: 'two-phase-commit' }) });
+    expect(walk(given([step('arrive'), other]), 1).settings).toEqual(CLASS_DEFAULTS);
+  });
+
+  test('does not leave its lesson to the missions', () => {
+    const lesson = walk(given([step('arrive'), step('play', { lesson: 'crossing' }), step('missions')]), 1);
+    expect(lesson.settings.room.lesson).toMatchObject({ id: 'crossing' });
+    expect(walk(lesson, 2).settings.room).toEqual(defaultSettings({}));
+  });
+});
+
+describe('editing the plan', () => {
+  const [arrive, slides, missions] = planOf('arrive slides missions').map((one) => ({ ...one, id: one.kind }));
+  const paused = walk(given([arrive, slides, missions]), 2, 1);
+  const edited = (...steps) => after(paused, { type: 'set-steps', steps });
+
+  test('keeps the class at its step, with its games paused', () => {
+    const { plan } = edited(arrive, step('vote', { id: 'new' }), slides, missions);
+    expect([plan.at, plan.slide, gamesOf(plan)]).toEqual([2, 2, 'paused']);
+  });
+
+  test('never leaves the class at a slide or with games that are gone', () => {
+    const { plan } = edited(arrive, { ...slides, slides: ['only'] });
+    expect([plan.slide, gamesOf(plan)]).toEqual([0, 'none']);
+  });
+
+  test('refuses to remove the current step', () => {
+    const command = { type: 'set-steps', steps: [arrive, missions] };
+    expect(decided(paused, command)).toEqual({ ok: false, code: 'current-step' });
+  });
+
+  test.each([
+    ['a repeated id', [slides, slides]],
+    ["an id that is another step's index", [step('arrive'), step('end', { id: '0' })]],
+    ['a retired kind', [step('sit')]],
+    ["another kind's field", [step('end', { slides: ['x'] })]],
+    ['an answer that is no option', [step('vote', { question: { ...QUESTION, answer: 2 } })]],
+    ['too much text', Array.from({ length: 30 }, () => step('slides', { slides: ['x'.repeat(2000)] }))],
+    ['a step that is no object', [null]],
+  ])('refuses %s', (_, steps) => {
+    expect(v.is(planSteps, steps)).toBe(false);
+  });
+
+  test('accepts every kind of step, and shows older clients only the kinds that they know', () => {
+    const steps = STEP_KINDS.map((kind) => step(kind));
+    expect(v.is(planSteps, steps)).toBe(true);
+    const shown = oldDeskView(given(steps), null).plan.steps;
+    expect(shown.map(({ kind }) => kind).join(' ')).toBe(
+      'arrive brief arrive warm-up missions play discuss arrive ticket end',
+    );
+    expect(JSON.stringify(shown)).not.toContain('Because');
+  });
+});
+
+test("the next meeting keeps the instructor's notes, but not questions whose answers are known", () => {
+  const steps = [
+    ...planOf('arrive slides vote'),
+    step('missions', { notes: 'Mine' }),
+    step('ticket', { questions: [QUESTION] }),
+  ];
+  const { plan } = after(given(steps), { type: 'next-meeting', from: 1 });
+  expect(plan.steps).toEqual([step('arrive'), step('missions', { notes: 'Mine', minutes: 9 }), step('ticket')]);
+  expect(plan.previous).toEqual(steps);
+});
+
+describe('a stored plan of rounds', () => {
+  const at = (steps, index) => evolveClass(given(steps), { type: 'stepped', step: index, at: 1 });
+
+  test('is upgraded at any of its steps to what the pages were already shown', () => {
+    const upgraded = FIRST_STEPS.map((_, index) => {
+      const state = at(FIRST_STEPS, index);
+      const { plan } = upgrade(state).reduce(evolveClass, state);
+      expect(plan).toEqual(upgradedPlan(state.plan));
+      return plan.at;
+    });
+    expect(upgraded).toEqual([0, 0, 1, 1, 2, 3, 3, 4, 5]);
+  });
+
+  test('becomes a plan that can be saved again, however odd it was', () => {
+    const odd = ['ask', 'sit', 'end', 'look-back'].map((kind) => step(kind, { lesson: 'crossing' }));
+    const { steps } = upgradedPlan(at(odd, 1).plan);
+    expect(steps.map(({ kind }) => kind)).toEqual(['arrive', 'end', 'discuss']);
+    expect(v.is(planSteps, steps)).toBe(true);
+  });
+
+  test("leaves today's plans alone", () => {
+    expect(Object.values(PLANS).flatMap((steps) => upgrade(given(steps)))).toEqual([]);
+  });
+});
