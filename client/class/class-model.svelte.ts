@@ -5,12 +5,13 @@
 import type { ClassCommand, StudentCommand } from '../../shared/class/commands.ts';
 import type { ClassView } from '../../shared/wire/class-view.ts';
 import type { Refused } from '../../shared/wire/refusal.ts';
+import type { RequestName, Requests } from '../../shared/wire/schemas.ts';
 import type { Connection, Status } from '../net/connection.svelte.ts';
 import { Rejoin } from '../net/rejoin.ts';
 import { Outbox } from '../net/outbox.svelte.ts';
 import type { QueuedCommand } from '../net/queued-command.ts';
 import type { Credential } from '../net/credentials.ts';
-import type { Reply } from '../net/response.ts';
+import type { Offline, Reply } from '../net/response.ts';
 import { outboxStorage } from '../net/outbox-storage.ts';
 import { DebriefFollow } from '../net/debrief-follow.svelte.ts';
 import { RoomModel, type Trouble } from '../play/room-model.svelte.ts';
@@ -25,8 +26,8 @@ export class ClassModel {
   trouble = $state.raw<Trouble | null>(null);
   /** True if the member was `removed` here because another browser took over the membership. */
   elsewhere = $state(false);
-  /** Why the last command to the class was refused. */
-  refusal = $state.raw<Refused | null>(null);
+  /** Why the last command or `ask` was refused. */
+  refusal = $state.raw<Refused | Offline | null>(null);
   /** Rooms by code. The instructor has every room of the class. A student has only their own. */
   rooms = $state.raw<Rooms>(NO_ROOMS);
   /** How often the instructor has asked this student to go on. */
@@ -92,6 +93,11 @@ export class ClassModel {
 
   readonly request: Connection['request'] = (name, request) => this.#connection.request(name, request);
 
+  /** Sends a request whose only answer is success or a refusal, and notes the refusal as a command does. */
+  ask<Name extends RequestName>(name: Name, request: Requests[Name]): Promise<Refused | Offline | null> {
+    return this.#noting(this.request(name, request).then((reply) => (reply.ok ? null : reply)));
+  }
+
   /** Enters the class again. This also retries a room that refused this member. */
   again(): void {
     this.#enterAgain();
@@ -104,7 +110,7 @@ export class ClassModel {
     this.#connection.close();
   }
 
-  async #noting(asked: Promise<Refused | null>): Promise<Refused | null> {
+  async #noting<Why extends Refused | Offline>(asked: Promise<Why | null>): Promise<Why | null> {
     this.refusal = null;
     const refusal = await asked;
     this.refusal = refusal;

@@ -1,27 +1,82 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { tick, type Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
-  import type { Credential } from '../net/credentials.ts';
+  import { codeFrom, tokenIn, formatCode, type Credential } from '../net/credentials.ts';
+  import { refusalWords } from '../words/refusals.ts';
   import Page from '../parts/Page.svelte';
-  import RecoverForm from './RecoverForm.svelte';
+  import TextField from '../parts/TextField.svelte';
+  import { recallOwnClass, recoverDesk, rememberOwnClass } from '../net/instructor-credentials.ts';
 
-  /** Shown instead of the dashboard. It says why the dashboard is unavailable and how to get access. */
+  /** Stands in for a dashboard that can't be opened. It says why, and recovers a class with its passphrase. */
   interface Props {
     title: string;
     heading: string;
-    /** The class code; empty if unknown. */
+    /** The class code, if already known. */
     code: string;
     onrecovered: (place: Credential) => void;
     children: Snippet;
   }
   let { title, heading, code, onrecovered, children }: Props = $props();
+
+  let passphrase = $state('');
+  let error = $state.raw<{ readonly at: 'code' | 'passphrase'; readonly words: () => string } | null>(null);
+  let recovering = $state(false);
+  // Holds the code from the URL until the user types another.
+  let typed = $derived(code === '' ? '' : formatCode(code));
+
+  async function recover(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (recovering) return;
+    const wanted = codeFrom(typed);
+    const token = tokenIn(typed);
+    if (wanted === null) error = { at: 'code', words: m.join_code_missing };
+    else if (passphrase === '' && token !== null) {
+      // The instructor's own link needs no passphrase. If it has been replaced, the dashboard asks for one.
+      rememberOwnClass({ code: wanted, token });
+      return onrecovered({ code: wanted, token });
+    } else if (passphrase === '') error = { at: 'passphrase', words: m.desk_passphrase_missing };
+    else {
+      recovering = true;
+      const reply = await recoverDesk(wanted, passphrase);
+      recovering = false;
+      const place = reply.ok ? recallOwnClass(wanted) : null;
+      if (place !== null) return onrecovered(place);
+      if (!reply.ok) {
+        error = { at: reply.code === 'unknown-class' ? 'code' : 'passphrase', words: () => refusalWords(reply) };
+      }
+    }
+    await tick();
+    document.getElementById(error?.at ?? 'passphrase')?.focus();
+  }
 </script>
 
 <Page {title}>
   <section class="stack-4">
     <h1 class="heading-6">{heading}</h1>
     {@render children()}
-    <RecoverForm {code} {onrecovered} />
+    <form class="slip stack-3" novalidate aria-label={m.desk_recover()} onsubmit={(event) => void recover(event)}>
+      <TextField
+        id="code"
+        class="code"
+        label={m.desk_code()}
+        bind:value={typed}
+        error={error?.at === 'code' ? error.words() : null}
+        autocomplete="off"
+        autocapitalize="characters"
+        spellcheck={false}
+      />
+      <TextField
+        id="passphrase"
+        type="password"
+        label={m.desk_passphrase_of_class()}
+        bind:value={passphrase}
+        error={error?.at === 'passphrase' ? error.words() : null}
+        maxlength={200}
+        autocomplete="off"
+      />
+      <button class="button primary" aria-disabled={recovering}>{m.desk_recover()}</button>
+      <p class="quiet small">{m.desk_recover_words()}</p>
+    </form>
     <p><a class="button" href="/">{m.lost_home()}</a></p>
   </section>
 </Page>
@@ -38,5 +93,11 @@
   section > :global(p) {
     color: var(--ink-2);
     font-size: var(--text-3);
+  }
+  form {
+    padding: 1rem 1.1rem 1.15rem;
+  }
+  form .button {
+    min-height: 3rem;
   }
 </style>

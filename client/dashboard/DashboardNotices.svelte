@@ -5,19 +5,12 @@
   import Notice from '../room/Notice.svelte';
   import NoticeBoard from '../room/NoticeBoard.svelte';
   import RefusalNotice from '../room/RefusalNotice.svelte';
-  import type { DashboardRequests } from './requests.svelte.ts';
   import { listed } from '../words/text.ts';
 
-  let { model, requests }: { model: ClassModel; requests: DashboardRequests } = $props();
+  let { model }: { model: ClassModel } = $props();
 
   const view = $derived(model.view?.role === 'instructor' ? model.view : null);
   const unreadable = $derived(view?.unreadable.map((code) => view.rooms.indexOf(code) + 1) ?? []);
-  const refusal = $derived(model.refusal ?? requests.refusal);
-
-  function close(): void {
-    model.refusal = null;
-    requests.refusal = null;
-  }
 </script>
 
 <NoticeBoard>
@@ -34,5 +27,5 @@
         : m.class_unreadable({ numbers: listed(unreadable) })}
     </Notice>
   {/if}
-  {#if refusal !== null}<RefusalNotice {refusal} onclose={close} />{/if}
+  {#if model.refusal !== null}<RefusalNotice refusal={model.refusal} onclose={() => (model.refusal = null)} />{/if}
 </NoticeBoard>

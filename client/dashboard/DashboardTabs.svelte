@@ -1,7 +1,7 @@
 <script lang="ts">
   import { keyOf } from '../browser/keyboard.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { TABS, type Tab } from './tabs.ts';
+  import { TABS, type Tab } from './dashboard-address.ts';
 
   /** `panel`: the id of the tab panel. Each tab's id begins with it. */
   let { tab = $bindable(), panel }: { tab: Tab; panel: string } = $props();

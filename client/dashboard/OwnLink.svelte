@@ -2,12 +2,12 @@
   import { untrack } from 'svelte';
   import { isLongPassphrase, LEAST_PASSPHRASE } from '../../shared/class/passphrase-rules.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../class/class-model.svelte.ts';
   import { m } from '../i18n/generated/messages.js';
   import type { Credential } from '../net/credentials.ts';
   import { Copying } from '../browser/clipboard.svelte.ts';
   import Fold from '../parts/Fold.svelte';
   import Icon from '../parts/Icon.svelte';
-  import type { DashboardRequests } from './requests.svelte.ts';
   import {
     downloadLink,
     isLinkSaved,
@@ -25,11 +25,11 @@
   interface Props {
     place: Credential;
     view: DeskView;
-    requests: DashboardRequests;
+    model: ClassModel;
     /** Called after the link is replaced. */
     onplace: (place: Credential) => void;
   }
-  let { place, view, requests, onplace }: Props = $props();
+  let { place, view, model, onplace }: Props = $props();
 
   const uid = $props.id();
   const copying = new Copying();
@@ -63,13 +63,13 @@
     event.preventDefault();
     status = null;
     isShort = !isLongPassphrase(passphrase);
-    if (isShort || !(await requests.ask('passphrase', { passphrase }))) return;
+    if (isShort || (await model.ask('passphrase', { passphrase })) !== null) return;
     passphrase = '';
     status = () => m.desk_passphrase_saved({ address: `${host}/desk`, code: place.code });
   }
 
   async function replace(): Promise<void> {
-    const done = await requests.ask('relink', { token: nextToken(place.code) });
+    const done = (await model.ask('relink', { token: nextToken(place.code) })) === null;
     const next = done ? takeNext(place.code) : null;
     if (next !== null) onplace(next);
   }

@@ -3,21 +3,19 @@
   import { FILE_LIMITS, sizeFault } from '../../shared/files/text-file.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
   import { MOST_NAMES } from '../../shared/room/names.ts';
+  import type { ClassModel } from '../class/class-model.svelte.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { rollOf } from '../words/identities.ts';
-  import type { DashboardRequests } from './requests.svelte.ts';
   import type { Role } from './roster-columns.ts';
   import { ENCODING_NAMES, ENCODINGS, type Encoding } from './roster-encoding.ts';
   import { openRoster, type RosterRefusal, type Sheet } from './roster-file.ts';
   import { likeliestSheet, parseRoster } from './roster.ts';
   import RosterPreview from './RosterPreview.svelte';
   import RosterRemarks from './RosterRemarks.svelte';
-  import RosterChanges from './RosterChanges.svelte';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
   import SureButton from '../parts/SureButton.svelte';
 
-  let { view, requests }: { view: DeskView; requests: DashboardRequests } = $props();
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   interface OpenFile {
     readonly blob: File;
@@ -41,7 +39,6 @@
   let sent = $state(false);
 
   const roster = $derived(parseRoster(refusal === null ? text : '', chosen));
-  const missing = $derived(rollOf(view).flatMap(({ label, students }) => (students.length === 0 ? [label] : [])));
   const size = $derived(view.roster.length === 0 ? '' : m.people_count({ count: view.roster.length }));
   const mode = $derived(replaces || view.roster.length === 0 ? 'replace' : 'add');
   /** The view is replaced far more often than the roster changes, and comparing two rosters takes a while. */
@@ -98,7 +95,7 @@
   async function handIn(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (!ready) return;
-    if (!(await requests.ask('roster', { students: [...roster.students], only, mode }))) return;
+    if ((await model.ask('roster', { students: [...roster.students], only, mode })) !== null) return;
     clear();
     [sent, replaces] = [true, false];
   }
@@ -119,14 +116,11 @@
 
 <Fold heading={m.desk_roster()} beside={size} kept>
   {#if view.roster.length > 0}
-    <p>
-      {missing.length === 0 ? m.desk_roster_all_come() : m.desk_roster_missing({ names: missing.join(m.list_comma()) })}
-    </p>
     <p class="quiet small">{view.rosterOnly ? m.desk_roster_only_on() : m.desk_roster_only_off()}</p>
     <div>
       <SureButton
         sure={m.desk_roster_clear_sure()}
-        onsure={() => void requests.ask('roster', { students: [], only: false, mode: 'replace' })}
+        onsure={() => void model.ask('roster', { students: [], only: false, mode: 'replace' })}
       >
         {m.desk_roster_clear()}
       </SureButton>
@@ -135,10 +129,10 @@
   <form class="stack-2" onsubmit={(event) => void handIn(event)}>
     <label class="muted small" for="{uid}-text">{m.desk_roster_paste()}</label>
     <textarea id="{uid}-text" rows="6" bind:value={text} spellcheck="false" oninput={typed}></textarea>
-    <div class="wrap-2">
+    <div class="line-2">
       <!-- Any file can be chosen, so that an unsupported one gets an explanation. -->
       <label class="button"><input class="hidden" type="file" onchange={choose} />{m.desk_roster_file()}</label>
-      {#if file !== null}<span class="file muted small">{file.blob.name}</span>{/if}
+      {#if file !== null}<span class="breaks muted small">{file.blob.name}</span>{/if}
     </div>
     {#if file !== null}
       {@const shown = file}
@@ -147,6 +141,7 @@
           {shown.encoding.startsWith('utf') ? m.roster_encoding() : m.roster_encoding_guessed()}
         </label>
         <select
+          class="select"
           id="{uid}-encoding"
           value={shown.encoding}
           onchange={({ currentTarget: { value } }) => void open(shown.blob, value as Encoding)}
@@ -157,6 +152,7 @@
       {#if shown.sheets.length > 1}
         <label class="muted small" for="{uid}-sheet">{m.roster_sheet({ count: shown.sheets.length })}</label>
         <select
+          class="select"
           id="{uid}-sheet"
           value={shown.sheet}
           onchange={({ currentTarget: { value } }) => show({ ...shown, sheet: Number(value) })}
@@ -168,6 +164,7 @@
     {#if roster.roles.length > 1}
       <RosterPreview {roster} onchoose={(column, role) => (chosen = withRole(chosen, column, role))} />
     {/if}
+    {#if view.roster.length > 0 && roster.students.length > 0}<Choice legend={m.roster_mode()} options={modes} />{/if}
     <div class="stack-2" role="status">
       {#if sent}<p>{m.desk_roster_sent()}</p>{/if}
       {#if refusal !== null}
@@ -176,13 +173,9 @@
         <p class="fault-text">{m.desk_roster_too_many({ most: MOST_NAMES })}</p>
       {:else if roster.roles.length > 0}
         <p>{m.desk_roster_count({ count: roster.students.length, first: roster.students[0]?.name ?? '' })}</p>
-        <RosterRemarks {roster} />
+        <RosterRemarks {roster} change={ready && view.roster.length > 0 ? change : null} />
       {/if}
     </div>
-    {#if view.roster.length > 0 && roster.students.length > 0}
-      <Choice legend={m.roster_mode()} options={modes} />
-      {#if ready}<RosterChanges {change} />{/if}
-    {/if}
     <label class="option">
       <input class="small-tick-box" type="checkbox" bind:checked={only} />{m.desk_roster_only()}
     </label>
@@ -196,10 +189,7 @@
     max-width: 40rem;
     padding-top: var(--s-2);
   }
-  textarea,
-  select {
-    width: 100%;
-    min-height: var(--touch);
+  textarea {
     padding: var(--s-2) var(--s-3);
     border: 1px solid var(--line);
     border-radius: var(--r-control);
@@ -212,9 +202,5 @@
   label.button:focus-within {
     outline: 3px solid var(--focus);
     outline-offset: 2px;
-  }
-  .file {
-    align-self: center;
-    overflow-wrap: anywhere;
   }
 </style>

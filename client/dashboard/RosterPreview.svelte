@@ -39,6 +39,7 @@
         {#each columns as { role, i } (i)}
           <td>
             <select
+              class="select"
               value={role}
               aria-label={m.desk_roster_column_at({ number: i + 1, head: (roster.head ?? roster.rows[0])?.[i] ?? '' })}
               onchange={({ currentTarget: { value } }) => onchoose(i, value as Role)}
@@ -83,11 +84,5 @@
   }
   select {
     min-width: 6.5rem;
-    min-height: var(--touch);
-    padding: var(--s-1) var(--s-2);
-    border: 1px solid var(--line);
-    border-radius: var(--r-control);
-    background: var(--sunk);
-    color: var(--ink);
   }
 </style>

@@ -1,11 +1,18 @@
 <script lang="ts">
-  import { LONGEST_ID } from '../../shared/class/roster.ts';
+  import {
+    grouped,
+    identifiersOf,
+    LONGEST_ID,
+    type RosterChange,
+    type RosterEntry,
+  } from '../../shared/class/roster.ts';
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
+  import { withIdentifier } from '../words/identities.ts';
   import type { Roster } from './roster.ts';
 
-  /** What to check before a roster is uploaded: doubtful students, grouped by cause, and every skipped row. */
-  let { roster }: { roster: Roster } = $props();
+  /** What to check before a roster is uploaded: doubtful students by cause, skipped rows, and what will change. */
+  let { roster, change }: { roster: Roster; change: RosterChange | null } = $props();
 
   type Skipped = Roster['remarks'][number];
   type Doubt = Roster['doubts'][number]['what'];
@@ -33,11 +40,32 @@
   /** How much of a skipped row is quoted. */
   const QUOTED = 80;
 
-  const causes = $derived([...new Set(roster.doubts.map(({ what }) => what))]);
+  interface Group {
+    readonly heading: string;
+    readonly lines: readonly string[];
+    readonly warns?: boolean;
+  }
 
-  function studentsWith(cause: Doubt): string {
-    const doubts = roster.doubts.filter(({ what }) => what === cause);
-    return doubts.map(({ name, line }) => m.roster_doubt_student({ name, line })).join(m.list_comma());
+  const doubts = $derived(
+    [...grouped(roster.doubts, ({ what }) => [what])].map(([cause, students]): Group => ({
+      heading: DOUBTS[cause](),
+      lines: students.map(({ name, line }) => m.roster_doubt_student({ name, line })),
+      warns: true,
+    })),
+  );
+  const skips = $derived<Group>({ heading: m.desk_roster_left_out(), lines: roster.remarks.map(skipWords) });
+  const changes = $derived(change === null ? [] : changesIn(change));
+
+  function changesIn({ removed, changed, added }: RosterChange): readonly Group[] {
+    const label = (entry: RosterEntry): string => withIdentifier(entry.name, entry);
+    const details = (entry: RosterEntry): string =>
+      [entry.name, ...identifiersOf(entry), entry.canvasId, entry.section].filter(Boolean).join(' · ');
+    const edits = changed.map(({ before, after }) => `${details(before)} → ${details(after)}`);
+    return [
+      { heading: m.roster_change_removed({ count: removed.length }), lines: removed.map(label), warns: true },
+      { heading: m.roster_change_changed({ count: changed.length }), lines: edits },
+      { heading: m.roster_change_added({ count: added.length }), lines: added.map(label) },
+    ];
   }
 
   function skipWords({ what, name, line, first }: Skipped): string {
@@ -46,32 +74,26 @@
   }
 </script>
 
-{#each causes as cause (cause)}
-  <div class="doubt">
-    <p><Icon name="warn" /> {DOUBTS[cause]()}</p>
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
-    <p class="long muted small" tabindex="0">{studentsWith(cause)}</p>
-  </div>
-{/each}
-{#if roster.remarks.length > 0}
+{#each [...doubts, skips, ...changes].filter(({ lines }) => lines.length > 0) as { heading, lines, warns } (heading)}
   <div>
-    <p>{m.desk_roster_left_out()}</p>
+    <p class:bold={warns}>
+      {#if warns}<Icon name="warn" />{/if}
+      {heading}
+    </p>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
-    <ul class="long muted small" tabindex="0" aria-label={m.desk_roster_left_out()}>
-      {#each roster.remarks as remark, i (i)}<li>{skipWords(remark)}</li>{/each}
+    <ul class="muted small breaks" tabindex="0" aria-label={heading}>
+      {#each lines as line, i (i)}<li>{line}</li>{/each}
     </ul>
   </div>
+{/each}
+{#if change !== null}
+  {@const isSame = changes.every(({ lines }) => lines.length === 0)}
+  <p>{isSame ? m.roster_change_none() : m.roster_change_total({ count: change.roster.length })}</p>
 {/if}
 
 <style>
-  .doubt {
-    padding: var(--s-2) var(--s-3);
-    border-left: 4px solid var(--line);
-    background: var(--sunk);
-  }
-  .long {
+  ul {
     max-height: 12rem;
     overflow: auto;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -1,6 +1,8 @@
 /** Stores the current tab and the open room in the URL, so they survive a reload and Back. */
 import { goBack, searchOf, showAtDesk } from '../browser/navigation.ts';
-import { TABS, type Tab } from './tabs.ts';
+
+export const TABS = ['teach', 'students', 'marks'] as const;
+export type Tab = (typeof TABS)[number];
 
 /** Tabs of earlier releases, which bookmarks may still name. The others are now part of the first tab. */
 const FORMER_TABS = new Map<string | null, Tab>([
@@ -47,12 +49,9 @@ export class DashboardAddress {
       void goBack();
       return;
     }
-    this.#goTo(this.tab, room);
-  }
-
-  /** Opens a room from any tab. The URL changes only once, because a second change would not see the first. */
-  open(room: string): void {
-    this.#goTo('teach', room);
+    const enters = room !== null && this.room === null;
+    if (enters) this.#enter();
+    this.#show(this.tab, room, !enters);
   }
 
   /** Shows the class's current step, closing any room or debrief that covers it. */
@@ -72,12 +71,6 @@ export class DashboardAddress {
 
   leadNoMore(): void {
     this.#show(this.tab, this.room);
-  }
-
-  #goTo(tab: Tab, room: string | null): void {
-    const enters = room !== null && this.room === null;
-    if (enters) this.#enter();
-    this.#show(tab, room, !enters);
   }
 
   #enter(): void {

@@ -14,18 +14,16 @@
   import Page from '../parts/Page.svelte';
   import { startOf } from '../net/debrief-follow.svelte.ts';
   import RoomNote from '../parts/RoomNote.svelte';
-  import { DashboardRequests } from '../dashboard/requests.svelte.ts';
   import LimitWarnings from '../dashboard/LimitWarnings.svelte';
   import DashboardNotices from '../dashboard/DashboardNotices.svelte';
   import DashboardTabs from '../dashboard/DashboardTabs.svelte';
-  import type { Tab } from '../dashboard/tabs.ts';
   import { forgetOwnClass } from '../net/instructor-credentials.ts';
   import NoLink from '../dashboard/NoLink.svelte';
   import ClaimList from '../dashboard/people/ClaimList.svelte';
   import RecordNotices from '../dashboard/students/RecordNotices.svelte';
+  import type { Filter } from '../dashboard/students/student-list.ts';
   import { attendanceOf } from '../words/identities.ts';
   import { rehearsalOf } from '../dashboard/rehearsal/rehearsal.ts';
-  import { BoardView } from '../dashboard/rooms/board-view.svelte.ts';
   import { gameWords } from '../dashboard/sessions/session-words.ts';
   import { DashboardAddress } from '../dashboard/dashboard-address.ts';
   import { provideCast } from '../parts/cast.ts';
@@ -43,13 +41,12 @@
 
   // A different credential creates a new component.
   const model = untrack(() => new ClassModel(new Connection(openDeskSocket(place.code)), place));
-  const requests = new DashboardRequests(model);
   const where = new DashboardAddress(untrack(() => place.code));
-  const look = new BoardView();
   provideClassReplays(model);
   onDestroy(() => model.close());
 
   let seenAt = $state(0);
+  let filter = $state<Filter>('all');
 
   const view = $derived(model.view?.role === 'instructor' ? model.view : null);
   provideCast(() => view?.settings.room ?? {});
@@ -74,16 +71,13 @@
     where.lead(session);
   }
 
-  function openRoom(code: string): void {
-    where.open(code);
-  }
-
   function leadClass(session: string, from?: DebriefPlace): void {
     lead(session, null, from);
   }
 
-  function showTab(tab: Tab): void {
-    where.tab = tab;
+  function review(): void {
+    filter = 'review';
+    where.tab = 'students';
   }
 
   /** When the class goes to another step, the page stops presenting the previous step's game. */
@@ -114,21 +108,11 @@
 
 <svelte:document onfocusin={({ target }) => target instanceof Element && keepFocusNear(target)} />
 
-{#snippet lists()}
-  {#if view !== null}
-    <Later part={() => import('../dashboard/students/StudentCards.svelte')}>
-      {#snippet children(StudentCards)}
-        <StudentCards {model} {view} {requests} />
-      {/snippet}
-    </Later>
-  {/if}
-{/snippet}
-
 {#snippet access()}
   {#if view !== null && rehearsalOf(view) === undefined}
     <Later part={() => import('../dashboard/OwnLink.svelte')}>
       {#snippet children(OwnLink)}
-        <OwnLink {place} {view} {requests} {onplace} />
+        <OwnLink {place} {view} {model} {onplace} />
       {/snippet}
     </Later>
   {/if}
@@ -139,7 +123,7 @@
 {:else}
   <Page title={m.desk_title({ code: formatCode(place.code) })}>
     {#snippet bar()}<CodeAndLine code={place.code} status={model.status} />{/snippet}
-    <DashboardNotices {model} {requests} />
+    <DashboardNotices {model} />
     {#if trouble !== null}
       <RoomNote heading={m.desk_not_here({ code: formatCode(place.code) })} words={refusalWords(trouble)} />
     {:else if view === null}
@@ -149,7 +133,7 @@
       <div class="desk">
         <Later part={() => import('../dashboard/plan/PlanRail.svelte')}>
           {#snippet children(PlanRail)}
-            <PlanRail {model} {view} {seenAt} onnext={() => where.showStep()} onresults={() => showTab('marks')} />
+            <PlanRail {model} {view} {seenAt} onnext={() => where.showStep()} onresults={() => (where.tab = 'marks')} />
           {/snippet}
         </Later>
         <div class="board">
@@ -159,8 +143,8 @@
             </Later>
           {/if}
           <LimitWarnings warnings={view.warnings} />
-          <ClaimList {view} {requests} />
-          <RecordNotices {model} {view} />
+          <ClaimList {model} {view} />
+          <RecordNotices {view} onreview={review} />
           {#if debrief !== null && line !== undefined}
             {#key line}
               <Later part={() => import('./LeadDebrief.svelte')}>
@@ -215,17 +199,9 @@
                   {/snippet}
                 </Later>
               {:else if where.tab === 'students'}
-                <Later part={() => import('../dashboard/people/PeopleBoard.svelte')}>
-                  {#snippet children(PeopleBoard)}
-                    <PeopleBoard {model} {view} {look} onroom={openRoom} />
-                  {/snippet}
+                <Later part={() => import('../dashboard/students/StudentsTab.svelte')}>
+                  {#snippet children(StudentsTab)}<StudentsTab {model} {view} {seenAt} bind:filter />{/snippet}
                 </Later>
-                <Later part={() => import('../dashboard/seats/SeatsBoard.svelte')}>
-                  {#snippet children(SeatsBoard)}
-                    <SeatsBoard {model} {view} {requests} {seenAt} />
-                  {/snippet}
-                </Later>
-                {@render lists()}
                 {@render access()}
               {:else}
                 <Later part={() => import('../dashboard/gradebook/MarksTab.svelte')}>

@@ -1,7 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
 import ClaimList from '../../client/dashboard/people/ClaimList.svelte';
-import { DashboardRequests } from '../../client/dashboard/requests.svelte.ts';
 import { deskView, fakeModel, student } from './support/dashboard.ts';
 
 afterEach(cleanup);
@@ -14,7 +13,7 @@ test('one press lets somebody back in to their place, another turns them down; t
   ];
   const view = deskView({ students, claims });
   const { model, request } = fakeModel(view);
-  render(ClaimList, { view, requests: new DashboardRequests(model) });
+  render(ClaimList, { view, model });
   const [ann, bob] = screen.getAllByRole('listitem');
   if (!ann || !bob) throw new Error('nobody waits');
   expect(ann.textContent).toMatch(/Ann.*Someone is already connected under this name/s);
@@ -29,6 +28,6 @@ test('one press lets somebody back in to their place, another turns them down; t
 
 test('where nobody waits there is nothing', () => {
   const view = deskView();
-  render(ClaimList, { view, requests: new DashboardRequests(fakeModel(view).model) });
+  render(ClaimList, { view, model: fakeModel(view).model });
   expect(screen.queryByRole('heading')).toBeNull();
 });

@@ -1,7 +1,6 @@
 /** The desk, the wall and the phones of a class say the same, and nothing that is not so. */
 import { cleanup, render, screen } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import { peopleOf } from '../../client/dashboard/people/people.ts';
 import NextButton from '../../client/dashboard/plan/NextButton.svelte';
 import WallChoice from '../../client/dashboard/plan/WallChoice.svelte';
 import WallEnd from '../../client/steps/end/WallEnd.svelte';
@@ -24,14 +23,6 @@ test('while a game is shown, the desk says that it is on the wall, and that Next
   render(NextButton, { model, view, onnext: () => undefined, onresults: () => undefined });
   expect(screen.getByText('Your chosen replay')).toBeTruthy();
   expect(screen.getByText('Skips the rest of the debrief.')).toBeTruthy();
-});
-
-test('People counts answers as the grade does', () => {
-  const ask: AskView = {
-    ...{ ask: 1, rooms: [ROOM], on: false, closed: true, shown: true, truths: { [ROOM]: truth } },
-    ...{ asked: [{ student: 's1', room: ROOM, seat: 'P1' }], guesses: [answerOf('s1', guess, truth)] },
-  };
-  expect(peopleOf(deskView({ asks: [ask] }), [])[0]?.answers).toEqual({ right: 1, asked: 2 });
 });
 
 test('after a game without a lesson, the wall has the rule of the highest number', () => {

@@ -89,14 +89,12 @@ test.each([
   expect(screen.queryAllByRole('form', { name: 'Recover class' })).toHaveLength(times);
 });
 
-test('a room is opened in full from wherever one is, in one step that goes back', async () => {
+test('a room is opened in full in one step that goes back', async () => {
   const where = new DashboardAddress(PLACE.code);
-  where.tab = 'students';
-  await waitFor(() => expect(where.tab).toBe('students'));
-  where.open('R00M01');
+  where.room = 'R00M01';
   await waitFor(() => expect([where.tab, where.room]).toEqual(['teach', 'R00M01']));
   where.room = null;
-  await waitFor(() => expect([where.tab, where.room]).toEqual(['students', null]));
+  await waitFor(() => expect([where.tab, where.room]).toEqual(['teach', null]));
 });
 
 test.each([

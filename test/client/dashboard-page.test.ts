@@ -2,7 +2,6 @@ import { cleanup, fireEvent, render, screen, within, waitFor } from '@testing-li
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseHost, chosenHost, hostsFor, joinLink } from '../../client/net/invite-address.ts';
 import ArrivalCard from '../../client/steps/arrive/ArrivalCard.svelte';
-import { DashboardRequests } from '../../client/dashboard/requests.svelte.ts';
 
 import DashboardTabs from '../../client/dashboard/DashboardTabs.svelte';
 import CodePlate from '../../client/room/CodePlate.svelte';
@@ -85,15 +84,13 @@ test('arrows go from tab to tab, and round', async () => {
   }
 });
 
-test('the roster is handed in without what was remarked on, and says who is missing', async () => {
+test('the roster is handed in without what was remarked on', async () => {
   const view = deskView({
     roster: listed('Ann', 'Zoe'),
     rosterOnly: true,
-    students: [student('s1', 'A', null, { key: 'name:ANN' })],
   });
   const { model, request } = fakeModel(view);
-  render(RosterCard, { view, requests: new DashboardRequests(model) });
-  expect(screen.getByText('Not here yet: Zoe')).toBeTruthy();
+  render(RosterCard, { view, model });
   await fireEvent.input(screen.getByLabelText(/^Paste names, one per line/), { target: { value: 'Ann\n\nBob' } });
   expect(screen.getByText('Line 2 is empty')).toBeTruthy();
   await fireEvent.click(screen.getByRole('checkbox'));
@@ -104,7 +101,7 @@ test('the roster is handed in without what was remarked on, and says who is miss
 test('an upload names who will be added and changed, and who will be removed if it replaces the roster', async () => {
   const view = deskView({ roster: listed('Ann', 'Zoe') });
   const { model, request } = fakeModel(view);
-  render(RosterCard, { view, requests: new DashboardRequests(model) });
+  render(RosterCard, { view, model });
   await fireEvent.input(screen.getByLabelText(/^Paste names/), { target: { value: 'Name,ID\nAnn,1001\nBob,1002' } });
   const changes = () => screen.getAllByRole('list', { name: /will/ }).map((list) => list.textContent);
   expect(changes()).toEqual(['Ann → Ann · 1001', 'Bob · 1002']);
@@ -116,7 +113,7 @@ test('an upload names who will be added and changed, and who will be removed if 
 
 test('a file’s columns are shown as they are taken, and may be taken for something else', async () => {
   const { model, request } = fakeModel(deskView());
-  render(RosterCard, { view: deskView(), requests: new DashboardRequests(model) });
+  render(RosterCard, { view: deskView(), model });
   // In GBK.
   const bytes = [0xd0, 0xd5, 0xc3, 0xfb, 44, 65, 10, 0xc0, 0xee, 0xc4, 0xc8, 44, 49, 50, 51, 52];
   const input = screen.getByLabelText<HTMLInputElement>(/^Choose a file/);
@@ -131,7 +128,7 @@ test('a file’s columns are shown as they are taken, and may be taken for somet
 });
 
 test('an unsupported file is named, and rounded ids get a warning with the cause', async () => {
-  render(RosterCard, { view: deskView(), requests: new DashboardRequests(fakeModel(deskView()).model) });
+  render(RosterCard, { view: deskView(), model: fakeModel(deskView()).model });
   const input = screen.getByLabelText<HTMLInputElement>(/^Choose a file/);
   Object.defineProperty(input, 'files', { value: [new File(['%PDF-1.7'], 'list.csv')] });
   await fireEvent.change(input);
@@ -143,7 +140,7 @@ test('an unsupported file is named, and rounded ids get a warning with the cause
 test('no empty roster is handed in by mistake; it is taken away when asked twice', async () => {
   const view = deskView({ roster: listed('Ann') });
   const { model, request } = fakeModel(view);
-  render(RosterCard, { view, requests: new DashboardRequests(model) });
+  render(RosterCard, { view, model });
   await press('Upload roster');
   await press('Remove roster');
   expect(request).not.toHaveBeenCalled();
@@ -156,10 +153,10 @@ test('the way back in stays unfolded until this link has been downloaded', async
   // A real click would take the page, which later test files share, to the blob's address.
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
   const view = deskView({ recoverable: false });
-  const requests = new DashboardRequests(fakeModel(view).model);
+  const { model } = fakeModel(view);
   const isUnfolded = (place: typeof PLACE) => {
     cleanup();
-    return render(OwnLink, { place, view, requests, onplace: vi.fn() }).container.querySelector('details')?.open;
+    return render(OwnLink, { place, view, model, onplace: vi.fn() }).container.querySelector('details')?.open;
   };
   expect(isUnfolded(PLACE)).toBe(true);
   await press('Download link');
@@ -171,7 +168,7 @@ test('the way back in stays unfolded until this link has been downloaded', async
 test('a passphrase is sent only once it is long enough', async () => {
   const view = deskView({ recoverable: false });
   const { model, request } = fakeModel(view);
-  render(OwnLink, { place: PLACE, view, requests: new DashboardRequests(model), onplace: vi.fn() });
+  render(OwnLink, { place: PLACE, view, model, onplace: vi.fn() });
   const field = screen.getByLabelText(/^New passphrase/);
   await fireEvent.input(field, { target: { value: '1234567' } });
   await press('Set passphrase');
@@ -188,7 +185,7 @@ test('the link is replaced when asked twice, and the class goes on with the new 
   const view = deskView();
   const { model, request } = fakeModel(view);
   const onplace = vi.fn();
-  render(OwnLink, { place: PLACE, view, requests: new DashboardRequests(model), onplace });
+  render(OwnLink, { place: PLACE, view, model, onplace });
   await press('Replace link');
   expect(request).not.toHaveBeenCalled();
   await press(/^Replace it\?/);
@@ -206,7 +203,7 @@ test('a link that was not replaced stays, and the same new one is asked for agai
   const { model, request } = fakeModel(view);
   request.mockResolvedValueOnce(refused('too-fast', { seconds: 1 }));
   const onplace = vi.fn();
-  render(OwnLink, { place: PLACE, view, requests: new DashboardRequests(model), onplace });
+  render(OwnLink, { place: PLACE, view, model, onplace });
   await press('Replace link');
   await press(/^Replace it\?/);
   await Promise.resolve();

@@ -1,119 +1,101 @@
-import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import { DashboardRequests } from '../../client/dashboard/requests.svelte.ts';
-import { actFor, type Target } from '../../client/dashboard/seats/seat-commands.ts';
-import { StudentDrag, targetKey } from '../../client/dashboard/seats/drag.svelte.ts';
-import { placesFor, presenceWords } from '../../client/dashboard/seats/seat-options.ts';
-import SeatsBoard from '../../client/dashboard/seats/SeatsBoard.svelte';
-import { refused } from '../../shared/wire/refusal.ts';
+/** The Students tab: one list that is also the seating plan, and one dialog for each student. */
+import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
+import { afterEach, expect, test } from 'vitest';
+import { movesFor, presenceWords } from '../../client/dashboard/seats/seat-options.ts';
+import StudentsTab from '../../client/dashboard/students/StudentsTab.svelte';
+import type { RecordView } from '../../shared/class/records.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
+import { refused } from '../../shared/wire/refusal.ts';
 import { deskView, fakeModel, OTHER, ROOM, student, STUDENTS } from './support/dashboard.ts';
-import { listed } from '../support/listed.ts';
 
-const seat = (room: string, one: 'P1' | 'A1' | 'A2'): Target => ({ to: 'seat', room, seat: one });
+afterEach(cleanup);
 
-test.each<[string, string, Target, unknown]>([
-  ['onto a free seat', 's5', seat(ROOM, 'A1'), { room: ROOM, seat: 'A1', role: 'player' }],
-  ['onto another’s seat, beside them', 's5', seat(ROOM, 'A2'), { room: ROOM, seat: 'A2', role: 'partner' }],
-  ['to watch', 's1', { to: 'watch', room: OTHER }, { room: OTHER, seat: null, role: 'watcher' }],
-  ['to the red army', 's4', { to: 'red', room: ROOM }, { room: ROOM, seat: null, role: 'red' }],
-  ['back to the waiting room', 's1', { to: 'wait' }, null],
-])('a student goes %s', (_, one, target, place) => {
-  expect(actFor(deskView(), one, target)).toEqual({ type: 'move', student: one, place });
+const record = (id: string, name: string | null, rest: Partial<RecordView> = {}): RecordView => ({
+  ...{ record: id, name, id: null, email: null, username: null, aliases: [], merged: [] },
+  ...rest,
 });
 
-test.each<[string, string, Target]>([
-  ['the own seat', 's1', seat(ROOM, 'P1')],
-  ['the own seat of a second one', 's2', seat(ROOM, 'P1')],
-  ['the room that is watched', 's4', { to: 'watch', room: ROOM }],
-  ['the waiting room while waiting', 's5', { to: 'wait' }],
-  ['oneself', 's1', { to: 'swap', student: 's1' }],
-  ['whoever has left meanwhile', 's1', { to: 'swap', student: 's9' }],
-  ['anywhere, of whoever has left meanwhile', 's9', { to: 'wait' }],
-])('nothing is asked for where nothing would change: %s', (_, one, target) => {
-  expect(actFor(deskView(), one, target)).toBeNull();
-});
+async function board(view: DeskView = deskView(), more: readonly RecordView[] = []) {
+  const fake = fakeModel(view);
+  const own = view.students.filter((one) => !more.some((other) => other.record === one.record));
+  const records = [...own.map((one) => record(one.record, one.name)), ...more];
+  fake.request.mockResolvedValue({ ok: true, records, links: [] });
+  const page = render(StudentsTab, { model: fake.model, view, seenAt: performance.now(), filter: 'all' });
+  await screen.findByRole('option', { name: `Everyone (${records.length})` });
+  return { ...fake, page };
+}
+const button = (name: RegExp | string) => screen.getByRole('button', { name });
+const press = (name: RegExp | string) => fireEvent.click(button(name));
+const closed = () => waitFor(() => expect(screen.queryByRole('dialog')).toBeNull());
 
-test('a student swaps with another, even with one that waits', () => {
-  const swap = { type: 'swap', students: ['s5', 's1'] };
-  expect(actFor(deskView(), 's5', { to: 'swap', student: 's1' })).toEqual(swap);
-});
+async function choose(label: string, option: string): Promise<void> {
+  const select = screen.getByLabelText<HTMLSelectElement>(label);
+  const value = [...select.options].find(({ textContent }) => textContent === option)?.value ?? expect.fail(option);
+  await fireEvent.change(select, { target: { value } });
+}
 
-test('the places of a student are all but its own, with whom it would sit there', () => {
-  const [first, second] = placesFor(deskView(), STUDENTS[4] ?? student('', ''));
-  expect(first?.options.map(({ label }) => label)).toEqual([
-    'officer 1, with Ann',
-    'officer 2',
-    'officer 3',
-    'general 1',
-    'general 2, with Cem',
-    'general 3',
-    'watch',
-    'red army',
+const groups = () =>
+  screen
+    .queryAllByRole('region')
+    .map((group) => [...group.querySelectorAll('h3, bdi')].map(({ textContent }) => textContent.replace(/\s/g, ' ')));
+
+function movesOf(name: string, students = STUDENTS): readonly string[] {
+  const one = students.find((other) => other.name === name) ?? expect.fail(name);
+  return movesFor(deskView({ students }), one)[0]?.options.map(({ label }) => label) ?? [];
+}
+
+test('a student can move to every place but their own, and a room has one red army', () => {
+  const all = movesOf('Eve');
+  expect(all).toEqual([
+    ...['officer 1, with Ann', 'officer 2', 'officer 3'],
+    ...['general 1', 'general 2, with Cem', 'general 3', 'watch', 'red army'],
   ]);
-  expect(second?.options).toHaveLength(8);
-  const [own] = placesFor(deskView(), STUDENTS[0] ?? student('', ''));
-  expect(own?.options.map(({ label }) => label)).not.toContain('officer 1');
-});
-
-test('a room has one red army: whoever commands it is not offered twice', () => {
+  expect([movesOf('Ann'), movesOf('Bob')]).toEqual([all.slice(1), all.slice(1)]);
+  expect(movesOf('Dua')).toEqual(all.filter((label) => label !== 'watch'));
   const red = student('s6', 'Fay', { room: ROOM, seat: null, role: 'red' });
-  const [room] = placesFor(deskView({ students: [...STUDENTS, red] }), STUDENTS[4] ?? student('', ''));
-  expect(room?.options.map(({ label }) => label)).not.toContain('red army');
+  expect(movesOf('Eve', [...STUDENTS, red])).toEqual(all.slice(0, -1));
 });
 
-test('for how long somebody is away goes on after it was said', () => {
+test('the time away keeps counting after it was reported', () => {
   const away = student('s1', 'Ann', null, { is: 'away', awayFor: 50 });
   expect([0, 10, 70].map((since) => presenceWords(away, since))).toEqual(['away', 'away for 1 min', 'away for 2 min']);
   expect(presenceWords({ ...away, is: 'gone', awayFor: 600 }, 0)).toBe('gone for 10 min');
   expect(presenceWords({ ...away, is: 'here' }, 600)).toBe('');
 });
 
-function board(view: DeskView = deskView()) {
-  const fake = fakeModel(view);
-  const requests = new DashboardRequests(fake.model);
-  const page = render(SeatsBoard, { model: fake.model, view, requests, seenAt: performance.now() });
-  return { ...fake, requests, page };
-}
-const button = (name: RegExp | string) => screen.getByRole('button', { name });
-const press = (name: RegExp | string) => fireEvent.click(button(name));
-
-async function menuOf(name: RegExp): Promise<HTMLElement> {
-  await press(name);
-  return screen.getByRole('dialog');
-}
-
-beforeEach(() => {
-  localStorage.clear();
+test('everyone is listed once, by room and seat, and namesakes show their identifiers', async () => {
+  await board(deskView(), [record('rs1', 'Ann', { id: '17' }), record('r8', 'Ann', { id: '42' }), record('r9', 'Zoe')]);
+  expect(groups()).toEqual([
+    ['Waiting room (1)', 'Eve'],
+    ['Room 1', 'Ann · 17', 'Bob', 'Cem', 'Dua'],
+    ['Room 2'],
+    ['Absent (2)', 'Ann · 42', 'Zoe'],
+  ]);
+  expect(screen.getByText('Free: officer 2, officer 3, general 1, general 3')).toBeTruthy();
+  await fireEvent.input(screen.getByRole('searchbox'), { target: { value: '42' } });
+  expect(groups()).toEqual([['Absent (1)', 'Ann · 42']]);
+  await fireEvent.input(screen.getByRole('searchbox'), { target: { value: 'nobody' } });
+  expect(screen.getByText('No students found.')).toBeTruthy();
 });
-afterEach(cleanup);
 
-test('seating, rounds and the lock are one command each', async () => {
-  const { taught } = board();
+test('seating and locking take one press, and only waiting students can be seated', async () => {
+  const { taught, page } = await board();
   await press('Seat waiting students (1)');
-  await press('Next round');
-  await fireEvent.click(screen.getByRole('checkbox', { name: 'Rotate generals and officers' }));
-  await press('Next round');
   await press('Lock class');
   expect(taught).toEqual([
     { type: 'seat', all: false },
-    { type: 'next-round', rotate: false },
-    { type: 'next-round', rotate: true },
     { type: 'lock', on: true },
   ]);
+  await page.rerender({ view: deskView({ students: STUDENTS.slice(0, 4) }) });
+  expect(screen.queryByRole('button', { name: /^Seat waiting/ })).toBeNull();
 });
 
-test('nobody is seated where nobody waits', async () => {
-  const { taught } = board(deskView({ students: STUDENTS.slice(0, 4) }));
-  await press('Seat waiting students (0)');
-  expect(taught).toEqual([]);
-});
-
-test('everyone is seated anew, a room closed, only when asked twice in a row', async () => {
-  const { taught } = board();
+test('reseating and closing a room need two presses in a row, which a double click is not', async () => {
+  const { taught } = await board();
   await press('Reseat everyone');
   await fireEvent.blur(button('Close all rooms and reseat?'));
   await press('Reseat everyone');
+  await fireEvent.click(button('Close all rooms and reseat?'), { detail: 2 });
   expect(taught).toEqual([]);
   await press('Close all rooms and reseat?');
   await press('Close Room 2');
@@ -124,138 +106,78 @@ test('everyone is seated anew, a room closed, only when asked twice in a row', a
   ]);
 });
 
-test('a double click is not two answers', async () => {
-  const { taught } = board();
-  await press('Reseat everyone');
-  await fireEvent.click(button(/^Close all rooms and reseat\?/), { detail: 2 });
-  expect(taught).toEqual([]);
-});
-
-test('a change of settings is built upon before it is back, and not once it is refused', async () => {
-  const { taught, refusals } = board();
-  const choose = (name: RegExp) => fireEvent.click(screen.getByRole('radio', { name }));
-  await choose(/^5 armies, 10 seats/);
-  await choose(/^Pairs/);
+test('a change of settings builds on one that is under way, but not on one that was refused', async () => {
+  const { taught, refusals } = await board();
+  await choose('Room size', '5 armies, 10 seats');
+  await choose('If the class doesn’t divide evenly', 'Extra students share seats');
   refusals.push(refused('game-on'));
-  await choose(/^2 armies/);
-  await choose(/^Spectators/);
-  const settled = taught.map((one) =>
-    one.type === 'settle' ? [one.settings.room.armies, one.settings.leftovers] : one,
-  );
-  expect(settled).toEqual([
+  await choose('Room size', '2 armies, 4 seats');
+  await choose('If the class doesn’t divide evenly', 'Extra students watch');
+  expect(taught.map((one) => one.type === 'settle' && [one.settings.room.armies, one.settings.leftovers])).toEqual([
     [5, 'bots'],
     [5, 'pairs'],
     [2, 'pairs'],
-    // What the class shows.
     [3, 'watch'],
   ]);
 });
 
-test('the menu of a student moves it, and then is closed', async () => {
-  const { taught } = board();
-  const menu = await menuOf(/^Eve/);
-  await fireEvent.change(within(menu).getByLabelText('Move to'), {
-    target: { value: targetKey(seat(ROOM, 'A2')) },
-  });
+test.each([
+  ['general 1', 'A1', 'player'],
+  ['general 2, with Cem', 'A2', 'partner'],
+  ['watch', null, 'watcher'],
+  ['red army', null, 'red'],
+])('the dialog moves a student once a place is chosen, and closes: %s', async (option, seat, role) => {
+  const { taught } = await board();
+  await press(/^Eve/);
   await press('Move');
-  expect(taught).toEqual([{ type: 'move', student: 's5', place: { room: ROOM, seat: 'A2', role: 'partner' } }]);
-  expect(screen.queryByRole('dialog')).toBeNull();
+  await choose('Move to', option);
+  await press('Move');
+  expect(taught).toEqual([{ type: 'move', student: 's5', place: { room: ROOM, seat, role } }]);
+  await closed();
 });
 
-test('the menu swaps, and takes back to the waiting room', async () => {
-  const { taught } = board();
-  const menu = await menuOf(/^Ann/);
-  await fireEvent.change(within(menu).getByLabelText('Swap seats with'), {
-    target: { value: targetKey({ to: 'swap', student: 's3' }) },
-  });
+test('the dialog swaps, unseats and dismisses', async () => {
+  const { taught } = await board();
+  await press(/^Ann/);
+  await choose('Swap seats with', 'Eve');
   await press('Swap');
-  await menuOf(/^Ann/);
+  await closed();
+  await press(/^Ann/);
   await press('Send to waiting room');
-  expect(taught).toEqual([
-    { type: 'swap', students: ['s1', 's3'] },
-    { type: 'move', student: 's1', place: null },
-  ]);
-});
-
-test('nothing is asked before a place is chosen', async () => {
-  const { taught } = board();
-  await menuOf(/^Eve/);
-  await press('Move');
-  expect(taught).toEqual([]);
-  expect(screen.getByRole('dialog')).toBeTruthy();
-});
-
-test('the menu nudges, renames, removes after a second press, and opens the record', async () => {
-  const { taught, request } = board();
-  await menuOf(/^Ann/);
-  await press('Remind');
-  const menu = await menuOf(/^Ann/);
-  await fireEvent.input(within(menu).getByLabelText('Name'), { target: { value: 'Anna' } });
-  await press('Rename');
-  await menuOf(/^Ann/);
+  await closed();
+  await press(/^Ann/);
   await press('Remove from meeting');
-  expect(taught).toEqual([]);
   await press(/^Remove Ann\?/);
-  expect(request.mock.calls).toEqual([
-    ['nudge', { student: 's1' }],
-    ['nameStudent', { student: 's1', name: 'Anna' }],
+  expect(taught).toEqual([
+    { type: 'swap', students: ['s1', 's5'] },
+    { type: 'move', student: 's1', place: null },
+    { type: 'dismiss', student: 's1' },
   ]);
-  expect(taught).toEqual([{ type: 'dismiss', student: 's1' }]);
-  request.mockResolvedValue({ ok: true, records: [] });
-  await menuOf(/^Ann/);
-  await press('Student record');
-  expect(screen.getByRole('dialog', { name: 'Student record' })).toBeTruthy();
 });
 
-test('why a request was not done is said', async () => {
-  const { request, requests } = board();
-  request.mockResolvedValueOnce(refused('name-taken'));
-  expect(await requests.ask('nameStudent', { student: 's1', name: 'Bob' })).toBe(false);
-  expect(requests.refusal?.code).toBe('name-taken');
+test('the dialog reminds and renames, and stays open to explain a refusal', async () => {
+  const { request, refusals } = await board();
+  await press(/^Ann/);
+  const dialog = within(screen.getByRole('dialog', { name: 'Ann' }));
+  await press('Remind');
+  await dialog.findByText('Reminder sent to Ann');
+  await fireEvent.input(dialog.getByLabelText('Name'), { target: { value: 'Anna' } });
+  await press('Rename');
+  await dialog.findByText('Name changed.');
+  expect(request).toHaveBeenCalledWith('nudge', { student: 's1' });
+  expect(request).toHaveBeenCalledWith('nameStudent', { student: 's1', name: 'Anna' });
+  refusals.push(refused('class-locked'));
+  await press('Send to waiting room');
+  await dialog.findByText(/^This class is locked/);
 });
 
-test('whoever is not on the roster is marked, where there is one', () => {
-  const students = [student('s1', 'Ann', null, { listed: false })];
-  const { page } = board(deskView({ students }));
-  expect(screen.queryByText('not on the roster')).toBeNull();
-  page.unmount();
-  board(deskView({ students, roster: listed('Bob') }));
-  expect(screen.getByText('not on the roster')).toBeTruthy();
-});
-
-test('whoever is moved keeps the focus of the keyboard', async () => {
-  const { page, model } = board();
+test('the focus follows a student who is moved', async () => {
+  const { page } = await board();
   button(/^Eve/).focus();
-  const students = STUDENTS.map((one) =>
-    one.student === 's5' ? { ...one, place: { room: OTHER, seat: 'A1', role: 'player' } as const } : one,
-  );
-  await page.rerender({ model, view: deskView({ students }) });
-  expect(document.activeElement).toBe(button(/^Eve/));
-});
-
-/** The pointer at a place of the page, with this below it. */
-function point(kind: 'mouse' | 'touch', clientX: number): PointerEvent {
-  return { clientX, clientY: 0, button: 0, pointerType: kind } as PointerEvent;
-}
-
-test('a student is dragged onto what lies below the pointer; a press, a finger, or letting go drags nobody', () => {
-  const dropped: unknown[] = [];
-  const hand = new StudentDrag((...drop) => dropped.push(drop));
-  const below = document.createElement('div');
-  below.dataset['target'] = targetKey(seat(ROOM, 'A1'));
-  document.body.append(below);
-  document.elementFromPoint = () => below;
-  const drag = (kind: 'mouse' | 'touch', far: number, end: () => void): void => {
-    hand.take('s5', point(kind, 0));
-    hand.move(point(kind, far));
-    end();
-    hand.drop();
-  };
-  drag('mouse', 3, () => undefined);
-  drag('touch', 90, () => undefined);
-  drag('mouse', 90, hand.letGo);
-  expect(dropped).toEqual([]);
-  drag('mouse', 90, () => undefined);
-  expect(dropped).toEqual([['s5', seat(ROOM, 'A1')]]);
-  below.remove();
+  await press(/^Eve/);
+  button('Move').focus();
+  const place = { room: OTHER, seat: 'A1', role: 'player' } as const;
+  await page.rerender({ view: deskView({ students: STUDENTS.with(4, student('s5', 'Eve', place)) }) });
+  await press('Close');
+  await waitFor(() => expect(document.activeElement).toBe(button(/^Eve general 1/)));
 });

@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import RoomsBoard from '../../client/dashboard/rooms/RoomsBoard.svelte';
-import PeopleBoard from '../../client/dashboard/people/PeopleBoard.svelte';
+import StudentsTab from '../../client/dashboard/students/StudentsTab.svelte';
 import { BoardView } from '../../client/dashboard/rooms/board-view.svelte.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { NO_STAGE } from '../../shared/paxos/play/script.ts';
@@ -110,7 +110,7 @@ test('a lesson that lets an officer rest asks nothing of it', async () => {
   );
 });
 
-test('everybody is on one page, in the order that is chosen', async () => {
+test('the list of students says what each is doing, and can show only those who need help', async () => {
   rooms = [await deskRoom('ROOM01', { events: LETTER, people: { P1: {}, A2: {} } })];
   const students = [
     student('Bo', 'ROOM01', 'P1'),
@@ -118,16 +118,15 @@ test('everybody is on one page, in the order that is chosen', async () => {
     student('Cy', '', 'P1', { place: null }),
   ];
   const { model, view } = fakeClass(rooms, { students });
-  render(PeopleBoard, { model, view, look: new BoardView() });
+  Object.assign(model, { status: { state: 'offline' } });
+  render(StudentsTab, { model, view, seenAt: 0, filter: 'all' });
   await vi.advanceTimersByTimeAsync(62_000);
-  const names = () => screen.getAllByRole('listitem').map((one) => one.querySelector('.name')?.textContent);
-  expect(names()).toEqual(['Zoe', 'Bo', 'Cy']);
-  await fireEvent.click(button('name'));
-  expect(names()).toEqual(['Bo', 'Cy', 'Zoe']);
-  await fireEvent.click(button('room'));
-  expect(names()).toEqual(['Bo', 'Zoe', 'Cy']);
-  expect(screen.getByText(/letter unanswered, 1:0/)).toBeTruthy();
-  expect(button('Remind Zoe, general 2, room 1')).toBeTruthy();
+  const names = () => screen.getAllByRole('listitem').map((one) => one.querySelector('bdi')?.textContent);
+  expect(names()).toEqual(['Cy', 'Bo', 'Zoe']);
+  expect(button(/^Bo officer 1 · writing a letter$/)).toBeTruthy();
+  expect(button(/^Zoe general 2 · letter unanswered · 1:0\d Needs help$/)).toBeTruthy();
+  await fireEvent.change(screen.getByRole('combobox', { name: 'Show' }), { target: { value: 'help' } });
+  expect(names()).toEqual(['Zoe']);
 });
 
 test('the time away starts again after a student has been back', async () => {

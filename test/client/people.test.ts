@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { inOrder, needingHelp, peopleOf, type Person, type SeenRoom } from '../../client/dashboard/people/people.ts';
+import { needingHelp, peopleOf, type Person, type SeenRoom } from '../../client/dashboard/people/people.ts';
 import { follow, newTrace, summaryOf } from '../../client/dashboard/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../shared/diagram/watched-game.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
@@ -60,7 +60,7 @@ function roomWith(events: readonly GameEvent[], { now = LATE, stage, phase, seat
 }
 
 const people = (events: readonly GameEvent[], game?: Game) =>
-  peopleOf({ students: STUDENTS, asks: [], claims: [] }, [roomWith(events, game)]);
+  peopleOf({ students: STUDENTS, claims: [] }, [roomWith(events, game)]);
 const at = (seat: Seat, all: readonly Person[]) => all.find((one) => one.seat === seat);
 const troubles = (all: readonly Person[]) =>
   needingHelp(all).map(({ seat, trouble }) => [
@@ -110,15 +110,14 @@ describe('a student needs help', () => {
     const room = roomWith(events, game);
     const [student] = STUDENTS;
     const claims = [{ claim: 1, student: student?.student ?? '', since: 5 }];
-    expect(peopleOf({ students: STUDENTS, asks: [], claims }, [room])[0]?.trouble).toBeNull();
+    expect(peopleOf({ students: STUDENTS, claims }, [room])[0]?.trouble).toBeNull();
   });
 
   test('whom a rule stops again and again, in this game', () => {
     const on = (session: string) => ({ session, rule: 'O4', since: 5000 }) as const;
     const room = roomWith(PROMISED, { stage: RESTING, now: 20_000 });
     const trouble = (session: string) =>
-      peopleOf({ students: STUDENTS.map((one) => ({ ...one, stuck: on(session) })), asks: [], claims: [] }, [room])[0]
-        ?.trouble;
+      peopleOf({ students: STUDENTS.map((one) => ({ ...one, stuck: on(session) })), claims: [] }, [room])[0]?.trouble;
     expect(trouble(room.summary?.session ?? '')).toMatchObject({ kind: 'errs', rule: 'O4', ms: 15_000 });
     expect(trouble('another game')).toBeNull();
   });
@@ -145,13 +144,9 @@ describe('a student needs help', () => {
     );
   });
 
-  test('longest first; then the others by name', () => {
+  test('longest first', () => {
     const events = [sent(0, 'a', 'P1', 'A2', 1), arrives(1000, 'a'), sent(0, 'b', 'P1', 'A1', 1), arrives(3000, 'b')];
-    const order = (by: 'help' | 'name' | 'room') =>
-      inOrder(people(events, { stage: RESTING }), by).map((one) => one.seat);
-    expect(order('help')).toEqual(['A2', 'A1', 'A3', 'P1', 'P2', 'P3']);
-    expect(order('name')).toEqual(['A1', 'A2', 'A3', 'P1', 'P2', 'P3']);
-    expect(order('room')).toEqual(['P1', 'A1', 'P2', 'A2', 'P3', 'A3']);
+    expect(needingHelp(people(events, { stage: RESTING })).map((one) => one.seat)).toEqual(['A2', 'A1']);
   });
 });
 
@@ -190,9 +185,7 @@ test('a student without a seat waits for one, and a bot may play for another', (
   const gone = { ...first, place: null, is: 'gone' } as const;
   const students = [{ ...first, place: null }, second, gone];
   const room = roomWith([], { seats: { P2: { bot: true } } });
-  expect(
-    peopleOf({ students, asks: [], claims: [] }, [room]).map(({ doing, room: at }) => [doing, at?.number]),
-  ).toEqual([
+  expect(peopleOf({ students, claims: [] }, [room]).map(({ doing, room: at }) => [doing, at?.number])).toEqual([
     ['unseated', undefined],
     ['bot', 4],
     ['gone', undefined],
@@ -205,27 +198,4 @@ test('rules count for the seat that broke them', () => {
     letter: { id: 'x', from: 'P1', to: 'A1', kind: 'accept', n: 1, value: '06:00' },
   };
   expect(people([accept]).map(({ broken }) => broken)).toEqual([['O1'], [], [], [], [], []]);
-});
-
-test('each answer counts; a question that is on, or was taken back unanswered, does not count', () => {
-  const truth = { chosen: ['06:00'], open: false, known: ['P1'] } as const;
-  const guess = { chosen: true, value: '06:00', open: false, known: ['P1'] } as const;
-  const ask = (rest: Partial<AskView>): AskView => ({
-    ...{ ask: 1, rooms: ['ROOM01'], on: false, closed: false, shown: false, truths: { ROOM01: truth } },
-    asked: (['P1', 'P2', 'P3'] as const).map((seat) => ({ student: seat, room: 'ROOM01', seat })),
-    guesses: [answerOf('P1', guess, truth), answerOf('P2', { ...guess, open: true }, truth, 'P2')],
-    ...rest,
-  });
-  const all = peopleOf(
-    { students: STUDENTS, asks: [ask({}), ask({ ask: 2, guesses: [] }), ask({ ask: 3, on: true })], claims: [] },
-    [],
-  );
-  expect(all.slice(0, 4).map(({ answers }) => [answers.right, answers.asked])).toEqual([
-    ...[
-      [4, 4],
-      [0, 4],
-      [0, 2],
-    ],
-    [0, 0],
-  ]);
 });

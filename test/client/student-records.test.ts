@@ -5,7 +5,7 @@ import PersonalLinks from '../../client/dashboard/students/PersonalLinks.svelte'
 import RecordNotices from '../../client/dashboard/students/RecordNotices.svelte';
 import { likelyMatches } from '../../client/dashboard/students/search.ts';
 import StudentDialog from '../../client/dashboard/students/StudentDialog.svelte';
-import StudentList from '../../client/dashboard/students/StudentList.svelte';
+import StudentsTab from '../../client/dashboard/students/StudentsTab.svelte';
 import type { RecordView } from '../../shared/class/records.ts';
 import { refused } from '../../shared/wire/refusal.ts';
 import { listed } from '../support/listed.ts';
@@ -28,7 +28,7 @@ const ZOE = record('rs4', 'Zoe', { unlisted: 's4', asksDeletion: true });
 const ALL = [ANN, ROBERT, ROB, ZOE];
 
 function desk() {
-  const view = deskView({ roster: listed('=Ann Ray', 'Robert Lee'), lan: ['10.0.0.1'] });
+  const view = deskView({ students: [], rooms: [], roster: listed('=Ann Ray', 'Robert Lee'), lan: ['10.0.0.1'] });
   const fake = fakeModel(view);
   const links = [ANN, ROBERT].map((one) => ({ record: one.record, link: `secret-${one.record}` }));
   fake.request.mockResolvedValue({ ok: true, records: ALL, links });
@@ -61,7 +61,8 @@ test.each([
 test('a record is merged into the roster entry, the dialog follows it there, and the merge can be undone', async () => {
   const request = await dialogOf(ROB);
   expect(screen.getByRole('group', { name: 'Likely matches' }).textContent).toBe('Robert Lee · 2');
-  await fireEvent.change(screen.getByRole('combobox'), { target: { value: 'r2' } });
+  const { value } = screen.getByRole<HTMLOptionElement>('option', { name: 'Robert Lee · 2' });
+  await fireEvent.change(screen.getByRole('combobox'), { target: { value } });
   const records = [ANN, { ...ROBERT, merged: [{ record: 'rs3', name: 'Rob' }] }];
   request.mockResolvedValueOnce({ ok: true, records });
   await press('Merge');
@@ -93,14 +94,13 @@ test('deleting needs a second press', async () => {
   await screen.findByText('The student and their data have been deleted.');
 });
 
-test('the list starts with deletion requests, which can be declined', async () => {
+test('the students to review are those off the roster or asking for deletion, which can be declined', async () => {
   const { model, view, request } = desk();
-  render(StudentList, { model, view });
-  const lists = await screen.findAllByRole('list');
-  expect(lists.map((list) => [...list.querySelectorAll('bdi')].map((one) => one.textContent))).toEqual([
-    ['Zoe'],
-    ['Rob'],
-    ['=Ann Ray · 1', 'Robert Lee · 2'],
+  render(StudentsTab, { model, view, seenAt: 0, filter: 'review' });
+  const rows = await screen.findAllByRole('listitem');
+  expect(rows.map((row) => row.textContent.trim())).toEqual([
+    'Rob not on the roster',
+    'Zoe not on the roster · asked for deletion',
   ]);
   await press(/^Zoe/);
   await press('Decline request');
@@ -108,16 +108,17 @@ test('the list starts with deletion requests, which can be declined', async () =
 });
 
 test('students off the roster can be ignored until there are more, but a deletion request cannot', async () => {
-  const { model, request } = desk();
+  const onreview = vi.fn();
   const counts = (requests: number, unlisted: number) => deskView({ records: { changes: 0, requests, unlisted } });
-  const { rerender } = render(RecordNotices, { model, view: counts(0, 2) });
+  const { rerender } = render(RecordNotices, { view: counts(0, 2), onreview });
   const notice = screen.getByRole('status');
   await press('Ignore');
   expect(notice.textContent.trim()).toBe('');
   await rerender({ view: counts(1, 3) });
   expect(notice.textContent).toMatch(/1 student has asked you to delete.*3 students aren’t on the roster/s);
   expect(within(notice).queryByRole('button', { name: 'Ignore' })).toBeNull();
-  expect(request).not.toHaveBeenCalled();
+  await press('Review');
+  expect(onreview).toHaveBeenCalledOnce();
 });
 
 test('exported links have an address that students can reach, and names are never formulas', async () => {

@@ -1,10 +1,11 @@
 /** Input as people really type it: input methods, full-width characters, pasted links and other keyboard layouts. */
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { createRawSnippet } from 'svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
 import PlanEditor from '../../client/dashboard/plan/PlanEditor.svelte';
-import RecoverForm from '../../client/dashboard/RecoverForm.svelte';
+import DashboardNote from '../../client/dashboard/DashboardNote.svelte';
 import JoinForm from '../../client/home/JoinForm.svelte';
 import { EditedLesson } from '../../client/paxos/lessons/edit/edited-lesson.svelte.ts';
 import PlainField from '../../client/paxos/lessons/edit/PlainField.svelte';
@@ -112,10 +113,11 @@ describe('a code', () => {
 
   test('an instructor’s link opens the class without the passphrase', async () => {
     const onrecovered = vi.fn();
-    render(RecoverForm, { code: '', onrecovered });
+    const children = createRawSnippet(() => ({ render: () => '<p></p>' }));
+    render(DashboardNote, { title: '', heading: '', code: '', onrecovered, children });
     expect(field().hasAttribute('maxlength')).toBe(false);
     await type(field(), `My link: https://paxos.example/desk/B8R5NY#${TOKEN}。`);
-    await fireEvent.click(screen.getByRole('button'));
+    await fireEvent.click(screen.getByRole('button', { name: 'Recover class' }));
     expect(onrecovered.mock.calls).toEqual([[{ code: 'B8R5NY', token: TOKEN }]]);
   });
 

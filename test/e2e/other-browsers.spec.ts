@@ -140,7 +140,7 @@ async function dashboard(browser: DrivenBrowser, origin: string): Promise<void> 
   await student.attend(code, 'Ada');
   await browser.see('main *', /^Ada$/);
   await check(browser, 'dashboard');
-  for (const tab of ['People', 'Seats', 'Rooms', 'Lessons', 'Results']) {
+  for (const tab of ['Students', 'Marks', 'Teach']) {
     await browser.click('[role=tab]', new RegExp(`^${tab}`));
     await browser.see('[role=tab][aria-selected=true]', new RegExp(`^${tab}`));
     await check(browser, `dashboard-${tab.toLowerCase()}`);

@@ -19,7 +19,7 @@ test('a personal link signs in on two devices, and a nickname is merged and sepa
   const { page: phone } = await attend(browser, code, 'Rob', { viewport: { width: 390, height: 664 } });
 
   await instructor.button('Review').click();
-  await instructor.button(/^Rob$/).click();
+  await instructor.button(/^Rob\b/).click();
   await page.getByLabel('Another record of the same student').selectOption('Robert Lee · 0012');
   await instructor.button(/^Merge$/).click();
   await expect(page.getByRole('dialog', { name: 'Robert Lee' })).toContainText('Merged with Rob');

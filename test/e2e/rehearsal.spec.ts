@@ -1,25 +1,70 @@
 /** An instructor rehearses alone, with simulated students. */
+import type { Page } from '@playwright/test';
+import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import { expect, test } from './fixtures.ts';
+import { attend, besideDesk, instructorAt } from './table/class.ts';
 
 test.use({ locale: 'en-US' });
 
-test('a rehearsal has its own students, who come back after a reload and leave the real class empty', async ({
+const titleWith = (code: string): RegExp => new RegExp(`${code.slice(0, 3)}.?${code.slice(3)}`);
+
+test('a rehearsal has its own students and says what it is, and the projector follows it there and back', async ({
   page,
+  context,
+  browser,
 }) => {
-  await page.goto('/');
-  await page.getByRole('button', { name: 'Start a class' }).click();
-  await page.waitForURL(/\/desk\//);
-  const real = page.url();
-  await page.getByRole('button', { name: 'Rehearse' }).click();
+  const instructor = await instructorAt(page);
+  const real = instructor.code;
+  const wall = await context.newPage();
+  await wall.goto(`/desk/${real}/wall`);
+  const badge = (at: Page) => at.getByRole('note').filter({ hasText: 'Rehearsal' });
+  await expect(wall).toHaveTitle(titleWith(real));
+
+  await instructor.button(/^Rehearse$/).click();
   await expect(page.getByText('This is a rehearsal.')).toBeVisible();
+  const code = new URL(page.url()).pathname.slice('/desk/'.length);
+  await expect(badge(wall)).toBeVisible();
+  await expect(wall).toHaveTitle(titleWith(code));
   await expect(page.getByText('Student 3', { exact: true })).toBeVisible();
   await page.reload();
+  await wall.goto(`/desk/${code}/wall`);
+  await expect(badge(wall)).toBeVisible();
+  const { page: phone } = await attend(browser, code, 'Ms Wu');
+  await expect(badge(phone)).toBeVisible();
   await expect(page.getByText('Student 11', { exact: true })).toBeVisible();
   await expect(page.getByText('Student 1 (2)')).toHaveCount(0);
-  await page.getByRole('link', { name: 'End rehearsal' }).click();
-  await expect(page).toHaveURL(real);
-  await expect(page.getByRole('button', { name: 'Rehearse' })).toBeVisible();
+
+  await instructor.button('End rehearsal').press('Enter');
+  await expect(page).toHaveURL(`/desk/${real}`);
+  await expect(instructor.button(/^Rehearse$/)).toBeVisible();
   await expect(page.getByText('Student 1', { exact: true })).toHaveCount(0);
+  await expect(wall).toHaveTitle(titleWith(real));
+  await expect(badge(wall)).toHaveCount(0);
+  await expect(phone.getByRole('heading', { name: 'This rehearsal has ended' })).toBeVisible();
+});
+
+test('a rehearsal gets the lessons that its plan names, and closing it frees the projector @long', async ({
+  page,
+  context,
+}) => {
+  const instructor = await instructorAt(page);
+  await besideDesk(page, async (desk) => {
+    await desk.rule({ type: 'keep-lesson', lesson: { ...oneOfficer, id: 'our-own' } });
+    const play = { kind: 'play', minutes: null, lesson: 'our-own', title: 'Our game' } as const;
+    await desk.rule({ type: 'set-steps', steps: [...desk.desk.agenda.steps, play] });
+  });
+  await expect(page.getByText('Our game').first()).toBeAttached();
+  const wall = await context.newPage();
+  await wall.goto(`/desk/${instructor.code}/wall`);
+  await instructor.button(/^Rehearse$/).click();
+  await expect(wall.getByRole('note')).toHaveText('Rehearsal');
+  await besideDesk(page, (desk) => {
+    expect(desk.desk.lessons.map(({ id }) => id)).toEqual(['our-own']);
+    expect(desk.desk.agenda.steps.at(-1)).toMatchObject({ title: 'Our game' });
+    return Promise.resolve();
+  });
+  await page.close();
+  await expect(wall).toHaveTitle(titleWith(instructor.code));
 });
 
 test('one press prepares a class on two-phase commit, and its rehearsal plays that protocol', async ({ page }) => {

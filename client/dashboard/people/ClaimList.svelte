@@ -1,18 +1,18 @@
 <script lang="ts">
   import type { ClaimView, DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import type { DashboardRequests } from '../requests.svelte.ts';
   import { allStudents, rosterByKey, withIdentifier } from '../../words/identities.ts';
 
   /** Requests from students who lost their credential and want to rejoin. One press admits a student. */
-  let { view, requests }: { view: DeskView; requests: DashboardRequests } = $props();
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   const uid = $props.id();
 
   const entries = $derived(rosterByKey(view.roster));
   const studentOf = ({ student }: ClaimView) => allStudents(view).find((one) => one.student === student);
   const isHere = ({ student }: ClaimView) => view.students.some((one) => one.student === student && one.is === 'here');
-  const answer = ({ claim }: ClaimView, admit: boolean): void => void requests.ask('answerClaim', { claim, admit });
+  const answer = ({ claim }: ClaimView, admit: boolean): void => void model.ask('answerClaim', { claim, admit });
 </script>
 
 <div role="status">
@@ -47,11 +47,6 @@
     padding: var(--s-3) var(--s-4);
     border-bottom: 1px solid var(--edge);
     background: var(--away-soft);
-  }
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
   }
   .words {
     flex: 1 1 16rem;

@@ -13,14 +13,12 @@
     model: ClassModel;
     one: Stuck;
     cards: readonly RoomCardModel[];
-    /** Shows only the icon. */
-    small?: boolean;
     /** Reports the action's result. */
     onsaid: (said: Said) => void;
     /** Opens the room with this code. */
     onroom?: ((code: string) => void) | undefined;
   }
-  let { model, one, cards, small = false, onsaid, onroom }: Props = $props();
+  let { model, one, cards, onsaid, onroom }: Props = $props();
 
   /** After this time a reminder counts as failed, and another one may be sent. */
   const AGAIN_MS = 60_000;
@@ -55,22 +53,21 @@
 </script>
 
 {#if trouble.kind === 'away'}
-  <button class="button" class:square={small} aria-label={m.board_bot_on_at(where)} onclick={() => void seatBot()}>
-    <Icon name="bot" />{#if !small}{m.board_bot_on()}{/if}
+  <button class="button" aria-label={m.board_bot_on_at(where)} onclick={() => void seatBot()}>
+    <Icon name="bot" />{m.board_bot_on()}
   </button>
 {:else if trouble.kind === 'task'}
   <button
     class="button"
-    class:square={small}
     aria-disabled={done}
     aria-label={done ? m.board_nudged({ name }) : m.board_nudge_at({ name, ...where })}
     onclick={() => void remind()}
   >
-    <Icon name={done ? 'check' : 'bell'} />{#if !small}{done ? m.people_reminded() : m.board_nudge()}{/if}
+    <Icon name={done ? 'check' : 'bell'} />{done ? m.people_reminded() : m.board_nudge()}
   </button>
 {:else if onroom !== undefined}
   <!-- No reminder here: it would ask the student to act, and they already act too often. -->
-  <button class="button" class:square={small} aria-label={m.people_open_room(where)} onclick={() => onroom(room.code)}>
-    <Icon name="eye" />{#if !small}{m.people_open_room(where)}{/if}
+  <button class="button" aria-label={m.people_open_room(where)} onclick={() => onroom(room.code)}>
+    <Icon name="eye" />{m.people_open_room(where)}
   </button>
 {/if}

@@ -4,18 +4,13 @@ import { seatLabel } from '../../words/judge.ts';
 import type { Doing, Person, Trouble } from './people.ts';
 import { undoneWords } from '../rooms/card-words.ts';
 
-const DOES: Readonly<Record<Doing, () => string>> = {
+/** The list of students shows by other means who is away or has no seat, and says nothing between games. */
+const DOES: Readonly<Partial<Record<Doing, () => string>>> = {
   reads: m.people_does_reads,
   writes: m.people_does_writes,
   waits: m.people_does_waits,
-  watches: m.desk_watching,
   bot: m.people_does_bot,
   still: m.people_does_still,
-  lobby: m.desk_not_begun,
-  over: m.desk_over,
-  away: m.desk_away,
-  gone: m.people_does_gone,
-  unseated: m.people_does_unseated,
 };
 
 /** The text that follows a name: "has a letter, and has not answered it." */
@@ -42,6 +37,6 @@ export function doingWords({ doing, trouble }: Person): string {
       return m.people_short_errs();
     case 'away':
     case undefined:
-      return DOES[doing]();
+      return DOES[doing]?.() ?? '';
   }
 }

@@ -1,8 +1,7 @@
 /** Each student's status for the instructor: needs help, is busy, or is correctly waiting. */
-import { answersOf } from '../../../shared/class/grade.ts';
 import { protocolField, type Named, type RuleId } from '../../../shared/protocols.ts';
 import { STILL_MS } from '../../class/protocol-parts.ts';
-import { armyOf, isAcceptor, type Seat } from '../../../shared/game/seats.ts';
+import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
 import type { RoomSummary } from '../rooms/room-summary.ts';
@@ -57,12 +56,10 @@ export interface Person {
   readonly trouble: Trouble | null;
   /** Rules broken in the current or last game. */
   readonly broken: readonly RuleId[];
-  /** For the class's finished questions: how many this student was asked, and how many they got right. */
-  readonly answers: { readonly right: number; readonly asked: number };
 }
 
 export function peopleOf(
-  { students, asks, claims }: Pick<DeskView, 'students' | 'asks' | 'claims'>,
+  { students, claims }: Pick<DeskView, 'students' | 'claims'>,
   rooms: readonly SeenRoom[],
 ): readonly Person[] {
   return students.map((one) => {
@@ -73,13 +70,11 @@ export function peopleOf(
     // A student who asks to rejoin needs admission, not a bot.
     const isBack = claims.some((claim) => claim.student === student);
     const trouble = plays && !isBack && room.summary !== null ? troubleAt(seat, room, room.summary, one.stuck) : null;
-    const { count, all } = answersOf(student, asks);
     return {
       ...{ student, name, seat, trouble },
       room: place === null ? null : { code: place.room, number: room?.number ?? 0 },
       doing: doingOf(one, room),
       broken: plays ? brokenBy(seat, room.summary) : [],
-      answers: { right: count, asked: all },
     };
   });
 }
@@ -168,29 +163,4 @@ export function needingHelp(people: readonly Person[], before: readonly string[]
     listed.splice(next === -1 ? listed.length : next, 0, one);
   }
   return listed;
-}
-
-export const ORDERS = ['help', 'name', 'room'] as const;
-export type Order = (typeof ORDERS)[number];
-
-/** Those without a seat come last. */
-const LAST = 1000;
-
-/** Students who need no help are sorted by name, not by activity. Otherwise the list would move constantly. */
-export function inOrder(people: readonly Person[], by: Order, before: readonly string[] = []): readonly Person[] {
-  const named = people.toSorted((a, b) => (a.name ?? '').localeCompare(b.name ?? ''));
-  switch (by) {
-    case 'name':
-      return named;
-    case 'room':
-      return named.toSorted((a, b) => placeOf(a) - placeOf(b));
-    case 'help':
-      return [...needingHelp(named, before), ...named.filter(({ trouble }) => trouble === null)];
-  }
-}
-
-/** Sort key: by room, then by army, with the officer first. */
-function placeOf({ room, seat }: Person): number {
-  const at = seat === null ? LAST - 1 : armyOf(seat) * 2 + (isAcceptor(seat) ? 1 : 0);
-  return (room?.number ?? LAST) * LAST + at;
 }

@@ -1,20 +1,14 @@
 /** Labels for the seats and roles in a class, and the options for moving one student. */
+import type { ClassCommand } from '../../../shared/class/commands.ts';
 import type { SeatPlace } from '../../../shared/class/events.ts';
+import { seatsIn } from '../../../shared/class/seating.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import { m } from '../../i18n/generated/messages.js';
-import { inRole, playerAt, type Target } from './seat-commands.ts';
-import { seatsIn } from '../../../shared/class/seating.ts';
 import { castOf } from '../../protocols.ts';
 
-export interface SeatOption {
+interface OptionGroup {
   readonly label: string;
-  readonly target: Target;
-}
-
-export interface RoomOptions {
-  readonly room: string;
-  readonly label: string;
-  readonly options: readonly SeatOption[];
+  readonly options: readonly { readonly label: string; readonly value: ClassCommand }[];
 }
 
 export function nameWords({ name }: Pick<StudentOfClass, 'name'>): string {
@@ -27,11 +21,11 @@ export function roomWords({ rooms }: DeskView, room: string): string {
 }
 
 export function placeWords(view: DeskView, place: SeatPlace | null): string {
-  if (place === null) return m.desk_waits();
+  if (place === null) return m.desk_waiting_room();
   return m.desk_place({ room: roomWords(view, place.room), as: roleWords(view, place) });
 }
 
-function roleWords(view: DeskView, { role, seat }: SeatPlace): string {
+export function roleWords(view: DeskView, { role, seat }: SeatPlace): string {
   const who = seat === null ? '' : castOf(view.settings.room).label(seat);
   switch (role) {
     case 'player':
@@ -46,33 +40,38 @@ function roleWords(view: DeskView, { role, seat }: SeatPlace): string {
 }
 
 /** Options by room: free seats, occupied seats (as a partner), and roles without a seat. */
-export function placesFor(view: DeskView, { student, place }: StudentOfClass): readonly RoomOptions[] {
-  return view.rooms.map((room) => ({
-    room,
-    label: roomWords(view, room),
-    options: [
-      ...seatsIn(view.settings.room, view.students, room).flatMap((seat): SeatOption[] => {
-        if (place?.room === room && place.seat === seat) return [];
-        const player = playerAt(view, room, seat);
-        const who = castOf(view.settings.room).label(seat);
-        const label = player === undefined ? who : m.desk_beside({ who, name: nameWords(player) });
-        return [{ label, target: { to: 'seat', room, seat } }];
+export function movesFor(view: DeskView, { student, place: own }: StudentOfClass): readonly OptionGroup[] {
+  return view.rooms.map((room) => {
+    const inside = view.students.filter(({ place }) => place?.room === room);
+    const holder = (seat: SeatPlace['seat'], role: SeatPlace['role']) =>
+      inside.find(({ place }) => place?.seat === seat && place.role === role);
+    const places = [
+      ...seatsIn(view.settings.room, view.students, room).map((seat) => {
+        const [player, who] = [holder(seat, 'player'), castOf(view.settings.room).label(seat)];
+        if (player === undefined) return { seat, role: 'player', label: who } as const;
+        return { seat, role: 'partner', label: m.desk_beside({ who, name: nameWords(player) }) } as const;
       }),
-      ...(inRole(view, room, 'watcher').some((one) => one.student === student)
-        ? []
-        : [{ label: m.desk_watch(), target: { to: 'watch', room } } as const]),
-      ...(inRole(view, room, 'red').length > 0 ? [] : [{ label: m.desk_red(), target: { to: 'red', room } } as const]),
-    ],
-  }));
+      { seat: null, role: 'watcher', label: m.desk_watch() } as const,
+      ...(holder(null, 'red') === undefined ? [{ seat: null, role: 'red', label: m.desk_red() } as const] : []),
+    ];
+    const options = places
+      .filter(({ seat, role }) => own?.room !== room || own.seat !== seat || (seat === null && own.role !== role))
+      .map(({ label, ...place }) => ({ label, value: { type: 'move', student, place: { room, ...place } } as const }));
+    return { label: roomWords(view, room), options };
+  });
 }
 
-export function swapsFor(view: DeskView, { student, place }: StudentOfClass): readonly SeatOption[] {
-  return view.students
-    .filter((other) => other.student !== student && (other.place !== null || place !== null))
-    .map((other) => ({
-      label: m.desk_swap_with({ name: nameWords(other), place: placeWords(view, other.place) }),
-      target: { to: 'swap', student: other.student },
-    }));
+/** The other students by room. Two who wait have nothing to swap. */
+export function swapsFor(view: DeskView, { student, place: own }: StudentOfClass): readonly OptionGroup[] {
+  return [...view.rooms, ...(own === null ? [] : [undefined])].map((room) => ({
+    label: room === undefined ? m.desk_waiting_room() : roomWords(view, room),
+    options: view.students
+      .filter((other) => other.student !== student && other.place?.room === room)
+      .map(({ place, ...other }) => ({
+        label: place ? m.desk_swap_with({ name: nameWords(other), place: roleWords(view, place) }) : nameWords(other),
+        value: { type: 'swap', students: [student, other.student] },
+      })),
+  }));
 }
 
 /** Says how long a student has been away; empty if present. `since`: seconds since `awayFor` was reported. */

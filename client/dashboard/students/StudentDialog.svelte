@@ -6,15 +6,25 @@
   import { m } from '../../i18n/generated/messages.js';
   import type { Refusal } from '../../net/retry-when-busy.ts';
   import Dialog from '../../parts/Dialog.svelte';
+  import Fold from '../../parts/Fold.svelte';
   import SureButton from '../../parts/SureButton.svelte';
   import PersonName from '../../room/PersonName.svelte';
   import { refusalWords } from '../../words/refusals.ts';
-  import MergeForm from './MergeForm.svelte';
+  import SeatActions from '../seats/SeatActions.svelte';
+  import PickForm from './PickForm.svelte';
   import { watchRecords } from './records.svelte.ts';
+  import { mergesFor } from './search.ts';
   import StudentLink from './StudentLink.svelte';
 
-  /** One student's record: their names, merges, personal link and deletion. */
-  let { model, record, onclose }: { model: ClassModel; record: RecordId; onclose: () => void } = $props();
+  /** Everything about one student: their seat in this meeting, and their record with its names, link and deletion. */
+  interface Props {
+    model: ClassModel;
+    record: RecordId;
+    /** Their pseudonym in this meeting. Without it, only the record is shown. */
+    who?: string | undefined;
+    onclose: () => void;
+  }
+  let { model, record, who, onclose }: Props = $props();
 
   const uid = $props.id();
   const records = untrack(() => watchRecords(model));
@@ -22,26 +32,33 @@
   let done = $state.raw<(() => string) | null>(null);
   let refusal = $state.raw<Refusal | null>(null);
   let outcome = $state<HTMLElement>();
+  let showsRecord = $state(untrack(() => who === undefined));
   let isBusy = false;
 
   /** After a merge, the dialog shows the record that this one has become part of. */
   const student = $derived(
     records.all?.find((one) => one.record === record || one.merged.some((part) => part.record === record)),
   );
-  const name = $derived(student?.name ?? m.room_nameless());
+  const view = $derived(model.view?.role === 'instructor' ? model.view : null);
+  const present = $derived(view?.students.find((one) => one.student === who));
+  const name = $derived(student?.name ?? present?.name ?? m.room_nameless());
   const failure = $derived(refusal ?? records.refusal);
 
-  async function run(command: RecordCommand, words: () => string): Promise<boolean> {
+  /** Without `words`, success closes the dialog. */
+  async function attempt(action: () => Promise<Refusal | null>, words?: () => string): Promise<boolean> {
     if (isBusy) return false;
     [isBusy, done, refusal] = [true, null, null];
-    refusal = await records.run(command);
+    refusal = await action();
     isBusy = false;
-    if (refusal === null) done = words;
+    if (refusal === null && words === undefined) onclose();
+    else if (refusal === null) done = words ?? null;
     // The pressed button is usually gone.
     await tick();
     outcome?.focus();
     return refusal === null;
   }
+
+  const run = (command: RecordCommand, words: () => string) => attempt(() => records.run(command), words);
 
   /** The second click of a double click would land on whichever button has taken the first one's place. */
   function unmerge({ detail }: MouseEvent, part: RecordId): void {
@@ -49,94 +66,104 @@
   }
 </script>
 
-<Dialog title={student === undefined ? m.student_record() : name} close={m.lesson_close()} {onclose} low>
+<Dialog title={(student ?? present) === undefined ? m.student_record() : name} close={m.lesson_close()} {onclose} low>
   <div class="outcome no-outline" tabindex="-1" role="status" bind:this={outcome}>
     {#if failure !== null}
       <p class="fault-text">{refusalWords(failure)}</p>
     {:else if done !== null}
       <p class="bold">{done()}</p>
-    {:else if student === undefined}
+    {:else if (student ?? present) === undefined}
       <p class="quiet">{records.all === null ? m.keep_coming() : m.student_gone()}</p>
     {/if}
   </div>
   {#if student !== undefined}
-    {@const { record, aliases, merged } = student}
-    {@const isListed = student.key !== undefined}
-    {#if isListed}
+    {#if student.key !== undefined}
       <p class="muted breaks">{[m.student_listed(), ...identifiersOf(student)].join(' · ')}</p>
     {:else if student.unlisted !== undefined}
       <p class="muted">{m.student_unlisted()}</p>
     {/if}
     {#if student.asksDeletion}<p class="request">{m.student_asks_words()}</p>{/if}
+  {/if}
+  {#if view !== null && present !== undefined}<SeatActions {model} {view} one={present} run={attempt} />{/if}
+  {#if student !== undefined}
+    {@const { record, aliases, merged } = student}
+    {@const merges = mergesFor(student, records.all ?? [])}
+    <Fold heading={m.student_record()} bind:open={showsRecord}>
+      <section class="stack-2">
+        <h4 class="heading-3">{m.student_names()}</h4>
+        {#if aliases.length === 0}<p class="quiet">{m.student_names_none()}</p>{/if}
+        {#each aliases as { who, name: typed } (who)}
+          <div class="spread">
+            <p class="breaks" id="{uid}-{who}">
+              <b><PersonName name={typed} /></b>
+              <span class="muted small">{who.startsWith('p') ? m.student_in_homework() : m.student_in_meetings()}</span>
+            </p>
+            {#if student.key !== undefined || aliases.length > 1}
+              <SureButton
+                sure={m.student_split_sure()}
+                describedby="{uid}-{who}"
+                onsure={() => void run({ type: 'split', who }, m.student_split_done)}
+              >
+                {m.student_split()}
+              </SureButton>
+            {/if}
+          </div>
+        {/each}
+      </section>
 
-    <section class="stack-2">
-      <h3 class="heading-4">{m.student_names()}</h3>
-      {#if aliases.length === 0}<p class="quiet">{m.student_names_none()}</p>{/if}
-      {#each aliases as { who, name: typed } (who)}
-        <div class="row spread">
-          <p class="breaks" id="{uid}-{who}">
-            <b><PersonName name={typed} /></b>
-            <span class="muted small">{who.startsWith('p') ? m.student_in_homework() : m.student_in_meetings()}</span>
-          </p>
-          {#if isListed || aliases.length > 1}
-            <SureButton
-              sure={m.student_split_sure()}
-              describedby="{uid}-{who}"
-              onsure={() => void run({ type: 'split', who }, m.student_split_done)}
+      <section class="stack-2">
+        <h4 class="heading-3">{m.student_merge_heading()}</h4>
+        {#each merged as part (part.record)}
+          <div class="spread">
+            <p class="breaks" id="{uid}-{part.record}">{m.student_merged({ name: part.name ?? m.room_nameless() })}</p>
+            <button
+              class="button"
+              aria-describedby="{uid}-{part.record}"
+              onclick={(event) => unmerge(event, part.record)}
             >
-              {m.student_split()}
-            </SureButton>
+              {m.student_unmerge()}
+            </button>
+          </div>
+        {/each}
+        <PickForm
+          label={m.student_merge_with()}
+          button={m.student_merge()}
+          groups={merges}
+          onpick={(command: RecordCommand) => void run(command, m.student_merge_done)}
+        />
+        {#if merges.every(({ options }) => options.length === 0)}<p class="quiet">{m.student_merge_none()}</p>{/if}
+      </section>
+
+      <section class="stack-2">
+        <h4 class="heading-3">{m.student_link()}</h4>
+        {#key record}
+          <StudentLink
+            {model}
+            {record}
+            replace={() => run({ type: 'replace-link', record }, m.student_link_replaced)}
+          />
+        {/key}
+      </section>
+
+      <section class="stack-2">
+        <h4 class="heading-3">{m.student_delete_heading()}</h4>
+        <p class="muted small" id="{uid}-deletes">{m.student_delete_words()}</p>
+        <div class="wrap-2">
+          <SureButton
+            sure={m.student_delete_sure({ name })}
+            describedby="{uid}-deletes"
+            onsure={() => void run({ type: 'delete', record }, m.student_delete_done)}
+          >
+            {m.student_delete()}
+          </SureButton>
+          {#if student.asksDeletion}
+            <button class="button" onclick={() => void run({ type: 'keep', record }, m.student_keep_done)}>
+              {m.student_keep()}
+            </button>
           {/if}
         </div>
-      {/each}
-    </section>
-
-    <section class="stack-2">
-      <h3 class="heading-4">{m.student_merge_heading()}</h3>
-      {#each merged as part (part.record)}
-        <div class="row spread">
-          <p class="breaks" id="{uid}-{part.record}">{m.student_merged({ name: part.name ?? m.room_nameless() })}</p>
-          <button
-            class="button"
-            aria-describedby="{uid}-{part.record}"
-            onclick={(event) => unmerge(event, part.record)}
-          >
-            {m.student_unmerge()}
-          </button>
-        </div>
-      {/each}
-      <MergeForm
-        {student}
-        all={records.all ?? []}
-        onmerge={(from: RecordId, into: RecordId) => void run({ type: 'merge', from, into }, m.student_merge_done)}
-      />
-    </section>
-
-    <section class="stack-2">
-      <h3 class="heading-4">{m.student_link()}</h3>
-      {#key record}
-        <StudentLink {model} {record} replace={() => run({ type: 'replace-link', record }, m.student_link_replaced)} />
-      {/key}
-    </section>
-
-    <section class="stack-2">
-      <h3 class="heading-4">{m.student_delete_heading()}</h3>
-      <p class="muted small" id="{uid}-deletes">{m.student_delete_words()}</p>
-      <div class="wrap-2">
-        <SureButton
-          sure={m.student_delete_sure({ name })}
-          describedby="{uid}-deletes"
-          onsure={() => void run({ type: 'delete', record }, m.student_delete_done)}
-        >
-          {m.student_delete()}
-        </SureButton>
-        {#if student.asksDeletion}
-          <button class="button" onclick={() => void run({ type: 'keep', record }, m.student_keep_done)}>
-            {m.student_keep()}
-          </button>
-        {/if}
-      </div>
-    </section>
+      </section>
+    </Fold>
   {/if}
 </Dialog>
 
@@ -146,11 +173,8 @@
   }
   section {
     grid-template-columns: minmax(0, 1fr);
-    padding-top: var(--s-3);
+    padding: var(--s-3) 0;
     border-top: 1px solid var(--edge);
-  }
-  .row {
-    gap: var(--s-1) var(--s-2);
   }
   .request {
     padding: var(--s-2) var(--s-3);

@@ -1,7 +1,9 @@
 /** Helps the instructor to find a record. It only suggests: the server alone decides who is who. */
-import type { RecordView } from '../../../shared/class/records.ts';
+import type { RecordCommand, RecordView } from '../../../shared/class/records.ts';
 import { identifiersOf } from '../../../shared/class/roster.ts';
 import { plainKey, withoutNumber } from '../../../shared/room/names.ts';
+import { m } from '../../i18n/generated/messages.js';
+import { recordLabel } from '../../words/identities.ts';
 
 const MOST_SUGGESTIONS = 5;
 
@@ -44,6 +46,21 @@ export function likelyMatches(record: RecordView, others: readonly RecordView[])
     .sort((a, b) => b.score - a.score)
     .slice(0, MOST_SUGGESTIONS)
     .map(({ other }) => other);
+}
+
+/** The records that this one can be merged with. Two roster entries are two students, and a merge keeps the entry. */
+export function mergesFor(own: RecordView, all: readonly RecordView[]) {
+  const others = all.filter(({ record, key }) => record !== own.record && (key === undefined || own.key === undefined));
+  const likely = likelyMatches(own, others);
+  const option = (other: RecordView): { readonly label: string; readonly value: RecordCommand } => {
+    const [from, into] = other.key === undefined ? [other, own] : [own, other];
+    return { label: recordLabel(other), value: { type: 'merge', from: from.record, into: into.record } };
+  };
+  const rest = others.filter((one) => !likely.includes(one)).sort(byName);
+  return [
+    { label: m.student_merge_likely(), options: likely.map(option) },
+    { label: m.student_merge_others(), options: rest.map(option) },
+  ];
 }
 
 /** Sorts Chinese names by pronunciation, as class lists do. Rows without a name come last. */

@@ -85,6 +85,10 @@ export function fakeModel(view: DeskView) {
       return Promise.resolve(refusals.shift() ?? null);
     },
     request,
+    ask: async (name: string, payload: unknown) => {
+      const reply = (await request(name, payload)) as { readonly ok: boolean };
+      return reply.ok ? null : reply;
+    },
   } as unknown as ClassModel;
   return { model, taught, request, refusals };
 }

@@ -1,0 +1,65 @@
+<script lang="ts">
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import Badge from '../../parts/Badge.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import { formatGameTime } from '../../words/events.ts';
+  import { doingWords } from '../people/people-words.ts';
+  import { presenceWords, roleWords } from '../seats/seat-options.ts';
+  import type { Row } from './student-list.ts';
+
+  /** `since`: seconds since this view of the class arrived. */
+  let { view, row, since, onopen }: { view: DeskView; row: Row; since: number; onopen: () => void } = $props();
+
+  const { present, stored } = $derived(row);
+  const trouble = $derived(present?.trouble ?? null);
+  const isAway = $derived(present !== undefined && present.is !== 'here');
+  const details = $derived(
+    [
+      present?.place && roleWords(view, present.place),
+      present && (isAway ? presenceWords(present, since) : present.doing === 'away' && m.desk_away()),
+      present && doingWords(present),
+      trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
+      ...[...new Set(present?.broken)].map((rule) => m.people_broken({ rule: m[`rule_${rule}_name` as const]() })),
+      stored?.unlisted !== undefined && m.desk_unlisted(),
+      stored?.asksDeletion && m.students_requests(),
+    ].filter(Boolean),
+  );
+</script>
+
+<button class="bare-button row-2" class:stuck={trouble} id="student-{row.id}" aria-haspopup="dialog" onclick={onopen}>
+  {#if present?.seat}<span class="row-2" aria-hidden="true"><Badge seat={present.seat} /></span>{/if}
+  <span class="words breaks" class:muted={present === undefined || isAway}>
+    <bdi class="bold" translate="no">{row.name}</bdi>
+    <span class="small muted">{details.join(' · ')}</span>
+  </span>
+  {#if trouble !== null}
+    <Icon name="bell" /><span class="hidden">{m.students_show_help()}</span>
+  {:else if isAway}<Icon name="away" />{/if}
+</button>
+
+<style>
+  button {
+    width: 100%;
+    min-height: var(--touch);
+    padding: 0.15rem var(--s-2);
+    border-radius: var(--r-control);
+    color: var(--ink);
+    text-align: start;
+  }
+  button:hover {
+    background: var(--sunk);
+  }
+  button :global(.badge) {
+    width: 1.5rem;
+    height: 1.5rem;
+  }
+  .stuck {
+    background: var(--away-soft);
+  }
+  .words {
+    display: grid;
+    flex: 1;
+    line-height: 1.25;
+  }
+</style>

@@ -1,0 +1,145 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import Fold from '../../parts/Fold.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import SureButton from '../../parts/SureButton.svelte';
+  import { Ticking } from '../../parts/ticking.svelte.ts';
+  import { castOf } from '../../protocols.ts';
+  import { refusalWords } from '../../words/refusals.ts';
+  import { peopleOf } from '../people/people.ts';
+  import { BoardView } from '../rooms/board-view.svelte.ts';
+  import RosterCard from '../RosterCard.svelte';
+  import SeatingControls from '../seats/SeatingControls.svelte';
+  import PersonalLinks from './PersonalLinks.svelte';
+  import { watchRecords } from './records.svelte.ts';
+  import { FILTERS, fits, groupsOf, rowsOf, type Filter, type Row } from './student-list.ts';
+  import StudentDialog from './StudentDialog.svelte';
+  import StudentRow from './StudentRow.svelte';
+
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    /** When `view` came, by performance.now(). */
+    seenAt: number;
+    filter: Filter;
+  }
+  let { model, view, seenAt, filter = $bindable() }: Props = $props();
+
+  const FILTER_WORDS: Readonly<Record<Filter, () => string>> = {
+    all: m.students_show_all,
+    help: m.students_show_help,
+    away: m.students_show_away,
+    review: m.students_show_review,
+  };
+
+  const uid = $props.id();
+  const records = untrack(() => watchRecords(model));
+  const look = new BoardView();
+  untrack(() => look.watch(model, () => view));
+  const clock = new Ticking(() => Math.floor(performance.now() / 1000));
+
+  let search = $state('');
+  let opened = $state.raw<Row | null>(null);
+
+  const since = $derived(Math.max(0, clock.now - Math.ceil(seenAt / 1000)));
+  const rows = $derived(rowsOf(view, peopleOf(view, look.cards), records.all ?? []));
+  const isWhole = $derived(filter === 'all' && search.trim() === '');
+  const found = $derived(isWhole ? rows : rows.filter((row) => FILTERS[filter](row) && fits(row, search)));
+  const groups = $derived(groupsOf(view, found).filter((one) => one.rows.length > 0 || (isWhole && one.room)));
+</script>
+
+<h2 class="hidden">{m.desk_tab_students()}</h2>
+<SeatingControls {model} {view} />
+<div class="line-2">
+  <input
+    class="select"
+    type="search"
+    dir="auto"
+    aria-label={m.students_search()}
+    placeholder={m.students_search()}
+    bind:value={search}
+  />
+  <select
+    class="select"
+    aria-label={m.students_show()}
+    value={filter}
+    onchange={({ currentTarget }) => (filter = currentTarget.value as Filter)}
+  >
+    {#each Object.entries(FILTERS) as [value, passes] (value)}
+      <option {value}>{FILTER_WORDS[value as Filter]()} ({rows.filter(passes).length})</option>
+    {/each}
+  </select>
+  <p class="small muted" role="status">
+    {#if records.refusal !== null}{refusalWords(records.refusal)}
+    {:else if found.length > 0}{isWhole ? m.students_words() : m.people_count({ count: found.length })}
+    {:else if records.all !== null}{isWhole ? m.people_none() : m.students_none()}{/if}
+  </p>
+</div>
+<div class="columns groups">
+  {#each groups as { heading, room, rows: members } (heading)}
+    {@const id = `${uid}-${room?.code ?? heading.replaceAll(' ', '')}`}
+    <section class="card" class:full-row={room === undefined} aria-labelledby={id}>
+      <header class="spread">
+        <h3 class="heading-3" {id}>
+          {heading}{#if room === undefined}&nbsp;<span class="quiet">({members.length})</span>{/if}
+        </h3>
+        {#if room !== undefined && model.rooms.get(room.code)?.view?.phase !== 'playing'}
+          <SureButton
+            icon
+            label={m.desk_close_room({ room: heading })}
+            sure={m.desk_close_sure()}
+            onsure={() => void model.teach({ type: 'close', room: room.code })}
+          >
+            <Icon name="close" />
+          </SureButton>
+        {/if}
+      </header>
+      <ul class="columns">
+        {#each members as row (row.id)}
+          <li><StudentRow {view} {row} {since} onopen={() => (opened = row)} /></li>
+        {/each}
+      </ul>
+      {#if isWhole && room !== undefined && room.free.length > 0}
+        {@const seats = room.free.map((seat) => castOf(view.settings.room).label(seat)).join(m.list_comma())}
+        <p class="small quiet">{m.students_free_seats({ seats })}</p>
+      {/if}
+    </section>
+  {/each}
+</div>
+<RosterCard {model} {view} />
+<Fold heading={m.links_heading()} beside={view.linksOnly ? m.links_required() : ''}>
+  <PersonalLinks {model} {view} />
+</Fold>
+{#if opened !== null}
+  <!-- A review is about the record, so it leaves out the seat. -->
+  {@const who = filter === 'review' ? undefined : opened.present?.student}
+  <StudentDialog {model} record={opened.record} {who} onclose={() => (opened = null)} />
+{/if}
+
+<style>
+  input {
+    flex: 0 1 19rem;
+    min-width: 0;
+    font-weight: 400;
+  }
+  .columns {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 13.5rem), 1fr));
+  }
+  .groups {
+    gap: var(--s-2);
+  }
+  section {
+    padding: 0 var(--s-1) var(--s-1);
+  }
+  header {
+    min-height: var(--touch);
+  }
+  h3,
+  section p {
+    padding: var(--s-1) var(--s-2);
+  }
+</style>
