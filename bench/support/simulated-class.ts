@@ -137,7 +137,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
 
   async function discuss(seconds: number): Promise<void> {
     for (let question = 0; question < QUESTIONS_PER_DISCUSSION; question += 1) {
-      if (question > 0) await teach({ type: 'discuss', after: (await view()).discussion?.number ?? 0 });
+      await teach({ type: 'discuss', after: (await view()).discussion?.number ?? 0 });
       const discussion = (await view()).discussion?.number ?? 0;
       for (const stage of STAGES) {
         await teach({ type: 'advance-discussion', discussion, stage });
@@ -148,13 +148,12 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
 
   /** Takes every step of the meeting's plan, and spends its minutes there. */
   async function followPlan(): Promise<void> {
-    for (const [index, { kind, minutes: length }] of (await view()).plan.steps.entries()) {
+    for (const [index, { kind, minutes: length }] of (await view()).agenda.steps.entries()) {
       for (const one of students.filter(({ habit }) => habit === 'leaves' && kind === 'ticket')) {
         gone.add(one);
         one.socket.disconnect();
       }
-      if (index > 0)
-        await teach({ type: 'step', from: index - 1, to: index, ...(kind === 'missions' && { campaign: true }) });
+      if (index > 0) await teach({ type: 'go', from: index - 1, to: index });
       const seconds = 60 * (length ?? 0);
       await (kind === 'discuss' ? discuss(seconds) : pass(seconds, kind === 'missions'));
     }

@@ -95,12 +95,11 @@ export class SimulatedTerm {
   /** Takes every step of the plan. The students arrive one by one during the first. */
   async meet(): Promise<void> {
     await this.openDashboard();
-    const { plan, meeting } = this.desk.view;
-    for (const [index, { kind, minutes }] of plan.steps.entries()) {
+    const { agenda, meeting } = this.desk.view;
+    for (const [index, { kind, minutes }] of agenda.steps.entries()) {
       const seconds = 60 * (minutes ?? 0);
       if (index === 0) this.#attend(`meeting ${meeting}`, seconds - 10);
-      else
-        await this.#teach({ type: 'step', from: index - 1, to: index, ...(kind === 'missions' && { campaign: true }) });
+      else await this.#teach({ type: 'go', from: index - 1, to: index });
       await (kind === 'discuss' ? this.#discuss(seconds) : this.#pass(seconds));
     }
   }
@@ -210,7 +209,7 @@ export class SimulatedTerm {
   async #discuss(seconds: number): Promise<void> {
     const number = (): number => this.desk.view.discussion?.number ?? 0;
     for (let question = 0; question < QUESTIONS_PER_DISCUSSION; question += 1) {
-      if (question > 0) await this.#teach({ type: 'discuss', after: number() });
+      await this.#teach({ type: 'discuss', after: number() });
       for (const stage of STAGES) {
         await this.#teach({ type: 'advance-discussion', discussion: number(), stage });
         await this.#pass(seconds / QUESTIONS_PER_DISCUSSION / STAGES.length);

@@ -51,10 +51,8 @@ export function upgradedPlan(plan: Plan): Plan & Pick<Agenda, 'steps'> {
 }
 
 /** Whether the command comes from today's pages, and finds the class in the middle of rounds. */
-export function needsUpgrade(state: ClassState, command: ClassCommand): boolean {
-  const isAtDebrief = state.plan.steps[state.plan.at]?.kind === 'look-back';
-  const isNew = command.type === 'go' || command.type === 'set-steps' || (command.type === 'discuss' && isAtDebrief);
-  return isNew && upgrade(state).length > 0;
+export function needsUpgrade(state: ClassState, { type }: ClassCommand): boolean {
+  return ['go', 'set-steps', 'show-shortlist', 'open-moment'].includes(type) && upgrade(state).length > 0;
 }
 
 /** Stores the upgrade, and ends any poll, because today's pages can't. */

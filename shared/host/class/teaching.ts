@@ -9,7 +9,7 @@ import type { ShortlistEntry } from '../../class/shortlist.ts';
 import type { ClassState } from '../../class/state.ts';
 import { askThatIsOn } from '../../compat/poll.ts';
 import { oldStepEndsGames } from '../../compat/rounds.ts';
-import { needsUpgrade } from '../../compat/stored-plans.ts';
+import { needsUpgrade, upgradedPlan } from '../../compat/stored-plans.ts';
 import { refused, type Refused } from '../../wire/refusal.ts';
 import type { Room } from '../room/room.ts';
 import type { Answer } from '../base/stream-writer.ts';
@@ -120,7 +120,7 @@ export class Teaching {
 
   async shortlist(): Promise<Refused | { readonly ok: true; readonly moments: readonly ShortlistEntry[] }> {
     await this.#markGames(await this.#rooms.all());
-    const state = this.#log.decided;
+    const state = { ...this.#log.decided, plan: upgradedPlan(this.#log.decided.plan) };
     return isDiscussStep(state)
       ? { ok: true, moments: await shortlistOf(this.#deps, state) }
       : refused('no-discussion');
