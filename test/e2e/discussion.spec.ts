@@ -1,4 +1,4 @@
-/** A discussion after a game with a mistake, led by the clicker and the Next button. */
+/** A discussion after a game that broke agreement, led by the clicker and the Next button. */
 import type { Page } from '@playwright/test';
 import { LiveInstructor, QUICK, studentsAt } from '../support/live-class.ts';
 import { promise } from '../support/live-round.ts';
@@ -7,7 +7,7 @@ import { look } from './table/look.ts';
 
 /** The explanation, the rule, the verdict, the tallies and the names. The key is "Only 06:00". */
 const GIVEAWAYS =
-  /answer is|right answer|highest|reported time|rule|broke|mistake|Verdict|O3|1st vote|Student [2-6]|(?<!playing officer 1 in )room \d(?!\s+·\s+Round)/i;
+  /answer is|right answer|highest|reported time|rule|broke|mistake|Verdict|O3|was chosen|ignored|1st vote|Student [2-6]|(?<!playing officer 1 in )room \d(?!\s+·\s+Round)/i;
 
 /** Hidden and screen-reader text counts too. */
 const textOf = async (page: Page) => `${await page.title()} ${await page.locator('body').textContent()}`;
@@ -21,8 +21,8 @@ test('nothing on the projector or a phone gives the answer away before the instr
   const code = await instructor.openClass({ ...QUICK, room: { ...QUICK.room, level: 'exam' } });
   const students = await studentsAt({ origin }, code, 6);
   const kinds = ['arrive', 'play', 'discuss', 'end'] as const;
-  await instructor.rule({ type: 'plan', steps: kinds.map((kind) => ({ kind, minutes: null })) });
-  await instructor.rule({ type: 'step', from: 0, to: 1 });
+  await instructor.rule({ type: 'set-steps', steps: kinds.map((kind) => ({ kind, minutes: null })) });
+  await instructor.rule({ type: 'go', from: 0, to: 1 });
   for (const student of students) await student.enterRoom();
   const at = (seat: string) => {
     const found = students.find(({ desk }) => desk.place?.seat === seat);
@@ -31,7 +31,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
   };
   await at('P1').until(() => at('P1').room?.phase === 'playing', 'the game');
 
-  // Officer 2 hears that general 1 has accepted 06:00, and proposes 07:00 all the same.
+  // Officer 2 hears that 06:00 was accepted, and gets 07:00 chosen all the same.
   for (const [officer, n, value] of [
     ['P1', 1, '06:00'],
     ['P2', 2, '07:00'],
@@ -41,10 +41,13 @@ test('nothing on the projector or a phone gives the answer away before the instr
       await promise({ at }, general, officer, n);
       await at(officer).letter('promise', general, n);
     }
-    await at(officer).do({ type: 'accept', to: ['A1'], n, value });
-    const re = await at('A1').letter('accept', officer, n);
-    await at('A1').do({ type: 'answer', re, entry: { accepted: { n, value } }, reply: { kind: 'accepted' } });
+    await at(officer).do({ type: 'accept', to: ['A1', 'A2'], n, value });
+    for (const general of ['A1', 'A2']) {
+      const re = await at(general).letter('accept', officer, n);
+      await at(general).do({ type: 'answer', re, entry: { accepted: { n, value } }, reply: { kind: 'accepted' } });
+    }
   }
+  await instructor.rule({ type: 'go', from: 1, to: 2 });
 
   const open = async (path: string, width: number, height: number, token: string) => {
     const page = await browser.newPage({ locale: 'en-US', viewport: { width, height }, baseURL: origin });
@@ -54,9 +57,9 @@ test('nothing on the projector or a phone gives the answer away before the instr
     return page;
   };
   const wall = await open(`/desk/${code}/wall`, 1280, 800, instructor.token);
-  const desk = await open(`/desk/${code}`, 390, 844, instructor.token);
+  const desk = await open(`/desk/${code}`, 1280, 800, instructor.token);
   const phone = await open(`/class/${code}`, 390, 844, at('P1').token);
-  const next = desk.locator('.next').getByRole('button').last();
+  const press = (name: string) => desk.locator('.next').getByRole('button', { name }).click();
   const option = (text: string) => phone.getByRole('button', { name: text });
   const expectSecret = async (stage: string) => {
     for (const page of [wall, phone]) {
@@ -66,8 +69,23 @@ test('nothing on the projector or a phone gives the answer away before the instr
     }
   };
 
-  await expect(wall.getByText('Agree on one attack time.')).toBeVisible();
+  await expect(desk.getByRole('radio').first()).toHaveAccessibleName(/^The move that broke agreement/);
+  await expect(desk.getByRole('radio').first()).toBeChecked();
+  await expect(desk.getByRole('region', { name: 'Preview' })).toContainText(/Agreement broke.*made by Student \d/s);
+  await look(desk, 'discussion-shortlist', 'desk');
+
+  await expect(wall.getByText('one decision together')).toBeVisible();
   await wall.keyboard.press('PageDown');
+  for (const caption of ['The fog is lifting', 'Officer 1 sent', 'general 2 sent', 'Now it’s up to officer 2']) {
+    if (caption !== 'The fog is lifting') await press('Next scene');
+    await expect(wall.getByText(caption)).toBeVisible();
+    await expect(phone.getByRole('heading', { level: 1 })).toHaveText('Watch the projector');
+    for (const page of [wall, phone]) expect(await textOf(page)).not.toMatch(GIVEAWAYS);
+    expect(await textOf(wall)).not.toMatch(/07:00|Student/);
+  }
+  await look(wall, 'discussion-film', 'wall');
+
+  await press('Start the vote');
   await option('Only 07:00').click();
   await expect(wall.getByText('1 of 6 voted')).toBeVisible();
   await expectSecret('Vote on your own');
@@ -75,14 +93,14 @@ test('nothing on the projector or a phone gives the answer away before the instr
   await expect(desk.getByText(/The move was made by Student \d/)).toBeVisible();
   for (const [name, page] of Object.entries({ wall, desk, phone })) await look(page, 'discussion-vote', name);
 
-  await next.click();
+  await press('Talk it over');
   await expectSecret('Find a neighbour');
-  await wall.keyboard.press('PageDown');
+  await press('Vote again');
   await option('Only 06:00').click();
   await expect(phone.getByText(/^Your vote for . is in/)).toBeVisible();
   await expectSecret('Vote again');
 
-  await wall.keyboard.press('PageDown');
+  await press('Reveal the answer');
   for (const page of [wall, phone]) {
     const key = page.getByRole('listitem').filter({ has: page.getByRole('button', { name: 'right answer' }) });
     await expect(key).toContainText(/Only 06:00.*1st vote\s*0\s*2nd vote\s*1/s);
@@ -91,13 +109,13 @@ test('nothing on the projector or a phone gives the answer away before the instr
   }
   for (const [name, page] of Object.entries({ wall, phone })) await look(page, 'discussion-answer', name);
 
-  await expect(next).toContainText('Show the replay');
-  await next.click();
-  await expect(wall.getByText(/^Event \d+ of \d+$/)).toBeVisible();
-  await expect(phone.getByText('You’re following along.').first()).toBeVisible();
-  await desk.getByRole('button', { name: 'End debrief' }).click();
+  await press('Show what happened');
+  await expect(wall.getByText('Officer 2 ignored a report, and proposed 07:00.')).toBeVisible();
+  expect(await textOf(wall)).not.toMatch(/Student/);
+
   await desk.getByRole('button', { name: 'Another moment' }).click();
-  for (const page of [wall, phone]) await expect(page.getByText('Vote on your own')).toBeVisible();
-  await expect(phone.getByRole('heading', { level: 1 })).not.toContainText('accept #2');
+  await expect(desk.getByRole('radio').first()).toHaveAccessibleName(/Discussed: 1 voted/);
+  await expect(desk.getByRole('radio').nth(1)).toBeChecked();
+  await expect(phone.getByText('Watch the projector')).toBeVisible();
   for (const one of [instructor, ...students]) one.close();
 });

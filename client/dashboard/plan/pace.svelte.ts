@@ -13,7 +13,8 @@ const SLIDE_GAP_MS = 250;
 const STEP_GAP_MS = 600;
 
 const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
-const isLight = ({ command }: Press): boolean => typeof command === 'function' || command.type === 'slide';
+const isLight = ({ command }: Press): boolean =>
+  typeof command === 'function' || command.type === 'slide' || command.type === 'show-shot';
 
 /** Create it while a component is being set up. */
 export class Pace {

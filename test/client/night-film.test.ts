@@ -1,0 +1,48 @@
+/** The film of a discussion, at every moment that the shortlist offers for the example games. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { namedCast } from '../../client/parts/cast.ts';
+import { pagePartOf } from '../../client/protocols.ts';
+import { openBody } from '../../client/replay/open-session.ts';
+import { partOfStory } from '../../client/steps/discuss/shots.ts';
+import { filmAround } from '../../shared/class/film.ts';
+import { candidatesIn, mostInstructive } from '../../shared/class/instructive-moments.ts';
+import { trailsOf } from '../../shared/replay/letter-trails.ts';
+import { loadPart, partOf, protocolOf } from '../../shared/protocols.ts';
+import { headerFor } from '../support/play.ts';
+
+const EXAMPLES = ['', 'two-phase-commit/'].flatMap((folder) =>
+  readdirSync(`examples/${folder}`).flatMap((file) =>
+    /^(break|battle|lost|burnt|block)/.test(file) ? folder + file : [],
+  ),
+);
+
+test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', async (name) => {
+  const opened = await openBody({ kind: 'record', text: readFileSync(`examples/${name}`, 'utf8') });
+  if (!opened.ok || opened.session.kind !== 'record') throw new Error(`${name} is no record`);
+  const { record, index } = opened.session;
+  const header = { ...headerFor('seed'), ...record.header };
+  await Promise.all([loadPart(header, 'teaching'), loadPart(header, 'questions')]);
+  const verdict = protocolOf(header).judge(record);
+  const cast = namedCast(header);
+  const story = pagePartOf(header, 'replay').story(verdict, index, { cast, seat: null, red: null });
+  const points = partOf(header, 'teaching').discussing.pointsIn(record, verdict);
+  expect(points.map(({ seq }) => seq)).toEqual(story.beats.map(({ seq }) => seq));
+
+  const game = { session: name, room: name, header, events: index.events, verdict, students: new Map(), stopped: [] };
+  const origins = mostInstructive(candidatesIn(game), [], String, header).flatMap(({ origin }) => origin ?? []);
+  for (const origin of origins.flatMap((one) => [one, { ...one, what: 'stopped' } as const])) {
+    const { before, after } = filmAround(origin, points);
+    const lead = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast);
+    const later = trailsOf(index).flatMap(({ sent, letter }) => (sent > origin.seq ? letter.id : []));
+    expect(lead).toMatchObject({ charge: null, beats: { length: before.length - 1 } });
+    expect(lead.beats.flatMap(({ letters }) => letters).filter(({ id }) => later.includes(id))).toEqual([]);
+    expect(lead.beats.map(({ words, tone }) => `${words} ${tone}`).join()).not.toMatch(
+      /rule|chosen|know|proof|wait|warning/,
+    );
+
+    const rest = partOfStory(story, index, { ...origin, shots: after, shot: 0 }, origin, cast);
+    expect(rest).toMatchObject({ charge: expect.any(String), beats: { length: after.length - 1 } });
+    expect(rest.beats[0]?.seq).toBe(origin.seq + Number(origin.what !== 'stopped'));
+  }
+});
