@@ -72,9 +72,9 @@
   </p>
 {/if}
 {#if cards.length > 0}
-  <div class="line-2 spread">
+  <div class="line-2">
     {#if isOn}<RunControls {cards} pauses ends={progress === undefined} />{/if}
-    <button class="button plain" onclick={() => (hidden = !hidden)}>
+    <button class="button plain outcomes" onclick={() => (hidden = !hidden)}>
       <Icon name="eye" />{hidden ? m.now_show_outcomes() : m.now_hide_outcomes()}
     </button>
   </div>
@@ -110,6 +110,9 @@
 {/if}
 
 <style>
+  .outcomes {
+    margin-left: auto;
+  }
   ul {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 13.5rem), 1fr));

@@ -29,7 +29,7 @@
   const showsNames = $derived(progress.length === 0 || count <= FEW);
   const showsNights = $derived(progress.length > 0 && count <= MANY);
   /** What a tile needs, in ems. */
-  const need = $derived({ width: 9.5, height: 1.75 + (showsNights ? 0.8 : 0) + (showsNames ? 2.6 : 0) });
+  const need = $derived({ width: 10.5, height: 1.75 + (showsNights ? 0.8 : 0) + (showsNames ? 2.6 : 0) });
   const { columns, size } = $derived(
     Array.from({ length: Math.max(1, count) }, (_, i) => ({
       columns: i + 1,
