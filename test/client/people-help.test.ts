@@ -2,7 +2,6 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/sve
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import RoomsBoard from '../../client/dashboard/rooms/RoomsBoard.svelte';
 import StudentsTab from '../../client/dashboard/students/StudentsTab.svelte';
-import { BoardView } from '../../client/dashboard/rooms/board-view.svelte.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { NO_STAGE } from '../../shared/paxos/play/script.ts';
 import { ROOM_DEFAULTS } from '../../shared/room/settings.ts';
