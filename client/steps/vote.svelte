@@ -9,11 +9,11 @@
   export const vote: StepViews<'vote'> = {
     name: m.plan_vote,
     about: m.plan_about_vote,
-    summary: ({ question }) => question.text,
+    summary: ({ question }) => firstLine(question.text),
     outline: ({ question }) => [firstLine(question.text)],
     blank: () => ({ kind: 'vote', minutes: 4, question: BLANK_QUESTION }),
-    notes: () => ({ goal: m.notes_discuss_goal, say: m.notes_discuss_say, tip: m.notes_discuss_tip }),
-    start: m.plan_vote,
+    notes: () => ({ goal: m.notes_vote_goal, say: m.notes_vote_say, tip: m.notes_discuss_tip }),
+    start: m.plan_next_vote,
     ...voting,
     editor,
   };
