@@ -84,7 +84,7 @@
 <svelte:head><title>{m.page_title({ page: m.desk_wall_title({ code: formatCode(place.code) }) })}</title></svelte:head>
 <svelte:window onkeydowncapture={(event) => pace.click(event, CLICKER)} />
 
-<main class="no-outline" id="content" tabindex="-1">
+<main class="no-outline" id="content" tabindex="-1" data-settled={pace.isSettled}>
   {#if model.trouble !== null}
     <RoomNote
       heading={m.desk_not_here({ code: formatCode(place.code) })}

@@ -12,7 +12,6 @@
   import RefusalNotice from '../room/RefusalNotice.svelte';
   import ResumedNotice from '../room/ResumedNotice.svelte';
   import { classCredentials } from '../net/student-credentials.ts';
-  import Later from '../parts/Later.svelte';
   import RoomPages from './RoomPages.svelte';
   import type { ClassModel } from '../class/class-model.svelte.ts';
   import HomeworkList from '../class/HomeworkList.svelte';
@@ -56,9 +55,11 @@
   const placeIn = ({ place }: StudentView): string => `${place?.room} ${place?.seat}`;
   /** This student's room and seat when the page opened. */
   const first = untrack(() => placeIn(view));
+  /** Seats rotate, so the first one may come round again. */
+  let hasMoved = $state(false);
   const seatIn = $derived(`${room?.play?.header.id} ${room?.play?.seat}`);
   const kept = untrack(() => `new-seat/${view.code}`);
-  /** The game and seat that this student has taken over or already knows. It survives a reload. */
+  /** The game and seat that this student has just taken or already knows. It survives a reload. */
   let told = $state(tabMemory.recall(kept));
   function tell(what: 'taken' | 'known'): void {
     told = `${what} ${seatIn}`;
@@ -76,12 +77,13 @@
     const { seat, sent, received } = play.view;
     const taken = sent.length > 0 || [...received.values()].some(({ answered }) => answered);
     const came = told === `taken ${seatIn}` || placeIn(view) !== first;
-    const isNew = taken ? view.place?.role === 'player' && came : view.round > 1;
+    const isNew = taken ? view.place?.role === 'player' && came : came || hasMoved;
     return isNew ? { seat, taken } : null;
   });
   $effect(() => {
+    if (placeIn(view) !== first) hasMoved = true;
     if (acts) tell('known');
-    else if (newSeat?.taken === true) tell('taken');
+    else if (newSeat !== null) tell('taken');
   });
 
   /** The class's debrief takes priority over the room's, which could also give a discussion's answer away. */
@@ -92,6 +94,7 @@
   const playing = $derived(
     room === undefined || room.trouble !== null ? false : room.view === null ? null : room.view.phase === 'playing',
   );
+  const isPaused = $derived(view.activity.games === 'paused' && playing === true);
 
   /** When the student changes rooms, scrolls to the top. Restores the focus if the focused button is gone. */
   let before: string | null = null;
@@ -109,7 +112,7 @@
 
 {#snippet said(offer: Snippet)}
   <ResumedNotice credentials={classCredentials} code={view.code} name={view.name} {acts} {onswitch} />
-  {#if view.activity.games === 'paused' && playing}<Notice icon="pause">{m.class_paused()}</Notice>{/if}
+  {#if isPaused}<Notice icon="pause">{m.class_paused()}</Notice>{/if}
   {#if newSeat !== null}<NewSeat of={view} {...newSeat} onclose={() => tell('known')} />{/if}
   {@render offer()}
   <!-- A nudge applies only to a running game. -->
@@ -122,12 +125,6 @@
 {/snippet}
 
 <p class="hidden" role="status">{placed}</p>
-<!-- The explanations would give away the answers of a discussion or an exit ticket, so a plan shows the marks at its end. -->
-{#if view.step === 'arrive' && ticket === null && playing === false && view.marks.activities.offered > 0}
-  <Later part={() => import('../class/MeetingMarks.svelte')}>
-    {#snippet children(MeetingMarks)}<MeetingMarks {model} {view} />{/snippet}
-  </Later>
-{/if}
 <DebriefPages {line} name={m.class_title({ code: formatCode(view.code) })} {playing} offered={m.debrief_offer_class}>
   {#snippet children(offer: Snippet)}
     {#snippet notices()}
@@ -140,6 +137,12 @@
       {#if room === undefined}
         {@render notices()}
         <WaitingRoom {view} {onmarks}><HomeworkList {view} /></WaitingRoom>
+      {:else if isPaused}
+        {@render notices()}
+        <div class="wait stack-4">
+          <h1 class="heading-5">{viewsOf(view.activity).name()}</h1>
+          <p class="muted large">{m.class_waiting_brief()}</p>
+        </div>
       {:else if room.trouble !== null}
         {@render notices()}
         <div class="wait stack-4 muted" role="status">

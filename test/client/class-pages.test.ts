@@ -135,8 +135,9 @@ describe('waiting and being seated', () => {
     expect(document.body.textContent).not.toMatch(/empty|free seat/i);
   });
 
-  test('from the second game on the new seat is said first, until its player has acted', async () => {
-    await come(seatedView(ROOM, { round: 2 }));
+  test('a new seat is said first, until its player has acted', async () => {
+    await come(studentView());
+    await show(seatedView(ROOM));
     await sit(inRoom());
     expect(screen.getByText('You’re now officer 1.')).toBeTruthy();
     const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
@@ -189,7 +190,7 @@ describe('waiting and being seated', () => {
     expect(['Promise', 'Hint', 'Show me'].map(canTap)).toEqual([true, true, false]);
   });
 
-  test('in the first game nobody has another seat than before', async () => {
+  test('a seat that the student already had is not announced', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom());
     expect(screen.queryByText(/You’re now/)).toBeNull();
@@ -230,6 +231,16 @@ describe('waiting and being seated', () => {
 });
 
 describe('while a game is on', () => {
+  test('going back puts the board away and says why, until the class returns', async () => {
+    await come(seatedView(ROOM, { activity: { kind: 'brief', games: 'paused' } }));
+    await sit(inRoom());
+    expect(screen.getByText(/so your game is paused/).closest('[role=status]')).toBeTruthy();
+    expect(stamps()).toEqual([]);
+    await show(seatedView(ROOM, { activity: { kind: 'missions', games: 'on' } }));
+    expect(screen.queryByText(/so your game is paused/)).toBeNull();
+    expect(canTap('Ask with #4')).toBe(true);
+  });
+
   test('a nudge is said in a live region until it is heeded, and the next one is said again', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom());

@@ -1,99 +1,82 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
-import { afterEach, describe, expect, test, vi } from 'vitest';
-import NotesNow from '../../client/dashboard/now/NotesNow.svelte';
-import { attendanceOf, rollOf } from '../../client/words/identities.ts';
-import { nextPress, skipAhead, stepBack } from '../../client/dashboard/plan/next-press.ts';
-import PlanEditor from '../../client/dashboard/plan/PlanEditor.svelte';
+import { createRawSnippet } from 'svelte';
+import { afterEach, expect, test, vi } from 'vitest';
 import PlanSheet from '../../client/dashboard/plan/PlanSheet.svelte';
+import TeachTab from '../../client/dashboard/plan/TeachTab.svelte';
 import { lecture } from '../../client/paxos/class/lecture.ts';
-import SlideRound from '../../client/paxos/class/SlideRound.svelte';
-import { PLANS, SLIDES, type PlanStep } from '../../shared/class/plan.ts';
+import SlidePicture from '../../client/paxos/class/SlidePicture.svelte';
+import CommitPicture from '../../client/two-phase-commit/class/SlidePicture.svelte';
+import { lecture as commitLecture } from '../../client/two-phase-commit/class/lecture.ts';
+import { attendanceOf, rollOf } from '../../client/words/identities.ts';
+import { PLANS, SLIDES, type Step } from '../../shared/class/plan.ts';
 import { deskView, fakeModel, student } from './support/dashboard.ts';
-import { FIRST_STEP } from './support/plan.ts';
+import { agenda } from './support/plan.ts';
 
 afterEach(() => {
   cleanup();
   vi.useRealTimers();
 });
 
-const LAST_SLIDE = SLIDES.length - 1;
-const viewAt = (at: number, slide = 0, steps: readonly PlanStep[] = PLANS[50]) =>
-  deskView({ plan: { ...FIRST_STEP, steps, at, slide } });
+const viewAt = (at: number, slide = 0, steps: readonly Step[] = PLANS[50]) =>
+  deskView({ agenda: agenda({ at, slide }, steps) });
 
-describe('moving through the plan', () => {
-  test('Next shows every slide before it leaves the briefing', () => {
-    expect(nextPress(viewAt(1))?.command).toEqual({ type: 'slide', slide: 1 });
-    expect(nextPress(viewAt(1, LAST_SLIDE))?.command).toEqual({ type: 'step', from: 1, to: 2 });
-  });
-
-  test('going back retraces the slides, but never leaves missions', () => {
-    expect(stepBack(viewAt(1, 2))).toEqual({ type: 'slide', slide: 1 });
-    expect(stepBack(viewAt(2))).toEqual({ type: 'step', from: 2, to: 1 });
-    expect(stepBack(viewAt(3))).toBeNull();
-  });
-
-  test('skipping ahead is offered only before the first missions, and not where Next leads there', () => {
-    const offers = PLANS[90].map((_, at) => skipAhead(viewAt(at, 0, PLANS[90]))).filter((offer) => offer !== null);
-    expect(offers).toEqual([0, 1].map((from) => ({ type: 'step', from, to: 3, campaign: true })));
-    expect(skipAhead(viewAt(0, 0, PLANS.free))).toBeNull();
-  });
-});
+function teachAt(at: number, slide = 0, steps: readonly Step[] = PLANS[50]) {
+  const view = viewAt(at, slide, steps);
+  const { model, taught } = fakeModel(view);
+  const access = createRawSnippet(() => ({ render: () => '<p></p>' }));
+  render(TeachTab, { model, view, room: null, onroom: vi.fn(), onlead: vi.fn(), access });
+  return taught;
+}
 
 test('the notes follow the slide, and any slide is one press away', async () => {
-  const view = viewAt(1, SLIDES.indexOf('failure'));
-  const { model, taught } = fakeModel(view);
-  render(NotesNow, { model, view, lecture });
-  expect(screen.getByText(/why a later officer can’t change/)).toBeTruthy();
-  await fireEvent.click(screen.getByRole('button', { name: /^Slide 2 / }));
+  const taught = teachAt(1, SLIDES.indexOf('failure'));
+  await screen.findByText(/why a later officer can’t change/);
+  await fireEvent.click(await screen.findByRole('button', { name: /^Slide 2 / }));
   expect(taught).toEqual([{ type: 'slide', slide: 1 }]);
+});
+
+test('the arrival offers to skip to the first missions', async () => {
+  const taught = teachAt(0, 0, PLANS[90]);
+  await fireEvent.click(await screen.findByRole('button', { name: 'Skip to missions' }));
+  expect(taught).toEqual([{ type: 'go', from: 0, to: 3 }]);
 });
 
 test.each([
   ['phase-1', 3, /proposes.*06:00/],
   ['phase-2', 2, /06:00 is chosen/],
   ['failure', 3, /general 2.*06:00|06:00.*general 2/i],
-] as const)('the slide "%s" plays its moves and stops', async (part, moves, ending) => {
+] as const)('the slide "%s" waits for a click before each move', async (slide, moves, ending) => {
   vi.useFakeTimers();
-  const { container } = render(SlideRound, { part });
+  const { container, rerender } = render(SlidePicture, { slide, beat: 0 });
+  const told = () => [...container.querySelectorAll('ol > li')].map(({ textContent }) => textContent);
   await vi.advanceTimersByTimeAsync(60_000);
-  const told = [...container.querySelectorAll('ol > li')].map(({ textContent }) => textContent);
-  expect(told).toHaveLength(moves);
-  expect(told.at(-1)).toMatch(ending);
+  expect(told()).toEqual([]);
+  await rerender({ beat: moves });
+  expect(told()).toHaveLength(moves);
+  expect(told().at(-1)).toMatch(ending);
+  await rerender({ beat: 1 });
+  expect(told()).toHaveLength(1);
 });
+
+test.each(['phase-1', 'phase-2', 'failure'] as const)(
+  'each click on two-phase commit’s "%s" shows a new move',
+  async (slide) => {
+    const { container, rerender } = render(CommitPicture, { slide, beat: 0 });
+    const moves = commitLecture.slides[slide].story?.moves ?? [];
+    const told = new Set<string | undefined>();
+    for (const beat of moves.keys()) {
+      await rerender({ beat: beat + 1 });
+      told.add(container.querySelector('.story > p')?.textContent);
+    }
+    expect(told.size).toBe(Math.max(3, moves.length));
+  },
+);
 
 test('the sheet times every step, and has the notes of a repeated step once', () => {
   render(PlanSheet, { view: viewAt(0, 0, PLANS[90]), lecture, onclose: vi.fn() });
   expect(screen.getAllByRole('listitem').at(-1)?.textContent).toMatch(/Wrap-up\s+85–90 min/);
   expect(screen.getAllByRole('heading', { name: 'Missions' })).toHaveLength(1);
   expect(screen.getAllByRole('heading', { name: /^Slide/ })).toHaveLength(SLIDES.length);
-});
-
-describe('the editor', () => {
-  function editorAt(at: number, steps: readonly PlanStep[]) {
-    const view = viewAt(at, 0, steps);
-    const { model, taught } = fakeModel(view);
-    render(PlanEditor, { model, view, onclose: vi.fn() });
-    return taught;
-  }
-  const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
-
-  test.each([
-    ['before the wrap-up', 0, 6],
-    ['after the wrap-up once the class is there', 6, 7],
-  ])('adds a step %s', async (_, at, index) => {
-    const taught = editorAt(at, PLANS[50]);
-    await press('Add step');
-    await press('Save plan');
-    expect(taught).toEqual([{ type: 'plan', steps: PLANS[50].toSpliced(index, 0, { kind: 'missions', minutes: 10 }) }]);
-  });
-
-  test('describes what a game step can play', async () => {
-    const steps = PLANS.free.slice(0, 3);
-    const taught = editorAt(0, steps);
-    await fireEvent.click(screen.getByLabelText(/One guided game without a story/));
-    await press('Save plan');
-    expect(taught).toEqual([{ type: 'plan', steps: steps.with(2, { kind: 'play', minutes: null, lesson: null }) }]);
-  });
 });
 
 test('attendance counts the roster and those who are not on it, and a student who is away is not present', () => {

@@ -15,7 +15,7 @@ async function fill(instructor: Instructor, origin: string, count: number): Prom
 
 /** Goes there with the Tab key, as far as it takes, and presses Enter. */
 async function byKeyboard(page: Page, control: Locator, key = 'Enter'): Promise<void> {
-  await expect(control).toBeVisible();
+  await expect(control).toBeEnabled();
   for (let steps = 0; steps < 120; steps += 1) {
     if (await control.evaluate((element) => element === document.activeElement)) {
       await page.keyboard.press(key);

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick, untrack } from 'svelte';
+  import { tick, untrack, type Snippet } from 'svelte';
   import * as v from 'valibot';
   import { digestOf, keyOf } from '../../../shared/class/plan-edits.ts';
   import { PLAN_LIMITS } from '../../../shared/class/plan.ts';
@@ -14,7 +14,8 @@
   import NotesField from './NotesField.svelte';
 
   /** The notes of the current step or slide. An edit stays with its own step when the class moves on. */
-  let { model, view, lecture }: { model: ClassModel; view: DeskView; lecture: Lecture } = $props();
+  let { model, view, lecture, children }: { model: ClassModel; view: DeskView; lecture: Lecture; children?: Snippet } =
+    $props();
 
   const DRAFT = v.object({ step: v.string(), slide: v.nullable(v.number()), was: v.string(), text: v.string() });
   const stored = untrack(
@@ -61,7 +62,11 @@
   {#each current.filter((notes) => notes !== edited) as notes (notes.slide)}
     <NoteList notes={notes.builtIn} own={notes.own} />
     {#if draft === null}
-      <p><button class="button" type="button" onclick={() => void edit(notes)}>{m.notes_edit()}</button></p>
+      <p class="wrap-2">
+        <button class="button" type="button" onclick={() => void edit(notes)}>
+          {m.notes_edit()}
+        </button>{#if notes === current.at(-1)}{@render children?.()}{/if}
+      </p>
     {/if}
   {/each}
   {#if draft !== null && edited !== undefined}

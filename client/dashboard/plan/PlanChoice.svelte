@@ -56,8 +56,8 @@
 </div>
 <div class="wrap-0-3" role="group" aria-label={m.plan_length()}>
   {#each lengths as length (length)}
-    {@const words = length === 'free' ? m.plan_free() : m.lesson_minutes({ minutes: length })}
-    {@render option(words, isCurrent(PLANS[length]), () => choose(PLANS[length]))}
+    {@const minutes = length === lengths.at(-2) ? m.lesson_minutes({ minutes: length }) : `${length}`}
+    {@render option(length === 'free' ? m.plan_free() : minutes, isCurrent(PLANS[length]), () => choose(PLANS[length]))}
   {/each}
   {#if previous !== null}{@render option(m.plan_previous(), isCurrent(previous), () => choose(previous))}{/if}
 </div>

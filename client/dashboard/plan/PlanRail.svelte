@@ -90,7 +90,8 @@
           </button>
           {#if jump !== null}
             <div class="jump stack-2 small">
-              <p>{viewsOf(step).summary(step, view)} <b>{jump.warning}</b></p>
+              <p>{viewsOf(step).summary(step, view)}</p>
+              {#if jump.warning}<p class="bold">{jump.warning}</p>{/if}
               <button
                 class="button"
                 aria-disabled={!pace.accepts(jump)}

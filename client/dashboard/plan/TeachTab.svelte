@@ -20,8 +20,11 @@
 
 {#if step !== undefined}
   <Fold level={2} heading={m.notes_heading()} beside={titleOf(step)} bind:open>
-    {#if lecture !== undefined}<NotesEditor {model} {view} {lecture} />{/if}
-    <button class="button plain" onclick={() => (readsAll = true)}>{m.notes_all()}</button>
+    {#if lecture !== undefined}
+      <NotesEditor {model} {view} {lecture}>
+        <button class="button plain" onclick={() => (readsAll = true)}>{m.notes_all()}</button>
+      </NotesEditor>
+    {/if}
   </Fold>
   {#key step.id}{@render viewsOf(step).dashboard({ ...props, step })}{/key}
 {/if}

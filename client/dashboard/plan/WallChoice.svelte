@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { HELD_SCENES } from '../../../shared/class/plan.ts';
+  import { HELD_SCENES, type Agenda } from '../../../shared/class/plan.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -10,7 +10,12 @@
   const uid = $props.id();
   const NAMES = { code: m.plan_wall_code, seats: m.plan_wall_seats };
 
-  const { held } = $derived(view.agenda);
+  const isPresenting = $derived(model.debrief.cursor !== null);
+
+  function show(scene: Agenda['held']): void {
+    if (isPresenting) model.debrief.finish();
+    void model.teach({ type: 'hold-wall', scene });
+  }
 </script>
 
 <div class="wall" role="group" aria-labelledby={uid}>
@@ -21,11 +26,7 @@
   <p class="wrap-0-3">
     {#each [null, ...HELD_SCENES] as scene (scene)}
       {#if scene !== 'seats' || view.rooms.length > 0}
-        <button
-          class="toggle"
-          aria-pressed={scene === held}
-          onclick={() => void model.teach({ type: 'hold-wall', scene })}
-        >
+        <button class="toggle" aria-pressed={!isPresenting && scene === view.agenda.held} onclick={() => show(scene)}>
           {scene === null ? m.plan_wall_follow() : NAMES[scene]()}
         </button>
       {/if}

@@ -14,7 +14,9 @@ export function nextPress(model: ClassModel, view: DeskView): Press | null {
   // A page that hasn't loaded the presented game doesn't know its turning points.
   if (debrief.goesOn && (debrief.leading || debrief.halts?.session === debrief.cursor?.session))
     return { name: m.plan_next_stop(), command: () => debrief.step(1) };
-  return viewsOf(step).next?.({ model, view, step }) ?? pressTo(model, view, at + 1) ?? endDebrief(model);
+  const press = viewsOf(step).next?.({ model, view, step }) ?? pressTo(model, view, at + 1);
+  if (press === null) return endDebrief(model);
+  return debrief.goesOn ? { ...press, hint: m.plan_next_skips() } : press;
 }
 
 /** Null at the very start. */

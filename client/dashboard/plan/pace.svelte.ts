@@ -13,8 +13,12 @@ const SLIDE_GAP_MS = 250;
 const STEP_GAP_MS = 600;
 
 const pause = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
-const isLight = ({ command }: Press): boolean =>
-  typeof command === 'function' || command.type === 'slide' || command.type === 'show-shot';
+
+/** Whether the press only turns a page: a slide, a picture of a film, or a turning point. */
+function isLight({ command, warning }: Press): boolean {
+  if (typeof command === 'function') return true;
+  return !warning && (command.type === 'slide' || (command.type === 'show-shot' && command.shot !== null));
+}
 
 /** Create it while a component is being set up. */
 export class Pace {
@@ -57,6 +61,10 @@ export class Pace {
     const view = this.#view();
     if (this.held !== null) return { name: m.plan_undo(), command: () => (this.held = null) };
     return view && backPress(this.#model, view);
+  }
+
+  get isSettled(): boolean {
+    return this.#accepts === 'all';
   }
 
   accepts(press: Press | null): press is Press {

@@ -12,6 +12,8 @@
 </script>
 
 <ArrivalCard {view} />
+<RehearseButton {view} />
+{@render access()}
 <WhoIsHere {view} />
 <p class="wrap-2">
   <a class="button" href="/desk/{view.code}?tab=students">{m.now_roster()}</a>
@@ -21,5 +23,3 @@
     </button>
   {/if}
 </p>
-<RehearseButton {view} />
-{@render access()}

@@ -162,3 +162,9 @@ export async function attend(
   await expect(page.getByRole('heading', { name: 'You’re in' })).toBeVisible();
   return person;
 }
+
+/** Presses a clicker's key on the projector, late enough not to count as a bounce. */
+export async function useClicker(wall: Page, key = 'PageDown'): Promise<void> {
+  await expect(wall.getByRole('main')).toHaveAttribute('data-settled', 'true');
+  await wall.keyboard.press(key);
+}
