@@ -11,10 +11,12 @@
     onclose: () => void;
     /** On a phone, the dialog is a bottom sheet. */
     low?: boolean;
+    /** For a long form with a sticky foot. The dialog's top stays in place while its content changes. */
+    roomy?: boolean;
     children: Snippet;
   }
   /** A modal dialog. It opens when it is mounted. */
-  let { title, close, onclose, low = false, children }: Props = $props();
+  let { title, close, onclose, low = false, roomy = false, children }: Props = $props();
 
   const uid = $props.id();
   let dialog = $state<HTMLDialogElement>();
@@ -30,6 +32,7 @@
 <dialog
   class="floating"
   class:low
+  class:roomy
   bind:this={dialog}
   aria-labelledby="{uid}-title"
   {onclose}
@@ -54,6 +57,12 @@
   dialog[open] {
     display: grid;
     gap: var(--s-3);
+  }
+  .roomy {
+    align-content: start;
+    width: min(58rem, calc(100vw - 1.5rem));
+    margin-top: 1rem;
+    scroll-padding-bottom: 7rem;
   }
   @media (max-width: 760px) {
     .low {

@@ -5,16 +5,17 @@
   interface Props {
     label: string;
     value: string;
-    most: number;
+    most?: number;
     oninput: (value: string) => void;
     /** The least number of lines. Without it, the field is a single line. */
     rows?: number;
     placeholder?: string;
     code?: boolean;
+    numeric?: boolean;
     /** What else is wrong with the text. */
     fault?: string | null;
   }
-  let { label, value, most, oninput, rows, placeholder, code = false, fault = null }: Props = $props();
+  let { label, value, most = Infinity, oninput, rows, placeholder, code = false, numeric = false, fault = null }: Props = $props();
 
   const id = $props.id();
   const over = $derived(value.length - most);
@@ -31,7 +32,7 @@
 <div class="stack-1">
   <label class="muted small" for={id}>{label}</label>
   {#if rows === undefined}
-    <input type="text" {...attributes} bind:value={() => value, oninput} />
+    <input type="text" inputmode={numeric ? 'numeric' : null} {...attributes} bind:value={() => value, oninput} />
   {:else}
     <textarea {...attributes} {rows} style:--rows={rows} bind:value={() => value, oninput}></textarea>
   {/if}

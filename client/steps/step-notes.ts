@@ -3,7 +3,7 @@ import { SLIDES, type Step } from '../../shared/class/plan.ts';
 import type { DeskView } from '../../shared/wire/class-view.ts';
 import type { Lecture, Notes } from '../class/protocol-parts.ts';
 import { m } from '../i18n/generated/messages.js';
-import { viewsOf } from './table.ts';
+import { titleOf, viewsOf } from './table.ts';
 
 export interface StepNotes<Of extends Step = Step> {
   /** The index of the slide that they belong to. Null: the whole step. */
@@ -29,7 +29,7 @@ function withText<Holder extends object>(holder: Holder, key: string, text: stri
 export function notesOf<Of extends Step>(step: Of, lecture: Lecture, view: DeskView): readonly StepNotes<Of>[] {
   const whole = (builtIn: Notes | null): StepNotes<Of> => ({
     slide: null,
-    heading: step.title ?? viewsOf(step).name(),
+    heading: titleOf(step),
     builtIn,
     own: step.notes,
     with: (text) => withText(step, 'notes', text, builtIn),

@@ -1,7 +1,7 @@
 /** An instructor may edit the plan on two devices at once. Neither edit may silently undo the other. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { Agenda } from './plan.ts';
+import type { Agenda, Step as BareStep } from './plan.ts';
 
 type Steps = Agenda['steps'];
 type Step = Steps[number];
@@ -68,4 +68,24 @@ export function mergeSteps(base: Steps, first: Steps, second: Steps): Merged {
   const movedTwice = isSame(one, common) || isSame(other, common) ? [] : one.filter((step, i) => step !== other[i]);
   for (const step of movedTwice) conflicts.add(find(order, step) ?? step);
   return { steps, conflicts: [...conflicts] };
+}
+
+/**
+ * Gives ids to the steps of a file. Once the class has moved, the nth step of a kind takes the place of the class's
+ * nth, so that the class stays where it is.
+ */
+export function withIds(loaded: readonly BareStep[], { steps, at }: Agenda, newId: () => string): Steps {
+  const unused = at === 0 ? [] : [...steps];
+  return loaded.map((step) => {
+    const found = unused.findIndex(({ kind }) => kind === step.kind);
+    return { ...step, id: (found === -1 ? undefined : unused.splice(found, 1)[0]?.id) ?? newId() };
+  });
+}
+
+/** Puts the class's current step back if an edit lacks it, as when the class has moved on in the meantime. */
+export function withCurrent(edited: Steps, { steps, at }: Agenda): Steps {
+  const [current, keys] = [steps[at], edited.map(keyOf)];
+  if (at === 0 || current === undefined || keys.includes(keyOf(current))) return edited;
+  const place = Math.max(...steps.slice(0, at).map((step) => keys.indexOf(keyOf(step)))) + 1;
+  return [...edited.slice(0, place), current, ...edited.slice(place)];
 }

@@ -3,7 +3,6 @@
   import * as v from 'valibot';
   import { digestOf, keyOf } from '../../../shared/class/plan-edits.ts';
   import { PLAN_LIMITS } from '../../../shared/class/plan.ts';
-  import { planSteps } from '../../../shared/class/steps/table.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { StoredDraft } from '../../browser/stored-draft.svelte.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -47,7 +46,7 @@
     const sent = draft.text;
     const changed = steps.map((step) => (step === edited.step ? edited.with(sent) : step));
     if (sent.length > PLAN_LIMITS.notes) return root?.querySelector('textarea')?.focus();
-    isTooBig = !v.is(planSteps, changed);
+    isTooBig = JSON.stringify(changed).length > PLAN_LIMITS.size;
     if (isTooBig) return;
     saving = true;
     const refusal = await model.teach({ type: 'set-steps', steps: changed, replaces: digestOf(steps) });
@@ -76,7 +75,7 @@
         <p class="fault-text" role="alert">{drafted === undefined ? m.notes_step_gone() : m.notes_changed()}</p>
         <NoteList notes={edited.builtIn} own={edited.own} />
       {/if}
-      {#if isTooBig}<p class="fault-text" role="alert">{m.plan_fault_too_big({ most: PLAN_LIMITS.size })}</p>{/if}
+      {#if isTooBig}<p class="fault-text" role="alert">{m.plan_fault_too_big({ number: PLAN_LIMITS.size })}</p>{/if}
       <p class="wrap-2">
         <button class="button" type="submit" aria-disabled={saving}>{m.notes_save()}</button>
         <button class="button plain" type="button" onclick={() => void edit(null)}>{m.plan_edit_discard()}</button>

@@ -1,173 +1,239 @@
 <script lang="ts">
-  import { PLAN_LIMITS } from '../../../shared/class/plan.ts';
-  import { OLD_KINDS as STEP_KINDS, type OldStep as PlanStep } from '../../../shared/compat/views.ts';
+  import { tick, untrack } from 'svelte';
+  import { keyOf } from '../../../shared/class/plan-edits.ts';
+  import { minutesOf, PLAN_LIMITS, type StepKind } from '../../../shared/class/plan.ts';
+  import { protocolIdOf } from '../../../shared/protocols.ts';
+  import { defaultSettings } from '../../../shared/room/settings.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
-  import { plainText } from '../../../shared/room/typed-text.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import { newId } from '../../net/new-id.ts';
   import Dialog from '../../parts/Dialog.svelte';
   import Icon from '../../parts/Icon.svelte';
-  import { STEP_NAMES, stepWords } from './plan-words.ts';
-  import StepLesson from './StepLesson.svelte';
+  import MoveButtons from '../../parts/MoveButtons.svelte';
+  import { castOf } from '../../protocols.ts';
+  import { OFFERED_KINDS, titleOf, viewsOf } from '../../steps/table.ts';
+  import { localized } from '../../words/lesson-texts.ts';
+  import { planFaultWords } from '../../words/plan-faults.ts';
+  import { refusalWords } from '../../words/refusals.ts';
+  import { listed } from '../../words/text.ts';
+  import { draftOf, loadSchemas, storedEdits, type Edits } from './plan-draft.ts';
+  import PlanFileButtons from './PlanFileButtons.svelte';
+  import StepFields from './StepFields.svelte';
 
-  /** Edits the remaining steps of the plan: move, change, remove or add. */
-  interface Props {
-    model: ClassModel;
-    view: DeskView;
-    onclose: () => void;
-  }
-  let { model, view, onclose }: Props = $props();
+  let { model, view, onclose }: { model: ClassModel; view: DeskView; onclose: () => void } = $props();
 
-  // A local copy, so that updates do not overwrite the user's edits.
-  // svelte-ignore state_referenced_locally
-  let steps = $state.raw<readonly PlanStep[]>(view.plan.steps);
-  const total = $derived(steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0));
-  const first = $derived(view.plan.at + 1);
+  const stored = untrack(() => storedEdits(view.code));
+  const draft = $derived(draftOf(stored, view));
+  const { steps, protocol, lessons } = $derived(draft);
+  const isSwitched = $derived(protocol !== protocolIdOf(view.settings.room));
+  /** The class as it will be once the draft is saved. */
+  const planned = $derived({
+    ...view,
+    lessons,
+    settings: isSwitched ? { ...view.settings, room: defaultSettings({ protocol }) } : view.settings,
+  });
+  const now = $derived(view.agenda.steps.map(keyOf)[view.agenda.at]);
 
-  function change(at: number, changed: Partial<PlanStep>): void {
-    steps = steps.map((step, i) => (i === at ? { ...step, ...changed } : step));
-  }
+  let root = $state<HTMLElement>();
+  let open = $state<string | null>(null);
+  /** The index that a new step would get. Null unless the kinds are on offer. */
+  let place = $state<number | null>(null);
+  let saving = $state(false);
+  /** `step`: the step beside which it is shown. `undo`: the edits before the action that it reports. */
+  let said = $state.raw<{ words: string; kind?: string | undefined; step?: unknown; undo?: Edits | null } | null>(
+    untrack(() => (draft.isChanged ? { words: m.plan_edit_restored() } : (stored.value = null))),
+  );
 
-  function setKind(at: number, value: string): void {
-    const kind = STEP_KINDS.find((one) => one === value);
-    const minutes = steps[at]?.minutes ?? null;
-    if (kind !== undefined) steps = steps.map((step, i) => (i === at ? { kind, minutes } : step));
-  }
-
-  function setLesson(at: number, lesson: PlanStep['lesson']): void {
-    const { kind, minutes } = steps[at] ?? { kind: 'play', minutes: null };
-    const played = lesson === undefined ? {} : { lesson };
-    steps = steps.map((step, i) => (i === at ? { kind, minutes, ...played } : step));
-  }
-
-  function setMinutes(at: number, text: string): void {
-    const minutes = Number.parseInt(plainText(text), 10);
-    change(at, { minutes: minutes >= 1 ? Math.min(minutes, PLAN_LIMITS.minutes) : null });
-  }
-
-  function earlier(at: number): void {
-    const [one, other] = [steps[at - 1], steps[at]];
-    if (one === undefined || other === undefined) return;
-    steps = [...steps.slice(0, at - 1), other, one, ...steps.slice(at + 1)];
+  async function focus(selector: string): Promise<void> {
+    await tick();
+    root?.querySelector<HTMLElement>(selector)?.focus();
   }
 
-  /** Adds a step before the wrap-up, or after it once the class has reached it. */
-  function add(): void {
-    const at = steps.at(-1)?.kind === 'end' && steps.length > first ? steps.length - 1 : steps.length;
-    steps = [...steps.slice(0, at), { kind: 'missions', minutes: 10 }, ...steps.slice(at)];
+  function splice(at: number, count: number, ...added: typeof steps): void {
+    draft.edit([...steps.slice(0, at), ...added, ...steps.slice(at + count)]);
+    said = null;
   }
 
-  async function keep(event: SubmitEvent): Promise<void> {
-    event.preventDefault();
-    if ((await model.teach({ type: 'plan', steps })) === null) onclose();
+  function undoable(words: string, act: () => unknown): void {
+    const undo = stored.value;
+    act();
+    said = { words, undo };
+  }
+
+  /** A new step goes after the open one, or else before the last, but not into the past. */
+  function offer(): void {
+    const after = (key: string | null | undefined): number => steps.findIndex((step) => keyOf(step) === key) + 1;
+    if (steps.length >= PLAN_LIMITS.steps) said = { words: m.plan_fault_too_many_steps({ number: PLAN_LIMITS.steps }) };
+    else place = place === null ? after(open) || Math.max(after(now), steps.length - 1) : null;
+  }
+
+  function add(kind: StepKind): void {
+    const step = { ...viewsOf({ kind }).blank(), id: newId() };
+    splice(place ?? steps.length, 0, step);
+    [open, place] = [keyOf(step), null];
+    void focus('.fields input');
+  }
+
+  async function check(): Promise<boolean> {
+    await loadSchemas();
+    const fault = draft.fault();
+    if (fault === null) return true;
+    const step = steps[Number(fault.path[0])];
+    if (step !== undefined) open = keyOf(step);
+    said = { words: planFaultWords(fault), kind: 'fault', step: step?.id };
+    await focus(step === undefined ? '.said' : '.fields > [role=alert]');
+    return false;
+  }
+
+  async function save(): Promise<void> {
+    if (draft.conflicts.length > 0) return focus('.conflict');
+    if (!draft.isChanged) return onclose();
+    if (saving || !(await check())) return;
+    [saving, said] = [true, null];
+    const refusal = await draft.save(model);
+    saving = false;
+    if (refusal !== null) [said, model.refusal] = [{ words: refusalWords(refusal), kind: 'fault' }, null];
+    // A save that waited for the connection mustn't close an editor that has been opened since.
+    else if (stored.value === null && root?.isConnected === true) onclose();
   }
 </script>
 
-<Dialog title={m.plan_edit()} close={m.lesson_close()} {onclose} low>
-  <form class="stack-3" onsubmit={(event) => void keep(event)}>
-    {#if first > 1}<p class="quiet">{m.plan_edit_words()}</p>{/if}
+<Dialog title={m.plan_edit()} close={m.lesson_close()} {onclose} low roomy>
+  <div class="stack-3 breaks" bind:this={root}>
+    <p class="line-1">
+      <button class="button" type="button" aria-expanded={place !== null} onclick={offer}>{m.plan_edit_add()}</button>
+      <PlanFileButtons
+        {...{ model, view, draft, check }}
+        onload={(plan) => undoable(m.plan_file_loaded(), () => draft.load(plan))}
+        say={(words, kind) => (said = { words, kind })}
+      />
+    </p>
+    {#if place !== null}
+      <div class="kinds">
+        <label class="full-row stack-1">
+          <span class="muted small">{m.plan_edit_place()}</span>
+          <select class="select wide-select" bind:value={place}>
+            <option value={0}>{m.plan_edit_first()}</option>
+            {#each steps as step, i (keyOf(step))}
+              <option value={i + 1}>{m.plan_edit_after({ number: i + 1, name: titleOf(step) })}</option>
+            {/each}
+          </select>
+        </label>
+        {#each OFFERED_KINDS as kind (kind)}
+          <button class="button entry" type="button" onclick={({ detail }) => detail > 1 || add(kind)}>
+            {viewsOf({ kind }).name()} <small class="muted">{viewsOf({ kind }).about()}</small>
+          </button>
+        {/each}
+      </div>
+    {/if}
+    {#if draft.conflicts.length > 0}
+      <p class="conflict line-2 framed pad-4" role="alert" tabindex="-1">
+        {m.plan_edit_conflict({ names: listed(draft.conflicts.map(titleOf)) })}
+        <button class="button" type="button" onclick={() => draft.resolve('mine')}>{m.plan_edit_mine()}</button>
+        <button class="button" type="button" onclick={() => undoable(m.plan_edit_discarded(), () => draft.resolve('theirs'))}>
+          {m.plan_edit_theirs()}
+        </button>
+      </p>
+    {/if}
+    {#if isSwitched}<p>{m.plan_file_protocol({ protocol: castOf({ protocol }).title() })}</p>{/if}
+    {#each draft.brought as { id, title } (id)}
+      {@const replaces = view.lessons.some((one) => one.id === id)}
+      <p>{(replaces ? m.plan_file_replaces : m.plan_file_adds)({ title: localized(title) })}</p>
+    {/each}
     <ol>
-      {#each steps as step, i (i)}
-        {#if i >= first}
-          {@const number = i + 1}
-          <li>
-            <select
-              class="select"
-              aria-label={m.plan_edit_kind({ number })}
-              value={step.kind}
-              onchange={({ currentTarget }) => setKind(i, currentTarget.value)}
-            >
-              {#each STEP_KINDS.filter((kind) => kind !== 'ask' || kind === step.kind) as kind (kind)}<option
-                  value={kind}
-                >
-                  {STEP_NAMES[kind]()}
-                </option>{/each}
-            </select>
-            <label class="minutes">
-              <input
-                inputmode="numeric"
-                value={step.minutes ?? ''}
-                onchange={({ currentTarget }) => setMinutes(i, currentTarget.value)}
-              />{m.plan_edit_minutes()}
-            </label>
-            <button
-              class="button plain square"
-              type="button"
-              disabled={i === first}
-              aria-label={m.plan_edit_up({ number })}
-              onclick={() => earlier(i)}
-            >
-              <span aria-hidden="true">↑</span>
-            </button>
-            <button
-              class="button plain square"
-              type="button"
-              aria-label={m.plan_edit_remove({ number })}
-              onclick={() => (steps = steps.filter((other) => other !== step))}
-            >
-              <Icon name="close" />
-            </button>
-            {#if step.kind === 'play'}
-              <StepLesson
-                of={view.settings.room}
-                {step}
-                ofClass={view.lessons}
-                onchange={(lesson: PlanStep['lesson']) => setLesson(i, lesson)}
-              />
-            {:else}
-              <small class="full-row muted">{stepWords(step, view.lessons)}</small>
-            {/if}
-          </li>
-        {/if}
+      {#each steps as step, i (keyOf(step))}
+        {@const [key, name] = [keyOf(step), m.plan_edit_named({ number: i + 1, name: titleOf(step) })]}
+        <li class="line-0 ruled" aria-current={key === now ? 'step' : null}>
+          <button
+            class="button plain entry"
+            type="button"
+            aria-expanded={key === open}
+            onclick={() => (open = key === open ? null : key)}
+          >
+            <span><Icon name="write" /> {name} {#if key === now}<span class="chip">{m.plan_edit_now()}</span>{/if}</span>
+            <small class="muted">
+              {[step.minutes === null ? '' : m.plan_edit_length({ minutes: step.minutes }), viewsOf(step).summary(step, planned)]
+                .filter((part) => part !== '')
+                .join(' · ')}
+            </small>
+          </button>
+          <MoveButtons {name} at={i} items={steps} onmove={(moved) => splice(0, steps.length, ...moved)} />
+          <button
+            class="button plain square"
+            type="button"
+            aria-label={m.plan_edit_remove({ name })}
+            aria-disabled={key === now}
+            onclick={({ detail }) => {
+              if (key === now) said = { words: m.plan_edit_current() };
+              else if (detail < 2) undoable(m.plan_edit_removed({ name: titleOf(step) }), () => splice(i, 1));
+            }}
+          >
+            <Icon name="close" />
+          </button>
+          {#if key === open}
+            <div class="fields stack-3" role="group" aria-label={name}>
+              {#if said?.step === step.id}<p class="fault-text" role="alert" tabindex="-1">{said.words}</p>{/if}
+              <StepFields {model} view={planned} {step} onchange={(changed) => splice(i, 1, { ...changed, id: step.id })} />
+            </div>
+          {/if}
+        </li>
       {/each}
     </ol>
-    <p class="wrap-2 foot">
-      <b>{m.plan_edit_total({ minutes: total })}</b>
-      <button class="button" type="button" disabled={steps.length >= PLAN_LIMITS.steps} onclick={add}>
-        {m.plan_edit_add()}
+    <div class="foot line-2">
+      <p class="said no-gap no-outline" class:fault-text={said?.kind === 'fault'} role="status" tabindex="-1">
+        {#if saving && model.status.state !== 'online'}{m.plan_edit_offline()}{:else if said?.step === undefined}{said?.words}{/if}
+      </p>
+      <b>{m.plan_edit_total({ minutes: minutesOf(steps) })}</b>
+      {#if said?.undo !== undefined}
+        <button class="button" type="button" onclick={() => ([stored.value, said] = [said?.undo ?? null, null])}>
+          {m.plan_edit_undo()}
+        </button>
+      {:else if draft.isChanged}
+        <button class="button plain" type="button" onclick={() => undoable(m.plan_edit_discarded(), () => (stored.value = null))}>
+          {m.plan_edit_discard()}
+        </button>
+      {/if}
+      <button class="button primary" type="button" aria-disabled={saving} onclick={() => void save()}>
+        {m.plan_edit_keep()}
       </button>
-      <button class="button primary" type="submit">{m.plan_edit_keep()}</button>
-    </p>
-  </form>
+    </div>
+  </div>
 </Dialog>
 
 <style>
+  .kinds {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 19rem), 1fr));
+    gap: var(--s-2);
+  }
+  .entry {
+    display: grid;
+    flex: 1 1 9rem;
+    justify-content: start;
+    gap: 0;
+    padding: var(--s-1) var(--s-2);
+    text-align: start;
+  }
+  small {
+    font-weight: 400;
+  }
+  .fields {
+    width: 100%;
+    padding: var(--s-2) 0 var(--s-4);
+  }
   .foot {
     position: sticky;
     bottom: calc(-1 * var(--s-4));
-    align-items: center;
     padding: var(--s-2) 0;
+    border-top: 1px solid var(--line);
     background: var(--raised);
   }
-  li {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto auto auto;
-    align-items: center;
-    gap: var(--s-1);
-    padding: var(--s-2) 0;
-    border-top: 1px solid var(--edge);
+  .said {
+    width: 100%;
   }
-  .minutes {
-    display: flex;
-    align-items: center;
-    gap: var(--s-1);
-    font-size: 0.9375rem;
-  }
-  input {
-    width: 3.2rem;
-    min-height: var(--touch);
-    padding: 0 var(--s-1);
-    border: 1px solid var(--line);
-    border-radius: var(--r-control);
-    background: var(--raised);
-    font-size: 1rem;
-    text-align: center;
-  }
-  /* The name of a step is not cut. */
-  @media (max-width: 420px) {
-    .select {
-      grid-column: 1 / -1;
-    }
+  b {
+    flex: 1 0 auto;
   }
   @media (max-height: 500px) {
     .foot {

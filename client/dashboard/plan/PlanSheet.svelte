@@ -7,7 +7,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import PrintButton from '../../parts/PrintButton.svelte';
   import { notesOf } from '../../steps/step-notes.ts';
-  import { viewsOf } from '../../steps/table.ts';
+  import { titleOf, viewsOf } from '../../steps/table.ts';
   import NoteList from './NoteList.svelte';
 
   /** The whole plan with its notes, to read beforehand or to print. A repeated step's built-in notes appear once. */
@@ -32,7 +32,7 @@
       {#each steps as step, i (step.id)}
         {@const from = minutesOf(steps.slice(0, i))}
         <li>
-          <b>{step.title ?? viewsOf(step).name()}</b>
+          <b>{titleOf(step)}</b>
           {#if step.minutes !== null}{m.notes_span({ from, to: from + step.minutes })}{/if}
         </li>
       {/each}

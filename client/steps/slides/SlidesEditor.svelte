@@ -4,6 +4,7 @@
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
   import LimitedField from '../../parts/LimitedField.svelte';
+  import MoveButtons from '../../parts/MoveButtons.svelte';
   import SureButton from '../../parts/SureButton.svelte';
   import OwnSlide from './OwnSlide.svelte';
 
@@ -18,16 +19,10 @@
     ...slides.slice(at + count),
   ];
 
-  async function change(changed: readonly string[], at: number, focused = 'textarea'): Promise<void> {
+  async function change(changed: readonly string[], at: number): Promise<void> {
     onchange(changed);
     await tick();
-    list?.children[at]?.querySelector<HTMLElement>(focused)?.focus();
-  }
-
-  function move(at: number, way: 'up' | 'down'): void {
-    const to = way === 'up' ? at - 1 : at + 1;
-    const first = Math.min(at, to);
-    if (to in slides) void change(spliced(first, 2, ...slides.slice(first, first + 2).reverse()), to, `.${way}`);
+    list?.children[at]?.querySelector('textarea')?.focus();
   }
 </script>
 
@@ -53,17 +48,7 @@
         <p class="fault-text small no-gap" role="status">{readable[at] === false ? m.slides_too_small() : ''}</p>
         {#if slides.length > 1}
           <p class="line-1">
-            {#each ['up', 'down'] as const as way (way)}
-              <button
-                class="button plain square {way}"
-                type="button"
-                aria-label={(way === 'up' ? m.slides_up : m.slides_down)({ number })}
-                aria-disabled={at === (way === 'up' ? 0 : slides.length - 1)}
-                onclick={() => move(at, way)}
-              >
-                <Icon name={way} />
-              </button>
-            {/each}
+            <MoveButtons name={m.slides_number({ number })} items={slides} {at} onmove={onchange} />
             <SureButton
               icon
               label={m.slides_remove({ number })}

@@ -25,6 +25,7 @@ export const play: StepRules<PlayStep> = {
     lesson: v.exactOptional(v.nullable(lessonId)),
     settings: v.exactOptional(roomSettings),
   }),
+  plays: (step) => step,
   games: {
     prepare: (state, step) =>
       inTurn(

@@ -1,6 +1,7 @@
 /** What every step has, and what a kind of step tells the class about itself. */
 import * as v from 'valibot';
 import { number } from '../../game/schemas.ts';
+import type { Named } from '../../protocols.ts';
 import type { ClassEvent } from '../events.ts';
 import { PLAN_LIMITS } from '../plan.ts';
 import type { ClassState } from '../state.ts';
@@ -21,6 +22,8 @@ export interface StepRules<Step> {
   slides?(step: Step): number;
   /** The instructor's own slide that students see. */
   slideText?(step: Step, slide: number): string | undefined;
+  /** What the step has the rooms play. A plan's file takes the class's own lessons along. */
+  plays?(step: Step): { readonly lesson?: string | null; readonly settings?: Named };
   /** Present if the rooms play during the step. */
   readonly games?: {
     /** Gets the rooms ready. No game is running. */

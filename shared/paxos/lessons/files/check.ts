@@ -1,9 +1,9 @@
 /** Validates a lesson and reports all its faults, each once. */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
+import { faultInJson } from '../../../files/json-fault.ts';
 import type { LessonFiles } from '../../../lessons/part.ts';
 import type { LessonFault } from './fault.ts';
-import { faultInJson } from './json-fault.ts';
 import type { Lesson } from '../lesson.ts';
 import { LESSON } from './schema.ts';
 import { senseFaults } from './sense.ts';

@@ -1,0 +1,64 @@
+<script lang="ts">
+  import { playedIn, readPlan, writePlan, type PlanFile } from '../../../shared/class/plan-file.ts';
+  import { sizeFault } from '../../../shared/files/text-file.ts';
+  import { protocolIdOf } from '../../../shared/protocols.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { saveText } from '../../browser/save-file.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import { castOf } from '../../protocols.ts';
+  import { planFaultWords } from '../../words/plan-faults.ts';
+  import { refusalWords } from '../../words/refusals.ts';
+  import { loadSchemas, type draftOf } from './plan-draft.ts';
+
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    draft: ReturnType<typeof draftOf>;
+    /** Shows the draft's fault, if it has one. A file with a fault couldn't be loaded again. */
+    check: () => Promise<boolean>;
+    onload: (plan: PlanFile) => void;
+    say: (words: string, kind?: 'fault') => void;
+  }
+  let { model, view, draft, check, onload, say }: Props = $props();
+
+  let input = $state<HTMLInputElement>();
+
+  async function save(): Promise<void> {
+    if (!(await check())) return;
+    const lessons = [...draft.brought];
+    for (const { id } of playedIn(draft.steps, draft.lessons)) {
+      if (lessons.some((one) => one.id === id)) continue;
+      const reply = await model.request('lesson', { lesson: id });
+      if (!reply.ok) return say(refusalWords(reply), 'fault');
+      lessons.push(reply.lesson);
+    }
+    saveText(`plan-${draft.protocol}-${view.meeting}.json`, writePlan({ ...draft, lessons }));
+    say(m.plan_file_saved());
+  }
+
+  async function load(field: HTMLInputElement): Promise<void> {
+    const file = field.files?.[0];
+    if (file === undefined) return;
+    const refuse = (reason: string): void => say(m.plan_file_refused({ name: file.name, reason }), 'fault');
+    try {
+      const tooLarge = sizeFault('plan', file.size);
+      if (tooLarge !== null) return refuse(planFaultWords(tooLarge));
+      await loadSchemas();
+      const read = readPlan(new Uint8Array(await file.arrayBuffer()));
+      if (!read.ok) return refuse(planFaultWords(read.fault));
+      const isLate = view.agenda.elapsed !== null && read.plan.protocol !== protocolIdOf(view.settings.room);
+      if (isLate) return refuse(m.plan_file_begun({ protocol: castOf(read.plan).title() }));
+      onload(read.plan);
+    } catch {
+      refuse(m.file_unread());
+    } finally {
+      // The same file may be chosen again once it is corrected.
+      field.value = '';
+    }
+  }
+</script>
+
+<button class="button plain" type="button" onclick={() => void save()}>{m.plan_file_save()}</button>
+<button class="button plain" type="button" onclick={() => input?.click()}>{m.plan_file_load()}</button>
+<input hidden type="file" bind:this={input} onchange={({ currentTarget }) => void load(currentTarget)} />

@@ -1,0 +1,61 @@
+<script lang="ts">
+  import { PLAN_LIMITS, type Step } from '../../../shared/class/plan.ts';
+  import { plainText } from '../../../shared/room/typed-text.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
+  import { classPart } from '../../class/load-parts.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import LimitedField from '../../parts/LimitedField.svelte';
+  import { notesOf, textOf } from '../../steps/step-notes.ts';
+  import { viewsOf } from '../../steps/table.ts';
+  import NotesField from './NotesField.svelte';
+
+  /** The fields of one step: those that every step has, and its kind's own. */
+  let { model, view, step, onchange }: { model: ClassModel; view: DeskView; step: Step; onchange: (step: Step) => void } =
+    $props();
+
+  const lecture = $derived(classPart(view.settings.room, 'dashboard')?.lecture);
+
+  /** Zero stands for anything that isn't a number of minutes. It can't be saved. */
+  function minutesIn(text: string): number | null {
+    const plain = plainText(text).trim();
+    return plain === '' ? null : /^\d{1,9}$/.test(plain) ? Number(plain) : 0;
+  }
+  let typed = $state('');
+  const isTimeWrong = $derived(step.minutes !== null && (step.minutes < 1 || step.minutes > PLAN_LIMITS.minutes));
+
+  function setTitle(title: string): void {
+    const { title: _old, ...rest } = step;
+    onchange(title.trim() === '' ? rest : { ...rest, title });
+  }
+</script>
+
+<div class="head">
+  <LimitedField
+    label={m.plan_edit_title()}
+    most={PLAN_LIMITS.title}
+    placeholder={viewsOf(step).name()}
+    value={step.title ?? ''}
+    oninput={setTitle}
+  />
+  <LimitedField
+    numeric
+    label={m.plan_edit_minutes()}
+    placeholder={m.plan_free()}
+    fault={isTimeWrong ? m.plan_fault_minutes({ number: PLAN_LIMITS.minutes }) : null}
+    value={minutesIn(typed) === step.minutes ? typed : String(step.minutes ?? '')}
+    oninput={(text) => onchange({ ...step, minutes: minutesIn((typed = text)) })}
+  />
+</div>
+{@render viewsOf(step).editor?.({ model, view, step, onchange })}
+{#each lecture === undefined ? [] : notesOf(step, lecture, view) as notes (notes.slide)}
+  <NotesField {notes} value={notes.own ?? textOf(notes.builtIn)} oninput={(text) => onchange(notes.with(text))} />
+{/each}
+
+<style>
+  .head {
+    display: grid;
+    grid-template-columns: minmax(0, 2fr) minmax(0, 1fr);
+    gap: var(--s-4);
+  }
+</style>

@@ -1,0 +1,152 @@
+/** A plan as a file, for next term or for a colleague. docs/teaching.md describes the format. */
+import * as v from 'valibot';
+import { protocolOfLesson } from '../course/lesson-outlines.ts';
+import { faultInJson } from '../files/json-fault.ts';
+import { decodeFile, sizeFault, type FileFault } from '../files/text-file.ts';
+import { customLessonIn, lessonWith } from '../lessons/built-in.ts';
+import type { Lesson } from '../lessons/lesson.ts';
+import { isKnown, protocolIdOf } from '../protocols.ts';
+import { PLAN_LIMITS, type Step } from './plan.ts';
+import { planSteps, rulesOf } from './steps/table.ts';
+
+const FORMAT = 'three-armies-plan';
+const VERSION = 1;
+
+export interface PlanFile {
+  readonly protocol: string;
+  readonly steps: readonly Step[];
+  /** The class's own lessons that the steps play. */
+  readonly lessons: readonly Lesson[];
+}
+
+export interface PlanFault {
+  readonly code:
+    | 'empty'
+    | 'not-plan'
+    | 'cut-short'
+    | 'not-json'
+    | 'newer'
+    | 'unknown-protocol'
+    | 'no-steps'
+    | 'too-many-steps'
+    | 'too-big'
+    | 'bad-lesson'
+    | 'unknown-kind'
+    | 'unknown-field'
+    | 'unknown-lesson'
+    | 'other-protocol'
+    | 'missing'
+    | 'blank'
+    | 'too-long'
+    | 'too-many'
+    | 'too-few'
+    | 'repeated'
+    | 'answer'
+    | 'minutes'
+    | 'invalid';
+  /** The index of the step, and then the way to its field. Empty for the plan as a whole. */
+  readonly path: readonly (string | number)[];
+  /** The limit that is broken, or the number of the line or of the lesson. */
+  readonly number: number;
+}
+
+export type ReadPlan =
+  | { readonly ok: true; readonly plan: PlanFile }
+  | { readonly ok: false; readonly fault: PlanFault | FileFault };
+
+const fault = (code: PlanFault['code'], number = 0, path: PlanFault['path'] = []): PlanFault => ({ code, path, number });
+const refuse = (found: PlanFault | FileFault): ReadPlan => ({ ok: false, fault: found });
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+export function writePlan({ protocol, steps, lessons }: PlanFile): string {
+  const bare = steps.map(({ id: _id, ...step }) => step);
+  return JSON.stringify({ format: FORMAT, version: VERSION, protocol, steps: bare, lessons }, null, 2);
+}
+
+/** Every protocol's `lessons` and `settingsSchema` must be loaded, and `lessonFiles`. */
+export function readPlan(bytes: Uint8Array): ReadPlan {
+  const tooLarge = sizeFault('plan', bytes.length);
+  if (tooLarge !== null) return refuse(tooLarge);
+  const decoded = decodeFile(bytes);
+  // Saving a PDF or a spreadsheet as UTF-8 wouldn't help.
+  if (!decoded.ok) return refuse(bytes.subarray(0, 12).includes('{'.charCodeAt(0)) ? decoded.flaw : fault('not-plan'));
+  let value: unknown;
+  try {
+    value = JSON.parse(decoded.text);
+  } catch {
+    return refuse(syntaxFault(decoded.text.trimEnd()));
+  }
+  return isObject(value) && value['format'] === FORMAT ? planIn(value) : refuse(fault('not-plan'));
+}
+
+function syntaxFault(text: string): PlanFault {
+  if (text === '') return fault('empty');
+  if (!text.includes(FORMAT)) return fault('not-plan');
+  const { line = 1, column = 1 } = faultInJson(text) ?? {};
+  const lines = text.split('\n');
+  const isAtEnd = line === lines.length && (!text.endsWith('}') || column > (lines.at(-1)?.length ?? 0));
+  return fault(isAtEnd ? 'cut-short' : 'not-json', line);
+}
+
+function planIn(file: Readonly<Record<string, unknown>>): ReadPlan {
+  const { version, protocol = protocolIdOf({}), steps: given, lessons: included = [] } = file;
+  if (typeof version === 'number' && version > VERSION) return refuse(fault('newer'));
+  if (version !== VERSION) return refuse(fault(version === undefined ? 'missing' : 'invalid', 0, ['version']));
+  if (typeof protocol !== 'string' || !isKnown({ protocol })) return refuse(fault('unknown-protocol'));
+  if (!Array.isArray(given)) return refuse(fault('no-steps'));
+  if (!Array.isArray(included)) return refuse(fault('invalid', 0, ['lessons']));
+
+  const own = included.map(customLessonIn);
+  if (own.includes(null)) return refuse(fault('bad-lesson', own.indexOf(null) + 1));
+  const lessons = own.filter((lesson) => lesson !== null);
+  const steps = given.map((step: unknown) => {
+    if (!isObject(step)) return step;
+    const { id: _id, minutes = null, ...rest } = step;
+    return { ...rest, minutes };
+  }) as Step[];
+  const found = faultInPlan(steps, protocol, lessons);
+  return found === null ? { ok: true, plan: { protocol, steps, lessons: playedIn(steps, lessons) } } : refuse(found);
+}
+
+const playsOf = (step: Step) => rulesOf(step).plays?.(step) ?? {};
+
+/** Those of the lessons that a step plays, each once. */
+export function playedIn<One extends Pick<Lesson, 'id'>>(steps: readonly Step[], lessons: readonly One[]): One[] {
+  const ids = new Set(steps.map((step) => playsOf(step).lesson));
+  return lessons.filter(({ id }) => ids.delete(id));
+}
+
+/** The first reason why a class with these lessons of its own couldn't run the steps. */
+export function faultInPlan(
+  steps: readonly Step[],
+  protocol: string,
+  lessons: readonly Pick<Lesson, 'id'>[],
+): PlanFault | null {
+  if (steps.length === 0) return fault('no-steps');
+  if (steps.length > PLAN_LIMITS.steps) return fault('too-many-steps', PLAN_LIMITS.steps);
+  const [issue] = v.safeParse(planSteps, steps, { abortEarly: true }).issues ?? [];
+  if (issue !== undefined) return faultOf(issue);
+  for (const [at, step] of steps.entries()) {
+    const { lesson, settings } = playsOf(step);
+    if (settings !== undefined && protocolIdOf(settings) !== protocol) return fault('other-protocol', 0, [at]);
+    if (typeof lesson !== 'string' || lessons.some(({ id }) => id === lesson)) continue;
+    if (lessonWith(lesson) === null) return fault('unknown-lesson', 0, [at]);
+    if (protocolIdOf(protocolOfLesson(lesson)) !== protocol) return fault('other-protocol', 0, [at]);
+  }
+  return null;
+}
+
+function faultOf(issue: v.BaseIssue<unknown>): PlanFault {
+  const { type, input, message, expected, requirement } = issue;
+  const path = (issue.path ?? []).map(({ key }) => key as string | number);
+  const [limit, field] = [Number(requirement), path.at(-1)];
+  if (message === 'size') return fault('too-big', PLAN_LIMITS.size);
+  if (message === 'blank' || message === 'repeated') return fault(message, 0, path);
+  if (expected === 'never') return fault('unknown-field', 0, path);
+  if (input === undefined) return fault('missing', 0, path);
+  if (field === 'kind' && path.length === 2) return fault('unknown-kind', 0, path);
+  if (field === 'answer' || field === 'minutes') return fault(field, PLAN_LIMITS.minutes, path);
+  if (type === 'max_length') return fault(typeof input === 'string' ? 'too-long' : 'too-many', limit, path);
+  return type === 'min_length' && Array.isArray(input) ? fault('too-few', limit, path) : fault('invalid', 0, path);
+}
