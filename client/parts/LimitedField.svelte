@@ -15,7 +15,17 @@
     /** What else is wrong with the text. */
     fault?: string | null;
   }
-  let { label, value, most = Infinity, oninput, rows, placeholder, code = false, numeric = false, fault = null }: Props = $props();
+  let {
+    label,
+    value,
+    most = Infinity,
+    oninput,
+    rows,
+    placeholder,
+    code = false,
+    numeric = false,
+    fault = null,
+  }: Props = $props();
 
   const id = $props.id();
   const over = $derived(value.length - most);

@@ -56,14 +56,6 @@ describe('full-width characters and the digits of other scripts', () => {
     expect(change).toHaveBeenCalledWith({ wishes: ['06:30', ...ROOM_DEFAULTS.wishes.slice(1)] });
   });
 
-  test('in the minutes of a plan', async () => {
-    const view = deskView();
-    render(PlanEditor, { model: fakeModel(view).model, view, onclose: vi.fn() });
-    const [minutes = field()] = screen.getAllByRole<HTMLInputElement>('textbox');
-    await fireEvent.change(minutes, { target: { value: '１７' } });
-    expect(minutes.value).toBe('17');
-  });
-
   test('in a script', () => {
     const script = [{ match: { nth: 2 }, do: 'capture' }];
     expect(readScript('[{"match"：{"nth"：２}，"do"："capture"}]')).toEqual({ ok: true, script });

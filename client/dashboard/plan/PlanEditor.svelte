@@ -131,7 +131,11 @@
       <p class="conflict line-2 framed pad-4" role="alert" tabindex="-1">
         {m.plan_edit_conflict({ names: listed(draft.conflicts.map(titleOf)) })}
         <button class="button" type="button" onclick={() => draft.resolve('mine')}>{m.plan_edit_mine()}</button>
-        <button class="button" type="button" onclick={() => undoable(m.plan_edit_discarded(), () => draft.resolve('theirs'))}>
+        <button
+          class="button"
+          type="button"
+          onclick={() => undoable(m.plan_edit_discarded(), () => draft.resolve('theirs'))}
+        >
           {m.plan_edit_theirs()}
         </button>
       </p>
@@ -151,9 +155,16 @@
             aria-expanded={key === open}
             onclick={() => (open = key === open ? null : key)}
           >
-            <span><Icon name="write" /> {name} {#if key === now}<span class="chip">{m.plan_edit_now()}</span>{/if}</span>
+            <span>
+              <Icon name="write" />
+              {name}
+              {#if key === now}<span class="chip">{m.plan_edit_now()}</span>{/if}
+            </span>
             <small class="muted">
-              {[step.minutes === null ? '' : m.plan_edit_length({ minutes: step.minutes }), viewsOf(step).summary(step, planned)]
+              {[
+                step.minutes === null ? '' : m.plan_edit_length({ minutes: step.minutes }),
+                viewsOf(step).summary(step, planned),
+              ]
                 .filter((part) => part !== '')
                 .join(' · ')}
             </small>
@@ -174,7 +185,12 @@
           {#if key === open}
             <div class="fields stack-3" role="group" aria-label={name}>
               {#if said?.step === step.id}<p class="fault-text" role="alert" tabindex="-1">{said.words}</p>{/if}
-              <StepFields {model} view={planned} {step} onchange={(changed) => splice(i, 1, { ...changed, id: step.id })} />
+              <StepFields
+                {model}
+                view={planned}
+                {step}
+                onchange={(changed) => splice(i, 1, { ...changed, id: step.id })}
+              />
             </div>
           {/if}
         </li>
@@ -190,7 +206,11 @@
           {m.plan_edit_undo()}
         </button>
       {:else if draft.isChanged}
-        <button class="button plain" type="button" onclick={() => undoable(m.plan_edit_discarded(), () => (stored.value = null))}>
+        <button
+          class="button plain"
+          type="button"
+          onclick={() => undoable(m.plan_edit_discarded(), () => (stored.value = null))}
+        >
           {m.plan_edit_discard()}
         </button>
       {/if}

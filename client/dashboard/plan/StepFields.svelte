@@ -11,8 +11,12 @@
   import NotesField from './NotesField.svelte';
 
   /** The fields of one step: those that every step has, and its kind's own. */
-  let { model, view, step, onchange }: { model: ClassModel; view: DeskView; step: Step; onchange: (step: Step) => void } =
-    $props();
+  let {
+    model,
+    view,
+    step,
+    onchange,
+  }: { model: ClassModel; view: DeskView; step: Step; onchange: (step: Step) => void } = $props();
 
   const lecture = $derived(classPart(view.settings.room, 'dashboard')?.lecture);
 
