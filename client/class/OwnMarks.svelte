@@ -13,6 +13,7 @@
   const uid = $props.id();
   const { marks, evidence } = $derived(work);
   const [weakest] = $derived(marks.weakest);
+  const withoutConcept = $derived(evidence.filter(({ concept }) => concept === null));
 </script>
 
 <section class="stack-3" aria-labelledby={uid}>
@@ -51,6 +52,12 @@
       </Fold>
     {/if}
   {/each}
+  {#if withoutConcept.length > 0}
+    {@const right = withoutConcept.filter(({ outcome }) => outcome === 'right').length}
+    <Fold heading={m.own_question_source()} beside={m.marks_right_of({ right, asked: withoutConcept.length })}>
+      <EvidenceList evidence={withoutConcept} />
+    </Fold>
+  {/if}
 </section>
 
 <style>

@@ -89,8 +89,11 @@
     border: 2px solid var(--army-3);
     background: var(--army-3-soft);
   }
+  .written {
+    max-width: none;
+  }
   .written > li > :global(button.stamp) {
-    padding: var(--s-2) var(--s-3);
+    padding: var(--s-2) var(--s-3) var(--s-2) 2.5rem;
     overflow-wrap: anywhere;
     text-align: start;
   }
@@ -124,6 +127,13 @@
   }
   .letter {
     left: -0.4rem;
+  }
+  .written .letter {
+    top: calc(50% - 0.75rem);
+    left: var(--s-2);
+    width: 1.5rem;
+    line-height: 1.5rem;
+    text-align: center;
   }
   li :global(.stamp > .icon) {
     right: -0.4rem;

@@ -2,11 +2,14 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import * as v from 'valibot';
 import { afterEach, expect, test } from 'vitest';
 import EvidenceList from '../../client/class/EvidenceList.svelte';
+import OwnMarks from '../../client/class/OwnMarks.svelte';
 import OwnResults from '../../client/questions/OwnResults.svelte';
 import { BLANK_QUESTION } from '../../client/questions/question-draft.ts';
 import QuestionForm from '../../client/questions/QuestionForm.svelte';
 import { splitText } from '../../client/questions/words.ts';
 import { keyedOwn } from '../../shared/class/class-question.ts';
+import { NO_WORK } from '../../shared/class/evidence.ts';
+import { ticketMarks } from '../../shared/class/marks.ts';
 import { ownQuestion, type OwnQuestion } from '../../shared/class/own-question.ts';
 
 afterEach(cleanup);
@@ -76,6 +79,12 @@ test('evidence shows what was asked and answered, with markup as text', async ()
   expect(screen.getByLabelText(`A ${markup} (your answer)`)).toBeTruthy();
   expect(screen.getByLabelText('B no (right answer)')).toBeTruthy();
   expect(container.querySelector('img')).toBeNull();
+});
+
+test('a student’s marks list the questions that have no concept too', () => {
+  const evidence = [{ concept: null, outcome: 'right', graded: true, misconception: null, source: {} }];
+  render(OwnMarks, { work: { marks: ticketMarks(NO_WORK, 6), evidence } });
+  expect(screen.getByText('1 of 1 right')).toBeTruthy();
 });
 
 test('the results count the right answers to each question', () => {

@@ -1,23 +1,25 @@
 <script lang="ts">
+  import { isOwn } from '../../../shared/class/class-question.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import { m } from '../../i18n/generated/messages.js';
   import PositionView from '../../questions/PositionView.svelte';
   import VoteOptions from '../../questions/VoteOptions.svelte';
   import { optionLetter, originWords, sourceWords, stageWords, votedWords } from '../../words/discussion.ts';
-  import { explanationWords, questionWords } from '../../questions/words.ts';
+  import { explanationWords, questionWords, splitText } from '../../questions/words.ts';
+  import Fitted from './Fitted.svelte';
 
   /** The question of a discussion. Until the answer is revealed, it shows only how many have voted. */
   let { view }: { view: DeskView } = $props();
 
   const { discussion } = $derived(view);
+  const asked = $derived(discussion?.question);
+  const hasPosition = $derived(asked === undefined || !isOwn(asked) || splitText(asked.text).rest !== '');
 
-  /** The position and the options are laid out as on a phone, and scaled to fit, because nobody can scroll a projector. */
-  const sizes = $state({ width: 0, height: 0, position: 0, options: 0 });
-  const WIDTH = 420;
-  const scaleFor = (height: number): number => Math.min(sizes.width / WIDTH, sizes.height / height) || 1;
+  /** A longer explanation is set smaller, so that it leaves room for the question. In characters. */
+  const LONG = 300;
 </script>
 
-<div class="paper">
+<div class="paper breaks" style:--columns={hasPosition ? 2 : 1}>
   {#if discussion === null}
     <header class="waiting">
       <h1>{m.plan_discuss()}</h1>
@@ -29,21 +31,13 @@
       <p class="muted">{sourceWords(discussion)}</p>
       <h1>{questionWords(question)}</h1>
     </header>
-    <div class="fit" bind:clientWidth={sizes.width} bind:clientHeight={sizes.height}>
-      <div bind:offsetHeight={sizes.position} style:width="{WIDTH}px" style:scale={scaleFor(sizes.position)}>
-        <PositionView {question} />
-      </div>
-    </div>
-    <div class="fit">
-      <div bind:offsetHeight={sizes.options} style:width="{WIDTH}px" style:scale={scaleFor(sizes.options)}>
-        <VoteOptions {discussion} />
-      </div>
-    </div>
+    {#if hasPosition}<Fitted reflows={isOwn(question)}><PositionView {question} /></Fitted>{/if}
+    <Fitted reflows={isOwn(question)}><VoteOptions {discussion} /></Fitted>
     <div class="below" role="status">
       {#if outcome === null}
         <p class="stage"><b>{stageWords(stage)}</b>{stage === 'talk' ? '' : votedWords(discussion, view.students)}</p>
       {:else}
-        <p>
+        <p class:long={explanationWords(outcome.question).length > LONG}>
           <b>{m.discuss_answer({ letter: optionLetter(question, outcome.question.key) })}</b>
           {explanationWords(outcome.question)}
         </p>
@@ -56,7 +50,7 @@
 <style>
   .paper {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / repeat(2, minmax(0, 1fr));
+    grid-template: auto minmax(0, 1fr) auto / repeat(var(--columns), minmax(0, 1fr));
     align-items: start;
     gap: 2vh 3vw;
     min-height: 0;
@@ -78,18 +72,8 @@
     font: 700 1.65em / 1.15 var(--font-display);
     font-variant-numeric: lining-nums;
   }
-  .fit {
-    display: flex;
-    align-items: start;
-    justify-content: center;
-    height: 100%;
-    overflow: hidden;
-  }
-  .fit > div {
-    flex: none;
-    padding: var(--s-2);
-    font-size: var(--text-2);
-    transform-origin: top;
+  .long {
+    font-size: 0.7em;
   }
   .stage {
     display: flex;
