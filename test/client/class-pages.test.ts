@@ -75,7 +75,12 @@ afterEach(() => {
 test('an exit ticket sends only the first answer', async () => {
   const { concept, prompt, position, options } = generateQuestion('progress', 'a seed');
   const current = { id: 'ticket-1-s1-1', question: { concept, prompt, position, options }, answer: null };
-  await come(studentView({ step: 'ticket', quiz: { purpose: 'ticket', size: 5, answered: 0, right: 0, current } }));
+  await come(
+    studentView({
+      activity: { kind: 'ticket', games: 'none' },
+      quiz: { purpose: 'ticket', size: 5, answered: 0, right: 0, current },
+    }),
+  );
   await vi.dynamicImportSettled();
   await flush();
   for (const option of document.querySelectorAll('[data-option]')) await press(option);
@@ -140,8 +145,7 @@ describe('waiting and being seated', () => {
     await show(seatedView(ROOM));
     await sit(inRoom());
     expect(screen.getByText('You’re now officer 1.')).toBeTruthy();
-    const letter = { id: 'L1', from: 'P1', to: 'A1', kind: 'prepare', n: 1 } as const;
-    line().send('log', { session: 'g1', from: 0, events: [{ seq: 1, at: 0, type: 'sent', letter }] });
+    await tap('Ask with #4');
     await flush();
     expect(screen.queryByText('You’re now officer 1.')).toBeNull();
   });
@@ -199,10 +203,10 @@ describe('waiting and being seated', () => {
   test('after a game it says what comes next', async () => {
     await come(seatedView(ROOM));
     await sit(inRoom({ session: null, phase: 'over' }));
-    expect(screen.getByText(/Your instructor will start the next round/)).toBeTruthy();
+    expect(screen.getByText(/Your instructor will start the next game/)).toBeTruthy();
     await show(seatedView(ROOM, { more: false }));
-    expect(screen.queryByText(/next round/)).toBeNull();
-    expect(screen.getByText(/That was the last game/)).toBeTruthy();
+    expect(screen.queryByText(/next game/)).toBeNull();
+    expect(screen.getByText(/This game is over/)).toBeTruthy();
   });
 
   test.each([false, true])(
@@ -235,7 +239,7 @@ describe('while a game is on', () => {
     await come(seatedView(ROOM, { activity: { kind: 'brief', games: 'paused' } }));
     await sit(inRoom());
     expect(screen.getByText(/so your game is paused/).closest('[role=status]')).toBeTruthy();
-    expect(stamps()).toEqual([]);
+    expect(screen.queryByRole('button', { name: 'Ask with #4' })).toBeNull();
     await show(seatedView(ROOM, { activity: { kind: 'missions', games: 'on' } }));
     expect(screen.queryByText(/so your game is paused/)).toBeNull();
     expect(canTap('Ask with #4')).toBe(true);
@@ -298,7 +302,7 @@ describe('during a discussion', () => {
   const question = generateQuestion('choosing', 'seed');
   const [first, second] = question.options;
   const discussing = (rest: Partial<StudentDiscussion> = {}): StudentView =>
-    seatedView(ROOM, { step: 'discuss', discussion: studentDiscussion(question, rest) });
+    seatedView(ROOM, { activity: { kind: 'discuss', games: 'none' }, discussion: studentDiscussion(question, rest) });
 
   test('the question takes the focus, and the room leaves the page', async () => {
     await come(seatedView(ROOM));

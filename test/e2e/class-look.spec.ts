@@ -2,7 +2,7 @@
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { planDiscussion, planOneGame, setSpeed } from './table/class.ts';
+import { planDiscussion, planOneGame, setSpeed, useClicker } from './table/class.ts';
 import { look, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
 import { variantsFor } from './table/sample.ts';
 
@@ -75,8 +75,7 @@ async function lookAtWalls(walls: readonly Page[], state: string): Promise<void>
 }
 
 /** On the wall until the next step, whatever the plan says. */
-const hold = (page: Page, scene: 'seats') =>
-  page.getByRole('combobox', { name: /^(On the projector|大屏幕正在显示)$/ }).selectOption(scene);
+const holdSeats = (page: Page) => page.getByRole('button', { name: /^(Seats|席位表)$/ }).click();
 
 const TABS = ['teach', 'students', 'marks'] as const;
 const goTo = (page: Page, tab: (typeof TABS)[number]) => page.getByRole('tab').nth(TABS.indexOf(tab)).click();
@@ -208,7 +207,8 @@ test('the plan: what the instructor sees at each step, and what the wall shows t
   await press(page, /Wrap up|收尾/);
   await onWall('end', 'Key points');
   await lookAround(page, 'class-now-end', LOOKS);
-  await hold(page, 'seats');
+  await page.locator('.strip').click();
+  await holdSeats(page);
   await onWall('seats', 'Room 1');
 });
 
@@ -227,10 +227,14 @@ test('the prepared plan: every slide and step, with its notes on the dashboard a
   await press(page, /Start briefing|开始讲解/);
   for (const [i, title] of ['The problem', 'The roles', 'Phase 1', 'Phase 2', 'A second', 'What this'].entries()) {
     await expect(wall.getByRole('heading', { name: title })).toBeVisible();
+    for (let move = 1; move <= ([0, 0, 3, 2, 3][i] ?? 0); move += 1) {
+      await useClicker(wall);
+      await expect(wall.locator('ol[aria-live] > li')).toHaveCount(move);
+    }
     await lookAtWalls(walls, `slide-${i + 1}`);
     await expect(wall.getByText(/Goal:|Say:|Tip:/)).toHaveCount(0);
     if (i === 4) await lookAround(page, 'class-now-brief', LOOKS);
-    await wall.keyboard.press('PageDown');
+    await useClicker(wall);
   }
 
   const current = page.locator('.strip b');
@@ -253,7 +257,7 @@ test('the prepared plan: every slide and step, with its notes on the dashboard a
     await expect(wall.getByRole('heading', { name: state === 'ticket' ? 'Exit ticket' : 'Key points' })).toBeVisible();
     await expect(wall.getByRole('row', { name: 'general acceptor' })).toBeVisible();
     await lookAtWalls(walls, state);
-    await wall.keyboard.press('PageDown');
+    await useClicker(wall);
   }
   for (const one of students) one.close();
 });

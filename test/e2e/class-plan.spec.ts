@@ -5,12 +5,12 @@ import type { Seat } from '../../shared/game/seats.ts';
 import { LiveInstructor, LiveStudent } from '../support/live-class.ts';
 import { playRound } from '../support/live-round.ts';
 import { expect, test } from './fixtures.ts';
-import { attend, inLastOrders, setSpeed } from './table/class.ts';
+import { attend, instructorAt, useClicker } from './table/class.ts';
 import { look, PHONE } from './table/look.ts';
 import type { Person } from './table/person.ts';
 
-const BROWSERS = 12;
-const SIMULATED = 30;
+const BROWSERS = 2;
+const SIMULATED = 40;
 /** Long ones, and short ones in other letters. */
 const NAMES = ['Christophorus Maximilian', 'MaximilianTheFirstOfMany', 'Bernadette-Charlotte', '阿依古丽', '欧阳思远'];
 const WALLS = [
@@ -30,10 +30,7 @@ async function lookAtWall(wall: Page, scene: string): Promise<void> {
   }
 }
 
-test('the plan of a class that has set none, by the next button alone, from a laptop and from a phone @long', async ({
-  browser,
-  baseURL,
-}) => {
+test('the plan of a class that has set none, from a laptop and from a phone @long', async ({ browser, baseURL }) => {
   const origin = baseURL ?? '';
   const instructor = new LiveInstructor(origin, 'instructor');
   const code = await instructor.openClass(CLASS_DEFAULTS);
@@ -66,17 +63,13 @@ test('the plan of a class that has set none, by the next button alone, from a la
     await expect(desk.getByRole('heading', { name: '42 of 42 present' })).toBeVisible();
   });
 
-  await test.step('the phone seats everyone: the wall and each phone say the same place', async () => {
+  await test.step('the phone starts all games, and the laptop puts the seats on the wall', async () => {
     await next(phone).click();
-    await expect(first.page.getByRole('heading', { name: /^Room \d$/, level: 1 })).toBeVisible();
-    const room = await first.page.getByRole('heading', { level: 1 }).innerText();
-    await expect(wall.getByRole('row', { name: new RegExp(`^${room}.*Browser 1\\b`) })).toBeVisible();
-    await lookAtWall(wall, '2-seats');
-  });
-
-  await test.step('the laptop begins all games', async () => {
-    await next(desk).click();
     for (const { page } of people) await expect(page.getByRole('button', { name: 'Menu' })).toBeVisible();
+    await desk.getByRole('button', { name: 'Seats', exact: true }).click();
+    await expect(wall.getByRole('row', { name: /^Room \d.*Browser 1\b/ })).toBeVisible();
+    await lookAtWall(wall, '2-seats');
+    await desk.getByRole('button', { name: 'This step' }).click();
     await expect(wall.getByText('Agree on one attack time.')).toBeVisible();
   });
 
@@ -96,55 +89,54 @@ test('the plan of a class that has set none, by the next button alone, from a la
     await lookAtWall(wall, '3-game');
   });
 
-  await test.step('the last orders, with the time that is left', async () => {
-    const call = () => next(phone).click();
-    await inLastOrders(desk, call, async () => {
-      for (const page of [wall, desk, phone]) await expect(page.getByText(/Last orders/).first()).toBeVisible();
-      await expect(wall.getByRole('timer')).toHaveText(/^\d+ s$/);
-      expect(await wall.locator('body').innerText()).not.toMatch(OUTCOMES);
-      await lookAtWall(wall, '5-last-orders');
-    });
-    await setSpeed(desk, 8);
+  await test.step('Back pauses the games, and Next resumes them', async () => {
+    await phone.getByRole('button', { name: 'Back Arrival' }).click();
+    await expect(first.page.getByText(/so your game is paused/)).toBeVisible();
+    await desk.getByRole('button', { name: /^Next Resume games/ }).click();
+    await expect(first.page.getByText(/so your game is paused/)).toBeHidden();
   });
 
-  await test.step('looking back: the best game is on the wall without another press', async () => {
-    await expect(wall.getByText(/^Room \d$/)).toBeVisible();
-    await expect(wall.getByRole('heading', { level: 1 })).toBeVisible();
-    await expect(first.page.getByText('You’re following along.').first()).toBeVisible();
-    await lookAtWall(wall, '6-replay');
-    await setSpeed(desk, 1);
-  });
-
-  await test.step('the second game, and to the end', async () => {
-    for (const [does, scene] of [
-      ['Start game', /Agree on one attack time/],
-      ['Start debrief', /Class debrief/],
-      ['Wrap up', /Well played/],
-    ] as const) {
-      if (does === 'Start debrief') await setSpeed(desk, 8);
-      // The wall may show a step before the desk does. Until then the button still asks for that same step.
-      await expect(next(desk).locator('b').first()).toContainText(does);
-      await next(desk).click();
-      await expect(next(desk).locator('b').first()).not.toContainText(does);
-      await expect(wall.getByText(scene).first()).toBeVisible();
-    }
-    await lookAtWall(wall, '7-end');
-    await expect(desk.getByRole('heading', { name: /^(Grades|Marks)/ }).first()).toBeVisible();
+  await test.step('a jump to the end', async () => {
+    await desk.getByRole('button', { name: /Wrap-up$/ }).click();
+    await desk.getByRole('button', { name: 'Go to this step' }).click();
+    await expect(wall.getByRole('heading', { name: 'Key points' })).toBeVisible();
+    await lookAtWall(wall, '4-end');
     await expect(next(desk)).toContainText('View results');
   });
   for (const one of [instructor, ...simulated]) one.close();
 });
 
-test('from the home page to a running game: two presses', async ({ page, baseURL }) => {
-  await page.goto('/');
-  await page.getByRole('button', { name: 'Start a class' }).click();
-  await expect(page.getByText('Open the projector view so students can see')).toBeVisible();
+test('a double click takes one step, and a clicker leads both ways', async ({ page, context, baseURL }) => {
+  const instructor = await instructorAt(page);
   const student = new LiveStudent(baseURL ?? '', 'student');
-  await student.attend(new URL(page.url()).pathname.slice('/desk/'.length), 'Ann');
-  await page.getByRole('button', { name: 'Skip to missions' }).click();
+  await student.attend(instructor.code, 'Ann');
+  const wall = await context.newPage();
+  await wall.goto(`/desk/${instructor.code}/wall`);
+
+  await instructor.next('Start briefing').dblclick();
+  await expect(instructor.next('Slide 2 of 6')).toBeEnabled();
+  await expect(instructor.next('Slide 2 of 6')).toBeFocused();
+  await page.getByRole('button', { name: /^Slide 5 / }).click();
+  await expect(wall.getByRole('heading', { name: 'A second officer tries' })).toBeVisible();
+  for (const [key, moves] of [
+    ['ArrowDown', 1],
+    [' ', 2],
+    ['ArrowLeft', 1],
+  ] as const) {
+    await useClicker(wall, key);
+    await expect(wall.locator('.slide ol[aria-live] > li')).toHaveCount(moves);
+    await expect(page.locator('.slide ol[aria-live]').first().locator('li')).toHaveCount(moves);
+  }
+
+  await instructor.rail.getByRole('button', { name: /Missions$/ }).click();
+  await instructor.button('Go to this step').click();
   await student.enterRoom();
-  await student.until(() => student.room?.phase === 'playing', 'the game');
+  await student.until(() => student.room?.game?.running === true, 'the game');
   expect(student.room?.campaign?.night).toBe(1);
+  await expect(instructor.next('Start discussion Ends')).toBeEnabled();
+  await page.keyboard.press('PageUp');
+  await student.until(() => student.room?.game?.running === false, 'the pause');
+  expect(student.room?.phase).toBe('playing');
   student.close();
 });
 

@@ -1,11 +1,9 @@
 /** A class at real browsers: its instructor, and students who come in by its code. */
-import { setTimeout } from 'node:timers/promises';
 import type { Browser, BrowserContextOptions, Locator, Page } from '@playwright/test';
 import { LiveInstructor } from '../../support/live-class.ts';
 import { expect } from '../fixtures.ts';
 import { Person } from './person.ts';
 
-const HALF_OF_LAST_ORDERS_MS = 15_000;
 const LONG_WALK_MS = 600_000;
 
 export class Instructor extends Person {
@@ -99,29 +97,6 @@ export async function setSpeed(desk: Page, speed: 1 | 8): Promise<void> {
         ok: true,
       });
     }
-  });
-}
-
-/** `call` brings the last orders about. If `look` takes more than half of them, all games are paused until it is done. */
-export async function inLastOrders(desk: Page, call: () => Promise<void>, look: () => Promise<void>): Promise<void> {
-  await besideDesk(desk, async (instructor) => {
-    const { rooms } = instructor.desk;
-    const inAll = async (type: 'pause' | 'resume'): Promise<void> => {
-      const answers = rooms.map((room) =>
-        instructor.request('act', { id: instructor.newId(), room, command: { type } }),
-      );
-      // A room at a higher speed is over by now.
-      expect((await Promise.all(answers)).filter((answer) => !answer.ok && answer.code !== 'after-end')).toEqual([]);
-    };
-    const dawns = (): number => instructor.frames.filter((frame) => frame.includes('"type":"dawn"')).length;
-    const looked = call().then(look);
-    const halfGone = instructor
-      .until(() => dawns() >= rooms.length, 'the last orders')
-      .then(() => setTimeout(HALF_OF_LAST_ORDERS_MS, 'late', { ref: false }));
-    if ((await Promise.race([looked, halfGone])) !== 'late') return;
-    await inAll('pause');
-    await looked;
-    await inAll('resume');
   });
 }
 
