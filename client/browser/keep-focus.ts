@@ -37,6 +37,11 @@ export function keepFocusNear(element: Element): void {
   observer.observe(document.body, { childList: true, subtree: true });
 }
 
+/** Focuses a part of the page that has just loaded, unless the user is on a control by now. */
+export function takeIdleFocus(element: HTMLElement): void {
+  if (!(document.activeElement instanceof HTMLElement) || document.activeElement.tabIndex < 0) element.focus();
+}
+
 function focus(element: Element | null): boolean {
   if (!(element instanceof HTMLElement) || !element.isConnected) return false;
   if (element.tabIndex < 0) element.tabIndex = -1;

@@ -6,6 +6,7 @@ import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
 import type { Lesson } from '../../shared/lessons/lesson.ts';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
+import { planOneGame } from './table/class.ts';
 import { lookAround, NARROW } from './table/look.ts';
 
 const OWN: Lesson = { ...oneOfficer, id: 'our-own', title: { en: 'Our own lesson', zh: '我们自己的一课' } };
@@ -66,24 +67,19 @@ test('an own lesson, from a faulty file to the rooms of a class @long', async ({
   await page.getByRole('button', { name: 'Start a class', exact: true }).click();
   await page.waitForURL(/\/desk\//);
   const code = new URL(page.url()).pathname.slice('/desk/'.length);
-  await page.getByRole('tab', { name: 'Teach' }).click();
-  await page.getByRole('heading', { name: 'Lesson', exact: true }).click();
-  await page.getByRole('combobox', { name: 'Lesson for the rooms' }).selectOption({ label: 'Our own lesson' });
-  await page.getByRole('button', { name: 'Use this lesson' }).click();
-  await expect(page.getByText('Lesson selected: Our own lesson.')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Open in editor: Our own lesson' })).toBeVisible();
+  await planOneGame(page);
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  await page.getByRole('button', { name: /^2\. Everyone plays/ }).click();
+  await page.getByRole('heading', { name: 'Lessons saved in this class' }).click();
+  await page.getByRole('button', { name: 'Save to class: Our own lesson' }).click();
+  await page.getByLabel('What everyone plays').selectOption({ label: 'Our own lesson' });
+  await page.getByRole('button', { name: 'Save plan' }).click();
 
   const student = new LiveStudent(baseURL ?? '', 'Ann');
   expect(await student.attend(code, 'Ann')).toMatchObject({ ok: true });
-  await page.getByRole('tab', { name: 'Students' }).click();
-  await page.getByRole('button', { name: /\(1\)/ }).click();
+  await page.getByRole('button', { name: /^Next Start games.*Our own lesson/ }).click();
   await student.enterRoom();
   expect(student.room?.lesson).toMatchObject({ id: 'our-own', own: { title: OWN.title } });
-  await page.getByRole('tab', { name: 'Teach' }).click();
-  await expect(page.getByRole('listitem', { name: 'Room 1' })).toContainText('Our own lesson');
-  await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await page.getByRole('tab', { name: 'Marks' }).click();
-  await expect(page.getByRole('listitem').filter({ hasText: 'Round 1' })).toContainText('Our own lesson');
   student.close();
 });
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { takeIdleFocus } from '../../browser/keep-focus.ts';
   import Thumbnail from '../../diagram/Thumbnail.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
@@ -29,7 +30,7 @@
   const flagged = $derived(troubled || (summary?.phase !== 'over' && (outcome === 'broken' || outcome === 'stuck')));
 
   function takeFocusBack(button: HTMLElement): void {
-    if (card.wasOpen && document.activeElement === document.body) button.focus();
+    if (card.wasOpen) takeIdleFocus(button);
     card.wasOpen = false;
   }
 </script>

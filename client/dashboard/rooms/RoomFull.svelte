@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import { takeIdleFocus } from '../../browser/keep-focus.ts';
   import { keyOf } from '../../browser/keyboard.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -38,11 +39,6 @@
   function press(event: KeyboardEvent): void {
     if (keyOf(event) === 'Escape' && !event.defaultPrevented) opened = null;
   }
-
-  /** The button that opened the room is gone. */
-  function takeFocus(button: HTMLElement): void {
-    if (document.activeElement === document.body) button.focus();
-  }
 </script>
 
 <svelte:window onkeydown={press} />
@@ -51,7 +47,7 @@
   {@const room = card.model}
   <section class="stack-3" aria-label={m.board_room({ number: card.number })}>
     <header class="line-3">
-      <button class="button" title={m.board_back_hint()} onclick={() => (opened = null)} use:takeFocus>
+      <button class="button" title={m.board_back_hint()} onclick={() => (opened = null)} use:takeIdleFocus>
         {m.board_back()}
       </button>
       <h2 class="heading-5">{m.board_room({ number: card.number })}</h2>
