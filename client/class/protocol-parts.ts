@@ -143,8 +143,6 @@ export interface Mistake extends Pick<Violation<RuleId>, 'rule' | 'by'> {
 /** What makes a finished game worth showing to the class. */
 export interface Review {
   readonly goal: GoalState | null;
-  /** Lower ranks are shown first. */
-  readonly rank: number;
   /** The moment right before the turning point, so the class can be asked what comes next. */
   readonly from: DebriefPlace;
   readonly mistake: Mistake | null;

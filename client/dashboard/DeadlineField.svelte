@@ -28,6 +28,12 @@
     return new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString().slice(0, LATEST.length);
   }
 
+  export function clear(): void {
+    text = '';
+    // A half-filled field already has an empty value.
+    for (const input of container.querySelectorAll('input')) input.value = '';
+  }
+
   /** The deadline, which is null if the field is blank. Returns 'invalid' after showing what to correct. */
   export function read(): number | null | 'invalid' {
     const input = container.querySelector('input');

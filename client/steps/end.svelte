@@ -21,6 +21,8 @@
       const command = { type: 'slide', slide: 1 } as const;
       return count === 0 ? null : { name: m.end_show_points(), warning: m.end_cuts_short({ count }), command };
     },
+    back: ({ view }) =>
+      view.agenda.slide === 0 ? null : { name: m.end_more_time(), command: { type: 'slide', slide: 0 } },
     backWarning: ({ view: { agenda } }) => (agenda.steps[agenda.at - 1]?.kind === 'ticket' ? m.end_back() : ''),
     dashboard,
     projector,

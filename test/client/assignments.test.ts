@@ -1,7 +1,7 @@
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
-import { bestAttempts, peopleDone, withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
+import { bestAttempts, withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
 import type { Result } from '../../shared/lessons/result.ts';
 import type { LessonAssignmentView, AttemptView } from '../../shared/wire/class-view.ts';
 
@@ -108,13 +108,5 @@ describe('the best attempt', () => {
   test('each person has their own', () => {
     const all = [attempt('p1', 1, RESULT), attempt('p2', 1, RESULT), attempt('p1', 2, null)];
     expect([...bestAttempts(all)]).toEqual([all[0], all[1]]);
-  });
-});
-
-describe('what a class can', () => {
-  test('whoever has reached all goals in one game counts once', () => {
-    const done = better({ goals: [true, true, true] });
-    const all = [attempt('p1', 1, done), attempt('p1', 2, done), attempt('p2', 1, RESULT), attempt('p3', 1, null)];
-    expect(peopleDone(all)).toBe(1);
   });
 });

@@ -170,7 +170,7 @@ describe('assigning', () => {
 test('a homework is closed, given a deadline and opened as a column from its card', async () => {
   const assignment = { assignment: 1, title: 'Week 3', until: null, open: true, attempts: 2, scored: 1, done: 9 };
   const { taught } = await open(TERM, { assignments: [{ ...assignment, task: questionSet(), records: ['r-Ann'] }] });
-  screen.getByText('open · for 1 student · 2 students have started · 1 finished');
+  screen.getByText('open · for 1 student · 2 started · 1 finished');
   await fireEvent.click(screen.getByText('Homework 1: Week 3'));
   await fireEvent.click(await screen.findByRole('button', { name: 'Close' }));
   await type(/^Deadline/, '2099-01-01T08:00');

@@ -14,7 +14,7 @@ import { stopWords } from '../../client/paxos/replay/stop-words.ts';
 import { tourOf } from '../../shared/paxos/replay/tour.ts';
 import { exampleSession } from './support/replays.ts';
 
-const worthShowing = (games) => games.map((game) => ({ game, ...worthOf(game) })).toSorted((a, b) => a.rank - b.rank);
+const worthShowing = (games) => games.map((game) => ({ game, ...worthOf(game) }));
 
 function recordOf(name: string): SessionRecord {
   const read = readRecord(exampleText(name));
@@ -30,8 +30,8 @@ function game(name: string, goal: GoalState | null = null): Showable {
 
 const reasons = (games: readonly Showable[]) => worthShowing(games).map((one) => [one.game.session, one.reason.kind]);
 
-describe('of the games of a round', () => {
-  test('a broken agreement is shown first, then what surprises, then mistakes without harm, then the clean ones', () => {
+describe('a finished game', () => {
+  test('is described by what is most notable about it', () => {
     const clean = game('battle-earned');
     const value = clean.verdict.chosen[0]?.value ?? '';
     const all = [
@@ -50,17 +50,17 @@ describe('of the games of a round', () => {
       { ...clean, session: 'stuck', verdict: { outcome: 'undecided', chosen: [] } } as const,
       game('break-o3'),
     ];
-    expect(reasons(all)).toEqual([
+    expect(reasons(all).toReversed()).toEqual([
       ['break-o3', 'broken'],
       ['stuck', 'undecided'],
       ['missed', 'missed'],
+      ['silent', 'silent'],
       ['stranger', 'stranger'],
       ['duel', 'duel'],
-      ['harmless', 'harmless'],
       ['contested', 'contested'],
-      ['battle-earned', 'clean'],
+      ['harmless', 'harmless'],
       ['planned', 'planned'],
-      ['silent', 'silent'],
+      ['battle-earned', 'clean'],
     ]);
   });
 

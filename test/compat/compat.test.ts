@@ -9,7 +9,7 @@ import { gradeFile } from '../../client/dashboard/gradebook/grade-files.ts';
 import { byAlias } from '../../client/dashboard/gradebook/students.ts';
 import { attemptsCsv } from '../../client/dashboard/lessons/attempts-csv.ts';
 import { sheetsCsv } from '../../client/dashboard/lessons/sheets-csv.ts';
-import { peopleDone, withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
+import { withStudents } from '../../client/dashboard/gradebook/best-attempts.ts';
 import { csvOf } from '../../client/dashboard/sessions/acts-csv.ts';
 import { progressIn } from '../../client/lessons/stored-progress.ts';
 import { configFrom } from '../../server/config.ts';
@@ -77,7 +77,10 @@ describe.each(readReleases())('release $name', (release) => {
     if (release.sheets !== null) expect(sheetsCsv(answerIn(replayed.steps, 'sheets').sheets)).toBe(release.sheets);
 
     // The first attempt reached every goal. The second has no moves, whichever goals the release gave it.
-    expect(peopleDone(answerIn(replayed.steps, 'results').attempts)).toBe(1);
+    const done = answerIn(replayed.steps, 'results').attempts.filter(
+      ({ result }) => result?.acted !== false && result?.goals.every(Boolean),
+    );
+    expect(new Set(done.map(({ person }) => person)).size).toBe(1);
   }
 
   test('its requests still get the same answers and frames', async () => {

@@ -45,20 +45,19 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed @lo
   await phone.getByLabel('你的姓名或学号').fill(NAME);
   await phone.getByRole('button', { name: '开始作业' }).tap();
   await phone.waitForURL(/\/room\//);
-  await expect(card.getByText('1 student · 1 attempt (0 finished)')).toBeVisible();
-  await expect(card.getByText('Started but not finished.')).toBeVisible();
+  await expect(card.getByText('1 attempt · 0 finished')).toBeVisible();
   const right = await play(phone);
   await look(phone, 'assignment-over', 'phone-dark-zh');
   await expect(phone.getByText('本次结果已提交给老师。')).toBeVisible();
 
   // Live: nobody reloads the desk.
-  const row = card.getByRole('row', { name: NAME });
-  await expect(card.getByText('1 student · 1 attempt (1 finished)')).toBeVisible();
-  await expect(row.getByText(`${3 + right} of 4`)).toBeVisible();
-  await expect(row.getByText('Consensus reached', { exact: true })).toBeVisible();
-  await expect(row.getByText('no rules broken')).toBeVisible();
-  await expect(row.getByText(`${right} of 1`)).toBeVisible();
+  await expect(card.getByText('1 attempt · 1 finished')).toBeVisible();
+  const mark = page.getByRole('row', { name: NAME }).getByRole('gridcell').getByRole('button');
+  await mark.click();
+  const attempt = page.getByRole('dialog').getByRole('listitem').filter({ hasText: 'Attempt 1' });
+  await expect(attempt).toContainText(`${3 + right} of 4 goals reached · Consensus reached · no rules broken`);
   await look(page, 'assignment-results', 'laptop-light-en');
+  await page.keyboard.press('Escape');
 
   const [cells] = await csvOf(page);
   expect(cells).toMatchObject({
@@ -74,22 +73,24 @@ test('an assignment: handed out, played at home, judged, read as CSV, closed @lo
   await card.getByLabel('Leave out names').check();
   expect(Object.keys((await csvOf(page))[0] ?? {})).not.toContain('name');
 
-  await row.getByRole('button', { name: /^Replay/ }).click();
+  await mark.click();
+  await attempt.getByRole('button', { name: /^Replay/ }).click();
   await page.waitForURL(/\/replay\//);
   await page.goBack();
 
-  await card.getByRole('button', { name: 'Close: Week 3' }).click();
-  await expect(card.getByText('closed', { exact: true })).toBeVisible();
+  await card.getByRole('heading').click();
+  await card.getByRole('button', { name: 'Close' }).click();
+  await expect(card.getByText(/^closed · /)).toBeVisible();
   await phone.getByRole('link', { name: '回到作业' }).tap();
   await expect(phone.getByText(/^这份作业已经截止/)).toBeVisible();
-  await card.getByRole('button', { name: 'Delete: Week 3' }).click();
+  await card.getByRole('button', { name: 'Delete' }).click();
   await card.getByRole('button', { name: 'Yes, delete all results and names too' }).click();
   await expect(page.getByText('Assignment deleted: Week 3.')).toBeVisible();
   await phone.reload();
   await expect(phone.getByRole('heading', { name: '找不到这份作业' })).toBeVisible();
 });
 
-test('the tab of lessons, and the page behind the link, look right @long', async ({ browser }) => {
+test('the homework form, and the page behind the link, look right @long', async ({ browser }) => {
   const { page } = await Person.arrive(browser, 'Ms Wu', NARROW);
   await page.goto('/');
   await page.getByRole('button', { name: /^(Start a class|创建课堂)$/ }).click();

@@ -160,7 +160,8 @@ test('a class, from its opening to its records @long', async ({ page, browser, b
   await expect(player.getByText(/^(The answer is|答案是)/)).toBeVisible();
   await lookAround(player, 'class-outcome', LOOKS);
   await goTo(page, 'marks');
-  await expect(page.getByRole('button', { name: /^(Show verdict|显示裁决)/ }).first()).toBeVisible();
+  await page.getByRole('heading', { name: /^(Games played|玩过的对局)$/ }).click();
+  await expect(page.getByRole('button', { name: /\(CSV\): |（CSV）：/ }).first()).toBeVisible();
   await lookAround(page, 'class-sessions', LOOKS);
   for (const one of [player, red, partner]) await one?.context().close();
 });

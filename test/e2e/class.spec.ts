@@ -99,7 +99,7 @@ test('an instructor and twelve students: seating, a drop-out, the red army, a se
   });
 
   await test.step('the sessions are kept: records, verdicts and acts of four games in one file', async () => {
-    await instructor.tab('Marks');
+    await instructor.pastGames();
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       instructor.button('Everything (ZIP)').click(),

@@ -35,8 +35,8 @@ test('an instructor leads three students; one wanders off and comes back, one re
   });
 
   await test.step('the debrief begins: everyone sees the replay, where the instructor is', async () => {
-    await instructor.tab('Marks');
-    await instructor.button(/^Lead the debrief: round 1/).click();
+    await instructor.pastGames();
+    await instructor.button(/^Lead the debrief: Meeting 1/).click();
     await expect(page).toHaveURL(/debrief=/);
     // Four pages open a replay at once.
     await expect(page.getByText('3 following, 0 exploring on their own')).toBeVisible();
@@ -98,7 +98,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
 
   await test.step('the end', async () => {
     await instructor.button('End debrief').click();
-    await expect(instructor.button(/^Lead the debrief: round 1/)).toBeVisible();
+    await expect(instructor.button(/^Lead the debrief: Meeting 1/)).toBeVisible();
     for (const { page: theirs } of students) {
       await expect(bar(theirs)).toBeHidden();
       await expect(theirs.getByText('The debrief has ended.')).toBeAttached();
@@ -112,7 +112,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
     await ann.atTable('P1');
     const board = await ann.page.locator('.board').elementHandle();
     await instructor.tab('Marks');
-    await instructor.button(/^Lead the debrief: round 1/).click();
+    await instructor.button(/^Lead the debrief: Meeting 1/).click();
     await expect(ann.page.getByText('Your instructor is leading the debrief.')).toBeVisible();
     await board.waitForElementState('visible');
     await ann.button('Follow').click();

@@ -34,9 +34,9 @@ test('a deadline needs a time, names its time zone, and can be changed and remov
   await expect(card).toHaveCount(0);
   await deadline.fill('2099-01-02T08:00');
   await button(page, /^Assign$/).click();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(card).toContainText(/until Jan 2, 2099, 8:00\sAM GMT\+8/);
 
-  await button(page, 'Change deadline').click();
   await expect(deadline).toHaveValue('2099-01-02T08:00');
   await deadline.press('Backspace');
   await button(page, 'Save deadline').click();
@@ -47,11 +47,8 @@ test('a deadline needs a time, names its time zone, and can be changed and remov
   await deadline.fill('2099-03-04T17:30');
   await button(page, 'Save deadline').click();
   await expect(card).toContainText(/until Mar 4, 2099, 5:30\sPM GMT\+8/);
-  await expect(button(page, 'Change deadline')).toBeFocused();
 
-  await button(page, 'Change deadline').click();
   await button(page, 'Remove deadline').click();
-  await expect(button(page, 'Set deadline')).toBeVisible();
   await expect(card).not.toContainText('2099');
 });
 

@@ -95,7 +95,7 @@ test('a warm-up, an exit ticket and homework @long', async ({ page, browser }) =
   await expect(phone.getByText('You’ve solved 1 of 3.')).toBeVisible();
   await look(phone, 'homework-puzzles', 'phone');
   const card = page.getByRole('article', { name: '3 puzzles' });
-  await card.getByText('Grades', { exact: true }).click();
-  await expect(card.getByRole('row', { name: /Ada/ })).toContainText('33');
+  await card.getByRole('button', { name: 'Show results' }).click();
+  await expect(page.getByRole('row', { name: /Ada/ })).toContainText('33');
   await look(page, 'homework-results', 'laptop');
 });

@@ -40,6 +40,7 @@ test('two meetings and a homework, from the home page to the gradebook', async (
   await test.step('Ada works in the first meeting and does the homework, and Bo only sits there', async () => {
     await runMeeting(ada);
     await expect(ada.getByText('You have a few more minutes to finish.')).toBeVisible();
+    await expect(page.getByText(/^1 student hasn’t finished the exit ticket/)).toBeVisible();
     for (let i = 2; i <= 5; i += 1) {
       await ada.getByRole('button', { name: 'Next question' }).click();
       await ada.locator('[data-option][aria-disabled="false"]').first().click();
@@ -59,9 +60,10 @@ test('two meetings and a homework, from the home page to the gradebook', async (
     await expect(page.getByText('0 of 2 present')).toBeVisible();
     await instructor.tab('Teach');
     await look(page, 'term-end', 'laptop');
-    await instructor.button('Start next meeting').click();
-    await instructor.button('Yes, end meeting 1').click();
+    await instructor.button('Start next meeting').press('Enter');
+    await instructor.button('Yes, end meeting 1').press('Enter');
     await expect(page.getByText('Students join with the same code as before.')).toBeVisible();
+    await expect(page.locator('main :focus')).toBeVisible();
     const phone = await browser.newPage({ ...PHONE, locale: 'en-US' });
     await phone.goto(new URL(`/class/${code}`, page.url()).href);
     await phone.getByLabel('Your name').fill('Bo');
@@ -95,5 +97,23 @@ test('two meetings and a homework, from the home page to the gradebook', async (
     const download = page.waitForEvent('download');
     await instructor.button('Download CSV').click();
     expect(await readFile(await (await download).path(), 'utf8')).toContain('\r\nAda,,,,75,100,,50,');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('a class of 30 fits on a laptop, in two blocks if there is room for them', async () => {
+    const names = ['Ada', 'Bo', ...Array.from({ length: 28 }, (_, i) => `Student ${i + 1}`)];
+    const students = names.map((name) => ({ name, id: null, email: null, username: null }));
+    await besideDesk(page, (desk) => desk.request('roster', { students, only: false, mode: 'replace' }));
+    await expect(page.getByRole('rowheader')).toHaveCount(30);
+    for (const [width, height, blocks] of [
+      [1920, 700, 2],
+      [1280, 800, null],
+      [1366, 768, null],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await page.evaluate(() => scrollTo(0, 0));
+      if (blocks !== null) await expect(page.getByRole('grid')).toHaveCount(blocks);
+      await expect(page.getByRole('rowheader').last()).toBeInViewport({ ratio: 1 });
+    }
   });
 });

@@ -137,7 +137,7 @@
     gap: var(--s-4);
     min-width: 0;
   }
-  @media (pointer: coarse) {
+  @media (pointer: coarse), (max-width: 40rem) {
     .blocks {
       --row: var(--touch);
     }

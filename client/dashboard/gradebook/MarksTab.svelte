@@ -1,3 +1,8 @@
+<script lang="ts" module>
+  /** A debrief or a replay takes this tab's place, and the instructor then returns to the list of games. */
+  let areGamesOpen = $state(false);
+</script>
+
 <script lang="ts">
   import { untrack } from 'svelte';
   import { homeworkColumn } from '../../../shared/class/gradebook.ts';
@@ -81,7 +86,12 @@
   {/each}
 </section>
 <NextMeeting {model} {view} {onstarted} />
-<Fold level={2} heading={m.keep_heading()} beside={String(view.played.length)}>
+<Fold
+  level={2}
+  heading={m.keep_heading()}
+  beside={String(view.played.filter(({ gone }) => !gone).length)}
+  bind:open={areGamesOpen}
+>
   <Later part={() => import('../sessions/SessionsBoard.svelte')}>
     {#snippet children(SessionsBoard)}<SessionsBoard {model} {view} {onlead} />{/snippet}
   </Later>

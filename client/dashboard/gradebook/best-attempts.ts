@@ -27,9 +27,3 @@ export function bestAttempts(attempts: readonly Attempt[]): ReadonlySet<Attempt>
   }
   return new Set(best.values());
 }
-
-/** How many people have reached all goals in one game. */
-export function peopleDone(attempts: readonly Attempt[]): number {
-  return [...bestAttempts(attempts)].filter(({ result }) => result?.acted !== false && result?.goals.every(Boolean))
-    .length;
-}

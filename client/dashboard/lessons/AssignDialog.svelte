@@ -123,6 +123,23 @@
     />
     <DeadlineField bind:this={deadline} />
     {#if error !== null}<p class="fault-text" role="alert">{error()}</p>{/if}
-    <p><button class="button primary" aria-disabled={stage !== 'editing' || !homework}>{m.assign_button()}</button></p>
+    <p class="send">
+      <button class="button primary" aria-disabled={stage !== 'editing' || !homework}>{m.assign_button()}</button>
+    </p>
   </form>
 </Dialog>
+
+<style>
+  /* A long list of students must not hide the button. */
+  @media (min-height: 501px) {
+    .send {
+      position: sticky;
+      bottom: calc(-1 * var(--s-4));
+      padding: var(--s-2) 0;
+      background: var(--raised);
+    }
+    form :global(input) {
+      scroll-margin-bottom: 5rem;
+    }
+  }
+</style>

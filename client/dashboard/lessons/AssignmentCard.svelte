@@ -54,8 +54,11 @@
         novalidate
         onsubmit={(event) => (event.preventDefault(), set(assignment.open, deadline?.read()))}
       >
-        {#key until}<DeadlineField bind:this={deadline} initial={until} />{/key}
+        <DeadlineField bind:this={deadline} initial={until} />
         <button class="button">{m.assign_until_save()}</button>
+        <button class="button" aria-disabled={until === null} onclick={() => deadline?.clear()}>
+          {m.assign_until_remove()}
+        </button>
       </form>
       <div class="line-2">
         <button class="button" onclick={onresults}>{m.assign_results()}</button>

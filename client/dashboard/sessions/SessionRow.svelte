@@ -10,6 +10,7 @@
   import SureButton from '../../parts/SureButton.svelte';
   import { castOf } from '../../protocols.ts';
   import { dateWords } from '../../words/dates.ts';
+  import { allStudents } from '../../words/identities.ts';
   import type { Students } from '../gradebook/students.ts';
   import { titleWith } from '../lessons/lesson-titles.ts';
   import GoalMark from '../rooms/GoalMark.svelte';
@@ -33,6 +34,7 @@
   let error = $state<string | null>(null);
 
   const name = $derived(gameWords(game, view));
+  const nameOf = (who: string | undefined) => allStudents(view).find(({ student }) => student === who)?.name;
 </script>
 
 {#snippet action(what: string, onclick: () => unknown)}
@@ -58,7 +60,11 @@
         <p class="line-2 full-line">
           <QuadrantChip of={verdict} quadrant={verdict.quadrant} />
           <GoalMark goal={review?.goal ?? null} />
-          {review?.why(review.mistake === null ? '' : castOf(verdict).label(review.mistake.by))}
+          {review?.why(
+            review.mistake
+              ? (nameOf(found.players[review.mistake.player ?? '']) ?? castOf(verdict).label(review.mistake.by))
+              : '',
+          )}
         </p>
         {@render action(m.library_replay(), async () => (error = (await replays(game.session)?.(0)) ?? null))}
         {@render action(m.debrief_lead(), () => onlead(game.session, review?.from))}

@@ -16,7 +16,7 @@ export async function fetchGame(request: Connection['request'], game: PlayedGame
   );
   if (!reply.ok) return { error: () => refusalWords(reply) };
   if (reply.verdict === null) return { error: m.keep_unjudged };
-  const { text, ended, players } = reply;
+  const { text, players } = reply;
   const { verdict } = reply.verdict;
   try {
     const [read, part] = await Promise.all([
@@ -24,7 +24,7 @@ export async function fetchGame(request: Connection['request'], game: PlayedGame
       pagePart(verdict, 'dashboard'),
       loadPart(verdict, 'teaching'),
     ]);
-    return { game, text, verdict, players, ended, review: read.ok ? part.default.review(read.record, verdict) : null };
+    return { game, text, verdict, players, review: read.ok ? part.default.review(read.record, verdict) : null };
   } catch {
     return { error: m.part_lost };
   }

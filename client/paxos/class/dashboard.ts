@@ -49,10 +49,9 @@ const dashboard: DashboardPart<Reading, SessionRecord, Verdict> = {
         over: true,
         now,
       });
-      const { reason, rank, from } = worthOf({ verdict, facts, goal, armies });
+      const { reason, from } = worthOf({ verdict, facts, goal, armies });
       return {
         goal,
-        rank,
         from,
         mistake: 'mistake' in reason ? reason.mistake : null,
         why: (who) => reasonWords(reason, who),

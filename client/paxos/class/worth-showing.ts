@@ -1,7 +1,4 @@
-/**
- * Ranks a round's games for showing to the class, with a reason for each. Broken agreement comes first, then surprises,
- * then harmless mistakes, then normal games.
- */
+/** Says what is notable about a finished game, and where its debrief should begin. */
 import type { Verdict } from '../../../shared/paxos/judge/verdict.ts';
 import type { GoalState, Mistake, Review } from '../../class/protocol-parts.ts';
 import { BEGINNING } from '../../../shared/wire/debrief.ts';
@@ -36,23 +33,6 @@ export type Reason =
   /** Nobody did anything. */
   | { readonly kind: 'silent' };
 
-const ORDER: readonly Reason['kind'][] = [
-  ...([
-    'broken',
-    'deadlock',
-    'undecided',
-    'missed',
-    'stranger',
-    'duel',
-    'harmless',
-    'reused',
-    'contested',
-    'clean',
-    'planned',
-    'silent',
-  ] as const),
-];
-
 /** The turning points to show for each reason. The first one that the game has is used. */
 const TURNS: Readonly<Record<Reason['kind'], readonly Turn[]>> = {
   broken: ['mistake', 'second'],
@@ -69,10 +49,10 @@ const TURNS: Readonly<Record<Reason['kind'], readonly Turn[]>> = {
   silent: [],
 };
 
-export function worthOf(game: Showable): Pick<Review, 'rank' | 'from'> & { readonly reason: Reason } {
+export function worthOf(game: Showable): Pick<Review, 'from'> & { readonly reason: Reason } {
   const reason = reasonFor(game);
   const places = TURNS[reason.kind].map((turn) => game.facts.before[turn]);
-  return { reason, rank: ORDER.indexOf(reason.kind), from: places.find((place) => place !== null) ?? BEGINNING };
+  return { reason, from: places.find((place) => place !== null) ?? BEGINNING };
 }
 
 function reasonFor({ verdict: { outcome, chosen }, facts, goal, armies }: Showable): Reason {

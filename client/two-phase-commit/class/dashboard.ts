@@ -65,7 +65,7 @@ function lineWords({ result, inDoubt, down, votes }: Reading, armies: number): s
   return votes === null ? m.board_line_no_letter() : m.tpc_board_line_votes({ count: votes, all: armies });
 }
 
-/** A split comes first, then a game that was blocked, then a harmless mistake, and then ordinary games. */
+/** Names the most notable thing: a split, then blocking, then a harmless mistake. */
 function reviewOf(record: SessionRecord, { outcome, violations, decided }: Verdict): Review {
   const rows = actRows(record, violations);
   const unsafe = violations.find(({ severity, root, world }) => severity === 'unsafe' && root && world !== true);
@@ -73,19 +73,19 @@ function reviewOf(record: SessionRecord, { outcome, violations, decided }: Verdi
   const mistake =
     unsafe === undefined ? null : { rule: unsafe.rule, by: unsafe.by, player: row?.bot === false ? row.player : null };
   const blocked = [...timeline(record)].find((moment) => moment.outcome === 'blocked');
-  const review = (rank: number, before: number | undefined, why: Review['why']): Review => {
+  const review = (before: number | undefined, why: Review['why']): Review => {
     const { seq, at } = record.events.findLast((event) => event.seq < (before ?? 0)) ?? BEGINNING;
-    return { goal: null, rank, from: { seq, at }, mistake, why };
+    return { goal: null, from: { seq, at }, mistake, why };
   };
   if (outcome === 'broken') {
-    return review(0, unsafe?.seq, (who) => (mistake === null ? m.tpc_worth_broken() : m.tpc_worth_broken_by({ who })));
+    return review(unsafe?.seq, (who) => (mistake === null ? m.tpc_worth_broken() : m.tpc_worth_broken_by({ who })));
   }
-  if (blocked !== undefined) return review(1, blocked.seq, () => m.tpc_worth_blocked());
-  if (mistake !== null) return review(2, unsafe?.seq, (who) => m.tpc_worth_harmless({ who }));
-  if (rows.length === 0) return review(6, undefined, () => m.worth_silent());
-  if (outcome === 'undecided') return review(3, rows.at(-1)?.seq, () => m.tpc_worth_undecided());
+  if (blocked !== undefined) return review(blocked.seq, () => m.tpc_worth_blocked());
+  if (mistake !== null) return review(unsafe?.seq, (who) => m.tpc_worth_harmless({ who }));
+  if (rows.length === 0) return review(undefined, () => m.worth_silent());
+  if (outcome === 'undecided') return review(rows.at(-1)?.seq, () => m.tpc_worth_undecided());
   const turn = decided['P1']?.seq;
   return outcome === 'aborted'
-    ? review(4, turn, () => m.tpc_worth_aborted())
-    : review(5, turn, () => m.tpc_worth_committed());
+    ? review(turn, () => m.tpc_worth_aborted())
+    : review(turn, () => m.tpc_worth_committed());
 }

@@ -22,6 +22,11 @@ export class Instructor extends Person {
     await this.page.getByRole('tab', { name, exact: true }).click();
   }
 
+  async pastGames(): Promise<void> {
+    await this.tab('Marks');
+    await this.page.getByRole('heading', { name: 'Games played' }).click();
+  }
+
   /** The plan of the class, with the one button that leads on. */
   get rail(): Locator {
     return this.page.getByRole('region', { name: 'Class plan' });
