@@ -56,7 +56,7 @@
   });
 </script>
 
-<div class="quiz stack-3">
+<div class="quiz stack-3 breaks">
   {#if current !== null}
     {#key id}
       <p class="muted small">{m.practice_position({ number, count: size })} · {m.quiz_first_counts()}</p>
@@ -89,5 +89,8 @@
   .next {
     position: sticky;
     bottom: var(--s-2);
+  }
+  .quiz > :global(.question > .result) {
+    scroll-margin-bottom: calc(var(--touch) + var(--s-4));
   }
 </style>

@@ -92,7 +92,7 @@
   <button class="button" type="button" onclick={() => void model.teach(command)}>{name}</button>
 {/snippet}
 
-<section class="discussion">
+<section class="discussion breaks">
   <div class="stack-2">
     {#if shot !== null}
       <p class="bold" role="status">{m.discuss_filming({ shot: shot + 1, shots: film?.shots.length ?? 0 })}</p>

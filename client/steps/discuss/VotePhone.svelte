@@ -40,7 +40,7 @@
   });
 </script>
 
-<section class="stack-3">
+<section class="stack-3 breaks">
   <p class="stage bold" role="status">
     {outcome === null ? stageWords(stage) : m.discuss_answer({ letter: optionLetter(question, outcome.question.key) })}
   </p>
