@@ -7,7 +7,7 @@ import { look } from './table/look.ts';
 
 /** The explanation, the rule, the verdict, the tallies and the names. The key is "Only 06:00". */
 const GIVEAWAYS =
-  /answer is|right answer|highest|reported time|rule|broke|mistake|Verdict|O3|was chosen|ignored|1st vote|Student [2-6]|(?<!playing officer 1 in )room \d(?!\s+·\s+Round)/i;
+  /answer is|right answer|highest|reported time|rule|broke|mistake|Verdict|O3|was chosen|ignored|1st vote|Student [2-6]/i;
 
 /** Hidden and screen-reader text counts too. */
 const textOf = async (page: Page) => `${await page.title()} ${await page.locator('body').textContent()}`;
@@ -81,7 +81,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
     await expect(wall.getByText(caption)).toBeVisible();
     await expect(phone.getByRole('heading', { level: 1 })).toHaveText('Watch the projector');
     for (const page of [wall, phone]) expect(await textOf(page)).not.toMatch(GIVEAWAYS);
-    expect(await textOf(wall)).not.toMatch(/07:00|Student/);
+    expect(await textOf(wall)).not.toMatch(/07:00|Student|Room \d/);
   }
   await look(wall, 'discussion-film', 'wall');
 
@@ -111,7 +111,7 @@ test('nothing on the projector or a phone gives the answer away before the instr
 
   await press('Show what happened');
   await expect(wall.getByText('Officer 2 ignored a report, and proposed 07:00.')).toBeVisible();
-  expect(await textOf(wall)).not.toMatch(/Student/);
+  expect(await textOf(wall)).not.toMatch(/Student|Room \d/);
 
   await desk.getByRole('button', { name: 'Another moment' }).click();
   await expect(desk.getByRole('radio').first()).toHaveAccessibleName(/Discussed: 1 voted/);

@@ -21,7 +21,7 @@
   let { model, film, origin }: Props = $props();
 
   /** The film is laid out at this height and then scaled up, so that it can be read from the back of the room. */
-  const HEIGHT = 520;
+  const HEIGHT = 600;
 
   provideCast(() => (model.view?.role === 'instructor' ? model.view.settings.room : {}));
   const cast = castHere();

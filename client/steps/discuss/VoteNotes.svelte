@@ -99,9 +99,6 @@
     {:else if discussion.seen && stage !== 'revealed'}
       <p class="bold" role="status">{m.discuss_seen()}</p>
     {/if}
-    <p class="eyebrow">{sourceWords(discussion)}</p>
-    <h2 class="heading-5">{questionWords(question)}</h2>
-    <PositionView {question} />
     {#if round !== null}
       <p class="bold">{votedWords(discussion, view.students)}</p>
       {#if missing.length > 0}
@@ -130,6 +127,9 @@
         {@render press(m.discuss_another(), { type: 'show-shortlist', after: number, moment: null })}
       {/if}
     </p>
+    <p class="eyebrow">{sourceWords(discussion)}</p>
+    <h2 class="heading-5">{questionWords(question)}</h2>
+    <PositionView {question} />
   </div>
   <Fold heading={m.discuss_notes()} beside={m.discuss_notes_private()} bind:open>
     {#if notes !== null}

@@ -58,5 +58,6 @@ export function partOfStory(
     return beat === undefined ? [] : [origin === null ? plain(beat) : beat];
   }
 
-  return { ...story, beats: shots.flatMap(beatsOf), charge: origin && (story.charge ?? story.headline.words) };
+  const ending = [story.charge ?? [], m.dawn_sentence({ words: story.headline.words })].flat().join(' ');
+  return { ...story, beats: shots.flatMap(beatsOf), charge: origin && ending };
 }
