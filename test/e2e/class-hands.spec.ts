@@ -76,7 +76,7 @@ test('the plan by keyboard: its length, and each step @long', async ({ page, bas
   const instructor = await instructorAt(page);
   const [first] = await fill(instructor, baseURL ?? '', 2);
   if (!first) throw new Error('nobody came');
-  await byKeyboard(page, instructor.button('20 min'));
+  await byKeyboard(page, instructor.rail.getByRole('button', { name: '20', exact: true }));
   await expect(instructor.rail.getByRole('listitem')).toHaveCount(7);
   await planOneGame(page);
   await leadOn(instructor, first, async (next) => byKeyboard(page, next));
@@ -91,7 +91,7 @@ test.describe('on a phone', () => {
     if (!first) throw new Error('nobody came');
     const strip = instructor.rail.getByRole('button', { name: /^Arrival/ });
     await strip.tap();
-    await instructor.button('20 min').tap();
+    await instructor.rail.getByRole('button', { name: '20', exact: true }).tap();
     await expect(instructor.rail.getByRole('listitem')).toHaveCount(7);
     await planOneGame(page);
     await strip.tap();
