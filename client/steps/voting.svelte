@@ -55,7 +55,9 @@
   <Later part={() => import('./discuss/VotePhone.svelte')}>
     {#snippet children(VotePhone)}
       {#if view.discussion === null || view.discussion.watching}
-        <h1 class="heading-5 waiting-note" aria-live="polite">{m.discuss_watch()}</h1>
+        <h1 class="heading-5 waiting-note no-outline" tabindex="-1" {@attach (heading) => heading.focus()}>
+          {m.discuss_watch()}
+        </h1>
       {:else}
         <VotePhone {model} discussion={view.discussion} />
       {/if}

@@ -2,7 +2,7 @@
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
-import { planDiscussion, planOneGame, setSpeed, useClicker } from './table/class.ts';
+import { planDiscussion, startVote, planOneGame, setSpeed, useClicker } from './table/class.ts';
 import { look, lookAround, NARROW, PHONE, type Looks } from './table/look.ts';
 import { variantsFor } from './table/sample.ts';
 
@@ -148,6 +148,7 @@ test('a class, from its opening to its records @long', async ({ page, browser, b
 
   await planDiscussion(page);
   await press(page, /Start discussion|开始讨论/);
+  await startVote(page);
   await player
     .getByRole('list', { name: /^(Answers|选项)$/ })
     .getByRole('button')

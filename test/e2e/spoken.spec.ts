@@ -4,7 +4,7 @@ import { LiveStudent } from '../support/live-class.ts';
 import { expect, test } from './fixtures.ts';
 import { optionsOn, startLesson } from './table/lesson.ts';
 import { heardOn, listen } from './table/listening.ts';
-import { instructorAt, planDiscussion } from './table/class.ts';
+import { instructorAt, planDiscussion, startVote } from './table/class.ts';
 import { announce, ask, propose } from './table/officer.ts';
 import { Person } from './table/person.ts';
 
@@ -98,6 +98,8 @@ test('a class: a place, a game, a question, a vote, the answer', async ({ page, 
   await ear.hears(/^→ /);
   await planDiscussion(page);
   await instructor.next('Start discussion').click();
+  await ear.hears(/^→ .*Watch the projector/);
+  await startVote(page);
   await ear.hears(/^→ .*\?$/);
   await student.getByRole('list', { name: 'Answers' }).getByRole('button').first().click();
   await ear.hears(/^Your vote for A is in/);

@@ -148,3 +148,12 @@ export async function useClicker(wall: Page, key = 'PageDown'): Promise<void> {
   await expect(wall.getByRole('main')).toHaveAttribute('data-settled', 'true');
   await wall.keyboard.press(key);
 }
+
+/** Opens the first moment of a discussion's shortlist, and skips its film if it has one. */
+export async function startVote(page: Page): Promise<void> {
+  const button = (name: RegExp) => page.getByRole('button', { name });
+  await button(/Discuss this one|讨论这个时刻/).click();
+  await button(/^(Another moment|换一个时刻)$/).waitFor();
+  const skip = button(/^(Skip to the vote|直接投票)$/);
+  if (await skip.isVisible()) await skip.click();
+}
