@@ -75,5 +75,5 @@ test('one press prepares a class on two-phase commit, and its rehearsal plays th
   await page.getByRole('button', { name: 'Rehearse' }).click();
   await expect(page.getByText('Student 11', { exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Skip to missions' }).click();
-  await expect(page.getByRole('button', { name: /Room \d.* in doubt/ }).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Open room \d.* in doubt/ }).first()).toBeVisible();
 });
