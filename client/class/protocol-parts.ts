@@ -47,7 +47,7 @@ export interface SlideText {
 export interface Lecture {
   readonly slides: Readonly<Record<Slide, SlideText>>;
   /** The notes for the other steps suit every protocol. */
-  readonly notes: Readonly<Record<'warm-up' | 'missions' | 'end' | 'sit' | 'play', Notes>>;
+  readonly notes: Readonly<Record<'warm-up' | 'missions' | 'end' | 'play', Notes>>;
   /** On the projector while the rooms play. The first line is the heading. */
   readonly task: (armies: number) => readonly string[];
   /** Advice while a room has yet to finish two missions, and once all have. */

@@ -18,9 +18,9 @@
   };
 </script>
 
-{#snippet dashboard(props: DashboardProps<'arrive'>)}
+{#snippet dashboard({ model, view, access }: DashboardProps<'arrive'>)}
   <Later part={() => import('./arrive/ArriveNow.svelte')}>
-    {#snippet children(ArriveNow)}<ArriveNow {...props} />{/snippet}
+    {#snippet children(ArriveNow)}<ArriveNow {model} {view} {access} />{/snippet}
   </Later>
 {/snippet}
 

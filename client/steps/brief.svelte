@@ -36,9 +36,9 @@
   }
 </script>
 
-{#snippet dashboard({ model, view, step }: DashboardProps<'brief'>)}
+{#snippet dashboard({ model, view }: DashboardProps<'brief'>)}
   <Later part={() => import('./brief/BriefNow.svelte')}>
-    {#snippet children(BriefNow)}<BriefNow {model} {view} {step} />{/snippet}
+    {#snippet children(BriefNow)}<BriefNow {model} {view} />{/snippet}
   </Later>
 {/snippet}
 

@@ -50,7 +50,6 @@ export const lecture: Lecture = {
     'warm-up': { goal: m.notes_warm_up_goal, say: m.notes_warm_up_say, tip: m.notes_warm_up_tip },
     missions: { goal: m.notes_missions_goal, say: m.notes_missions_say, tip: m.notes_missions_tip },
     end: { goal: m.notes_end_goal, say: m.notes_end_say, tip: m.notes_end_tip },
-    sit: { goal: m.notes_sit_goal, say: m.notes_sit_say, tip: m.notes_sit_tip },
     play: { goal: m.notes_play_goal, say: m.notes_play_say, tip: m.notes_play_tip },
   },
   task: (armies) => [m.wall_task(), m.wall_task_quorum({ quorum: quorumOf(armies), armies }), m.wall_task_roles()],

@@ -1,11 +1,13 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
   import RehearseButton from '../../dashboard/rehearsal/RehearseButton.svelte';
   import { m } from '../../i18n/generated/messages.js';
-  import type { DashboardProps } from '../step-views.ts';
   import ArrivalCard from './ArrivalCard.svelte';
   import WhoIsHere from './WhoIsHere.svelte';
 
-  let { model, view, access }: DashboardProps<'arrive'> = $props();
+  let { model, view, access }: { model: ClassModel; view: DeskView; access: Snippet } = $props();
 
   const { steps, at, finished, games } = $derived(view.agenda);
   const missions = $derived(steps.findIndex(({ kind }) => kind === 'missions'));

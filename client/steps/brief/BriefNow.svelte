@@ -1,13 +1,14 @@
 <script lang="ts">
   import { SLIDES } from '../../../shared/class/plan.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { classPart } from '../../class/load-parts.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import type { AtStep } from '../step-views.ts';
   import BriefSlide from './BriefSlide.svelte';
   import { placeBeside } from './slide-order.ts';
 
   /** What the projector shows now and after the next click, and a way to any slide. */
-  let { model, view }: AtStep<'brief'> = $props();
+  let { model, view }: { model: ClassModel; view: DeskView } = $props();
 
   const slides = $derived(classPart(view.settings.room, 'dashboard')?.lecture.slides);
   const next = $derived(placeBeside(view, 1));

@@ -50,7 +50,6 @@ export const lecture: Lecture = {
     'warm-up': { goal: m.tpc_notes_warm_up_goal, say: m.tpc_notes_warm_up_say, tip: m.tpc_notes_warm_up_tip },
     missions: { goal: m.tpc_notes_missions_goal, say: m.tpc_notes_missions_say, tip: m.tpc_notes_missions_tip },
     end: { goal: m.tpc_notes_end_goal, say: m.tpc_notes_end_say, tip: m.tpc_notes_end_tip },
-    sit: { goal: m.notes_sit_goal, say: m.tpc_notes_sit_say, tip: m.tpc_notes_sit_tip },
     play: { goal: m.notes_play_goal, say: m.tpc_notes_play_say, tip: m.tpc_notes_play_tip },
   },
   task: () => [m.tpc_wall_task(), m.tpc_wall_task_roles()],
