@@ -93,7 +93,7 @@ export async function planOneGame(desk: Page): Promise<void> {
   await besideDesk(desk, (instructor) => instructor.rule({ type: 'set-steps', steps }));
 }
 
-/** Game time in all rooms of the class that this page leads. Nobody reads along while the last orders take their 30 seconds. */
+/** Game time in all rooms of the class that this page leads. */
 export async function setSpeed(desk: Page, speed: 1 | 8): Promise<void> {
   await besideDesk(desk, async (instructor) => {
     for (const room of instructor.desk.rooms) {
