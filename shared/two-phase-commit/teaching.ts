@@ -86,11 +86,16 @@ const DECIDING: ReadonlySet<AnyRuleId> = new Set(['T1', 'T2', 'T3', 'T9']);
 const discussing: Discussing<PlayerCommand, GameEvent, GameHeader, Verdict> = {
   turnsIn(header, events) {
     const referee = newReferee(header);
+    const broadcasts = new Set<string>();
     return events.flatMap((event): Turn<PlayerCommand>[] => {
       const violation = isProtocolEvent(event) ? advance(referee, event) : null;
       if (!isMove(event)) return [];
       const move = commandOf(event);
       const rule = violation?.root === true && isMistake(violation.rule) ? violation.rule : null;
+      // A letter to several seats is one decision.
+      const broadcast = event.type === 'sent' ? [moverOf(event), event.letter.kind, event.at, rule].join() : `${event.seq}`;
+      if (broadcasts.has(broadcast)) return [];
+      broadcasts.add(broadcast);
       // A general who has to ask is in the position that the whole protocol is about.
       const interest = move.type === 'send' && move.kind === 'ask' ? 3 : move.type === 'write' ? 1 : 0;
       return [{ seq: event.seq - 1, seat: moverOf(event), move, rule, interest }];
