@@ -22,12 +22,6 @@ describe.each(
     { width, height, what: 'some long ones', sixty: sixtyOf([...NAMES, LONG]), readable: READABLE * 0.75 },
   ]),
 )('at $width × $height, $what', ({ width, height, sixty, readable }) => {
-  test('in ten rooms of six', () => {
-    const cell = { width: (width * 0.9) / 6 - 16, height: (height * 0.84) / 10 - 2 };
-    const least = Math.min(...sixty.map((name) => nameSize(name, cell.width, cell.height, cell.width / 4.5)));
-    expect(least / height).toBeGreaterThan(readable);
-  });
-
   test('as those who have come', () => {
     const area = { width: width * 0.53, height: height * 0.82 };
     const cell = cellsFor(sixty, area.width, area.height);

@@ -97,7 +97,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
   });
 
   await test.step('the end', async () => {
-    await instructor.button('End debrief').click();
+    await instructor.button(/^End debrief$/).click();
     await expect(instructor.button(/^Lead the debrief: Meeting 1/)).toBeVisible();
     for (const { page: theirs } of students) {
       await expect(bar(theirs)).toBeHidden();

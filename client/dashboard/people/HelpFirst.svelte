@@ -1,11 +1,14 @@
 <script lang="ts">
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import { castHere } from '../../parts/cast.ts';
+  import Icon from '../../parts/Icon.svelte';
   import SeatName from '../../parts/SeatName.svelte';
   import { formatGameTime } from '../../words/events.ts';
+  import { refusalWords } from '../../words/refusals.ts';
+  import { capitalised } from '../../words/text.ts';
   import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
-  import HelpButton from './HelpButton.svelte';
-  import { needingHelp, type Person, type Said } from './people.ts';
+  import { needingHelp, type Person, type Stuck } from './people.ts';
   import { troubleWords } from './people-words.ts';
 
   /** Lists students who need help, longest wait first, each with one help button. */
@@ -21,8 +24,12 @@
   const uid = $props.id();
   /** More would push the rooms off a laptop's screen. */
   const MOST = 4;
+  /** After this time a reminder counts as failed, and another one may be sent. */
+  const AGAIN_MS = 60_000;
+  const cast = castHere();
 
-  let said = $state.raw<Said | null>(null);
+  /** The result of the last press. `shown`: its button shows it already. */
+  let said = $state.raw<{ readonly words: () => string; readonly shown?: boolean } | null>(null);
   let heading = $state<HTMLElement>();
   let showsAll = $state(false);
 
@@ -34,9 +41,20 @@
   });
   const first = $derived(showsAll ? stuck : stuck.slice(0, MOST));
 
-  function say(news: Said): void {
-    said = news;
-    if (news.gone) heading?.focus();
+  const cardOf = ({ room }: Stuck) => cards.find(({ code }) => code === room.code);
+
+  async function remind(one: Stuck, name: string): Promise<void> {
+    const reply = await model.request('nudge', { student: one.student });
+    if (reply.ok) cardOf(one)?.reminded.set(one.trouble.key, one.trouble.ms);
+    said = { words: () => (reply.ok ? m.board_nudged({ name }) : refusalWords(reply)), shown: reply.ok };
+  }
+
+  async function seatBot(one: Stuck, name: string): Promise<void> {
+    const refusal = await cardOf(one)?.model.arrange({ type: 'bot', seat: one.seat, on: true });
+    const who = () => capitalised(cast.label(one.seat));
+    said = { words: () => (refusal ? refusalWords(refusal) : m.board_seat_bot_for({ who: who(), name })) };
+    // The student's row is about to go, with its button.
+    if (!refusal) heading?.focus();
   }
 </script>
 
@@ -54,21 +72,40 @@
   {#if first.length > 0}
     <ul>
       {#each first as one (one.student)}
+        {@const name = one.name ?? m.room_nameless()}
+        {@const where = { who: cast.label(one.seat), number: one.room.number }}
         <li class="card row-2">
           <div>
             <p class="line-1-2">
-              <b class="breaks"><bdi>{one.name ?? m.room_nameless()}</bdi></b>
-              <span class="small muted">{m.board_room({ number: one.room.number })}</span>
+              <b class="breaks"><bdi>{name}</bdi></b>
+              <span class="small muted">{m.board_room(where)}</span>
               <span class="small muted"><SeatName who={one.seat} /></span>
             </p>
             <p class="small">{troubleWords(one.trouble)} <span class="muted">{formatGameTime(one.trouble.ms)}</span></p>
           </div>
-          <HelpButton {model} {one} {cards} {onroom} onsaid={say} />
+          {#if one.trouble.kind === 'away'}
+            <button class="button" aria-label={m.board_bot_on_at(where)} onclick={() => void seatBot(one, name)}>
+              <Icon name="bot" />{m.board_bot_on()}
+            </button>
+          {:else if one.trouble.kind === 'task'}
+            {@const done = one.trouble.ms - (cardOf(one)?.reminded.get(one.trouble.key) ?? -Infinity) < AGAIN_MS}
+            <button
+              class="button"
+              aria-disabled={done}
+              aria-label={done ? m.board_nudged({ name }) : m.board_nudge_at({ name, ...where })}
+              onclick={() => done || void remind(one, name)}
+            >
+              <Icon name={done ? 'check' : 'bell'} />{done ? m.people_reminded() : m.board_nudge()}
+            </button>
+          {:else}
+            <!-- No reminder here: it would ask the student to act, and they already act too often. -->
+            <button class="button" onclick={() => onroom(one.room.code)}>{m.people_open_room(where)}</button>
+          {/if}
         </li>
       {/each}
     </ul>
   {/if}
-  <p class:hidden={said?.shown !== false} role="status">{said?.words() ?? ''}</p>
+  <p class:hidden={said === null || said.shown} role="status">{said?.words() ?? ''}</p>
 </section>
 
 <style>

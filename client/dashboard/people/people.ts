@@ -137,15 +137,6 @@ export interface Stuck extends Person {
   readonly seat: Seat;
 }
 
-/** The result of a help action. */
-export interface Said {
-  readonly words: () => string;
-  /** True if the button also shows the result. */
-  readonly shown: boolean;
-  /** True if the student needs no more help, so the button disappears. */
-  readonly gone: boolean;
-}
-
 export function isStuck(one: Person): one is Stuck {
   return one.trouble !== null && one.room !== null && one.seat !== null;
 }

@@ -7,7 +7,7 @@
   import RecordButtons from '../../room/RecordButtons.svelte';
   import WatchRoom from '../../room/WatchRoom.svelte';
   import { refusalWords } from '../../words/refusals.ts';
-  import { BoardView } from './board-view.svelte.ts';
+  import { watchRooms } from './room-card-model.svelte.ts';
   import RoomStatus from './RoomStatus.svelte';
   import RunControls from './RunControls.svelte';
   import SeatChips from './SeatChips.svelte';
@@ -23,13 +23,11 @@
   }
   let { model, view, opened = $bindable(), onlead }: Props = $props();
 
-  const board = new BoardView();
-  // svelte-ignore state_referenced_locally (another class makes another component)
-  board.watch(model, () => view);
+  const cardsNow = watchRooms(() => ({ model, view }));
 
-  const card = $derived(board.cards.find(({ code }) => code === opened));
+  const card = $derived(cardsNow().find(({ code }) => code === opened));
   $effect(() => {
-    if (card !== undefined) for (const one of board.cards) one.wasOpen = one === card;
+    if (card !== undefined) for (const one of cardsNow()) one.wasOpen = one === card;
   });
 
   function step(by: 1 | -1): void {

@@ -11,7 +11,7 @@
   import { isStuck, peopleOf } from '../people/people.ts';
   import { waitingIn } from '../seats/seat-commands.ts';
   import { nameWords } from '../seats/seat-options.ts';
-  import { BoardView } from './board-view.svelte.ts';
+  import { watchRooms } from './room-card-model.svelte.ts';
   import { outcomeWords } from './card-words.ts';
   import type { RoomProgress } from './mission-progress.ts';
   import RoomCard from './RoomCard.svelte';
@@ -30,15 +30,13 @@
   }
   let { model, view, progress, onroom, children }: Props = $props();
 
-  const board = new BoardView();
-  // svelte-ignore state_referenced_locally (another class makes another component)
-  board.watch(model, () => view);
+  const cardsNow = watchRooms(() => ({ model, view }));
 
   /** For when the class can see this screen. It lasts through an open room and a reload. */
   let hidden = $state(tabMemory.recall('outcomes') === 'hidden');
   $effect(() => tabMemory.remember('outcomes', hidden ? 'hidden' : 'shown'));
 
-  const { cards } = $derived(board);
+  const cards = $derived(cardsNow());
   const people = $derived(peopleOf(view, cards));
   const troubled = $derived(new Set(people.filter(isStuck).map(({ room }) => room.code)));
   const waiting = $derived(waitingIn(view));

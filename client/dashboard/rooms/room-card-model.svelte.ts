@@ -2,13 +2,18 @@
  * The state of a room's card. The log may grow a hundred times a second. The card reads new events a few times a
  * second, and updates only the values that changed.
  */
+import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import type { Seat } from '../../../shared/game/seats.ts';
+import type { DeskView } from '../../../shared/wire/class-view.ts';
+import type { ClassModel } from '../../class/class-model.svelte.ts';
+import { playerAt } from '../seats/seat-commands.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
 import { summaryOf, follow, newTrace, type RoomSummary, type SummaryFold } from './room-summary.ts';
 import { protocolIdOf } from '../../../shared/protocols.ts';
 
+const LOOK_MS = 500;
 const DRAW_MS = 1000;
 const TURNS = 4;
 
@@ -51,8 +56,11 @@ export class RoomCardModel {
     this.model = model;
   }
 
-  /** `awayFor`: seconds that the seat's student has been away, used if this page did not see them leave. */
-  look(at: number, awayFor: (seat: Seat) => number): void {
+  look(desk: DeskView): void {
+    const at = performance.now();
+    // For a student whom this page did not see leave.
+    const awayFor = (seat: Seat) => playerAt(desk, this.code, seat)?.awayFor ?? 0;
+    this.number = desk.rooms.indexOf(this.code) + 1;
     const { view } = this.model;
     if (view === null) return;
     const watched = this.model.watch?.game ?? null;
@@ -90,4 +98,27 @@ export class RoomCardModel {
 /** Keeps the old object if the value is equal, so nothing is rendered again. */
 function kept<Value>(before: Value | null, now: Value): Value {
   return before !== null && JSON.stringify(before) === JSON.stringify(now) ? before : now;
+}
+
+/** A card lasts as long as its room, so a change of tab loses neither what it has read nor the reminders sent. */
+const CARDS = new WeakMap<RoomModel, RoomCardModel>();
+
+/** The cards of a class's rooms, in order. They are kept up to date while the calling component is mounted. */
+export function watchRooms(of: () => { readonly model: Pick<ClassModel, 'rooms'>; readonly view: DeskView }) {
+  let cards = $state.raw<readonly RoomCardModel[]>([]);
+  $effect.pre(() => {
+    const { model, view } = of();
+    cards = view.rooms.flatMap((code) => {
+      const room = model.rooms.get(code);
+      if (room !== undefined && !CARDS.has(room)) CARDS.set(room, new RoomCardModel(code, room));
+      return (room && CARDS.get(room)) ?? [];
+    });
+    function look(): void {
+      for (const card of cards) card.look(view);
+    }
+    untrack(look);
+    const timer = setInterval(look, LOOK_MS);
+    return () => clearInterval(timer);
+  });
+  return () => cards;
 }

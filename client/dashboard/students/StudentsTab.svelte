@@ -10,7 +10,7 @@
   import { castOf } from '../../protocols.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { peopleOf } from '../people/people.ts';
-  import { BoardView } from '../rooms/board-view.svelte.ts';
+  import { watchRooms } from '../rooms/room-card-model.svelte.ts';
   import RosterCard from '../RosterCard.svelte';
   import SeatingControls from '../seats/SeatingControls.svelte';
   import PersonalLinks from './PersonalLinks.svelte';
@@ -37,15 +37,14 @@
 
   const uid = $props.id();
   const records = untrack(() => watchRecords(model));
-  const look = new BoardView();
-  untrack(() => look.watch(model, () => view));
+  const cardsNow = watchRooms(() => ({ model, view }));
   const clock = new Ticking(() => Math.floor(performance.now() / 1000));
 
   let search = $state('');
   let opened = $state.raw<Row | null>(null);
 
   const since = $derived(Math.max(0, clock.now - Math.ceil(seenAt / 1000)));
-  const rows = $derived(rowsOf(view, peopleOf(view, look.cards), records.all ?? []));
+  const rows = $derived(rowsOf(view, peopleOf(view, cardsNow()), records.all ?? []));
   const isWhole = $derived(filter === 'all' && search.trim() === '');
   const found = $derived(isWhole ? rows : rows.filter((row) => FILTERS[filter](row) && fits(row, search)));
   const groups = $derived(groupsOf(view, found).filter((one) => one.rows.length > 0 || (isWhole && one.room)));

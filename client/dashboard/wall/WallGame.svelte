@@ -4,7 +4,7 @@
   import { classPart } from '../../class/load-parts.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { titleIn } from '../lessons/lesson-titles.ts';
-  import { BoardView } from '../rooms/board-view.svelte.ts';
+  import { watchRooms } from '../rooms/room-card-model.svelte.ts';
   import { missionProgress } from '../rooms/mission-progress.ts';
   import WallSeats from './WallSeats.svelte';
 
@@ -27,13 +27,10 @@
   );
   const tally = $derived(part?.rooms.tally);
 
-  const board = new BoardView();
   // Reading every game is costly, and only a tally needs it.
-  $effect(() => {
-    if (tally !== undefined) board.watch(model, () => view);
-  });
+  const cardsNow = watchRooms(() => ({ model, view: tally === undefined ? { ...view, rooms: [] } : view }));
   const running = $derived(
-    board.cards.flatMap(({ summary }) => (summary?.phase === 'playing' && summary.outcome !== null ? [summary] : [])),
+    cardsNow().flatMap(({ summary }) => (summary?.phase === 'playing' && summary.outcome !== null ? [summary] : [])),
   );
 </script>
 

@@ -28,18 +28,22 @@
   const count = $derived(view.rooms.length);
   const showsNames = $derived(progress.length === 0 || count <= FEW);
   const showsNights = $derived(progress.length > 0 && count <= MANY);
-  /** What a tile needs, in ems. */
-  const need = $derived({ width: 10.5, height: 1.75 + (showsNights ? 0.8 : 0) + (showsNames ? 2.6 : 0) });
-  const { columns, size } = $derived(
-    Array.from({ length: Math.max(1, count) }, (_, i) => ({
-      columns: i + 1,
-      size: Math.min(width / (i + 1) / need.width, height / Math.ceil(count / (i + 1)) / need.height, height / 8),
-    })).reduce((best, one) => (one.size > best.size ? one : best)),
+  /** The least that a tile needs, in ems. */
+  const need = $derived({ width: 10.5, heading: showsNights ? 2.55 : 1.75, names: showsNames ? 2.6 : 0 });
+  const { columns, rows, size } = $derived(
+    Array.from({ length: Math.max(1, count) }, (_, i) => {
+      const [columns, rows] = [i + 1, Math.ceil(count / (i + 1))];
+      const size = Math.min(width / columns / need.width, height / rows / (need.heading + need.names), height / 8);
+      return { columns, rows, size };
+    }).reduce((best, one) => (one.size > best.size ? one : best)),
   );
   const tileWidth = $derived(Math.min((width - 1) / columns, size * 14));
+  /** Spare height lets long names take two lines. */
+  const namesHeight = $derived(Math.min(height / rows - size * need.heading, size * 4));
   const waiting = $derived(waitingIn(view));
 
-  const starsOf = ({ stars }: NightView) => '★'.repeat(stars === null ? 0 : countStars(stars)).padEnd(STARS_A_NIGHT, '☆');
+  const starsOf = ({ stars }: NightView) =>
+    '★'.repeat(stars === null ? 0 : countStars(stars)).padEnd(STARS_A_NIGHT, '☆');
 </script>
 
 <div class="wall">
@@ -60,10 +64,7 @@
             </p>
           {/if}
           {#if showsNames}
-            {@const cell = {
-              width: (tileWidth - size * 1.6) / 2,
-              height: (size * 2.6) / Math.ceil(students.length / 2),
-            }}
+            {@const cell = { width: tileWidth / 2 - size * 0.8, height: namesHeight / Math.ceil(students.length / 2) }}
             <div class="names" style:grid-auto-rows="{cell.height}px">
               {#each students as { student, name } (student)}<WallName {name} {...cell} most={size * 0.65} />{/each}
             </div>
