@@ -62,7 +62,7 @@ test.each([PLAY, MISSIONS])('leaving $kind warns only while its games are under 
   const { nextWarning, backWarning } = viewsOf(step);
   const running = { ...(await classWith('on', 'playing')).at, step };
   expect(nextWarning(running)).toContain('can’t be resumed');
-  expect(backWarning(running)).toContain('Pauses the games');
+  expect(backWarning(running)).toContain('pauses the games');
   const over = { ...(await classWith('on', 'over')).at, step };
   expect([nextWarning(over), backWarning(over)]).toEqual(['', '']);
 });

@@ -8,25 +8,7 @@
 </script>
 
 {#if goal === 'reached' || goal === 'missed'}
-  <span class={goal}>
+  <span class="chip" class:soft-good={goal === 'reached'}>
     <Icon name={goal === 'reached' ? 'check' : 'close'} />{goal === 'reached' ? m.goal_reached() : m.goal_missed()}
   </span>
 {/if}
-
-<style>
-  span {
-    display: inline-flex;
-    align-items: center;
-    gap: 0.3rem;
-    font: 600 var(--text-1) / 1.4 var(--font-body);
-    color: var(--ink);
-    white-space: nowrap;
-  }
-  .reached :global(.icon) {
-    color: var(--army-3);
-  }
-  span :global(.icon) {
-    width: 1rem;
-    height: 1rem;
-  }
-</style>

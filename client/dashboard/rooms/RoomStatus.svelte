@@ -12,7 +12,7 @@
   const kind = $derived(summary?.outcome?.kind);
 </script>
 
-<p class="line-0">
+<p class="line-1-2">
   <b class="row-2" class:fault-text={kind === 'broken'}>
     {#if kind === 'chosen'}<svg class="icon" aria-hidden="true"><use href="#lozenge" /></svg>
     {:else if kind === 'broken'}<Icon name="warn" />
@@ -24,9 +24,3 @@
       {lineWords(summary, view.armies, card.now)}
     </span>{/if}
 </p>
-
-<style>
-  p {
-    gap: 0 var(--s-2);
-  }
-</style>

@@ -1,5 +1,5 @@
 /** Texts for a room's card. */
-import { outlineOf, type Named } from '../../../shared/protocols.ts';
+import type { Named } from '../../../shared/protocols.ts';
 import { classPart } from '../../class/load-parts.ts';
 import type { Task } from '../../class/protocol-parts.ts';
 import { m } from '../../i18n/generated/messages.js';
@@ -13,14 +13,9 @@ export function outcomeWords(summary: RoomSummary | null): string {
   return summary.outcome === null || part === undefined ? m.board_playing() : part.rooms.outcomeWords(summary);
 }
 
-/** The most important detail to show beside the outcome. Bots take the empty seats when the game begins. */
+/** The most important detail to show beside the outcome. */
 export function lineWords(summary: RoomSummary, armies: number, now: number): string {
-  const { outcome, phase, empty: bots } = summary;
-  if (outcome !== null && phase !== 'lobby')
-    return classPart(summary, 'dashboard')?.rooms.lineWords(summary, armies, now) ?? '';
-  return bots === 0
-    ? m.board_line_ready()
-    : m.lobby_bots_play({ bots, seats: outlineOf(summary).seats(armies).length });
+  return summary.outcome === null ? '' : (classPart(summary, 'dashboard')?.rooms.lineWords(summary, armies, now) ?? '');
 }
 
 /** A short label and a sentence for a task that has been left undone. */

@@ -28,8 +28,6 @@ export interface RoomSummary extends Reading, Named {
   readonly idle: readonly Task[];
   /** Seats whose player does not have the room open, and that no bot has taken over. */
   readonly away: readonly Seat[];
-  /** The number of seats with neither a player nor a bot. */
-  readonly empty: number;
 }
 
 /** Mutated in place by its single owner. */
@@ -91,9 +89,8 @@ export function summaryOf(
 ): RoomSummary {
   const phase = phaseOf(view);
   const away = view.seats.flatMap(({ seat, member, bot, here }) => (member !== null && !bot && !here ? [seat] : []));
-  const empty = view.seats.filter(({ member, bot }) => member === null && !bot).length;
   const session = view.game?.session ?? null;
-  const room = { ...protocolField(view.game?.header ?? view), phase, session, away, empty };
+  const room = { ...protocolField(view.game?.header ?? view), phase, session, away };
   if (watched === null || trace.reader === null) return { ...NOTHING, ...room };
   const walkers = [...watched.walkers.values()];
   const still = walkers.filter(({ messenger }) => messenger.due === null);
