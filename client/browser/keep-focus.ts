@@ -18,6 +18,7 @@ export function rememberPlace(element: Element | null): () => void {
     // Never another control, because a repeated Enter would press it.
     for (const { parent, neighbours } of path) {
       if (parent === document.body) break;
+      if (parent.textContent.trim() === '') continue;
       if ([...neighbours, parent.querySelector('h1, h2, h3'), parent].some(focus)) return;
     }
     focus(document.getElementById('content'));

@@ -2,7 +2,7 @@
   import type { RehearsalStatus } from '../../shared/class/events.ts';
   import { m } from '../i18n/generated/messages.js';
 
-  /** Hangs from the top of the screen, so that it is always in sight and takes no space from a game. */
+  /** Sits on the edge of the screen, so that it is always in sight and takes no space from a game. */
   let { rehearsal }: { rehearsal: RehearsalStatus | undefined } = $props();
 </script>
 
@@ -13,22 +13,23 @@
 <style>
   p {
     position: fixed;
-    top: 0;
-    left: 50%;
+    top: 35%;
+    left: 0;
     z-index: 5;
-    translate: -50%;
-    padding: 0 1em;
-    border: 1px solid transparent;
-    border-radius: 0 0 0.5em 0.5em;
+    padding-inline: 0.75em;
+    border: 1px solid;
+    writing-mode: vertical-rl;
     background: var(--ink);
     color: var(--raised);
     font-size: 0.75rem;
     font-weight: 700;
-    line-height: 1.2;
+    line-height: 1.1;
     white-space: nowrap;
     pointer-events: none;
   }
   :global([data-projector]) p {
+    top: 0;
     font-size: 3vh;
+    writing-mode: horizontal-tb;
   }
 </style>

@@ -19,7 +19,7 @@
   import DashboardTabs from '../dashboard/DashboardTabs.svelte';
   import { forgetOwnClass } from '../net/instructor-credentials.ts';
   import NoLink from '../dashboard/NoLink.svelte';
-  import ClaimList from '../dashboard/people/ClaimList.svelte';
+  import ClaimList from '../dashboard/students/ClaimList.svelte';
   import RecordNotices from '../dashboard/students/RecordNotices.svelte';
   import type { Filter } from '../dashboard/students/student-list.ts';
   import { attendanceOf } from '../words/identities.ts';

@@ -1,6 +1,6 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import ClaimList from '../../client/dashboard/people/ClaimList.svelte';
+import ClaimList from '../../client/dashboard/students/ClaimList.svelte';
 import { deskView, fakeModel, student } from './support/dashboard.ts';
 
 afterEach(cleanup);

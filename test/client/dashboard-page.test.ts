@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, within, waitFor } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseHost, chosenHost, hostsFor, joinLink } from '../../client/net/invite-address.ts';
 import ArrivalCard from '../../client/steps/arrive/ArrivalCard.svelte';
@@ -10,7 +10,7 @@ import OwnLink from '../../client/dashboard/OwnLink.svelte';
 import RosterCard from '../../client/dashboard/RosterCard.svelte';
 import WallCode from '../../client/dashboard/wall/WallCode.svelte';
 import { refused } from '../../shared/wire/refusal.ts';
-import { deskView, fakeModel, ROOM, student, STUDENTS } from './support/dashboard.ts';
+import { deskView, fakeModel, STUDENTS } from './support/dashboard.ts';
 import { listed } from '../support/listed.ts';
 
 const PLACE = { code: 'K7Q4MX', token: 't'.repeat(32) };

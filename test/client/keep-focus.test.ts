@@ -20,7 +20,7 @@ const landsOn = (id: string) => waitFor(() => expect(document.activeElement).toB
 
 function page(): void {
   document.body.innerHTML = `<main id="content"><section id="section"><h2 id="heading">Homework</h2><ul id="list">
-    <li id="first"><button id="one"></button></li><li id="second"><button id="two"></button></li></ul></section></main>`;
+    <li id="first"><button id="one">1</button></li><li id="second"><button id="two">2</button></li></ul></section></main>`;
 }
 
 test.each([

@@ -1,14 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { needingHelp, peopleOf, type Person, type SeenRoom } from '../../client/dashboard/people/people.ts';
+import { needingHelp, peopleOf, type Person, type SeenRoom } from '../../client/dashboard/rooms/people.ts';
 import { follow, newTrace, summaryOf } from '../../client/dashboard/rooms/room-summary.ts';
 import { newWatchedGame, watchEvent } from '../../shared/diagram/watched-game.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import type { Stage } from '../../shared/paxos/play/script.ts';
 import { seatsOf, type Seat } from '../../shared/game/seats.ts';
-import type { AskView, StudentOfClass } from '../../shared/wire/class-view.ts';
+import type { StudentOfClass } from '../../shared/wire/class-view.ts';
 import type { SeatView } from '../../shared/wire/room-view.ts';
 import { hostedRoom } from './support/board.ts';
-import { answerOf } from '../support/guesses.ts';
 import { STILL_MS } from '../../client/class/protocol-parts.ts';
 
 const LATE = STILL_MS + 5000;
@@ -175,7 +174,7 @@ describe('nobody hurries a student', () => {
 
   test('once the game is over', () => {
     const all = people([sent(0, 'a', 'P1', 'A1', 1), arrives(0, 'a')], { phase: 'over' });
-    expect(new Set(all.map(({ doing, trouble }) => `${doing} ${trouble?.kind ?? ''}`))).toEqual(new Set(['over ']));
+    expect(new Set(all.map(({ doing, trouble }) => `${doing} ${trouble?.kind ?? ''}`))).toEqual(new Set(['null ']));
   });
 });
 
@@ -186,9 +185,9 @@ test('a student without a seat waits for one, and a bot may play for another', (
   const students = [{ ...first, place: null }, second, gone];
   const room = roomWith([], { seats: { P2: { bot: true } } });
   expect(peopleOf({ students, claims: [] }, [room]).map(({ doing, room: at }) => [doing, at?.number])).toEqual([
-    ['unseated', undefined],
+    [null, undefined],
     ['bot', 4],
-    ['gone', undefined],
+    [null, undefined],
   ]);
 });
 

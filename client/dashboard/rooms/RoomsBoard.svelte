@@ -7,11 +7,10 @@
   import PictureKey from '../../diagram/PictureKey.svelte';
   import { m } from '../../i18n/generated/messages.js';
   import Icon from '../../parts/Icon.svelte';
-  import HelpFirst from '../people/HelpFirst.svelte';
-  import { isStuck, peopleOf } from '../people/people.ts';
-  import { waitingIn } from '../seats/seat-commands.ts';
-  import { nameWords } from '../seats/seat-options.ts';
+  import HelpFirst from './HelpFirst.svelte';
+  import { isStuck, peopleOf } from './people.ts';
   import { watchRooms } from './room-card-model.svelte.ts';
+  import { nameWords, waitingIn } from '../seats/seat-options.ts';
   import { outcomeWords } from './card-words.ts';
   import type { RoomProgress } from './mission-progress.ts';
   import RoomCard from './RoomCard.svelte';

@@ -7,7 +7,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { ClassModel } from '../../class/class-model.svelte.ts';
-import { playerAt } from '../seats/seat-commands.ts';
+import { playerAt } from '../seats/seat-options.ts';
 import type { RoomModel } from '../../play/room-model.svelte.ts';
 import type { WatchedGame } from '../../../shared/diagram/watched-game.ts';
 import { summaryOf, follow, newTrace, type RoomSummary, type SummaryFold } from './room-summary.ts';

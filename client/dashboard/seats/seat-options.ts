@@ -1,7 +1,8 @@
-/** Labels for the seats and roles in a class, and the options for moving one student. */
+/** Who sits where in a class, the labels for those places, and the options for moving one student. */
 import type { ClassCommand } from '../../../shared/class/commands.ts';
 import type { SeatPlace } from '../../../shared/class/events.ts';
 import { seatsIn } from '../../../shared/class/seating.ts';
+import type { Seat } from '../../../shared/game/seats.ts';
 import type { DeskView, StudentOfClass } from '../../../shared/wire/class-view.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { castOf } from '../../protocols.ts';
@@ -9,6 +10,14 @@ import { castOf } from '../../protocols.ts';
 interface OptionGroup {
   readonly label: string;
   readonly options: readonly { readonly label: string; readonly value: ClassCommand }[];
+}
+
+export function playerAt({ students }: DeskView, room: string, seat: Seat): StudentOfClass | undefined {
+  return students.find(({ place }) => place?.room === room && place.seat === seat && place.role === 'player');
+}
+
+export function waitingIn({ students }: DeskView): readonly StudentOfClass[] {
+  return students.filter(({ place }) => place === null);
 }
 
 export function nameWords({ name }: Pick<StudentOfClass, 'name'>): string {

@@ -10,7 +10,7 @@
   import SureButton from '../../parts/SureButton.svelte';
   import PersonName from '../../room/PersonName.svelte';
   import { refusalWords } from '../../words/refusals.ts';
-  import SeatActions from '../seats/SeatActions.svelte';
+  import SeatActions from './SeatActions.svelte';
   import PickForm from './PickForm.svelte';
   import { watchRecords } from './records.svelte.ts';
   import { mergesFor } from './search.ts';

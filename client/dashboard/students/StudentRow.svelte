@@ -4,7 +4,7 @@
   import Badge from '../../parts/Badge.svelte';
   import Icon from '../../parts/Icon.svelte';
   import { formatGameTime } from '../../words/events.ts';
-  import { doingWords } from '../people/people-words.ts';
+  import { doingWords } from '../rooms/people-words.ts';
   import { presenceWords, roleWords } from '../seats/seat-options.ts';
   import type { Row } from './student-list.ts';
 
@@ -17,7 +17,7 @@
   const details = $derived(
     [
       present?.place && roleWords(view, present.place),
-      present && (isAway ? presenceWords(present, since) : present.doing === 'away' && m.desk_away()),
+      present && presenceWords(present, since),
       present && doingWords(present),
       trouble && trouble.kind !== 'away' && formatGameTime(trouble.ms),
       ...[...new Set(present?.broken)].map((rule) => m.people_broken({ rule: m[`rule_${rule}_name` as const]() })),

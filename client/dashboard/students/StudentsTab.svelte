@@ -9,10 +9,10 @@
   import { Ticking } from '../../parts/ticking.svelte.ts';
   import { castOf } from '../../protocols.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import { peopleOf } from '../people/people.ts';
+  import { peopleOf } from '../rooms/people.ts';
   import { watchRooms } from '../rooms/room-card-model.svelte.ts';
   import RosterCard from '../RosterCard.svelte';
-  import SeatingControls from '../seats/SeatingControls.svelte';
+  import SeatingControls from './SeatingControls.svelte';
   import PersonalLinks from './PersonalLinks.svelte';
   import { watchRecords } from './records.svelte.ts';
   import { FILTERS, fits, groupsOf, rowsOf, type Filter, type Row } from './student-list.ts';
@@ -58,7 +58,7 @@
     type="search"
     dir="auto"
     aria-label={m.students_search()}
-    placeholder={m.students_search()}
+    placeholder={m.students_search_short()}
     bind:value={search}
   />
   <select
@@ -71,9 +71,9 @@
       <option {value}>{FILTER_WORDS[value as Filter]()} ({rows.filter(passes).length})</option>
     {/each}
   </select>
-  <p class="small muted" role="status">
+  <p class="muted no-gap" role="status">
     {#if records.refusal !== null}{refusalWords(records.refusal)}
-    {:else if found.length > 0}{isWhole ? m.students_words() : m.people_count({ count: found.length })}
+    {:else if found.length > 0}{isWhole ? '' : m.people_count({ count: found.length })}
     {:else if records.all !== null}{isWhole ? m.people_none() : m.students_none()}{/if}
   </p>
 </div>
@@ -120,13 +120,14 @@
 
 <style>
   input {
-    flex: 0 1 19rem;
+    flex: 1 1 6rem;
     min-width: 0;
+    max-width: 22rem;
     font-weight: 400;
   }
   .columns {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 13.5rem), 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr));
   }
   .groups {
     gap: var(--s-2);

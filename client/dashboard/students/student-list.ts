@@ -7,7 +7,7 @@ import { grouped } from '../../../shared/class/roster.ts';
 import { plainKey } from '../../../shared/room/names.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { withIdentifier } from '../../words/identities.ts';
-import type { Person } from '../people/people.ts';
+import type { Person } from '../rooms/people.ts';
 import { nameWords, roomWords } from '../seats/seat-options.ts';
 import { byName, fitsSearch } from './search.ts';
 

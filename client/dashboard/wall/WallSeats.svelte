@@ -7,8 +7,7 @@
   import { STARS_A_NIGHT } from '../../room/campaign/score.ts';
   import type { RoomProgress } from '../rooms/mission-progress.ts';
   import RoomStars from '../rooms/RoomStars.svelte';
-  import { waitingIn } from '../seats/seat-commands.ts';
-  import { nameWords } from '../seats/seat-options.ts';
+  import { nameWords, waitingIn } from '../seats/seat-options.ts';
   import WallName from './WallName.svelte';
 
   /** A tile for each room, as large as fits: who sits there, and the stars of its finished nights. */

@@ -6,7 +6,7 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import SureButton from '../../parts/SureButton.svelte';
-  import { waitingIn } from './seat-commands.ts';
+  import { waitingIn } from '../seats/seat-options.ts';
 
   let { model, view }: { model: ClassModel; view: DeskView } = $props();
 

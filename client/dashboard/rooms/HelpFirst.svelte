@@ -7,7 +7,7 @@
   import { formatGameTime } from '../../words/events.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { capitalised } from '../../words/text.ts';
-  import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
+  import type { RoomCardModel } from './room-card-model.svelte.ts';
   import { needingHelp, type Person, type Stuck } from './people.ts';
   import { troubleWords } from './people-words.ts';
 

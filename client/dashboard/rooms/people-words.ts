@@ -2,14 +2,14 @@
 import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import type { Doing, Person, Trouble } from './people.ts';
-import { undoneWords } from '../rooms/card-words.ts';
+import { undoneWords } from './card-words.ts';
 
-/** The list of students shows by other means who is away or has no seat, and says nothing between games. */
-const DOES: Readonly<Partial<Record<Doing, () => string>>> = {
+const DOES: Readonly<Record<Doing, () => string>> = {
   reads: m.people_does_reads,
   writes: m.people_does_writes,
   waits: m.people_does_waits,
   bot: m.people_does_bot,
+  away: m.desk_away,
   still: m.people_does_still,
 };
 
@@ -37,6 +37,6 @@ export function doingWords({ doing, trouble }: Person): string {
       return m.people_short_errs();
     case 'away':
     case undefined:
-      return DOES[doing]?.() ?? '';
+      return doing === null ? '' : DOES[doing]();
   }
 }

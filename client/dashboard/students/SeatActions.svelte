@@ -7,8 +7,8 @@
   import type { Refusal } from '../../net/retry-when-busy.ts';
   import SureButton from '../../parts/SureButton.svelte';
   import TextField from '../../parts/TextField.svelte';
-  import PickForm from '../students/PickForm.svelte';
-  import { movesFor, nameWords, placeWords, swapsFor } from './seat-options.ts';
+  import PickForm from './PickForm.svelte';
+  import { movesFor, nameWords, placeWords, swapsFor } from '../seats/seat-options.ts';
 
   /** What the instructor can do with a student who has come to this meeting. */
   interface Props {

@@ -2,10 +2,10 @@
 import { protocolField, type Named, type RuleId } from '../../../shared/protocols.ts';
 import { STILL_MS } from '../../class/protocol-parts.ts';
 import type { Seat } from '../../../shared/game/seats.ts';
-import type { DeskView, StuckOn, StudentOfClass } from '../../../shared/wire/class-view.ts';
+import type { DeskView, StuckOn } from '../../../shared/wire/class-view.ts';
 import type { RoomView } from '../../../shared/wire/room-view.ts';
-import type { RoomSummary } from '../rooms/room-summary.ts';
-import type { RoomCardModel } from '../rooms/room-card-model.svelte.ts';
+import type { RoomSummary } from './room-summary.ts';
+import type { RoomCardModel } from './room-card-model.svelte.ts';
 
 /** After a player is away this long, the instructor is offered a bot for the seat, unless its part in a lesson is over. */
 const OFFER_MS = 120_000;
@@ -16,21 +16,10 @@ export interface SeenRoom extends Pick<RoomCardModel, 'number' | 'code' | 'summa
 }
 
 /**
- * gone: away for over five minutes. reads: has a letter to answer. writes: has something to write. waits: waits for a
- * letter, as the rules require.
+ * What a player does in a game. reads: has a letter to answer. writes: has something to write. waits: waits for a letter, as
+ * the rules require. away: has the class open, but not the room.
  */
-export type Doing =
-  | 'reads'
-  | 'writes'
-  | 'waits'
-  | 'watches'
-  | 'bot'
-  | 'still'
-  | 'lobby'
-  | 'over'
-  | 'away'
-  | 'gone'
-  | 'unseated';
+export type Doing = 'reads' | 'writes' | 'waits' | 'bot' | 'still' | 'away';
 
 /** The problem that a student is stuck on. Its kind decides which help is offered. */
 export type Trouble = {
@@ -51,7 +40,7 @@ export interface Person {
   /** Null without a seat. */
   readonly room: { readonly code: string; readonly number: number } | null;
   readonly seat: Seat | null;
-  readonly doing: Doing;
+  readonly doing: Doing | null;
   /** Null if the student needs no help. */
   readonly trouble: Trouble | null;
   /** Rules broken in the current or last game. */
@@ -73,7 +62,7 @@ export function peopleOf(
     return {
       ...{ student, name, seat, trouble },
       room: place === null ? null : { code: place.room, number: room?.number ?? 0 },
-      doing: doingOf(one, room),
+      doing: plays ? doingAt(seat, room, one.is === 'here') : null,
       broken: plays ? brokenBy(seat, room.summary) : [],
     };
   });
@@ -109,18 +98,11 @@ function troubleAt(
   return { kind: 'outbids', over, ms: room.now - since, key: key('outbids', since) };
 }
 
-function doingOf({ place, is }: StudentOfClass, room: SeenRoom | null): Doing {
-  if (place === null) return is === 'here' ? 'unseated' : is;
-  const summary = room?.summary ?? null;
-  const { role, seat } = place;
-  if (role === 'player' && room?.model.view?.seats.find((one) => one.seat === seat)?.bot === true) return 'bot';
-  if (is !== 'here') return is;
-  // The student has the class open, but not the room.
-  if (role === 'player' && summary?.away.some((one) => one === seat) === true) return 'away';
-  if (summary === null || summary.phase === 'lobby') return 'lobby';
-  if (summary.phase === 'over') return 'over';
-  if (summary.phase === 'paused') return 'still';
-  if (role !== 'player') return 'watches';
+function doingAt(seat: Seat, { model, summary }: SeenRoom, isHere: boolean): Doing | null {
+  if (model.view?.seats.find((one) => one.seat === seat)?.bot === true) return 'bot';
+  if (!isHere || summary === null) return null;
+  if (summary.away.some((one) => one === seat)) return 'away';
+  if (summary.phase !== 'playing') return summary.phase === 'paused' ? 'still' : null;
   const task = summary.tasks.find((one) => one.seat === seat);
   if (task === undefined) return 'waits';
   return task.todo === 'letter' || task.todo === 'question' ? 'reads' : 'writes';
