@@ -82,7 +82,7 @@
 </script>
 
 <svelte:head><title>{m.page_title({ page: m.desk_wall_title({ code: formatCode(place.code) }) })}</title></svelte:head>
-<svelte:window onkeydowncapture={(event) => pace.click(event, CLICKER)} />
+<svelte:window onkeydowncapture={(event: KeyboardEvent) => pace.click(event, CLICKER)} />
 
 <main class="no-outline" id="content" tabindex="-1" data-settled={pace.isSettled}>
   {#if model.trouble !== null}

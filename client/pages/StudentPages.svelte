@@ -96,10 +96,10 @@
   );
   const isPaused = $derived(view.activity.games === 'paused' && playing === true);
 
-  /** When the student changes rooms, scrolls to the top. Restores the focus if the focused button is gone. */
+  /** When the student changes rooms or the class its step, scrolls to the top. Restores the focus if the focused button is gone. */
   let before: string | null = null;
   $effect(() => {
-    const now = view.place?.room ?? '';
+    const now = `${view.place?.room} ${view.activity.kind}`;
     const moved = before !== null && before !== now;
     before = now;
     if (!moved) return;

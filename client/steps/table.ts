@@ -12,6 +12,7 @@ import { ticket } from './ticket.svelte';
 import { vote } from './vote.svelte';
 import { warmUp } from './warm-up.svelte';
 
+/* oxlint-disable typescript/no-unsafe-assignment -- Only svelte-check can see what a Svelte module exports. */
 const STEP_VIEWS: { readonly [Kind in StepKind]: StepViews<Kind> } = {
   slides,
   vote,
@@ -24,6 +25,7 @@ const STEP_VIEWS: { readonly [Kind in StepKind]: StepViews<Kind> } = {
   ticket,
   end,
 };
+/* oxlint-enable typescript/no-unsafe-assignment */
 
 /** In the order in which the plan editor offers them. */
 export const OFFERED_KINDS = Object.keys(STEP_VIEWS) as readonly StepKind[];

@@ -67,7 +67,8 @@ test('the plan of a class that has set none, from a laptop and from a phone @lon
     await next(phone).click();
     for (const { page } of people) await expect(page.getByRole('button', { name: 'Menu' })).toBeVisible();
     await desk.getByRole('button', { name: 'Seats', exact: true }).click();
-    await expect(wall.getByRole('row', { name: /^Room \d.*Browser 1\b/ })).toBeVisible();
+    await expect(wall.locator('footer')).toContainText('Find your name');
+    await expect(wall.getByRole('listitem').filter({ hasText: 'Room 1' })).toContainText('Browser 1');
     await lookAtWall(wall, '2-seats');
     await desk.getByRole('button', { name: 'This step' }).click();
     await expect(wall.getByText('Agree on one attack time.')).toBeVisible();

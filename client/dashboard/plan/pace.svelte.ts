@@ -36,7 +36,7 @@ export class Pace {
     this.#view = view;
     this.#onmove = onmove;
     // A held press no longer applies once another page has moved the class or rearranged the plan.
-    const position = $derived(`${view()?.agenda.at} ${view()?.agenda.steps.map(({ id }) => id)}`);
+    const position = $derived(JSON.stringify([view()?.agenda.at, view()?.agenda.steps.map(({ id }) => id)]));
     $effect(() => {
       void position;
       this.held = null;
