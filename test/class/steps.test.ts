@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { gamesOf } from '../../shared/class/decide-plan.ts';
 import { decideClass, newRoomsFor } from '../../shared/class/decide.ts';
+import { digestOf } from '../../shared/class/plan-edits.ts';
 import { PLANS } from '../../shared/class/plan.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS } from '../../shared/class/state.ts';
 import { planSteps, STEP_KINDS } from '../../shared/class/steps/table.ts';
@@ -109,6 +110,12 @@ describe('editing the plan', () => {
   test('never leaves the class at a slide or with games that are gone', () => {
     const { plan } = edited(arrive, { ...slides, slides: ['only'] });
     expect([plan.slide, gamesOf(plan)]).toEqual([0, 'none']);
+  });
+
+  test('refuses an edit that was made to another plan than the present one', () => {
+    const seen = upgradedPlan(paused.plan).steps;
+    const command = { type: 'set-steps', steps: seen.slice(0, -1), replaces: digestOf(seen) };
+    expect(decided(after(paused, command), command)).toEqual({ ok: false, code: 'unknown-step' });
   });
 
   test('refuses to remove the current step', () => {

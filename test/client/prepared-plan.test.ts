@@ -1,9 +1,7 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { createRawSnippet } from 'svelte';
 import { afterEach, expect, test, vi } from 'vitest';
-import PlanSheet from '../../client/dashboard/plan/PlanSheet.svelte';
 import TeachTab from '../../client/dashboard/plan/TeachTab.svelte';
-import { lecture } from '../../client/paxos/class/lecture.ts';
 import SlidePicture from '../../client/paxos/class/SlidePicture.svelte';
 import CommitPicture from '../../client/two-phase-commit/class/SlidePicture.svelte';
 import { lecture as commitLecture } from '../../client/two-phase-commit/class/lecture.ts';
@@ -71,13 +69,6 @@ test.each(['phase-1', 'phase-2', 'failure'] as const)(
     expect(told.size).toBe(Math.max(3, moves.length));
   },
 );
-
-test('the sheet times every step, and has the notes of a repeated step once', () => {
-  render(PlanSheet, { view: viewAt(0, 0, PLANS[90]), lecture, onclose: vi.fn() });
-  expect(screen.getAllByRole('listitem').at(-1)?.textContent).toMatch(/Wrap-up\s+85–90 min/);
-  expect(screen.getAllByRole('heading', { name: 'Missions' })).toHaveLength(1);
-  expect(screen.getAllByRole('heading', { name: /^Slide/ })).toHaveLength(SLIDES.length);
-});
 
 test('attendance counts the roster and those who are not on it, and a student who is away is not present', () => {
   const student = {
