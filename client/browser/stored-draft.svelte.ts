@@ -1,12 +1,14 @@
 import { createSubscriber } from 'svelte/reactivity';
 import { forget, onStored, recall, remember } from './storage.ts';
 
+/** A tab isn't told of its own writes to the storage. */
+let writes = $state(0);
+
 /** Unsaved work. It outlasts its form and the page, and the browser's tabs share it. */
 export class StoredDraft<Value> {
   readonly #key: string;
   readonly #isValid: (value: unknown) => boolean;
   readonly #subscribe: () => void;
-  #writes = $state(0);
 
   constructor(key: string, isValid: (value: unknown) => boolean) {
     this.#key = key;
@@ -16,7 +18,7 @@ export class StoredDraft<Value> {
 
   get value(): Value | null {
     this.#subscribe();
-    void this.#writes;
+    void writes;
     try {
       const value: unknown = JSON.parse(recall(this.#key) ?? '');
       return this.#isValid(value) ? (value as Value) : null;
@@ -28,6 +30,6 @@ export class StoredDraft<Value> {
   set value(value: Value | null) {
     if (value === null) forget(this.#key);
     else remember(this.#key, JSON.stringify(value));
-    this.#writes += 1;
+    writes += 1;
   }
 }

@@ -18,15 +18,18 @@
     question: OwnQuestion;
     /** The meeting's protocol. */
     of: Named;
+    /** Shows every fault at once. */
+    checked?: boolean;
     onchange: (question: OwnQuestion) => void;
   }
-  let { question, of, onchange }: Props = $props();
+  let { question, of, checked = false, onchange }: Props = $props();
 
   const uid = $props.id();
 
   let form = $state<HTMLElement>();
   /** A new question isn't faulted for what is still missing until the instructor turns to something else. */
-  let isChecked = $state(untrack(() => question.text !== ''));
+  let isLeft = $state(untrack(() => question.text !== ''));
+  const isChecked = $derived(checked || isLeft);
 
   const { text, options, answer, explanation = '' } = $derived(question);
   const asked = $derived(keyedOwn(question, of));
@@ -47,7 +50,7 @@
   }
 
   function onfocusout({ relatedTarget }: FocusEvent): void {
-    if (relatedTarget instanceof Node && form?.contains(relatedTarget) === false) isChecked = true;
+    if (relatedTarget instanceof Node && form?.contains(relatedTarget) === false) isLeft = true;
   }
 </script>
 

@@ -13,9 +13,10 @@
     of: Named;
     /** Somebody has answered this meeting's ticket. */
     fixed: boolean;
+    checked?: boolean;
     onchange: (questions: readonly OwnQuestion[]) => void;
   }
-  let { questions, of, fixed, onchange }: Props = $props();
+  let { questions, of, fixed, checked = false, onchange }: Props = $props();
 
   let list = $state<HTMLElement>();
 
@@ -40,7 +41,12 @@
         <b class="heading-3">{m.own_question_numbered({ number: i + 1 })}</b>
         <SureButton sure={m.own_question_remove_sure()} onsure={() => remove(i)}>{m.own_question_remove()}</SureButton>
       </header>
-      <QuestionForm {question} {of} onchange={(changed: OwnQuestion) => onchange(questions.with(i, changed))} />
+      <QuestionForm
+        {question}
+        {of}
+        {checked}
+        onchange={(changed: OwnQuestion) => onchange(questions.with(i, changed))}
+      />
     </section>
   {/each}
   {#if questions.length < QUESTION_LIMITS.inTicket}

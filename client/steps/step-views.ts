@@ -42,6 +42,8 @@ export interface EditorProps<Kind extends StepKind> {
   readonly model: ClassModel;
   readonly view: DeskView;
   readonly step: StepOf<Kind>;
+  /** The instructor has tried to save, so the fields that are still empty are faults. */
+  readonly checked: boolean;
   readonly onchange: (step: StepOf<Kind>) => void;
 }
 

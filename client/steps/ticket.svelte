@@ -54,12 +54,13 @@
     </Later>{:else}{@render room()}{/if}
 {/snippet}
 
-{#snippet editor({ view, step, onchange }: EditorProps<'ticket'>)}
+{#snippet editor({ view, step, checked, onchange }: EditorProps<'ticket'>)}
   <Later part={() => import('../questions/TicketQuestions.svelte')}>
     {#snippet children(TicketQuestions)}
       <TicketQuestions
         questions={step.questions ?? []}
         of={view.settings.room}
+        {checked}
         fixed={view.ticket.fixed}
         onchange={(questions) => onchange({ ...step, questions })}
       />

@@ -19,13 +19,14 @@
   };
 </script>
 
-{#snippet editor({ view, step, onchange }: EditorProps<'vote'>)}
+{#snippet editor({ view, step, checked, onchange }: EditorProps<'vote'>)}
   <Later part={() => import('../questions/QuestionForm.svelte')}>
     {#snippet children(QuestionForm)}
       <p class="muted small">{m.own_question_vote_hint()}</p>
       <QuestionForm
         question={step.question}
         of={view.settings.room}
+        {checked}
         onchange={(question) => onchange({ ...step, question })}
       />
     {/snippet}

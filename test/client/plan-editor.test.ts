@@ -82,7 +82,8 @@ describe('the editor', () => {
     await press(/^1\. Arrival/);
     await press('Save plan');
     expect(taught).toEqual([]);
-    expect(document.activeElement?.textContent).toContain('from 1 to 180');
+    expect(document.activeElement).toBe(await field('Minutes'));
+    expect(screen.getByRole('alert').textContent).toContain('from 1 to 180');
     await type('Minutes', '１７');
     expect((await field('Minutes')).value).toBe('１７');
     await press('Save plan');

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tick, untrack } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import { keyOf } from '../../../shared/class/plan-edits.ts';
   import { minutesOf, PLAN_LIMITS, type StepKind } from '../../../shared/class/plan.ts';
   import { protocolIdOf } from '../../../shared/protocols.ts';
@@ -23,6 +23,7 @@
 
   let { model, view, onclose }: { model: ClassModel; view: DeskView; onclose: () => void } = $props();
 
+  const INVALID = '[aria-invalid=true]';
   const stored = untrack(() => storedEdits(view.code));
   const draft = $derived(draftOf(stored, view));
   const { steps, protocol, lessons } = $derived(draft);
@@ -39,11 +40,15 @@
   let open = $state<string | null>(null);
   /** The index that a new step would get. Null unless the kinds are on offer. */
   let place = $state<number | null>(null);
+  let checked = $state<string | null>(null);
   let saving = $state(false);
   /** `step`: the step beside which it is shown. `undo`: the edits before the action that it reports. */
   let said = $state.raw<{ words: string; kind?: string | undefined; step?: unknown; undo?: Edits | null } | null>(
-    untrack(() => (draft.isChanged ? { words: m.plan_edit_restored() } : (stored.value = null))),
+    untrack(() => (draft.isChanged ? { words: m.plan_edit_restored() } : null)),
   );
+  onMount(() => {
+    if (!draft.isChanged && draft.conflicts.length === 0) stored.value = null;
+  });
 
   async function focus(selector: string): Promise<void> {
     await tick();
@@ -80,9 +85,11 @@
     const fault = draft.fault();
     if (fault === null) return true;
     const step = steps[Number(fault.path[0])];
-    if (step !== undefined) open = keyOf(step);
+    if (step !== undefined) open = checked = keyOf(step);
     said = { words: planFaultWords(fault), kind: 'fault', step: step?.id };
     await focus(step === undefined ? '.said' : '.fields > [role=alert]');
+    // A field that states its own fault says it better.
+    if (step !== undefined && root?.querySelector(INVALID)) await focus(INVALID).then(() => (said = null));
     return false;
   }
 
@@ -188,6 +195,7 @@
               <StepFields
                 {model}
                 view={planned}
+                checked={key === checked}
                 {step}
                 onchange={(changed) => splice(i, 1, { ...changed, id: step.id })}
               />
@@ -234,6 +242,9 @@
     gap: 0;
     padding: var(--s-1) var(--s-2);
     text-align: start;
+  }
+  .entry :global(.icon) {
+    vertical-align: text-bottom;
   }
   small {
     font-weight: 400;

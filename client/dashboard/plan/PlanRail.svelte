@@ -11,6 +11,7 @@
   import { pressTo } from './next-press.ts';
   import { Pace } from './pace.svelte.ts';
   import PaceButtons from './PaceButtons.svelte';
+  import { storedEdits } from './plan-draft.ts';
   import PlanChoice from './PlanChoice.svelte';
   import WallChoice from './WallChoice.svelte';
 
@@ -25,6 +26,7 @@
   }
   let { model, view, seenAt, onnext, onresults }: Props = $props();
 
+  const draft = $derived(storedEdits(view.code));
   let edits = $state(false);
   let unfolded = $state(false);
   /** The id of the step that offers to go there. One click never moves the whole class. */
@@ -70,6 +72,7 @@
       <p class="spread line-3">
         <b>{m.plan_title()}</b><button class="toggle edit" onclick={() => (edits = true)}>{m.plan_change()}</button>
       </p>
+      {#if draft.value !== null}<p class="small">{m.plan_edit_unsaved()}</p>{/if}
       {#if at === 0 && finished.length === 0 && games === 'none'}<PlanChoice {model} {view} />{/if}
     </header>
     <ol class="folds">

@@ -1,23 +1,18 @@
 <script lang="ts">
-  import { PLAN_LIMITS, type Step } from '../../../shared/class/plan.ts';
+  import { PLAN_LIMITS, type StepKind } from '../../../shared/class/plan.ts';
   import { plainText } from '../../../shared/room/typed-text.ts';
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { classPart } from '../../class/load-parts.ts';
   import { m } from '../../i18n/generated/messages.js';
   import LimitedField from '../../parts/LimitedField.svelte';
   import { notesOf, textOf } from '../../steps/step-notes.ts';
+  import type { EditorProps } from '../../steps/step-views.ts';
   import { viewsOf } from '../../steps/table.ts';
   import NotesField from './NotesField.svelte';
 
   /** The fields of one step: those that every step has, and its kind's own. */
-  let {
-    model,
-    view,
-    step,
-    onchange,
-  }: { model: ClassModel; view: DeskView; step: Step; onchange: (step: Step) => void } = $props();
+  let props: EditorProps<StepKind> = $props();
 
+  const { view, step, onchange } = $derived(props);
   const lecture = $derived(classPart(view.settings.room, 'dashboard')?.lecture);
 
   /** Zero stands for anything that isn't a number of minutes. It can't be saved. */
@@ -51,7 +46,7 @@
     oninput={(text) => onchange({ ...step, minutes: minutesIn((typed = text)) })}
   />
 </div>
-{@render viewsOf(step).editor?.({ model, view, step, onchange })}
+{@render viewsOf(step).editor?.(props)}
 {#each lecture === undefined ? [] : notesOf(step, lecture, view) as notes (notes.slide)}
   <NotesField {notes} value={notes.own ?? textOf(notes.builtIn)} oninput={(text) => onchange(notes.with(text))} />
 {/each}

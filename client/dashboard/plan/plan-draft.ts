@@ -38,13 +38,19 @@ export function draftOf(stored: StoredDraft<Edits>, view: DeskView) {
   const steps = withCurrent(merged, agenda);
   const protocol = file?.protocol ?? protocolIdOf(view.settings.room);
   const brought = playedIn(steps, file?.lessons ?? []);
-  const lessons = [...view.lessons.filter(({ id }) => !file?.lessons.some((one) => one.id === id)), ...(file?.lessons ?? [])];
+  const lessons = [
+    ...view.lessons.filter(({ id }) => !file?.lessons.some((one) => one.id === id)),
+    ...(file?.lessons ?? []),
+  ];
 
   return {
     ...{ steps, conflicts, protocol, brought, lessons },
     isChanged: !isSame(steps, agenda.steps) || brought.length > 0 || protocol !== protocolIdOf(view.settings.room),
     /** A conflict stays until the instructor has chosen. */
-    edit: (edited: Steps) => (stored.value = { base: conflicts.length > 0 ? base : agenda.steps, steps: edited, file }),
+    edit(edited: Steps): void {
+      const isUndone = file === undefined && isSame(edited, agenda.steps);
+      stored.value = isUndone ? null : { base: conflicts.length > 0 ? base : agenda.steps, steps: edited, file };
+    },
     resolve(side: 'mine' | 'theirs'): void {
       const chosen = side === 'mine' ? steps : mergeSteps(base, agenda.steps, mine).steps;
       stored.value = { base: agenda.steps, steps: chosen, file };
@@ -59,7 +65,12 @@ export function draftOf(stored: StoredDraft<Edits>, view: DeskView) {
         if (refusal !== null) return refusal;
       }
       const saved = distinct(steps, agenda);
-      const refusal = await model.teach({ type: 'set-steps', steps: saved, protocol, replaces: digestOf(agenda.steps) });
+      const refusal = await model.teach({
+        type: 'set-steps',
+        steps: saved,
+        protocol,
+        replaces: digestOf(agenda.steps),
+      });
       // Whatever was typed while the server took its time is still a draft.
       const now = stored.value;
       if (refusal === null) stored.value = now === null || isSame(now, sent) ? null : { base: saved, steps: now.steps };

@@ -4,29 +4,19 @@
   import { classPart } from '../../class/load-parts.ts';
   import { provideCast } from '../../parts/cast.ts';
   import Part from '../../parts/Part.svelte';
+  import SlideCanvas from '../../parts/SlideCanvas.svelte';
 
-  /** A slide of the briefing. It is laid out at one size and scaled to fit, so the dashboard's preview is exact. */
+  /** A slide of the briefing. */
   let { of, slide: index, beat }: { of: Named; slide: number; beat: number } = $props();
-
-  const WIDTH = 1280;
-  const HEIGHT = 720;
 
   provideCast(() => of);
 
   const slide = $derived(SLIDES[index] ?? SLIDES[0]);
   const text = $derived(classPart(of, 'dashboard')?.lecture.slides[slide]);
-
-  let width = $state(0);
-  let height = $state(0);
 </script>
 
-<div class="frame" bind:clientWidth={width} bind:clientHeight={height}>
-  <div
-    class="slide"
-    style:width="{WIDTH}px"
-    style:height="{HEIGHT}px"
-    style:scale={Math.min(width / WIDTH, height / HEIGHT)}
-  >
+<SlideCanvas>
+  <div class="slide">
     <h1>{text?.title()}</h1>
     {#if text?.terms === undefined}
       <Part {of} name="slide">{#snippet children(Picture)}<Picture {slide} {beat} />{/snippet}</Part>
@@ -46,25 +36,17 @@
       </dl>
     {/if}
   </div>
-</div>
+</SlideCanvas>
 
 <style>
-  .frame {
-    position: relative;
-    overflow: hidden;
-    background: var(--paper);
-  }
   .slide {
-    position: absolute;
-    top: 50%;
-    left: 50%;
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 6fr) minmax(0, 5fr);
     gap: 24px 44px;
+    height: 100%;
     padding: 32px 48px;
     font-size: 32px;
     line-height: 1.3;
-    translate: -50% -50%;
   }
   h1 {
     grid-column: 1 / -1;

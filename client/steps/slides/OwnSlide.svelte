@@ -1,57 +1,35 @@
 <script lang="ts">
   import Markdown from '../../parts/Markdown.svelte';
+  import SlideCanvas from '../../parts/SlideCanvas.svelte';
 
-  /** A slide on the briefing's canvas, which is scaled to its frame, so every preview is exact. */
+  /** An instructor's slide, in the largest font at which all of it fits. */
   let { text, onfit }: { text: string; onfit?: (isReadable: boolean) => void } = $props();
 
-  const WIDTH = 1280;
-  const HEIGHT = 720;
   /** Font sizes on the canvas. Code keeps its lines unbroken for as long as it stays readable. */
   const UNBROKEN = [36, 33, 30, 27, 24];
   const WRAPPED = [28, 26, 24, 22, 20, 18, 16, 14, 12];
   const READABLE = 20;
 
-  let width = $state(0);
-  let height = $state(0);
-
   function fit(page: HTMLElement): void {
-    // A hidden frame can't be measured, so this runs again when it gets a size.
-    void [text, width];
+    void text;
+    const height = page.parentElement?.clientHeight ?? 0;
     const fits = (size: number, wraps: boolean): boolean => {
       page.style.fontSize = `${size}px`;
       page.toggleAttribute('data-wraps', wraps);
       const boxes = [page, ...page.querySelectorAll('.markdown, pre')];
-      return page.offsetHeight <= HEIGHT && boxes.every((box) => box.scrollWidth <= box.clientWidth);
+      return page.offsetHeight <= height && boxes.every((box) => box.scrollWidth <= box.clientWidth);
     };
     const size = UNBROKEN.find((one) => fits(one, false)) ?? WRAPPED.find((one) => fits(one, true)) ?? 0;
-    page.style.scale = String(Math.min(1, HEIGHT / page.offsetHeight, WIDTH / page.scrollWidth));
+    page.style.scale = String(Math.min(1, height / page.offsetHeight, page.clientWidth / page.scrollWidth));
     onfit?.(size >= READABLE);
   }
 </script>
 
-<div class="frame" bind:clientWidth={width} bind:clientHeight={height}>
-  <div
-    class="canvas"
-    style:width="{WIDTH}px"
-    style:height="{HEIGHT}px"
-    style:scale={Math.min(width / WIDTH, height / HEIGHT)}
-  >
-    <div class="page" {@attach fit}><Markdown {text} /></div>
-  </div>
-</div>
+<SlideCanvas>
+  {#snippet children(scale)}<div class="page" {@attach scale > 0 && fit}><Markdown {text} /></div>{/snippet}
+</SlideCanvas>
 
 <style>
-  .frame {
-    position: relative;
-    overflow: hidden;
-    background: var(--paper);
-  }
-  .canvas {
-    position: absolute;
-    top: 50%;
-    left: 50%;
-    translate: -50% -50%;
-  }
   .page {
     padding: 32px 48px;
     line-height: 1.3;
