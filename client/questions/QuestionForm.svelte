@@ -37,7 +37,7 @@
   const answerFault = $derived(isChecked ? faults.answer : null);
 
   function setConcept(id: string): void {
-    const { concept: _old, ...rest } = question;
+    const rest = { text, options, answer, ...(explanation !== '' && { explanation }) };
     const concept = conceptsOf(of).find((one) => one === id);
     onchange(concept === undefined ? rest : { ...rest, concept });
   }

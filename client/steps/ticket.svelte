@@ -1,4 +1,5 @@
 <script lang="ts" module>
+  import type { OwnQuestion } from '../../shared/class/own-question.ts';
   import type { DeskView } from '../../shared/wire/class-view.ts';
   import type { ClassModel } from '../class/class-model.svelte.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -62,7 +63,7 @@
         of={view.settings.room}
         {checked}
         fixed={view.ticket.fixed}
-        onchange={(questions) => onchange({ ...step, questions })}
+        onchange={(questions: readonly OwnQuestion[]) => onchange({ ...step, questions })}
       />
     {/snippet}
   </Later>

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+  import type { OwnQuestion } from '../../shared/class/own-question.ts';
   import { m } from '../i18n/generated/messages.js';
   import Later from '../parts/Later.svelte';
   import { BLANK_QUESTION } from '../questions/question-draft.ts';
@@ -27,7 +28,7 @@
         question={step.question}
         of={view.settings.room}
         {checked}
-        onchange={(question) => onchange({ ...step, question })}
+        onchange={(question: OwnQuestion) => onchange({ ...step, question })}
       />
     {/snippet}
   </Later>

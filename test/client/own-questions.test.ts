@@ -26,7 +26,8 @@ function formFor(question: OwnQuestion): { question: OwnQuestion } {
   return draft;
 }
 
-const type = (label: string | RegExp, value: string) => fireEvent.input(screen.getByLabelText(label), { target: { value } });
+const type = (label: string | RegExp, value: string) =>
+  fireEvent.input(screen.getByLabelText(label), { target: { value } });
 const press = (label: string) => fireEvent.click(screen.getByLabelText(label));
 const faults = () => screen.queryAllByRole('alert').map(({ textContent }) => textContent);
 
