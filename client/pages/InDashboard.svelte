@@ -204,7 +204,7 @@
                 </Later>
                 {@render access()}
               {:else}
-                <Later part={() => import('../dashboard/gradebook/MarksTab.svelte')}>
+                <Later part={() => import('../dashboard/term/MarksTab.svelte')}>
                   {#snippet children(MarksTab)}
                     <MarksTab {model} {view} onlead={leadClass} onstarted={() => where.showStep()} />
                   {/snippet}

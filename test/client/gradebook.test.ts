@@ -1,6 +1,6 @@
 import { fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import MarksTab from '../../client/dashboard/gradebook/MarksTab.svelte';
+import MarksTab from '../../client/dashboard/term/MarksTab.svelte';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { conceptWords } from '../../client/questions/words.ts';
 import { questionSet } from '../../shared/class/assignments.ts';

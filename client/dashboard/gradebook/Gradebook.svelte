@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, type Snippet } from 'svelte';
+  import type { Scope } from '../../../shared/class/evidence.ts';
   import { averageOf, cellOf, type GradebookColumn, type GradebookRow } from '../../../shared/class/gradebook.ts';
   import { MARK_KINDS } from '../../../shared/class/marks.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
@@ -14,7 +15,6 @@
   import CellDialog from './CellDialog.svelte';
   import { scopeOf } from './column-details.ts';
   import ConceptGrid from './ConceptGrid.svelte';
-  import Diagnosis from './Diagnosis.svelte';
   import ExportDialog from './ExportDialog.svelte';
   import { Fetched } from '../fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
@@ -22,7 +22,14 @@
   import { columnDetail, columnWords } from '../../words/gradebook.ts';
 
   /** Every student's marks for the term. A column opens by concept. */
-  let { model, view, onassign }: { model: ClassModel; view: DeskView; onassign: () => void } = $props();
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    /** Shown for the opened column, or else for the latest meeting. */
+    diagnosis: Snippet<[Scope]>;
+    onassign: () => void;
+  }
+  let { model, view, diagnosis, onassign }: Props = $props();
 
   const uid = $props.id();
 
@@ -149,7 +156,7 @@
       </MarksGrid>
       <p class="small muted">{m.book_help()}</p>
     {/if}
-    {#if diagnosed}{#key diagnosed.id}<Diagnosis {model} {view} scope={scopeOf(diagnosed)} />{/key}{/if}
+    {#if diagnosed}{#key diagnosed.id}{@render diagnosis(scopeOf(diagnosed))}{/key}{/if}
     {#if cell !== null}
       {@const { record, column: id, concept } = cell}
       {@const row = shown.rows.find((one) => one.record === record)}

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import Diagnosis from '../../dashboard/gradebook/Diagnosis.svelte';
+  import Diagnosis from '../../dashboard/term/Diagnosis.svelte';
   import OwnResults from '../../questions/OwnResults.svelte';
 
   let { model, view }: { model: ClassModel; view: DeskView } = $props();

@@ -5,6 +5,7 @@
 
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { Scope } from '../../../shared/class/evidence.ts';
   import { homeworkColumn } from '../../../shared/class/gradebook.ts';
   import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
@@ -14,13 +15,14 @@
   import Fold from '../../parts/Fold.svelte';
   import Later from '../../parts/Later.svelte';
   import { homeworkTitle } from '../../words/homework.ts';
+  import CsvButton from '../gradebook/CsvButton.svelte';
+  import Gradebook from '../gradebook/Gradebook.svelte';
   import AssignDialog from '../lessons/AssignDialog.svelte';
   import AssignmentCard from '../lessons/AssignmentCard.svelte';
   import ClassLessons from '../lessons/ClassLessons.svelte';
   import { sheetsCsv } from '../lessons/sheets-csv.ts';
-  import NextMeeting from '../term/NextMeeting.svelte';
-  import CsvButton from './CsvButton.svelte';
-  import Gradebook from './Gradebook.svelte';
+  import Diagnosis from './Diagnosis.svelte';
+  import NextMeeting from './NextMeeting.svelte';
 
   interface Props {
     model: ClassModel;
@@ -66,7 +68,9 @@
   }
 </script>
 
-<Gradebook bind:this={gradebook} {model} {view} onassign={() => (isAssigning = true)} />
+<Gradebook bind:this={gradebook} {model} {view} onassign={() => (isAssigning = true)}>
+  {#snippet diagnosis(scope: Scope)}<Diagnosis {model} {view} {scope} />{/snippet}
+</Gradebook>
 {#if isAssigning}<AssignDialog {model} {view} onclose={closeDialog} />{/if}
 <section class="stack-2" aria-labelledby={uid}>
   <h2 class="heading-5 no-outline" id={uid} tabindex="-1" bind:this={heading}>{m.homework_heading()}</h2>
