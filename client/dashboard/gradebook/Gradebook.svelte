@@ -10,7 +10,8 @@
   import Choice from '../../parts/Choice.svelte';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import { byName, fitsSearch } from '../students/search.ts';
+  import { byName } from '../by-name.ts';
+  import { fitsSearch } from '../students/search.ts';
   import StudentDialog from '../students/StudentDialog.svelte';
   import CellDialog from './CellDialog.svelte';
   import { scopeOf } from './column-details.ts';

@@ -8,7 +8,7 @@ import { MARK_KINDS } from '../../../shared/class/marks.ts';
 import { identifierKey } from '../../../shared/class/roster.ts';
 import { nameKey } from '../../../shared/room/names.ts';
 import { csvText, FORMULA } from '../csv-text.ts';
-import { byName } from '../students/search.ts';
+import { byName } from '../by-name.ts';
 import { identifierCells } from './students.ts';
 
 type Cells = Readonly<Record<string, string | number>>;

@@ -6,7 +6,7 @@
   import Choice from '../../parts/Choice.svelte';
   import { recordLabel } from '../../words/identities.ts';
   import { watchRecords } from '../students/records.svelte.ts';
-  import { byName } from '../students/search.ts';
+  import { byName } from '../by-name.ts';
 
   /** Chooses who gets an assignment. The selection follows `suggested` until the instructor changes it. */
   let { model, suggested }: { model: ClassModel; suggested: readonly RecordId[] | undefined } = $props();

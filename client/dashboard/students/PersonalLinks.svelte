@@ -11,7 +11,7 @@
   import { refusalWords } from '../../words/refusals.ts';
   import { csvText } from '../csv-text.ts';
   import LinkCards, { type LinkCard } from './LinkCards.svelte';
-  import { byName } from './search.ts';
+  import { byName } from '../by-name.ts';
 
   /** Exports and prints the personal links of the whole roster. */
   let { model, view }: { model: ClassModel; view: DeskView } = $props();

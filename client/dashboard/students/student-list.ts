@@ -9,7 +9,8 @@ import { m } from '../../i18n/generated/messages.js';
 import { withIdentifier } from '../../words/identities.ts';
 import type { Person } from '../rooms/people.ts';
 import { nameWords, roomWords } from '../seats/seat-options.ts';
-import { byName, fitsSearch } from './search.ts';
+import { byName } from '../by-name.ts';
+import { fitsSearch } from './search.ts';
 
 export interface Row {
   /** A student's pseudonym, or the record of someone who is absent. */
