@@ -93,7 +93,8 @@ const discussing: Discussing<PlayerCommand, GameEvent, GameHeader, Verdict> = {
       const move = commandOf(event);
       const rule = violation?.root === true && isMistake(violation.rule) ? violation.rule : null;
       // A letter to several seats is one decision.
-      const broadcast = event.type === 'sent' ? [moverOf(event), event.letter.kind, event.at, rule].join() : `${event.seq}`;
+      const broadcast =
+        event.type === 'sent' ? [moverOf(event), event.letter.kind, event.at, rule].join() : `${event.seq}`;
       if (broadcasts.has(broadcast)) return [];
       broadcasts.add(broadcast);
       // A general who has to ask is in the position that the whole protocol is about.
