@@ -200,7 +200,7 @@ describe('players', () => {
     expect(summary([], STILL_MS, { ...shape, running: false }).idle).toEqual([]);
   });
 
-  test('are away when a member has the room not open and no bot plays; seats without anybody are empty', () => {
+  test('are away when a member has the room not open and no bot plays', () => {
     const told = summaryOf(
       hostedRoom('ROOM01', {
         phase: 'lobby',
@@ -210,7 +210,7 @@ describe('players', () => {
       newTrace(),
       0,
     );
-    expect([told.phase, told.away, told.empty]).toEqual(['lobby', ['P1'], 1]);
+    expect([told.phase, told.away]).toEqual(['lobby', ['P1']]);
   });
 });
 

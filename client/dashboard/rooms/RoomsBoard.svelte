@@ -33,7 +33,7 @@
 
   /** For when the class can see this screen. It lasts through an open room and a reload. */
   let hidden = $state(tabMemory.recall('outcomes') === 'hidden');
-  $effect(() => tabMemory.remember('outcomes', hidden ? 'hidden' : 'shown'));
+  $effect(() => void tabMemory.remember('outcomes', hidden ? 'hidden' : 'shown'));
 
   const cards = $derived(cardsNow());
   const people = $derived(peopleOf(view, cards));
