@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
 
   /** A slide is laid out at one size and scaled to fit, so that a preview is exact. The scale is 0 while it is hidden. */
-  let { children }: { children: Snippet<[scale: number]> } = $props();
+  let { preview = false, children }: { preview?: boolean; children: Snippet<[scale: number]> } = $props();
 
   const WIDTH = 1280;
   const HEIGHT = 720;
@@ -12,7 +12,7 @@
   const scale = $derived(Math.min(width / WIDTH, height / HEIGHT));
 </script>
 
-<div class="frame" bind:clientWidth={width} bind:clientHeight={height}>
+<div class="frame" class:preview bind:clientWidth={width} bind:clientHeight={height}>
   <div class="canvas" style:width="{WIDTH}px" style:height="{HEIGHT}px" style:scale>{@render children(scale)}</div>
 </div>
 
@@ -21,6 +21,10 @@
     position: relative;
     overflow: hidden;
     background: var(--paper);
+  }
+  .preview {
+    aspect-ratio: 16 / 9;
+    border: 1px solid var(--line);
   }
   .canvas {
     position: absolute;

@@ -37,15 +37,15 @@
   };
 </script>
 
-{#snippet shown(text = '')}
+{#snippet shown(text = '', preview = false)}
   <Later part={() => import('./slides/OwnSlide.svelte')}>
-    {#snippet children(OwnSlide)}<OwnSlide {text} />{/snippet}
+    {#snippet children(OwnSlide)}<OwnSlide {text} {preview} />{/snippet}
   </Later>
 {/snippet}
 
 {#snippet dashboard({ model, view, step }: DashboardProps<'slides'>)}
   <div class="stack-2 readable">
-    <div class="preview">{@render shown(step.slides[view.agenda.slide])}</div>
+    {@render shown(step.slides[view.agenda.slide], true)}
     <div class="line-1" role="group" aria-label={m.plan_slides()}>
       {#each step.slides.length > 1 ? step.slides : [] as text, slide (slide)}
         <button
@@ -72,7 +72,7 @@
   {@render notices()}
   <div class="page-body large">
     <h1 class="hidden">{m.slides_heading()}</h1>
-    <div class="card pad-4" aria-live="polite">
+    <div class="card pad-4 readable" aria-live="polite">
       <Later part={() => import('../parts/Markdown.svelte')}>
         {#snippet children(Markdown)}<Markdown text={view.activity.slide ?? ''} />{/snippet}
       </Later>
@@ -90,14 +90,3 @@
     {/snippet}
   </Later>
 {/snippet}
-
-<style>
-  .preview {
-    display: grid;
-    aspect-ratio: 16 / 9;
-    border: 1px solid var(--line);
-  }
-  .page-body {
-    max-width: 48rem;
-  }
-</style>

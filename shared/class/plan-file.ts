@@ -54,7 +54,11 @@ export type ReadPlan =
   | { readonly ok: true; readonly plan: PlanFile }
   | { readonly ok: false; readonly fault: PlanFault | FileFault };
 
-const fault = (code: PlanFault['code'], number = 0, path: PlanFault['path'] = []): PlanFault => ({ code, path, number });
+const fault = (code: PlanFault['code'], number = 0, path: PlanFault['path'] = []): PlanFault => ({
+  code,
+  path,
+  number,
+});
 const refuse = (found: PlanFault | FileFault): ReadPlan => ({ ok: false, fault: found });
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -238,7 +238,7 @@
   .entry {
     display: grid;
     flex: 1 1 9rem;
-    justify-content: start;
+    place-content: center start;
     gap: 0;
     padding: var(--s-1) var(--s-2);
     text-align: start;

@@ -3,7 +3,11 @@
   import SlideCanvas from '../../parts/SlideCanvas.svelte';
 
   /** An instructor's slide, in the largest font at which all of it fits. */
-  let { text, onfit }: { text: string; onfit?: (isReadable: boolean) => void } = $props();
+  let {
+    text,
+    preview = false,
+    onfit,
+  }: { text: string; preview?: boolean; onfit?: (isReadable: boolean) => void } = $props();
 
   /** Font sizes on the canvas. Code keeps its lines unbroken for as long as it stays readable. */
   const UNBROKEN = [36, 33, 30, 27, 24];
@@ -25,7 +29,7 @@
   }
 </script>
 
-<SlideCanvas>
+<SlideCanvas {preview}>
   {#snippet children(scale)}<div class="page" {@attach scale > 0 && fit}><Markdown {text} /></div>{/snippet}
 </SlideCanvas>
 

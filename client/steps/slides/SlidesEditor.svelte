@@ -42,8 +42,8 @@
       />
       <div class="stack-1">
         <span class="muted small">{m.slides_preview()}</span>
-        <div class="preview" inert>
-          <OwnSlide text={text.slice(0, SLIDE_LIMITS.text)} onfit={(fits) => (readable[at] = fits)} />
+        <div inert>
+          <OwnSlide preview text={text.slice(0, SLIDE_LIMITS.text)} onfit={(fits) => (readable[at] = fits)} />
         </div>
         <p class="fault-text small no-gap" role="status">{readable[at] === false ? m.slides_too_small() : ''}</p>
         {#if slides.length > 1}
@@ -79,10 +79,5 @@
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
     align-items: start;
     gap: var(--s-2) var(--s-4);
-  }
-  .preview {
-    display: grid;
-    aspect-ratio: 16 / 9;
-    border: 1px solid var(--line);
   }
 </style>
