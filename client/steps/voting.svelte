@@ -55,7 +55,7 @@
   <Later part={() => import('./discuss/VotePhone.svelte')}>
     {#snippet children(VotePhone)}
       {#if view.discussion === null || view.discussion.watching}
-        <h1 class="heading-5 waiting-note no-outline" tabindex="-1" {@attach (heading) => heading.focus()}>
+        <h1 class="heading-5 waiting-note no-outline" tabindex="-1" {@attach (heading: HTMLElement) => heading.focus()}>
           {m.discuss_watch()}
         </h1>
       {:else}

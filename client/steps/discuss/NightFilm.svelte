@@ -1,6 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { FilmView, Origin } from '../../../shared/class/discussion.ts';
+  import type { Verdict } from '../../../shared/game/verdict.ts';
+  import type { SessionIndex } from '../../../shared/replay/session-index.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import DawnFilm from '../../dawn/DawnFilm.svelte';
   import { m } from '../../i18n/generated/messages.js';
@@ -45,7 +47,7 @@
 <div class="screen" bind:clientWidth={size.width} bind:clientHeight={size.height}>
   <h1 class="hidden">{m.discuss_played()}</h1>
   <Later part={open}>
-    {#snippet children({ index, verdict })}
+    {#snippet children({ index, verdict }: { index: SessionIndex; verdict: Verdict })}
       {@const whole = pagePartOf(verdict, 'replay').story(verdict, index, { cast, seat: null, red: null })}
       <div style:width="{size.width / scale}px" style:height="{HEIGHT}px" style:scale style:transform-origin="0 0">
         <DawnFilm

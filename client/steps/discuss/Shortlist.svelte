@@ -11,6 +11,7 @@
   import OptionStamps from '../../questions/OptionStamps.svelte';
   import PositionView from '../../questions/PositionView.svelte';
   import { conceptWords, explanationWords, questionWords } from '../../questions/words.ts';
+  import type { ReplayPart } from '../../replay/replay-part.ts';
   import { moverWords, optionLetter, originWords } from '../../words/discussion.ts';
   import { refusalWords } from '../../words/refusals.ts';
 
@@ -101,7 +102,7 @@
     <section class="card pad-4 stack-2 breaks" aria-label={m.discuss_preview()}>
       {#if game !== null}
         <Part of={game.verdict} name="replay">
-          {#snippet children(replay)}
+          {#snippet children(replay: ReplayPart)}
             {@const { headline } = replay.story(game.verdict, null, {
               cast: namedCast(game.verdict),
               seat: null,
