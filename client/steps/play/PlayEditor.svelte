@@ -30,7 +30,9 @@
   });
 
   function play(what: Pick<PlayStep, 'lesson' | 'settings'>): void {
-    const { lesson: _lesson, settings: _settings, ...rest } = step;
+    const rest = { ...step };
+    delete rest.lesson;
+    delete rest.settings;
     onchange({ ...rest, ...what });
   }
 
