@@ -134,7 +134,7 @@ async function replay(browser: DrivenBrowser, origin: string): Promise<void> {
 async function dashboard(browser: DrivenBrowser, origin: string): Promise<void> {
   await browser.open(`${origin}/`);
   await browser.click('button', /^Start a class$/);
-  await browser.see('[role=tab]', /^Now/);
+  await browser.see('[role=tab]', /^Teach/);
   const code = await browser.run(() => location.pathname.slice('/desk/'.length));
   const student = new LiveStudent(origin, 'student');
   await student.attend(code, 'Ada');
