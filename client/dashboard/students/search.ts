@@ -4,6 +4,7 @@ import { identifiersOf } from '../../../shared/class/roster.ts';
 import { plainKey, withoutNumber } from '../../../shared/room/names.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { recordLabel } from '../../words/identities.ts';
+import { byName } from '../by-name.ts';
 
 const MOST_SUGGESTIONS = 5;
 
