@@ -22,7 +22,7 @@
 
 {#snippet dashboard({ model, view, step, onroom }: DashboardProps<'missions'>)}
   <Later part={() => import('./missions/MissionsNow.svelte')}>
-    {#snippet children(MissionsNow)}<MissionsNow {model} {view} {step} {onroom} />{/snippet}
+    {#snippet children(MissionsNow)}<MissionsNow {model} {view} minutes={step.minutes} {onroom} />{/snippet}
   </Later>
 {/snippet}
 

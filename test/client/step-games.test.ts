@@ -44,7 +44,7 @@ describe('the dashboard', () => {
 
   test('says that a finished step is idle, and plays on', async () => {
     const { at, teach, onroom } = await classWith('none', 'over');
-    render(MissionsNow, { ...at, step: MISSIONS, onroom });
+    render(MissionsNow, { ...at, minutes: 10, onroom });
     expect(screen.getByText(/any game that was cut short can’t be resumed/)).toBeTruthy();
     await fireEvent.click(button('Play on'));
     expect(teach).toHaveBeenCalledExactlyOnceWith(AGAIN);

@@ -98,7 +98,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
 
   await test.step('the end', async () => {
     await instructor.button(/^End debrief$/).click();
-    await expect(instructor.button(/^Lead the debrief: Meeting 1/)).toBeVisible();
+    await expect(page.getByRole('tab', { name: 'Marks' })).toHaveAttribute('aria-selected', 'true');
     for (const { page: theirs } of students) {
       await expect(bar(theirs)).toBeHidden();
       await expect(theirs.getByText('The debrief has ended.')).toBeAttached();
@@ -111,7 +111,7 @@ test('an instructor leads three students; one wanders off and comes back, one re
     await instructor.button('Play again').click();
     await ann.atTable('P1');
     const board = await ann.page.locator('.board').elementHandle();
-    await instructor.tab('Marks');
+    await instructor.pastGames();
     await instructor.button(/^Lead the debrief: Meeting 1/).click();
     await expect(ann.page.getByText('Your instructor is leading the debrief.')).toBeVisible();
     await board.waitForElementState('visible');

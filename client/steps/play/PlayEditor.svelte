@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { PlayStep } from '../../../shared/class/steps/play.ts';
   import { defaultSettings } from '../../../shared/room/settings.ts';
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
   import ClassLessons from '../../dashboard/lessons/ClassLessons.svelte';
   import { choicesOf } from '../../dashboard/lessons/lesson-choices.ts';
   import { titleWith } from '../../dashboard/lessons/lesson-titles.ts';
@@ -10,10 +12,15 @@
   import Fold from '../../parts/Fold.svelte';
   import { SettingsEditor } from '../../room/settings-editor.svelte.ts';
   import SettingsFields from '../../room/SettingsFields.svelte';
-  import type { EditorProps } from '../step-views.ts';
 
   /** Chooses what everyone plays: a guided game, a lesson, or a game with the instructor's settings. */
-  let { model, view, step, onchange }: EditorProps<'play'> = $props();
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    step: PlayStep;
+    onchange: (step: PlayStep) => void;
+  }
+  let { model, view, step, onchange }: Props = $props();
 
   const choices = $derived(choicesOf(view.lessons, [], view.settings.room));
   /** The class's own lesson hides a built-in one with the same id. */

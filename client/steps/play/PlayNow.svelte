@@ -1,10 +1,16 @@
 <script lang="ts">
+  import type { DeskView } from '../../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../../class/class-model.svelte.ts';
   import RoomsBoard from '../../dashboard/rooms/RoomsBoard.svelte';
   import { m } from '../../i18n/generated/messages.js';
-  import type { DashboardProps } from '../step-views.ts';
 
   /** The rooms, below a line that says how many are still playing. */
-  let { model, view, onroom }: Pick<DashboardProps<'play'>, 'model' | 'view' | 'onroom'> = $props();
+  interface Props {
+    model: ClassModel;
+    view: DeskView;
+    onroom: (code: string) => void;
+  }
+  let { model, view, onroom }: Props = $props();
 
   const phases = $derived(view.rooms.map((code) => model.rooms.get(code)?.view?.phase));
   const playing = $derived(phases.filter((phase) => phase === 'playing').length);
