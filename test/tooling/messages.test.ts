@@ -234,6 +234,7 @@ const REFUSALS: Readonly<Record<OwnRefusal, readonly string[]>> = {
   'class-full': [],
   'unknown-lesson': [],
   'unknown-step': [],
+  'current-step': [],
   'meeting-begun': [],
   'too-many-lessons': [],
   'unknown-assignment': [],
