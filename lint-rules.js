@@ -146,7 +146,7 @@ const SHARED_LAYERS = {
   replay: ['game', 'judge', 'diagram'],
   course: ['game', 'puzzles'],
   lessons: ['game', 'questions', 'judge', 'room', 'course'],
-  class: ['game', 'questions', 'puzzles', 'judge', 'room', 'lessons'],
+  class: ['files', 'game', 'questions', 'puzzles', 'judge', 'room', 'lessons'],
   wire: ['game', 'questions', 'puzzles', 'judge', 'room', 'lessons', 'class'],
   simulation: ['game', 'room', 'questions', 'puzzles', 'class', 'wire'],
   host: ['game', 'questions', 'puzzles', 'judge', 'replay', 'room', 'lessons', 'class', 'wire'],

@@ -1,4 +1,7 @@
-/** What a kind of step supplies to the pages. Each function that returns text reads the current language. */
+/**
+ * What a kind of step supplies to the pages. Each function that returns text reads the current language. A step's module
+ * can't have a `<style>`: the build drops it along with the module's unused component.
+ */
 import type { Snippet } from 'svelte';
 import type { ClassCommand } from '../../shared/class/commands.ts';
 import type { StepKind, StepOf } from '../../shared/class/plan.ts';

@@ -1,11 +1,10 @@
 /** A plan as a file, for next term or for a colleague. docs/teaching.md describes the format. */
 import * as v from 'valibot';
-import { protocolOfLesson } from '../course/lesson-outlines.ts';
 import { faultInJson } from '../files/json-fault.ts';
 import { decodeFile, sizeFault, type FileFault } from '../files/text-file.ts';
 import { customLessonIn, lessonWith } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
-import { isKnown, protocolIdOf } from '../protocols.ts';
+import { isKnown, protocolIdOf, type Named } from '../protocols.ts';
 import { PLAN_LIMITS, type Step } from './plan.ts';
 import { planSteps, rulesOf } from './steps/table.ts';
 
@@ -63,8 +62,10 @@ const refuse = (found: PlanFault | FileFault): ReadPlan => ({ ok: false, fault: 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+const withoutId = (step: object): object => Object.fromEntries(Object.entries(step).filter(([key]) => key !== 'id'));
+
 export function writePlan({ protocol, steps, lessons }: PlanFile): string {
-  const bare = steps.map(({ id: _id, ...step }) => step);
+  const bare = steps.map(withoutId);
   return JSON.stringify({ format: FORMAT, version: VERSION, protocol, steps: bare, lessons }, null, 2);
 }
 
@@ -104,11 +105,7 @@ function planIn(file: Readonly<Record<string, unknown>>): ReadPlan {
   const own = included.map(customLessonIn);
   if (own.includes(null)) return refuse(fault('bad-lesson', own.indexOf(null) + 1));
   const lessons = own.filter((lesson) => lesson !== null);
-  const steps = given.map((step: unknown) => {
-    if (!isObject(step)) return step;
-    const { id: _id, minutes = null, ...rest } = step;
-    return { ...rest, minutes };
-  }) as Step[];
+  const steps = given.map((step: unknown) => (isObject(step) ? { minutes: null, ...withoutId(step) } : step)) as Step[];
   const found = faultInPlan(steps, protocol, lessons);
   return found === null ? { ok: true, plan: { protocol, steps, lessons: playedIn(steps, lessons) } } : refuse(found);
 }
@@ -125,7 +122,7 @@ export function playedIn<One extends Pick<Lesson, 'id'>>(steps: readonly Step[],
 export function faultInPlan(
   steps: readonly Step[],
   protocol: string,
-  lessons: readonly Pick<Lesson, 'id'>[],
+  lessons: readonly (Named & Pick<Lesson, 'id'>)[],
 ): PlanFault | null {
   if (steps.length === 0) return fault('no-steps');
   if (steps.length > PLAN_LIMITS.steps) return fault('too-many-steps', PLAN_LIMITS.steps);
@@ -134,9 +131,10 @@ export function faultInPlan(
   for (const [at, step] of steps.entries()) {
     const { lesson, settings } = playsOf(step);
     if (settings !== undefined && protocolIdOf(settings) !== protocol) return fault('other-protocol', 0, [at]);
-    if (typeof lesson !== 'string' || lessons.some(({ id }) => id === lesson)) continue;
-    if (lessonWith(lesson) === null) return fault('unknown-lesson', 0, [at]);
-    if (protocolIdOf(protocolOfLesson(lesson)) !== protocol) return fault('other-protocol', 0, [at]);
+    if (typeof lesson !== 'string') continue;
+    const played = lessons.find(({ id }) => id === lesson) ?? lessonWith(lesson);
+    if (played === null) return fault('unknown-lesson', 0, [at]);
+    if (protocolIdOf(played) !== protocol) return fault('other-protocol', 0, [at]);
   }
   return null;
 }

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { readPlan, writePlan, type PlanFile } from '../../shared/class/plan-file.ts';
 import { PLANS, type Step } from '../../shared/class/plan.ts';
 import { oneOfficer } from '../../shared/paxos/lessons/ladder/one-officer.ts';
+import { partOf } from '../../shared/protocols.ts';
 import { defaultSettings } from '../../shared/room/settings.ts';
 
 const question = { text: '多数派是几个？', options: ['2', '3'], answer: 1 };
@@ -18,6 +19,7 @@ const PLAN: PlanFile = {
   ],
   lessons: [lesson],
 };
+const [commitLesson] = partOf({ protocol: 'two-phase-commit' }, 'lessons').builtIn;
 const TEXT = writePlan(PLAN);
 
 const read = (content: string | Uint8Array) => readPlan(typeof content === 'string' ? Buffer.from(content) : content);
@@ -81,6 +83,7 @@ describe('a file is refused', () => {
     ['answer', ['question', 'answer'], { kind: 'vote', question: { ...question, answer: 2 } }],
     ['blank', ['questions', 0, 'options', 1], { kind: 'ticket', questions: [{ ...question, options: ['a', ' '] }] }],
     ['repeated', ['question', 'options'], { kind: 'vote', question: { ...question, options: ['a', 'a'] } }],
+    ['other-protocol', [], { kind: 'play', lesson: commitLesson?.id }],
     ['unknown-lesson', [], { kind: 'play', lesson: 'theirs' }],
     ['other-protocol', [], { kind: 'play', settings: defaultSettings({ protocol: 'two-phase-commit' }) }],
   ])('with the step and the field: %s', (code, path, step) => {

@@ -35,7 +35,7 @@ const field = (label: string | RegExp) => screen.findByRole<HTMLInputElement>('t
 const type = async (label: string | RegExp, value: string) =>
   fireEvent.input(await field(label), { target: { value } });
 
-function open(Editor: typeof PlanEditor | typeof NotesEditor, view = viewAt(0)) {
+function open(Editor: typeof PlanEditor, view = viewAt(0)) {
   const fake = fakeModel(view);
   const onclose = vi.fn();
   const { rerender } = render(Editor, { model: fake.model, view, lecture, onclose });

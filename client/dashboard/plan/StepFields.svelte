@@ -24,8 +24,9 @@
   const isTimeWrong = $derived(step.minutes !== null && (step.minutes < 1 || step.minutes > PLAN_LIMITS.minutes));
 
   function setTitle(title: string): void {
-    const { title: _old, ...rest } = step;
-    onchange(title.trim() === '' ? rest : { ...rest, title });
+    const changed: typeof step & { title?: string } = { ...step, title };
+    if (title.trim() === '') delete changed.title;
+    onchange(changed);
   }
 </script>
 

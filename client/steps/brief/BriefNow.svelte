@@ -17,7 +17,7 @@
 {#snippet preview(caption: string, { slide, beat }: { slide: number; beat: number })}
   <figure class="stack-1">
     <figcaption class="small muted">{caption}</figcaption>
-    <div class="preview" inert><BriefSlide of={view.settings.room} {slide} {beat} /></div>
+    <div inert><BriefSlide preview of={view.settings.room} {slide} {beat} /></div>
   </figure>
 {/snippet}
 
@@ -49,11 +49,6 @@
   }
   figure {
     margin: 0;
-  }
-  .preview {
-    display: grid;
-    aspect-ratio: 16 / 9;
-    border: 1px solid var(--line);
   }
   @media (max-width: 40rem) {
     .previews {

@@ -7,7 +7,12 @@
   import SlideCanvas from '../../parts/SlideCanvas.svelte';
 
   /** A slide of the briefing. */
-  let { of, slide: index, beat }: { of: Named; slide: number; beat: number } = $props();
+  let {
+    of,
+    slide: index,
+    beat,
+    preview = false,
+  }: { of: Named; slide: number; beat: number; preview?: boolean } = $props();
 
   provideCast(() => of);
 
@@ -15,7 +20,7 @@
   const text = $derived(classPart(of, 'dashboard')?.lecture.slides[slide]);
 </script>
 
-<SlideCanvas>
+<SlideCanvas {preview}>
   <div class="slide">
     <h1>{text?.title()}</h1>
     {#if text?.terms === undefined}
