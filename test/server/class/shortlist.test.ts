@@ -36,14 +36,16 @@ async function marks() {
     .filter(({ type }) => type === 'participated' || type === 'observed');
 }
 
-/** Officer 1 proposes without a single promise. */
-async function playUntilDiscussion(): Promise<void> {
+/** A proposal without a single promise. */
+const HASTY = { type: 'accept', to: ['A1', 'A2', 'A3'], n: 1, value: '06:00' } as const;
+
+async function playUntilDiscussion(err = (officer: LiveStudent): Promise<unknown> => officer.do(HASTY)): Promise<void> {
   await go(1);
   await Promise.all(students.map((one) => one.enterRoom()));
   const officer = students.find(({ desk }) => desk.place?.seat === 'P1') ?? student;
   await officer.until(() => officer.room?.phase === 'playing', 'the game');
   await officer.do({ type: 'prepare', to: ['A1', 'A2', 'A3'], n: 1 });
-  await officer.do({ type: 'accept', to: ['A1', 'A2', 'A3'], n: 1, value: '06:00' });
+  await err(officer);
   await instructor.until(() => instructor.desk.played.length === 1, 'the game in the class');
   await go(2);
 }
@@ -149,4 +151,13 @@ test('deleting the game takes its film away, and leaves the question', async () 
   await instructor.until(() => instructor.desk.discussion?.film === null, 'the question');
   await instructor.rule({ type: 'show-shortlist', after: 1 });
   expect((await shortlist()).at(-1)).toMatchObject({ game: null, asked: { number: 1 } });
+});
+
+test('a move that the referee stopped has a film too, although it is not in the record', async () => {
+  await instructor.rule({ type: 'settle', settings: { ...QUICK, room: { ...QUICK.room, level: 'guided' } } });
+  await playUntilDiscussion((officer) => officer.arrange({ type: 'stopped', command: HASTY }));
+  expect((await shortlist())[0]).toMatchObject({ origin: { what: 'stopped', rule: 'O1', similar: false } });
+  await open();
+  await advance('revealed', true);
+  expect(instructor.desk.discussion?.film?.shots[0]).toBe('move');
 });
