@@ -30,7 +30,7 @@ test('a deadline needs a time, names its time zone, and can be changed and remov
   await expect(page.getByText('In your time zone: China Standard Time.')).toBeVisible();
   await deadline.pressSequentially('01022099');
   await button(page, /^Assign$/).click();
-  await expect(page.getByRole('alert')).toContainText('Enter both a full date and a time');
+  await expect(page.getByRole('tabpanel').getByRole('alert')).toContainText('Enter both a full date and a time');
   await expect(card).toHaveCount(0);
   await deadline.fill('2099-01-02T08:00');
   await button(page, /^Assign$/).click();
@@ -40,10 +40,10 @@ test('a deadline needs a time, names its time zone, and can be changed and remov
   await expect(deadline).toHaveValue('2099-01-02T08:00');
   await deadline.press('Backspace');
   await button(page, 'Save deadline').click();
-  await expect(page.getByRole('alert')).toContainText('Enter both a full date and a time');
+  await expect(page.getByRole('tabpanel').getByRole('alert')).toContainText('Enter both a full date and a time');
   await deadline.fill('2001-01-01T08:00');
   await button(page, 'Save deadline').click();
-  await expect(page.getByRole('alert')).toContainText('already passed');
+  await expect(page.getByRole('tabpanel').getByRole('alert')).toContainText('already passed');
   await deadline.fill('2099-03-04T17:30');
   await button(page, 'Save deadline').click();
   await expect(card).toContainText(/until Mar 4, 2099, 5:30\sPM GMT\+8/);
