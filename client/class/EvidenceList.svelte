@@ -1,4 +1,6 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { isOwn, type KeyedOwn } from '../../shared/class/class-question.ts';
   import type { AttemptOutcome } from '../../shared/class/marks.ts';
   import type { EvidenceView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -9,7 +11,12 @@
   import MoveEvidence from './MoveEvidence.svelte';
 
   /** First attempts, each with its move or question. Those that are graded come apart from those that only diagnose. */
-  let { evidence }: { evidence: readonly EvidenceView[] } = $props();
+  interface Props {
+    evidence: readonly EvidenceView[];
+    /** Shown below each of the instructor's own ticket questions, with its index among those. */
+    belowOwn?: Snippet<[KeyedOwn, number]>;
+  }
+  let { evidence, belowOwn }: Props = $props();
 
   const graded = $derived(evidence.filter((one) => one.graded));
   const others = $derived(evidence.filter((one) => !one.graded));
@@ -36,6 +43,7 @@
           <details>
             <summary class="breaks">{source.kind === 'vote' ? m.marks_vote() : ''} {questionSummary(question)}</summary>
             <QuestionCard {question} answer={option} onanswer={() => undefined} />
+            {#if source.own !== undefined && isOwn(question)}{@render belowOwn?.(question, source.own)}{/if}
           </details>
         {:else}
           <p>{m.marks_question()}</p>

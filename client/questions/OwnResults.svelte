@@ -1,11 +1,17 @@
 <script lang="ts">
+  import type { ComponentProps } from 'svelte';
   import type { TicketView } from '../../shared/class/quiz.ts';
   import { m } from '../i18n/generated/messages.js';
+  import CorrectKey from './CorrectKey.svelte';
   import OptionStamps from './OptionStamps.svelte';
   import { questionSummary } from './words.ts';
 
   /** How the class has answered the instructor's questions in the ticket. Keys are folded away from passing students. */
-  let { ticket }: { ticket: TicketView } = $props();
+  let {
+    ticket,
+    meeting,
+    teach,
+  }: { ticket: TicketView } & Pick<ComponentProps<typeof CorrectKey>, 'meeting' | 'teach'> = $props();
 </script>
 
 {#if ticket.own.length > 0}
@@ -21,6 +27,7 @@
         <OptionStamps {question} key={question.key}>
           {#snippet below(id)}<p class="muted small">{m.own_question_picked({ count: tally[id] ?? 0 })}</p>{/snippet}
         </OptionStamps>
+        {#if ticket.fixed}<CorrectKey {meeting} index={i} {question} {teach} />{/if}
       </details>
     {/each}
   </section>

@@ -2,6 +2,7 @@
 import type { Member } from '../room/events.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Result } from '../lessons/result.ts';
+import type { CorrectKey } from './answer-keys.ts';
 import type { Attempting, Task } from './assignments.ts';
 import type { DiscussionCommand, Vote } from './discussion.ts';
 import type { ClassSettings, Guess, SeatPlace, Student } from './events.ts';
@@ -35,6 +36,7 @@ export type ClassCommand =
   | { readonly type: 'remove' | 'dismiss'; readonly student: Student }
   | { readonly type: 'close'; readonly room: string }
   | GradeBy
+  | CorrectKey
   | CountColumn
   | { readonly type: 'require-links'; readonly on: boolean }
   /** Saves this lesson in the class. It replaces any lesson with the same id. */
@@ -75,6 +77,8 @@ export type ClassCommand =
   | Go
   | ShowSlide
   | SetSteps
+  /** While it is on, and until the next step, no room starts its next night. */
+  | { readonly type: 'hold-nights'; readonly on: boolean }
   | RoundsCommand
   /** Null: the wall follows the plan again. */
   | { readonly type: 'hold-wall'; readonly scene: WallScene | null };

@@ -2,6 +2,7 @@
 import { lessonWith } from '../lessons/built-in.ts';
 import type { ClassCommand, StudentCommand } from './commands.ts';
 import type { ClassEvent, Student, ClassSettings } from './events.ts';
+import { correctKey } from './answer-keys.ts';
 import { assignmentIn, MOST_ASSIGNMENTS, type Homework } from './assignments.ts';
 import { decideDiscussion, decideVote, opening } from './discussion.ts';
 import { decideMarking, sessionsIn } from './marking.ts';
@@ -66,6 +67,8 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
     case 'grade-by':
     case 'count-column':
       return done(...decideMarking(state.marking, command));
+    case 'correct-key':
+      return correctKey(state, command, context.recalled);
     case 'keep-lesson': {
       const { lesson } = command;
       const full = state.lessons.size >= MOST_LESSONS && !state.lessons.has(lesson.id);
@@ -120,6 +123,8 @@ export function decideClass(state: ClassState, command: ClassCommand, context: D
     }
     case 'slide':
       return showSlide(state, command);
+    case 'hold-nights':
+      return (state.plan.nightsHeld ?? false) === command.on ? done() : done({ type: 'nights-held', on: command.on });
     case 'hold-wall':
       return done(...(state.plan.held === command.scene ? [] : [{ type: 'wall-held', scene: command.scene } as const]));
   }

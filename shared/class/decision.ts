@@ -2,6 +2,7 @@
 import type { ClassRefusal } from './commands.ts';
 import type { ClassEvent, Moment, GroundTruth } from './events.ts';
 import type { Opening } from './discussion.ts';
+import type { ClassState } from './state.ts';
 
 export type ClassDecision =
   | { readonly ok: true; readonly events: readonly ClassEvent[] }
@@ -26,6 +27,8 @@ export interface DecisionContext {
   readonly subject?: Opening;
   /** For `remove`: the student's pseudonyms in homework. */
   readonly people?: readonly string[];
+  /** For `correct-key`: the class with that meeting's shelved answers. */
+  readonly recalled?: ClassState;
   /** Milliseconds since 1970. */
   readonly now: number;
 }

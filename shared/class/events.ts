@@ -6,6 +6,7 @@ import type { Member } from '../room/events.ts';
 import type { RoomSettings } from '../room/settings.ts';
 import type { Role } from '../lessons/goals.ts';
 import type { Result } from '../lessons/result.ts';
+import type { KeyCorrected } from './answer-keys.ts';
 import type { Homework, Person } from './assignments.ts';
 import type { EvidenceEvent, Scope } from './evidence.ts';
 import type { MarkingEvent } from './marking.ts';
@@ -174,6 +175,7 @@ export type ClassEvent =
     }
   | WorksheetEvent
   | QuizEvent
+  | KeyCorrected
   | WarmUpEvent
   | { readonly type: 'scored'; readonly room: string; readonly result: Result }
   | EvidenceEvent

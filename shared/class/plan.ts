@@ -40,6 +40,8 @@ export interface Plan {
   readonly idle?: true;
   /** The id of the step from which the class went back. Its games wait until the class returns. */
   readonly paused?: string;
+  /** The instructor has paused the class, so no room starts its next night. */
+  readonly nightsHeld?: boolean;
   /** The ids of the steps from which the class has moved on. */
   readonly finished: readonly string[];
   /** The last meeting's steps. */
@@ -57,6 +59,7 @@ export type PlanEvent =
       readonly slide?: number;
     })
   | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
+  | { readonly type: 'nights-held'; readonly on: boolean }
   | { readonly type: 'wall-held'; readonly scene: WallScene | null };
 
 /** `on`: the current step's games run. `paused`: those of a later step wait for the class to return. */
@@ -69,6 +72,7 @@ export interface Agenda extends Pick<Plan, 'at' | 'slide' | 'beat' | 'finished'>
   readonly elapsed: number | null;
   readonly held: (typeof HELD_SCENES)[number] | null;
   readonly games: Games;
+  readonly nightsHeld: boolean;
   /** The index of the step whose games are on or paused. Null if there is none. */
   readonly gamesAt: number | null;
   readonly previous: readonly Step[] | null;
@@ -155,6 +159,8 @@ export function evolvePlan({ plan, round, students }: ClassState, event: PlanEve
     }
     case 'slide-shown':
       return { ...plan, slide: event.slide, beat: event.beat ?? 0, held: null };
+    case 'nights-held':
+      return { ...plan, nightsHeld: event.on };
     case 'wall-held':
       return { ...plan, held: event.scene };
   }

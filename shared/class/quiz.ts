@@ -207,7 +207,7 @@ export function quizView(state: ClassState, quiz: Quiz): QuizView {
   const { purpose, size } = quiz;
   const counts = { purpose, size, answered: answers.length, right: answers.filter(({ right }) => right).length };
   const last = posed.at(-1);
-  const question = last && LATEST([posed], () => questionIn(quiz, last));
+  const question = last && LATEST('own' in last ? [posed, quiz.own] : [posed], () => questionIn(quiz, last));
   if (question === undefined) return { ...counts, current: null };
   const id = questionId(quiz, posed.length - 1);
   const source = answers[posed.length - 1]?.source;

@@ -2,6 +2,7 @@
  * Settled work leaves the state of a class for a shelf, one for each meeting and assignment. Only requests for its details
  * need it again. Unfinished homework stays in the state, because a deadline can always be extended.
  */
+import { withCurrentKeys } from './answer-keys.ts';
 import { assignmentIn } from './assignments.ts';
 import { firstAttempts, scopeKey, workIn, type Scope, type Work } from './evidence.ts';
 import { marksOf } from './marks.ts';
@@ -71,7 +72,8 @@ export function withShelf(state: ClassState, scope: Scope, shelf: Shelf): ClassS
   const all = stocked(state, shelf, { work: own, quizzes: state.quizzes });
   // Homework keeps its place in the state, and so its order.
   const work = 'meeting' in scope ? all.work : new Map([...own].map(([who, one]) => [who, all.work.get(who) ?? one]));
-  return { ...state, portfolio: withEntry(state.portfolio, scopeKey(scope), work), quizzes: all.quizzes };
+  const whole = { ...state, portfolio: withEntry(state.portfolio, scopeKey(scope), work), quizzes: all.quizzes };
+  return 'meeting' in scope ? withCurrentKeys(whole, scope.meeting) : whole;
 }
 
 /** Drops what nothing reads any more: past meetings' votes, closed rooms' missions, and deleted students' questions. */

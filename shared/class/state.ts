@@ -4,6 +4,7 @@ import { FIRST_STEPS } from '../compat/stored-plans.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Member } from '../room/events.ts';
 import { ROOM_DEFAULTS, type RoomSettings } from '../room/settings.ts';
+import { evolveKeys } from './answer-keys.ts';
 import { evolveAttempts, type Assignment, type AssignmentTerms, type Attempt, type Person } from './assignments.ts';
 import { evolveDepartures } from './departures.ts';
 import { evolveDiscussions, type Discussion } from './discussion.ts';
@@ -263,6 +264,8 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'worksheet-begun':
     case 'solved':
       return evolveWorksheets(state, event);
+    case 'key-corrected':
+      return evolveKeys(state, event);
     case 'posed':
       return { ...state, quizzes: evolveQuizzes(state.quizzes, event) };
     case 'warmed-up':
@@ -304,6 +307,7 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
       return { ...state, term: { ...state.term, began: state.term.began ?? event.at }, plan: evolvePlan(state, event) };
     case 'planned':
     case 'slide-shown':
+    case 'nights-held':
     case 'wall-held':
       return { ...state, plan: evolvePlan(state, event) };
   }

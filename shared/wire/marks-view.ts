@@ -37,6 +37,8 @@ export interface EvidenceView {
     | {
         readonly kind: 'question' | 'vote';
         readonly answered: { readonly question: ClassQuestion; readonly option: string } | null;
+        /** For the instructor's question in an exit ticket: its index among those. */
+        readonly own?: number;
       };
 }
 
@@ -69,7 +71,8 @@ function sourceView({ source }: Evidence, { discussions, term }: ClassState, sco
   }
   if (source.kind === 'own') {
     const question = 'meeting' in scope ? term.ticketQuestions[scope.meeting]?.[source.index] : undefined;
-    return { kind: 'question', answered: question === undefined ? null : { question, option: source.option } };
+    const answered = question === undefined ? null : { question, option: source.option };
+    return { kind: 'question', answered, own: source.index };
   }
   const { topic, seed } = source;
   if (option === null || isAboutOwnGame(topic)) return { kind: 'question', answered: null };

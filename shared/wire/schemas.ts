@@ -166,7 +166,7 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
   v.strictObject({ type: v.literal('settle'), settings: classSettings }),
   v.strictObject({ type: v.literal('next-meeting'), from: number }),
   v.strictObject({ type: v.literal('count-column'), column, on: v.boolean() }),
-  v.strictObject({ type: v.picklist(['lock', 'require-links']), on: v.boolean() }),
+  v.strictObject({ type: v.picklist(['lock', 'require-links', 'hold-nights']), on: v.boolean() }),
   v.strictObject({ type: v.literal('end-rehearsal') }),
   v.strictObject({ type: v.literal('keep'), days: v.nullable(v.picklist(KEEP_DAYS)) }),
   v.strictObject({ type: v.literal('seat'), all: v.boolean() }),
@@ -175,6 +175,7 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
   v.strictObject({ type: v.picklist(['remove', 'dismiss']), student }),
   v.strictObject({ type: v.literal('close'), room: code }),
   v.strictObject({ type: v.literal('grade-by'), mark: v.picklist(MARK_KINDS) }),
+  v.strictObject({ type: v.literal('correct-key'), meeting: number, question: numberOrNone, key: shortId }),
   v.strictObject({ type: v.literal('keep-lesson'), lesson: soundLesson }),
   v.strictObject({ type: v.literal('drop-lesson'), lesson: lessonId }),
   v.strictObject({

@@ -103,6 +103,8 @@ const CLASS: Readonly<Record<ClassEvent['type'], true>> = {
   'meeting-ended': true,
   'tickets-graded': true,
   'ticket-begun': true,
+  'key-corrected': true,
+  'nights-held': true,
   'went-home': true,
   'legacy-graded': true,
   'passphrase-set': true,

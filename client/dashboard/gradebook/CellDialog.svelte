@@ -23,6 +23,8 @@
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import DeadlineField from '../DeadlineField.svelte';
+  import CorrectKey from '../../questions/CorrectKey.svelte';
+  import { Fetched } from '../fetched.svelte.ts';
   import Attempts from './Attempts.svelte';
   import { scopeOf } from './column-details.ts';
   import { cellWords, columnWords } from '../../words/gradebook.ts';
@@ -46,7 +48,11 @@
   const cellAt = (one: GradebookColumn, kind: MarkKind = 'understanding') =>
     cellOf(book, row, book.columns.indexOf(one), kind);
   const stored = untrack(() => cellAt(column).adjustment);
-  const work = untrack(() => withRetry(() => model.request('evidence', { scope: scopeOf(column), who: row.record })));
+  const work = new Fetched(
+    () => model.request('evidence', { scope: scopeOf(column), who: row.record }),
+    () => view.marking.changes,
+    { pause: () => 1000 },
+  );
 
   const assignment = $derived(view.assignments.find((one) => homeworkColumn(one.assignment) === column.id));
 
@@ -134,19 +140,24 @@
         {assignment}
         record={row.record}
       />{/if}
-    {#await work}
+    {#if work.refusal !== null}
+      <p class="fault-text" role="alert">{refusalWords(work.refusal)}</p>
+    {:else if work.answer === null}
       <p class="quiet">{m.keep_coming()}</p>
-    {:then reply}
-      {#if !reply.ok}
-        <p class="fault-text" role="alert">{refusalWords(reply)}</p>
-      {:else if reply.evidence.length === 0}
-        <p class="quiet">{m.book_no_evidence()}</p>
-      {:else}
-        {@const { graded } = reply.marks}
-        {#if concept === undefined && graded !== undefined && graded.size > 0}<p>{m.book_graded(graded)}</p>{/if}
-        <EvidenceList evidence={reply.evidence.filter((one) => concept === undefined || one.concept === concept)} />
-      {/if}
-    {/await}
+    {:else if work.answer.evidence.length === 0}
+      <p class="quiet">{m.book_no_evidence()}</p>
+    {:else}
+      {@const {
+        marks: { graded },
+        evidence: all,
+      } = work.answer}
+      {#if concept === undefined && graded !== undefined && graded.size > 0}<p>{m.book_graded(graded)}</p>{/if}
+      <EvidenceList evidence={all.filter((one) => concept === undefined || one.concept === concept)}>
+        {#snippet belowOwn(question, index)}
+          {#if 'meeting' in column}<CorrectKey meeting={column.meeting} {index} {question} teach={model.teach} />{/if}
+        {/snippet}
+      </EvidenceList>
+    {/if}
   </section>
 {/snippet}
 

@@ -40,6 +40,9 @@
   const troubled = $derived(new Set(people.filter(isStuck).map(({ room }) => room.code)));
   const waiting = $derived(waitingIn(view));
   const { at, games, elapsed } = $derived(view.agenda);
+  const nights = $derived(
+    progress && { held: view.agenda.nightsHeld, hold: (on: boolean) => void model.teach({ type: 'hold-nights', on }) },
+  );
   /** A plan may open with this step, and then nobody has started it yet. */
   const isOn = $derived(games === 'on' && elapsed !== null);
 
@@ -70,7 +73,7 @@
 {/if}
 {#if cards.length > 0}
   <div class="line-2">
-    {#if isOn}<RunControls {cards} pauses ends={progress === undefined} />{/if}
+    {#if isOn}<RunControls {cards} pauses ends={progress === undefined} {nights} />{/if}
     <button class="button plain outcomes" onclick={() => (hidden = !hidden)}>
       <Icon name="eye" />{hidden ? m.now_show_outcomes() : m.now_hide_outcomes()}
     </button>

@@ -14,8 +14,10 @@
     /** Shown beside the speed. An open room has these among its own controls. */
     pauses?: boolean;
     ends?: boolean;
+    /** During missions, a pause also keeps the rooms that are between nights from starting the next. */
+    nights?: { readonly held: boolean; readonly hold: (on: boolean) => void } | undefined;
   }
-  let { cards, pauses = false, ends = false }: Props = $props();
+  let { cards, pauses = false, ends = false, nights }: Props = $props();
 
   const DAWN_MS = 60_000;
 
@@ -26,7 +28,7 @@
   const paused = $derived(playing.filter((card) => !running.includes(card)));
   const beforeDawn = $derived(playing.filter(({ model }) => model.ends === null));
   const speeds = $derived([...new Set(cards.flatMap(({ model }) => model.view?.game?.speed ?? []))]);
-  const allPaused = $derived(paused.length > 0 && running.length === 0);
+  const allPaused = $derived((paused.length > 0 || nights?.held === true) && running.length === 0);
 
   async function each(some: readonly RoomCardModel[], act: (room: RoomModel) => Promise<Refused | null>) {
     const replies = await Promise.all(some.map(async ({ number, model }) => [number, await act(model)] as const));
@@ -35,6 +37,10 @@
 
   const rule = (some: readonly RoomCardModel[], type: 'pause' | 'resume' | 'end') =>
     void each(some, (room) => room.rule({ type }));
+  function setPaused(on: boolean): void {
+    nights?.hold(on);
+    rule(on ? running : paused, on ? 'pause' : 'resume');
+  }
   const callDawn = () =>
     void each(beforeDawn, (room) => room.rule({ type: 'dawn', within: room.view?.settings?.dawn ?? DAWN_MS }));
 
@@ -48,13 +54,13 @@
   {#if pauses}
     <button
       class="button"
-      aria-disabled={playing.length === 0}
-      onclick={() => (allPaused ? rule(paused, 'resume') : rule(running, 'pause'))}
+      aria-disabled={playing.length === 0 && nights === undefined}
+      onclick={({ detail }) => detail > 1 || setPaused(!allPaused)}
     >
       <Icon name={allPaused ? 'play' : 'pause'} />{allPaused ? m.board_resume() : m.board_pause()}
     </button>
-    {#if paused.length > 0 && !allPaused}
-      <button class="button" onclick={() => rule(paused, 'resume')}><Icon name="play" />{m.board_resume()}</button>
+    {#if (paused.length > 0 || nights?.held === true) && !allPaused}
+      <button class="button" onclick={() => setPaused(false)}><Icon name="play" />{m.board_resume()}</button>
     {/if}
   {/if}
   <label class="row-2">

@@ -8,4 +8,4 @@
 </script>
 
 <Diagnosis {model} {view} scope={{ meeting: view.meeting }} />
-<OwnResults ticket={view.ticket} />
+<OwnResults ticket={view.ticket} meeting={view.meeting} teach={model.teach} />

@@ -52,6 +52,10 @@ export function isOnMissions({ plan }: ClassState): boolean {
   return plan.steps[gamesAt(plan)]?.kind === 'missions';
 }
 
+export function startsNights(state: ClassState): boolean {
+  return isOnMissions(state) && !isPaused(state.plan) && state.plan.nightsHeld !== true;
+}
+
 /** Whether the students who wait for a seat at the start of missions get rooms of their own. */
 function needsRooms(state: ClassState): boolean {
   return state.rooms.length === 0 || waitingIn(state).length - freeSeatCount(state) >= FEWEST_IN_NEW_ROOM;
@@ -69,7 +73,7 @@ export function latecomerPlace(state: ClassState): SeatPlace | null {
 
 export function decideNextMission(state: ClassState, { room, after, present }: NextMission): readonly ClassEvent[] {
   const last = state.missions.get(room);
-  if (!isOnMissions(state) || isPaused(state.plan) || !state.rooms.includes(room) || last?.after === after) return [];
+  if (!startsNights(state) || !state.rooms.includes(room) || last?.after === after) return [];
   const { campaign } = state.plan;
   // A room that changes between the ladder and the campaign starts from the first mission.
   const number = last !== undefined && last.campaign === campaign ? last.number + 1 : 1;

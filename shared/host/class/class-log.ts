@@ -61,6 +61,7 @@ const ESSENTIAL: ReadonlySet<Asked['type']> = new Set([
   'deletion-declined',
   'grade-by',
   'count-column',
+  'correct-key',
 ] as const);
 
 /** Shares of the log that students cannot use up: one for the instructor, one for recording game starts. */

@@ -2,7 +2,7 @@
 import { decideClassInternal } from '../../class/decide-internal.ts';
 import { isAnswerSecret } from '../../class/discussion.ts';
 import type { Student } from '../../class/events.ts';
-import { decideNextMission, isOnMissions } from '../../class/steps/missions.ts';
+import { decideNextMission, isOnMissions, startsNights } from '../../class/steps/missions.ts';
 import { isPaused } from '../../class/plan.ts';
 import type { ClassState } from '../../class/state.ts';
 import { isStill } from '../../compat/poll.ts';
@@ -191,7 +191,7 @@ export class ClassRooms {
       classControl.settle(settingsFor(decided, code));
       return;
     }
-    if (!isOnMissions(state) || isPaused(state.plan) || isPaused(decided.plan) || !room.missions.isReady) return;
+    if (!startsNights(state) || !startsNights(decided) || !room.missions.isReady) return;
     const after = classControl.session;
     const set = state.missions.get(code);
     if (set?.after === after) {

@@ -97,6 +97,7 @@ function agendaOf(state: ClassState, elapsed: number | null): Agenda {
   const games = gamesOf(plan);
   return {
     ...{ steps, at, slide, beat, finished, elapsed, held, games },
+    nightsHeld: plan.nightsHeld ?? false,
     gamesAt: games === 'none' ? null : gamesAt(plan),
     previous: previous && upgradedSteps(previous),
   };

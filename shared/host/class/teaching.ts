@@ -67,6 +67,7 @@ export class Teaching {
     }
     const rooms = await this.#rooms.all();
     const subject = wantsSubject(this.#log.decided, command) ? { subject: await this.#subject(command, rooms) } : {};
+    const recalled = command.type === 'correct-key' && (await this.#log.archive.recall({ meeting: command.meeting }));
     // Other commands may have run during the await.
     if (this.#log.writer.answerAtOnce(own, payer, answer)) return;
     this.#term.callRoll();
@@ -90,6 +91,7 @@ export class Teaching {
       const decision = decideClass(this.#log.decided, command, {
         ...decisionContext(rooms, fresh, this.#deps.wallTime()),
         ...subject,
+        ...(recalled && { recalled }),
         ...(command.type === 'remove' && { people: this.#peopleOf(command.student) }),
       });
       return withoutBarred(command, decision, this.#log.decided, rooms);

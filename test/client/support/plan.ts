@@ -8,7 +8,16 @@ import { oldDeskView } from '../../../shared/compat/views.ts';
 export const FIRST_STEP = oldDeskView(NO_CLASS, null).plan;
 
 export function agenda(rest: Partial<Omit<Agenda, 'steps'>> = {}, steps: readonly Step[] = PLANS[50]): Agenda {
-  const start = { at: 0, slide: 0, beat: 0, elapsed: null, held: null, games: 'none', previous: null } as const;
+  const start = {
+    at: 0,
+    slide: 0,
+    beat: 0,
+    elapsed: null,
+    held: null,
+    nightsHeld: false,
+    games: 'none',
+    previous: null,
+  } as const;
   return { ...start, finished: [], gamesAt: null, steps: upgradedSteps(steps), ...rest };
 }
 

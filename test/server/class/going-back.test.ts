@@ -57,3 +57,14 @@ test('the missions play on with the next night when the instructor asks for it',
   await go(1, 5);
   expect(seen.room).toMatchObject({ phase: 'playing', campaign: { night: 2 } });
 });
+
+test('no room starts its next night while the instructor holds the nights', async () => {
+  const { go, seen, teach, pass } = await classWith('arrive missions end');
+  await go(1);
+  await teach({ type: 'hold-nights', on: true });
+  await pass(400);
+  expect(seen.room).toMatchObject({ phase: 'over', game: { header: { mission: 1 } } });
+  await teach({ type: 'hold-nights', on: false });
+  await pass(3);
+  expect(seen.room).toMatchObject({ phase: 'playing', game: { header: { mission: 2 } } });
+});

@@ -5,6 +5,8 @@ import type { OwnQuestion } from '../../../shared/class/own-question.ts';
 import type { Step } from '../../../shared/class/plan.ts';
 import { memoryStore } from '../../../shared/host/base/memory-store.ts';
 import type { Store } from '../../../shared/host/base/store.ts';
+import { shelfStream } from '../../../shared/host/base/stream-names.ts';
+import { eventually } from '../../support/eventually.ts';
 import { partOf } from '../../../shared/protocols.ts';
 import { LiveInstructor, LiveStudent } from '../../support/live-class.ts';
 import { startServer, type LiveServer } from '../../support/live-server.ts';
@@ -207,6 +209,54 @@ describe('the exit ticket', () => {
       ...{ concept: null, graded: true, outcome: 'right' },
       source: { answered: { question: { text: AUTHOR.text, key: 'a' }, option: 'a' } },
     });
+  });
+
+  test.each([0, 1, 3])('marks everybody again when a key is corrected %i meetings later', async (later) => {
+    await setSteps(planWith(QUORUM, [AUTHOR]));
+    await go(TICKET);
+    for (const [student, option] of [[ada, 'a'] as const, [bo, 'b'] as const]) {
+      await answerGenerated(student);
+      await answer(student, option);
+    }
+    // A large plan makes a snapshot worth its cost, which shelves the answers of old meetings.
+    const slides = { kind: 'slides', minutes: 1, slides: Array(20).fill('x'.repeat(2000)) };
+    for (let from = 1; from <= later; from += 1) {
+      await setSteps([...instructor.desk.agenda.steps, { ...slides, id: 'large' }]);
+      await instructor.teach({ type: 'next-meeting', from });
+      await refresh();
+    }
+    if (later === 3)
+      await eventually(
+        async () => (await store.names(shelfStream(instructor.code, 'meeting 1'))).size > 0,
+        'the shelf',
+      );
+    const correct = (key: string) => instructor.teach({ type: 'correct-key', meeting: 1, question: 0, key });
+    const marks = async () => {
+      const reply = await instructor.request('gradebook', {});
+      const works = [await evidenceOf('s1'), await evidenceOf('s2')];
+      expect(reply.gradebook.rows.map((row) => row.marks[0].understanding)).toEqual(
+        works.map((work) => work.marks.understanding),
+      );
+      return works.map((work) => [work.marks.understanding, work.evidence.at(-1).outcome]);
+    };
+    expect(await marks()).toEqual([
+      [100, 'right'],
+      [78, 'wrong'],
+    ]);
+    expect(await correct('c')).toMatchObject({ code: 'not-offered' });
+    expect(await correct('b')).toEqual({ ok: true });
+    expect(await marks()).toEqual([
+      [78, 'wrong'],
+      [100, 'right'],
+    ]);
+    await restart();
+    expect(await marks()).toEqual([
+      [78, 'wrong'],
+      [100, 'right'],
+    ]);
+    if (later > 0) return;
+    expect(bo.desk.quiz?.current).toMatchObject({ question: { key: 'b' } });
+    expect(instructor.desk.agenda.steps[TICKET]).toMatchObject({ questions: [{ answer: 1 }] });
   });
 
   test('asks the questions of all its steps once each, without a concept of another protocol', async () => {

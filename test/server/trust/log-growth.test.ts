@@ -272,6 +272,8 @@ describe('in a class', () => {
       step: (i) => teach({ type: 'step', from: instructor.desk.plan.at, to: i % 40 }),
       go: (i) => teach({ type: 'go', from: instructor.desk.agenda.at, to: i % 40 }),
       'set-steps': () => teach({ type: 'set-steps', steps: instructor.desk.agenda.steps }),
+      'correct-key': (i) => teach({ type: 'correct-key', meeting: 1, question: 0, key: i % 2 === 0 ? 'a' : 'b' }),
+      'hold-nights': (i) => teach({ type: 'hold-nights', on: i % 2 === 0 }),
       dismiss: () => teach({ type: 'dismiss', student: 's1' }),
       remove: (i) => teach({ type: 'remove', student: `s${(i % 7) + 1}` }),
     };

@@ -1,0 +1,86 @@
+/** Corrects the key of an instructor's question in an exit ticket, and marks everybody's answers to it again. */
+import { done, refuse, type ClassDecision } from './decision.ts';
+import type { Student } from './events.ts';
+import { scopeKey, workIn, type Evidence } from './evidence.ts';
+import { meetingMarks } from './meetings.ts';
+import { withEntry } from './persistent-map.ts';
+import type { StoredStep } from './plan.ts';
+import type { ClassState } from './state.ts';
+
+/** `question` counts the instructor's questions in that meeting's ticket from 0, and `key` is an option's id. */
+interface Correction {
+  readonly meeting: number;
+  readonly question: number;
+  readonly key: string;
+}
+
+export type CorrectKey = Correction & { readonly type: 'correct-key' };
+
+/** `understanding`: the new marks of a meeting that has ended, whose answers may no longer be in the state. */
+export type KeyCorrected = Correction & {
+  readonly type: 'key-corrected';
+  readonly understanding?: Readonly<Record<Student, number>>;
+};
+
+/** `recalled`: the class with that meeting's answers, if they have been shelved. */
+export function correctKey(state: ClassState, command: CorrectKey, recalled = state): ClassDecision {
+  const { meeting, question: index, key } = command;
+  const question = state.term.ticketQuestions[meeting]?.[index];
+  if (question?.options.some(({ id }) => id === key) !== true) return refuse('not-offered');
+  if (question.key === key) return done();
+  const event = { ...command, type: 'key-corrected' } as const;
+  if (meeting === state.meeting) return done(event);
+  const { portfolio } = state.shelves.has(scopeKey({ meeting })) ? recalled : state;
+  const corrected = evolveKeys({ ...state, portfolio }, event);
+  const marks = [...workIn(corrected.portfolio, { meeting })].map(
+    ([who, work]) => [who, meetingMarks(corrected, meeting, work).understanding] as const,
+  );
+  return done({ ...event, understanding: Object.fromEntries(marks) });
+}
+
+export function evolveKeys(state: ClassState, event: KeyCorrected): ClassState {
+  const { meeting, question: index, key, understanding = {} } = event;
+  const { term, plan, marking } = state;
+  const questions = term.ticketQuestions[meeting] ?? [];
+  const question = questions[index];
+  if (question === undefined) return state;
+  const ticketQuestions = { ...term.ticketQuestions, [meeting]: questions.with(index, { ...question, key }) };
+  const ended = term.ended.map((one, i) => {
+    if (i + 1 !== meeting) return one;
+    const marks = Object.entries(one.marks).map(
+      ([who, pair]) => [who, { ...pair, understanding: understanding[who] ?? pair.understanding }] as const,
+    );
+    return { ...one, marks: Object.fromEntries(marks) };
+  });
+
+  // The plan may be saved or used again, so it gets the right key too.
+  const wording = JSON.stringify([question.text, question.options.map(({ text }) => text)]);
+  const answer = question.options.findIndex(({ id }) => id === key);
+  const corrected = (step: StoredStep): StoredStep => {
+    if (step.kind !== 'ticket' || step.questions === undefined) return step;
+    const isIt = (one: (typeof step.questions)[number]) => JSON.stringify([one.text, one.options]) === wording;
+    return { ...step, questions: step.questions.map((one) => (isIt(one) ? { ...one, answer } : one)) };
+  };
+
+  return withCurrentKeys(
+    {
+      ...state,
+      term: { ...term, ticketQuestions, ended },
+      plan: { ...plan, steps: plan.steps.map(corrected), previous: plan.previous?.map(corrected) ?? null },
+      marking: { ...marking, changes: marking.changes + 1 },
+    },
+    meeting,
+  );
+}
+
+/** Marks a meeting's answers by the keys as they are now. A shelf may have been written before one was corrected. */
+export function withCurrentKeys(state: ClassState, meeting: number): ClassState {
+  const questions = state.term.ticketQuestions[meeting];
+  if (questions === undefined) return state;
+  const marked = (one: Evidence): Evidence =>
+    one.source.kind === 'own' ? { ...one, right: one.source.option === questions[one.source.index]?.key } : one;
+  const work = [...workIn(state.portfolio, { meeting })].map(
+    ([who, own]) => [who, { ...own, evidence: own.evidence.map(marked) }] as const,
+  );
+  return { ...state, portfolio: withEntry(state.portfolio, scopeKey({ meeting }), new Map(work)) };
+}
