@@ -153,7 +153,7 @@ const SHARED_LAYERS = {
 };
 
 const OUTSIDE = ['server', 'client', 'tools', 'bench'];
-const NOT_FOR_CLIENT = never(['server', 'tools', 'bench']);
+const NOT_FOR_CLIENT = never(['server', 'tools', 'bench', 'shared/compat']);
 
 /**
  * @param {readonly string[]} all
