@@ -188,14 +188,7 @@
               {:else if where.tab === 'teach'}
                 <Later part={() => import('../dashboard/plan/TeachTab.svelte')}>
                   {#snippet children(TeachTab)}
-                    <TeachTab
-                      {model}
-                      {view}
-                      room={where.room}
-                      onroom={(code: string | null) => (where.room = code)}
-                      onlead={lead}
-                      {access}
-                    />
+                    <TeachTab {model} {view} onroom={(code: string) => (where.room = code)} {access} />
                   {/snippet}
                 </Later>
               {:else if where.tab === 'students'}

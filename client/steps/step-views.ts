@@ -6,7 +6,6 @@ import type { Snippet } from 'svelte';
 import type { ClassCommand } from '../../shared/class/commands.ts';
 import type { StepKind, StepOf } from '../../shared/class/plan.ts';
 import type { DeskView, StudentView } from '../../shared/wire/class-view.ts';
-import type { DebriefPlace } from '../../shared/wire/debrief.ts';
 import type { ClassModel } from '../class/class-model.svelte.ts';
 import type { Lecture, Notes } from '../class/protocol-parts.ts';
 
@@ -18,11 +17,8 @@ export interface AtStep<Kind extends StepKind> {
 }
 
 export interface DashboardProps<Kind extends StepKind> extends AtStep<Kind> {
-  /** The code of the room that is shown in full, which is part of the page's address. */
-  readonly room: string | null;
-  readonly onroom: (code: string | null) => void;
-  /** Presents a game to one room, or with null to the whole class. */
-  readonly onlead: (session: string, room: string | null, from?: DebriefPlace) => void;
+  /** Shows the room with this code in full. */
+  readonly onroom: (code: string) => void;
   /** The instructor's link and passphrase. */
   readonly access: Snippet;
 }
