@@ -112,6 +112,7 @@
     <p class="eyebrow">{m.assignment_of({ code: formatCode(code) })}</p>
     <h1 class="heading-6 breaks">{title}</h1>
     {#if card.title !== null}<p class="line-2"><Icon name="slip" />{homeworkWords(card)}</p>{/if}
+    {#if card.leftOut}<p>{m.homework_left_out()}</p>{/if}
     {#if card.until !== null}
       {@const time = deadlineWords(card.until)}
       <p><b>{card.open && 'lesson' in card ? m.assignment_until({ time }) : m.assignment_deadline({ time })}</b></p>

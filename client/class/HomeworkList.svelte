@@ -23,6 +23,7 @@
           {:else if one.until !== null}
             <span class="muted small">{m.assign_until_time({ time: deadlineWords(one.until) })}</span>
           {/if}
+          {#if one.leftOut}<span class="muted small">{m.homework_left_out()}</span>{/if}
         </li>
       {/each}
     </ul>

@@ -1,20 +1,40 @@
 <script lang="ts">
   import { FEWEST_ANSWERS } from '../../shared/class/marks.ts';
   import { ALL_CONCEPTS } from '../../shared/questions/concepts.ts';
-  import type { WorkView } from '../../shared/wire/marks-view.ts';
+  import type { EvidenceView, WorkView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Fold from '../parts/Fold.svelte';
   import { conceptWords } from '../questions/words.ts';
   import EvidenceList from './EvidenceList.svelte';
 
-  /** A student's two marks, how they were worked out, and the attempts behind them. */
+  /** A student's two marks, how they were worked out, and their attempts, with the graded ones apart from the rest. */
   let { work }: { work: WorkView } = $props();
 
   const uid = $props.id();
   const { marks, evidence } = $derived(work);
   const [weakest] = $derived(marks.weakest);
-  const withoutConcept = $derived(evidence.filter(({ concept }) => concept === null));
+  const graded = $derived(evidence.filter((one) => one.graded));
+  const others = $derived(evidence.filter((one) => !one.graded && one.outcome !== 'unanswered'));
+
+  /** `asked`: a ticket may also have questions that the student never reached. */
+  function scoreWords(some: readonly EvidenceView[], asked = some.length): string {
+    const right = some.filter(({ outcome }) => outcome === 'right').length;
+    const skipped = asked - some.filter(({ outcome }) => outcome !== 'unanswered').length;
+    if (skipped === asked) return m.marks_outcome_unanswered();
+    return skipped === 0 ? m.marks_right_of({ right, asked }) : m.marks_right_of_skipped({ right, asked, skipped });
+  }
 </script>
+
+{#snippet byConcept(all: readonly EvidenceView[])}
+  {#each [...ALL_CONCEPTS, null] as concept (concept)}
+    {@const some = all.filter((one) => one.concept === concept)}
+    {#if some.length > 0}
+      <Fold heading={concept === null ? m.own_question_source() : conceptWords(concept)} beside={scoreWords(some)}>
+        <EvidenceList evidence={some} />
+      </Fold>
+    {/if}
+  {/each}
+{/snippet}
 
 <section class="stack-3" aria-labelledby={uid}>
   <h2 class="heading-5" id={uid}>{m.marks_own()}</h2>
@@ -42,21 +62,20 @@
       <dd class="small muted">{m.marks_own_activities(marks.activities)}</dd>
     </div>
   </dl>
-  {#if evidence.some(({ graded }) => !graded)}<p>{m.marks_games_are_free()}</p>{/if}
-  {#if weakest !== undefined}<p>{m.marks_own_weakest({ concept: conceptWords(weakest) })}</p>{/if}
-  {#each ALL_CONCEPTS as concept (concept)}
-    {@const count = marks.byConcept[concept]}
-    {#if count !== undefined}
-      <Fold heading={conceptWords(concept)} beside={m.marks_right_of(count)}>
-        <EvidenceList evidence={evidence.filter((one) => one.concept === concept)} />
-      </Fold>
-    {/if}
-  {/each}
-  {#if withoutConcept.length > 0}
-    {@const right = withoutConcept.filter(({ outcome }) => outcome === 'right').length}
-    <Fold heading={m.own_question_source()} beside={m.marks_right_of({ right, asked: withoutConcept.length })}>
-      <EvidenceList evidence={withoutConcept} />
+  {#if marks.graded === undefined}
+    {@render byConcept(graded)}
+  {:else if marks.graded.answered > 0}
+    <Fold heading={m.marks_graded_questions()} beside={scoreWords(graded, marks.graded.size)}>
+      <EvidenceList evidence={graded} />
     </Fold>
+  {/if}
+  {#if weakest !== undefined}<p>{m.marks_own_weakest({ concept: conceptWords(weakest) })}</p>{/if}
+  {#if others.length > 0}
+    <div>
+      <h2 class="heading-5">{m.marks_not_graded()}</h2>
+      <p class="muted">{m.marks_games_are_free()}</p>
+    </div>
+    {@render byConcept(others)}
   {/if}
 </section>
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { averageOf } from '../../shared/class/gradebook.ts';
   import type { StudentView } from '../../shared/wire/class-view.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -17,7 +18,13 @@
   async function load(): Promise<void> {
     reply = await withRetry(() => model.request('ownTerm', {}));
   }
-  void load();
+
+  // Serialized, because the view updates much more often than the marks do.
+  const changes = $derived(JSON.stringify([view.marks, view.homework]));
+  $effect(() => {
+    void changes;
+    untrack(() => void load());
+  });
 </script>
 
 {#if reply === null}

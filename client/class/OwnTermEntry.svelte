@@ -11,7 +11,7 @@
   import { withRetry } from '../net/retry-when-busy.ts';
   import Fold from '../parts/Fold.svelte';
   import { deadlineWords } from '../words/dates.ts';
-  import { cellWords, columnDetail, columnWords } from '../words/gradebook.ts';
+  import { cellWordsInFull, columnDetail, columnWords } from '../words/gradebook.ts';
   import { markWords } from '../words/marks.ts';
   import { refusalWords } from '../words/refusals.ts';
   import type { ClassModel } from './class-model.svelte.ts';
@@ -39,7 +39,7 @@
     const { state, computed } = cell;
     if (state === 'overridden') return computed === null ? m.own_term_set() : m.own_term_changed({ computed });
     if (state === 'incomplete') return m.own_term_incomplete();
-    return state === 'marked' ? '' : cellWords(cell, column);
+    return state === 'marked' ? '' : cellWordsInFull(cell, column);
   }
 </script>
 

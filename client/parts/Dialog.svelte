@@ -9,6 +9,8 @@
     /** The label of the close button. */
     close: string;
     onclose: () => void;
+    /** Asked on Escape and by the close button. The dialog stays open if it returns false. */
+    mayClose?: () => boolean;
     /** On a phone, the dialog is a bottom sheet. */
     low?: boolean;
     /** For a long form with a sticky foot. The dialog's top stays in place while its content changes. */
@@ -16,7 +18,7 @@
     children: Snippet;
   }
   /** A modal dialog. It opens when it is mounted. */
-  let { title, close, onclose, low = false, roomy = false, children }: Props = $props();
+  let { title, close, onclose, mayClose = () => true, low = false, roomy = false, children }: Props = $props();
 
   const uid = $props.id();
   let dialog = $state<HTMLDialogElement>();
@@ -36,11 +38,12 @@
   bind:this={dialog}
   aria-labelledby="{uid}-title"
   {onclose}
+  oncancel={(event) => mayClose() || event.preventDefault()}
   onkeydown={stayOpenWhileComposing}
 >
   <header class="row-2">
     <h2 id="{uid}-title">{title}</h2>
-    <button class="button plain square" aria-label={close} onclick={() => dialog?.close()}>
+    <button class="button plain square" aria-label={close} onclick={() => mayClose() && dialog?.close()}>
       <Icon name="close" />
     </button>
   </header>

@@ -11,12 +11,14 @@
     ticket,
     meeting,
     teach,
-  }: { ticket: TicketView } & Pick<ComponentProps<typeof CorrectKey>, 'meeting' | 'teach'> = $props();
+  }: { ticket: Pick<TicketView, 'own' | 'fixed'> } & Pick<ComponentProps<typeof CorrectKey>, 'meeting' | 'teach'> =
+    $props();
 </script>
 
 {#if ticket.own.length > 0}
   <section class="card stack-1 pad-4">
     <h3 class="heading-4">{m.own_question_results()}</h3>
+    {#if ticket.fixed}<p class="small muted">{m.own_question_results_hint()}</p>{/if}
     {#each ticket.own as { question, tally }, i (i)}
       {@const answered = Object.values(tally).reduce((sum, count) => sum + count, 0)}
       <details>

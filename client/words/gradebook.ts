@@ -16,6 +16,12 @@ export function columnDetail(column: GradebookColumn): string {
   return homeworkTitle({ ...column, ...column.what });
 }
 
+/** Adds the mark so far to the reason why it doesn't count. */
+export function cellWordsInFull(cell: Cell, column: GradebookColumn): string {
+  const words = cellWords(cell, column);
+  return cell.state === 'pending' && cell.computed !== null ? m.book_so_far({ words, mark: cell.computed }) : words;
+}
+
 /** The mark, or else the reason why there is none. */
 export function cellWords({ state, grade, computed, adjustment }: Cell, column: GradebookColumn): string {
   switch (state) {

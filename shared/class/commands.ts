@@ -53,6 +53,8 @@ export type ClassCommand =
       readonly until: number | null;
       /** The only students who get it. */
       readonly records?: readonly string[];
+      /** Its column doesn't count towards the average. */
+      readonly leftOut?: boolean;
     }
   /** Assigns puzzles, or a set of generated questions such as `questionSet` gives. */
   | {
@@ -61,6 +63,7 @@ export type ClassCommand =
       readonly title: string | null;
       readonly until: number | null;
       readonly records?: readonly string[];
+      readonly leftOut?: boolean;
     }
   /** Sets whether attempts may start, and the deadline in milliseconds since 1970. */
   | {

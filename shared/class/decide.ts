@@ -5,6 +5,7 @@ import type { ClassEvent, Student, ClassSettings } from './events.ts';
 import { correctKey } from './answer-keys.ts';
 import { assignmentIn, MOST_ASSIGNMENTS, type Homework } from './assignments.ts';
 import { decideDiscussion, decideVote, opening } from './discussion.ts';
+import { homeworkColumn } from './gradebook.ts';
 import { decideMarking, sessionsIn } from './marking.ts';
 import { adoptTickets, endMeeting, isStudent } from './meetings.ts';
 import { beforeSeating, changeFor, leaveStep, repeatedPlan, setSteps, showSlide, takeStep } from './decide-plan.ts';
@@ -209,8 +210,11 @@ function assign(state: ClassState, command: Extract<ClassCommand, { type: 'assig
   const assignment = state.assignments.length + 1;
   const kept = state.assignments.filter(({ gone }) => !gone).length;
   if (kept >= MOST_ASSIGNMENTS) return refuse('too-many-assignments');
-  const { title, until, records } = command;
-  return done({ type: 'assigned', assignment, ...homework, title, until, ...(records && { records }) });
+  const { title, until, records, leftOut = false } = command;
+  return done(
+    { type: 'assigned', assignment, ...homework, title, until, ...(records && { records }) },
+    ...decideMarking(state.marking, { type: 'count-column', column: homeworkColumn(assignment), on: !leftOut }),
+  );
 }
 
 function lessonToAssign(

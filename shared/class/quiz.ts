@@ -16,7 +16,7 @@ import { memo } from './memo.ts';
 import { nextConcept } from './next-concept.ts';
 import { withEntry } from './persistent-map.ts';
 import type { ClassState } from './state.ts';
-import { ticketContents } from './ticket-contents.ts';
+import { ownResults, ticketContents, type OwnResult } from './ticket-contents.ts';
 
 /** Whoever has begun a ticket and runs out of time can finish it during this many milliseconds of the wrap-up, or until its key points. */
 const EXTRA_TIME_MS = 10 * 60_000;
@@ -84,8 +84,7 @@ export interface TicketView {
   readonly finishing: number;
   /** Somebody has answered, so changes to the plan no longer affect the ticket. */
   readonly fixed: boolean;
-  /** The instructor's questions, each with the number of answers for every option that got any. */
-  readonly own: readonly { readonly question: KeyedOwn; readonly tally: Readonly<Record<string, number>> }[];
+  readonly own: readonly OwnResult[];
   /** The concepts with wrong answers, most missed first, each with its commonest misconception. */
   readonly revisit: readonly {
     readonly concept: Concept;
@@ -236,18 +235,12 @@ function countTickets(state: ClassState): TicketView {
     return { concept, answered: answers.length, wrong: answers.filter(({ right }) => !right).length, misconception };
   });
   const { size, own, fixed } = ticketContents(state);
-  const tallyOf = (index: number): Record<string, number> => {
-    const tally: Record<string, number> = {};
-    for (const { source } of all)
-      if (source.kind === 'own' && source.index === index) tally[source.option] = (tally[source.option] ?? 0) + 1;
-    return tally;
-  };
   return {
     students: byStudent.length,
     finished: byStudent.filter(({ length }) => length >= size).length,
     finishing: byStudent.filter(({ length }) => length > 0 && length < size).length,
     fixed,
-    own: own.map((question, i) => ({ question, tally: tallyOf(i) })),
+    own: ownResults(own, all),
     revisit: revisit.filter(({ wrong }) => wrong > 0).toSorted((a, b) => b.wrong - a.wrong),
   };
 }

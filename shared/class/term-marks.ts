@@ -159,9 +159,9 @@ function homeworkColumns(state: ClassState, now: number): readonly Column[] {
     const isLegacy = !('task' in assignment) && hasLegacyGrades(state, { assignment: i + 1 });
     const isPending: Column['isPending'] = (record, marks) => {
       const extension = extensionOf(record, i + 1);
-      const done = marks?.participation ?? 0;
-      // Without a deadline, half-finished work would stay blank for ever.
-      return isTaking(assignment, now, extension) && done < (isLegacy || (extension ?? until) === null ? 1 : 100);
+      // Without a deadline, a lesson counts once it is begun, and so does the homework of earlier releases.
+      const waitsForEnd = 'uniform' in assignment || (!isLegacy && (extension ?? until) !== null);
+      return isTaking(assignment, now, extension) && (marks?.participation ?? 0) < (waitsForEnd ? 100 : 1);
     };
     const heading = { id: homeworkColumn(i + 1), assignment: i + 1, title, what, until, ...open };
     const isAssigned = (record: StudentRecord): boolean => isAssignedTo(state, i + 1, record);

@@ -1,6 +1,7 @@
 /** What a meeting's exit ticket asks. It follows the plan until the first answer, and is fixed from then on. */
 import type { Named } from '../protocols.ts';
 import { keyedOwn, type KeyedOwn } from './class-question.ts';
+import type { Evidence } from './evidence.ts';
 import { memo } from './memo.ts';
 import type { StoredStep } from './plan.ts';
 import type { ClassState } from './state.ts';
@@ -22,6 +23,21 @@ export function ticketContents({ plan: { steps }, term, meeting, settings }: Cla
     const size = term.ticketSizes[meeting];
     if (size === undefined) return plannedTicket(steps, settings.room);
     return { size, own: term.ticketQuestions[meeting] ?? [], fixed: true };
+  });
+}
+
+/** An instructor's question, with the number of answers for every option that got any. */
+export interface OwnResult {
+  readonly question: KeyedOwn;
+  readonly tally: Readonly<Record<string, number>>;
+}
+
+export function ownResults(questions: readonly KeyedOwn[], evidence: readonly Evidence[]): readonly OwnResult[] {
+  return questions.map((question, index) => {
+    const tally: Record<string, number> = {};
+    for (const { source } of evidence)
+      if (source.kind === 'own' && source.index === index) tally[source.option] = (tally[source.option] ?? 0) + 1;
+    return { question, tally };
   });
 }
 

@@ -86,6 +86,8 @@ export type AssignmentCard = AssignmentHeading & {
   readonly extended?: true;
   /** It is only for other students than `name`. */
   readonly notAssigned?: true;
+  /** It doesn't count towards the average. */
+  readonly leftOut?: true;
 } & (
     | {
         readonly lesson: LessonForPlayers;
@@ -96,7 +98,7 @@ export type AssignmentCard = AssignmentHeading & {
   );
 
 /** An assignment that can still be done, as the students' class page lists it. */
-export type OpenHomework = AssignmentHeading & { readonly finished?: true } & (
+export type OpenHomework = AssignmentHeading & { readonly finished?: true; readonly leftOut?: true } & (
     | { readonly lesson: Pick<Lesson, 'title'> }
     | { readonly task: Task }
   );

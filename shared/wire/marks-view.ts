@@ -5,6 +5,7 @@ import type { ClassQuestion } from '../class/class-question.ts';
 import type { Difficulty } from '../class/diagnosis.ts';
 import type { Grade } from '../class/grade.ts';
 import type { ClassState } from '../class/state.ts';
+import type { OwnResult } from '../class/ticket-contents.ts';
 import { marksFor } from '../class/worksheets.ts';
 import { isAboutOwnGame, type Concept, type Misconception } from '../questions/concepts.ts';
 import { generateQuestion } from '../questions/question.ts';
@@ -17,6 +18,8 @@ export interface MarksView {
   readonly counted: Readonly<Record<string, string>>;
   /** It names the students by record. */
   readonly diagnosis: readonly Difficulty[];
+  /** The instructor's questions in this meeting's exit ticket, once somebody has begun it. */
+  readonly own?: readonly OwnResult[];
   /** An earlier release has graded this meeting or assignment, and the `grade` column keeps those grades. */
   readonly legacy: boolean;
   /** Those grades by student, if this is a meeting. They outlive its games. */

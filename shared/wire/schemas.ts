@@ -148,6 +148,7 @@ const assignmentTerms = {
   until: v.nullable(moment),
   /** A class can have as many students off its roster as on it. */
   records: v.exactOptional(v.pipe(v.array(record), v.minLength(1), v.maxLength(2 * MOST_NAMES))),
+  leftOut: v.exactOptional(v.boolean()),
 };
 
 const shortId = v.pipe(v.string(), v.maxLength(60));

@@ -4,6 +4,7 @@ import MarksTab from '../../client/dashboard/term/MarksTab.svelte';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { conceptWords } from '../../client/questions/words.ts';
 import { questionSet } from '../../shared/class/assignments.ts';
+import { keyedOwn } from '../../shared/class/class-question.ts';
 import type { Evidence } from '../../shared/class/evidence.ts';
 import { marksOf, outcomeOf } from '../../shared/class/marks.ts';
 import { deskView, fakeModel } from './support/dashboard.ts';
@@ -66,8 +67,8 @@ test('every state has its own words, and an override stands beside the computed 
   expect(table()).toEqual([
     ['Student', 'Average', 'Meeting 1', 'Meeting 2', 'Meeting 3', expect.stringMatching(/^Homework 1 \d+ questions$/)],
     ['Ann', '85', '90 instead of 33 *with a note', 'Excused', 'Ungraded', '80'],
-    ['Bob not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'Started'],
-    ['Cy not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'Started'],
+    ['Bob not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'In progress'],
+    ['Cy not on the roster', '0', 'Incomplete', 'Absent', 'Ungraded', 'In progress'],
     ['Zoe', '0', 'Absent', 'Absent', 'Ungraded', 'Not due'],
   ]);
 });
@@ -106,13 +107,24 @@ test('a heading opens its column by concept, with the evidence and the choice to
   const dialog = within(screen.getByRole('dialog'));
   expect(await dialog.findAllByText(/wrote “accept #1, 06:00”/)).toHaveLength(2);
   expect(sent('evidence')).toEqual([{ scope: { meeting: 1 }, who: 'r-Ann' }]);
-  await tick('Count in the average');
+  await tick('Counts towards the average');
   await press('Back to the gradebook');
   await tick('Participation');
   expect(taught).toMatchObject([
     { type: 'count-column', column: 'meeting_1', on: false },
     { type: 'grade-by', mark: 'participation' },
   ]);
+});
+
+test('a meeting’s column shows the instructor’s own questions, whose keys can be corrected', async () => {
+  const { answers, taught } = await open();
+  const question = keyedOwn({ text: 'How many?', options: ['one', 'two'], answer: 0 }, {});
+  answers['marks'] = { ...answers['marks'], own: [{ question, tally: { a: 1, b: 3 } }] };
+  await press('Meeting 2');
+  await screen.findByText('1 of 4 right');
+  await tick('two');
+  await fireEvent.click(screen.getByText('Mark everyone again'));
+  expect(taught).toEqual([{ type: 'correct-key', meeting: 2, question: 0, key: 'b' }]);
 });
 
 test('namesakes are told apart, and homework that a student wasn’t given says so', async () => {
@@ -145,13 +157,14 @@ describe('assigning', () => {
     await tick('Zoe · 0014');
     await press('Assign');
     expect(taught).toMatchObject([
-      { task: { kind: 'questions', concepts: ['choosing'] }, records: ['r-Ann', 'r-Zoe'] },
+      { task: { kind: 'questions', concepts: ['choosing'] }, records: ['r-Ann', 'r-Zoe'], leftOut: true },
     ]);
   });
 
-  test('practice can go to the whole class', async () => {
+  test('practice can go to the whole class, and count', async () => {
     const { taught } = await openForm('Assign practice');
     await tick('The whole class');
+    await tick('Counts towards the average');
     await press('Assign');
     expect(taught).toEqual([{ type: 'assign', task: expect.anything(), title: 'Practice', until: null }]);
   });
@@ -164,6 +177,7 @@ describe('assigning', () => {
     await fireEvent.click(await screen.findByLabelText('Cy'));
     await press('Assign');
     expect(taught).toMatchObject([{ type: 'assign', own: false, records: ['r-Cy'] }]);
+    expect(taught[0]).not.toHaveProperty('leftOut');
   });
 });
 
@@ -224,6 +238,19 @@ describe('a cell’s dialog', () => {
       await type(/^Extend/, '2099-01-01T08:00');
     });
     expect(sent).toEqual([['r-Zoe', ['homework_1'], { until: new Date('2099-01-01T08:00').getTime() }]]);
+  });
+
+  test('warns before it discards what was typed, and again after more typing', async () => {
+    await open();
+    await fireEvent.click(at(2, 5));
+    screen.getAllByText(/Computed: In progress \(\d+ so far\)/);
+    const escape = () => fireEvent(screen.getByRole('dialog'), new Event('cancel', { cancelable: true }));
+    expect(await escape()).toBe(true);
+    await type(/^Note/, 'Was ill');
+    await press('Close');
+    screen.getByText(/^Your changes aren’t saved yet/);
+    await type(/^Override.*Participation/, '80');
+    expect([await escape(), await escape()]).toEqual([false, true]);
   });
 
   test('undoes everything', async () => {

@@ -82,10 +82,23 @@ test('evidence shows what was asked and answered, with markup as text', async ()
   expect(container.querySelector('img')).toBeNull();
 });
 
-test('a student’s marks list the questions that have no concept too', () => {
-  const evidence = [{ concept: null, outcome: 'right', graded: true, misconception: null, source: {} }];
-  render(OwnMarks, { work: { marks: ticketMarks(NO_WORK, 6), evidence } });
-  expect(screen.getByText('1 of 1 right')).toBeTruthy();
+test('a student’s graded questions add up to their mark, apart from games and votes', () => {
+  const one = (concept: string | null, outcome: string, graded: boolean) => ({ concept, outcome, graded, source: {} });
+  const rows = (evidence: readonly object[], answered: number) => {
+    cleanup();
+    const marks = { ...ticketMarks(NO_WORK, 4), graded: { size: 4, answered, right: Math.min(answered, 2) } };
+    const { container } = render(OwnMarks, { work: { marks, evidence } });
+    return [...container.querySelectorAll('h2, summary')].slice(1).map(({ textContent }) => textContent.trim());
+  };
+  const ticket = [one(null, 'right', true), one('promising', 'right', true), one('promising', 'wrong', true)];
+  const skipped = one('promising', 'unanswered', false);
+  expect(rows([...ticket, skipped, one('promising', 'right', false), one(null, 'wrong', false)], 3)).toEqual([
+    'Graded questions 2 of 4 right, 1 not answered',
+    'Not graded: games and votes',
+    'Promising 1 of 1 right',
+    'Instructor’s question 0 of 1 right',
+  ]);
+  expect(rows([skipped, one('promising', 'unanswered', true)], 0)).toEqual([]);
 });
 
 test('the results count the right answers to each question', () => {

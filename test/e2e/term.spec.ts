@@ -80,7 +80,7 @@ test('two meetings and a homework, from the home page to the gradebook', async (
     await page.getByRole('group', { name: 'Grade by' }).getByText('Participation').click();
     const cells = (name: string) => page.getByRole('row', { name: new RegExp(`^${name} `) }).getByRole('gridcell');
     await expect(page.getByRole('columnheader')).toContainText(['Average', 'Meeting 1', 'Meeting 2', 'Homework 1']);
-    await expect(cells('Ada')).toHaveText(['50', '100', 'Absent', '50']);
+    await expect(cells('Ada')).toHaveText(['50', '100', 'Absent', 'In progress']);
     await expect(cells('Bo')).toHaveText(['50', '0', '100', 'Not due']);
     await look(page, 'term-gradebook', 'laptop');
   });
@@ -96,7 +96,7 @@ test('two meetings and a homework, from the home page to the gradebook', async (
     await instructor.button('Export grades').click();
     const download = page.waitForEvent('download');
     await instructor.button('Download CSV').click();
-    expect(await readFile(await (await download).path(), 'utf8')).toContain('\r\nAda,,,,75,100,,50,');
+    expect(await readFile(await (await download).path(), 'utf8')).toContain('\r\nAda,,,,100,100,,,');
     await page.keyboard.press('Escape');
   });
 

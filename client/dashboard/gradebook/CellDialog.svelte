@@ -27,7 +27,7 @@
   import { Fetched } from '../fetched.svelte.ts';
   import Attempts from './Attempts.svelte';
   import { scopeOf } from './column-details.ts';
-  import { cellWords, columnWords } from '../../words/gradebook.ts';
+  import { cellWordsInFull, columnWords } from '../../words/gradebook.ts';
 
   /** One student's meeting or homework: the computed marks, the instructor's adjustments, and the evidence. */
   interface Props {
@@ -66,6 +66,7 @@
   let invalid = $state<MarkKind | null>(null);
   let error = $state.raw<(() => string) | null>(null);
   let deadline = $state<DeadlineField>();
+  let isEdited = false;
   let form = $state<HTMLFormElement>();
 
   /**
@@ -97,9 +98,16 @@
   function computedWords(kind: MarkKind): string {
     const index = book.columns.indexOf(column);
     const { computed = row.marks[index] ?? null } = row.adjusted?.[column.id] ?? {};
-    const cell = cellOf(book, { ...row, adjusted: { [column.id]: { adjustment: {}, computed } } }, index, kind);
-    const words = cellWords(cell, column);
-    return cell.state === 'marked' || cell.computed === null ? words : m.book_so_far({ words, mark: cell.computed });
+    const plain = { ...row, adjusted: { [column.id]: { adjustment: {}, computed } } };
+    return cellWordsInFull(cellOf(book, plain, index, kind), column);
+  }
+
+  /** Warns once about unsaved changes. */
+  function mayClose(): boolean {
+    if (!isEdited) return true;
+    [isEdited, error] = [false, m.book_unsaved];
+    form?.querySelector<HTMLElement>('.primary')?.focus();
+    return false;
   }
 
   async function save(changes: readonly (readonly [readonly GradebookColumn[], Adjustment])[]): Promise<void> {
@@ -165,9 +173,10 @@
   title={m.assign_about({ what: row.name ?? m.room_nameless(), title: columnWords(column) })}
   close={m.desk_close()}
   {onclose}
+  {mayClose}
 >
   {#if concept !== undefined}{@render evidence()}{/if}
-  <form class="stack-2" novalidate bind:this={form} onsubmit={submit}>
+  <form class="stack-2" novalidate bind:this={form} onsubmit={submit} oninput={() => (isEdited = true)}>
     <div class="marks">
       {#each MARK_KINDS as kind (kind)}
         <div class="stack-1">

@@ -4,6 +4,7 @@
   import { ALL_CONCEPTS, type Concept } from '../../../shared/questions/concepts.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import OwnResults from '../../questions/OwnResults.svelte';
   import { conceptWords } from '../../questions/words.ts';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
@@ -15,7 +16,7 @@
 
   /** One column of the gradebook: both marks, and the results by concept. */
   interface Props {
-    model: Pick<ClassModel, 'request'>;
+    model: Pick<ClassModel, 'request' | 'teach'>;
     book: Gradebook;
     column: GradebookColumn;
     /** The rows that pass the filter. */
@@ -48,6 +49,9 @@
 </script>
 
 {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
+{#if 'meeting' in column && fetched.answer?.own}
+  <OwnResults ticket={{ own: fetched.answer.own, fixed: true }} meeting={column.meeting} teach={model.teach} />
+{/if}
 <MarksGrid label={m.assign_about({ what: m.grades_heading(), title: columnWords(column) })} {rows} {onstudent}>
   {#snippet headings()}
     {#each MARK_KINDS as kind (kind)}<th scope="col">{markWords(kind)}</th>{/each}

@@ -47,6 +47,7 @@
   let puzzles = $state(solvableOf(protocol).slice(0, 3));
   let lesson = $state(untrack(() => choicesOf([], [], protocol)[0]?.value));
   let title = $state(practice ? m.assign_practice_title() : '');
+  let counts = $state(!practice);
   let students = $state<StudentChoice>();
   let deadline = $state<DeadlineField>();
   let stage = $state<'editing' | 'sending' | 'assigned'>('editing');
@@ -72,7 +73,12 @@
     const [records, until = null] = [students?.read(), deadline?.read()];
     if (stage !== 'editing' || homework === undefined || records === 'invalid' || until === 'invalid') return;
     stage = 'sending';
-    const terms = { title: title.trim() || null, until, ...(records && { records }) };
+    const terms = {
+      title: title.trim() || null,
+      until,
+      ...(records && { records }),
+      ...(!counts && { leftOut: true }),
+    };
     const refusal = await model.teach({ type: 'assign', ...homework, ...terms });
     error = refusal && (() => refusalWords(refusal));
     stage = refusal === null ? 'assigned' : 'editing';
@@ -113,6 +119,7 @@
       {@const words = kind === 'puzzles' ? m.assign_puzzles_words() : m.assign_questions_words()}
       <p class="small quiet">{homework === undefined ? m.assign_choose() : `${taskWords(task)} · ${words}`}</p>
     {/if}
+    <label class="option"><input class="tick-box" type="checkbox" bind:checked={counts} />{m.book_counts()}</label>
     <StudentChoice bind:this={students} {model} {suggested} />
     <TextField
       id="{uid}-title"

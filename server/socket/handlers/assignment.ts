@@ -24,7 +24,7 @@ export const ASSIGNMENT = {
     const now = classroom.now();
     const script = scriptAt(version, assignment);
     const shown = script ? { ...assignment, lesson: script } : assignment;
-    const card = assignmentCard(number, shown, now, extensionOf(holder?.record ?? null, number));
+    const card = assignmentCard(classroom.state, number, shown, now, extensionOf(holder?.record ?? null, number));
     const isExtended = (one: StudentRecord): boolean => now < (extensionOf(one, number) ?? 0);
     return {
       ok: true,

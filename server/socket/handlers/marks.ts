@@ -5,6 +5,7 @@ import { NO_WORK, workIn } from '../../../shared/class/evidence.ts';
 import type { Gradebook } from '../../../shared/class/gradebook.ts';
 import { recordsIn, type RecordId } from '../../../shared/class/records.ts';
 import { countedIn, gradebookOf } from '../../../shared/class/term-marks.ts';
+import { ownResults } from '../../../shared/class/ticket-contents.ts';
 import { workForVersion } from '../../../shared/compat/own-questions.ts';
 import type { Classroom } from '../../../shared/host/class/classroom.ts';
 import { hasLegacyGrades, sessionsIn } from '../../../shared/class/marking.ts';
@@ -30,7 +31,10 @@ export const MARKS = {
     });
     const work = workIn(state.portfolio, scope);
     const diagnosis = diagnosisOf(counted.map(([record, who]) => [record, work.get(who) ?? NO_WORK]));
-    return { ok: true, marks, counted: Object.fromEntries(counted), diagnosis, legacy, ...grades, sessions };
+    const questions = 'meeting' in scope ? state.term.ticketQuestions[scope.meeting] : undefined;
+    const evidence = counted.flatMap(([, who]) => work.get(who)?.evidence ?? []);
+    const own = questions && { own: ownResults(questions, evidence) };
+    return { ok: true, marks, counted: Object.fromEntries(counted), diagnosis, ...own, legacy, ...grades, sessions };
   }),
 
   gradebook: asInstructor(async (classroom) => ({ ok: true, gradebook: await gradebookIn(classroom) })),

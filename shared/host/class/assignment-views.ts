@@ -9,6 +9,7 @@ import {
   type Assignment,
 } from '../../class/assignments.ts';
 import { scopeKey } from '../../class/evidence.ts';
+import { homeworkColumn } from '../../class/gradebook.ts';
 import { memo } from '../../class/memo.ts';
 import type { StudentRecord } from '../../class/records.ts';
 import { extensionOf } from '../../class/term-marks.ts';
@@ -69,6 +70,7 @@ function summaryOf(lesson: Lesson): LessonAssignmentView['lesson'] {
 }
 
 export function assignmentCard(
+  state: ClassState,
   number: number,
   assignment: Assignment,
   now: number,
@@ -76,11 +78,21 @@ export function assignmentCard(
 ): AssignmentCard {
   const { title } = assignment;
   const until = deadlineOf(assignment, extension);
-  const terms = { assignment: number, title, until, open: isTaking(assignment, now, extension) };
+  const terms = {
+    assignment: number,
+    title,
+    until,
+    open: isTaking(assignment, now, extension),
+    ...leftOutIn(state, number),
+  };
   if ('task' in assignment) return { ...terms, task: assignment.task };
   const { lesson } = assignment;
   // Version-1 clients expect `questions` in every lesson.
   return { ...terms, lesson: { questions: [], ...forPlayers(examOf(lesson, null)) }, seats: lesson.seats };
+}
+
+function leftOutIn({ marking }: ClassState, number: number): Pick<AssignmentCard, 'leftOut'> {
+  return marking.leftOut.includes(homeworkColumn(number)) ? { leftOut: true } : {};
 }
 
 /** An extension never shortens a student's time. */
@@ -96,7 +108,16 @@ export function openHomework(state: ClassState, now: number, record: StudentReco
     if (gone || !isTaking(assignment, now, extension) || !isAssignedTo(state, i + 1, record)) return [];
     const what = 'task' in assignment ? { task: assignment.task } : { lesson: { title: assignment.lesson.title } };
     const finished = hasFinished(state, i + 1, record) && ({ finished: true } as const);
-    return [{ assignment: i + 1, title, until: deadlineOf(assignment, extension), ...what, ...finished }];
+    return [
+      {
+        assignment: i + 1,
+        title,
+        until: deadlineOf(assignment, extension),
+        ...what,
+        ...finished,
+        ...leftOutIn(state, i + 1),
+      },
+    ];
   });
 }
 

@@ -254,6 +254,9 @@ describe('the exit ticket', () => {
       [78, 'wrong'],
       [100, 'right'],
     ]);
+    expect((await instructor.request('marks', { scope: { meeting: 1 } })).own).toMatchObject([
+      { question: { key: 'b' }, tally: { a: 1, b: 1 } },
+    ]);
     if (later > 0) return;
     expect(bo.desk.quiz?.current).toMatchObject({ question: { key: 'b' } });
     expect(instructor.desk.agenda.steps[TICKET]).toMatchObject({ questions: [{ answer: 1 }] });

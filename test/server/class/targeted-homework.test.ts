@@ -52,6 +52,30 @@ test('only the chosen students see it and can begin it, also after a restart', a
   expect((await homeworkOf(ann))[0]).toMatchObject({ finished: true });
 });
 
+test('unfinished homework stays out of the average until it is finished or closed', async () => {
+  await term.assign();
+  await term.homework(1, { name: 'Ann' }, [true, true]);
+  await term.homework(1, { name: 'Bo' }, RIGHT);
+  const averages = async () => {
+    const book = await term.book();
+    return book.rows.map((row) => averageOf(book, row, 'understanding'));
+  };
+  expect(await averages()).toEqual([null, 100]);
+  await term.teach({ type: 'set-assignment', assignment: 1, open: false, until: null });
+  expect(await averages()).toEqual([56, 100]);
+});
+
+test('practice that is left out of the average tells the students so, until it is counted', async () => {
+  const ann = await term.attend('Ann');
+  await term.teach({ type: 'assign', task: TASK, title: null, until: null, leftOut: true });
+  await term.homework(1, { as: ann }, RIGHT);
+  const card = accepted(await term.phone.request('assignment', { code: term.code, assignment: 1 })).assignment;
+  for (const one of [card, (await homeworkOf(ann))[0], (await term.book()).columns[0]])
+    expect(one).toMatchObject({ leftOut: true });
+  await term.teach({ type: 'count-column', column: 'homework_1', on: true });
+  expect((await homeworkOf(ann))[0]).not.toHaveProperty('leftOut');
+});
+
 test('the others are neither missing nor zero, in the gradebook or in any export', async () => {
   await term.upload([entry('Ann', '1'), entry('Bo', '2'), entry('Cy', '3')]);
   await term.assign();
