@@ -56,19 +56,27 @@ async function startServer(seed: string) {
   const clock = fakeClock();
   const dice = new Dice(`${seed} server`);
   await loadAllProtocols();
-  const { http, close } = createApplication({
-    page: '/nowhere',
-    config: configFrom({ HOST: '127.0.0.1' }, '/'),
-    store: memoryStore(clock.now),
-    judge: (text) => Promise.resolve(judgeGame(text)),
-    log: pino({ level: 'error' }),
-    clock,
-    wallTime: clock.now,
-    chance: () => dice.below(1000) / 1000,
-    ids: { seed: () => `${seed} game ${dice.below(1e9)}` },
-  });
-  await new Promise<void>((resolve) => http.listen(0, '127.0.0.1', resolve));
-  const origin = `http://127.0.0.1:${(http.address() as AddressInfo).port}`;
+  const store = memoryStore(clock.now);
+  const errors: string[] = [];
+  async function listen(port: number) {
+    const write = (line: string) => errors.push(line) && process.stderr.write(line);
+    const application = createApplication({
+      page: '/nowhere',
+      config: configFrom({ HOST: '127.0.0.1' }, '/'),
+      store,
+      judge: (text) => Promise.resolve(judgeGame(text)),
+      log: pino({ level: 'error' }, { write }),
+      clock,
+      wallTime: clock.now,
+      chance: () => dice.below(1000) / 1000,
+      ids: { seed: () => `${seed} game ${dice.below(1e9)}` },
+    });
+    await new Promise<void>((resolve) => application.http.listen(port, '127.0.0.1', resolve));
+    return application;
+  }
+  let running = await listen(0);
+  const portOf = (): number => (running.http.address() as AddressInfo).port;
+  const origin = `http://127.0.0.1:${portOf()}`;
   const sockets: Socket[] = [];
   const connect = (): Socket => {
     const socket = io(origin, { auth: { version: WIRE_VERSION }, forceNew: true, transports: ['websocket'] });
@@ -77,14 +85,21 @@ async function startServer(seed: string) {
   };
   const stop = (): Promise<void> => {
     for (const socket of sockets) socket.disconnect();
-    return close();
+    return running.close();
   };
-  return { clock, connect, stop };
+  /** Starts a new server on the same store. Everyone who was connected connects again. */
+  async function restart(): Promise<void> {
+    const [port, connected] = [portOf(), sockets.filter(({ active }) => active)];
+    await stop();
+    running = await listen(port);
+    for (const socket of connected) socket.connect();
+  }
+  return { clock, connect, stop, restart, errors };
 }
 
 /** Opens a class with one simulated student for each habit. They arrive once time passes. */
 export async function openSimulatedClass(all: readonly Behaviour[], seed: string, minutes: 20 | 50) {
-  const { clock, connect, stop } = await startServer(seed);
+  const { clock, connect, stop, restart, errors } = await startServer(seed);
   const tokenOf = (who: string): string => createHash('sha256').update(`${seed} ${who}`).digest('hex').slice(0, 32);
   const desk = connect();
   async function ask<Name extends RequestName>(name: Name, request: Requests[Name]) {
@@ -159,7 +174,7 @@ export async function openSimulatedClass(all: readonly Behaviour[], seed: string
     }
   }
 
-  return { ask, teach, view, pass, followPlan, students, stop };
+  return { ask, teach, view, pass, followPlan, students, gone, stop, restart, errors };
 }
 
 export async function teachClass(

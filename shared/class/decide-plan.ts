@@ -1,10 +1,14 @@
 /** Moves a class through its plan, forwards and back, and changes the plan. The kinds of step supply the details. */
 import { newRound, seat } from './decide-seats.ts';
 import { done, eventsOf, refuse, type ClassDecision, type DecisionContext } from './decision.ts';
+import { discussionsOfMeeting } from './discussion.ts';
 import type { ClassEvent } from './events.ts';
+import { workIn } from './evidence.ts';
+import { sessionsIn } from './marking.ts';
 import { adoptTickets } from './meetings.ts';
 import { gamesAt, isPaused, minutesOf, PLAN_LIMITS, stepId } from './plan.ts';
 import type { Games, Plan, Step, StoredStep } from './plan.ts';
+import { hasSeenTicket } from './quiz.ts';
 import { evolveClass, inTurn, type ClassState } from './state.ts';
 import { rulesOf } from './steps/table.ts';
 
@@ -45,6 +49,11 @@ export function gamesOf(plan: Plan): Games {
   return hasGames(plan.steps[gamesAt(plan)]) ? 'on' : 'none';
 }
 
+/** The id of the step whose games are on or paused. */
+export function gamesStep(plan: Plan): string | null {
+  return gamesOf(plan) === 'none' ? null : stepId(plan, gamesAt(plan));
+}
+
 /**
  * What a move does to the games. Back must lose nothing, so it pauses them. Returning to a finished step starts none,
  * because a game that is cut short again would count against the students' participation. Null: the move does nothing.
@@ -53,35 +62,51 @@ export function effectOf(plan: Plan, { from, to }: Go, isPlaying: boolean) {
   const { steps, at, finished } = plan;
   if (from !== at || !(to in steps)) return null;
   const running = gamesOf(plan) === 'none' ? -1 : gamesAt(plan);
+  if (to === running && isPaused(plan)) return 'resume';
   if (to === at) return hasGames(steps[at]) && !(running === at && isPlaying) ? 'start' : null;
-  if (to <= running) return to === running ? 'resume' : 'pause';
+  if (to < running) return 'pause';
   return to > at && hasGames(steps[to]) && !finished.includes(stepId(plan, to)) ? 'start' : 'end';
 }
 
 /** Null if the move does nothing. */
-export function changeFor({ plan }: ClassState, go: Go, { playing }: DecisionContext): StepChange | null {
+export function changeFor(state: ClassState, go: Go, { playing }: DecisionContext): StepChange | null {
+  const { plan, rooms } = state;
   const effect = effectOf(plan, go, playing.size > 0);
   const step = plan.steps[go.to];
   if (effect === null || step === undefined) return null;
   const games = effect === 'start' ? rulesOf(step).games : undefined;
+  const isAtStart = go.to === 0 && effect !== 'start' && effect !== 'resume';
+  const pauses = effect === 'pause' && rooms.length > 0;
   return {
-    prepare: (state) =>
+    prepare: (before) =>
       games
         ? inTurn(
-            state,
+            before,
             (now) => games.prepare(now, step),
             (now) => newRound(now, false),
           )
         : [],
-    seats: (state) => games?.seats(state) ?? false,
+    // Students may have come, or lost their seats, while the games were paused.
+    seats: (now) => (effect === 'start' || effect === 'resume') && rulesOf(step).games?.seats(now) === true,
     stepped: {
       step: go.to,
       slide: go.to < plan.at ? Math.max(0, slidesOf(step) - 1) : 0,
       campaign: true,
-      ...(effect === 'pause' && { paused: stepId(plan, gamesAt(plan)) }),
+      ...(pauses && { paused: stepId(plan, gamesAt(plan)) }),
       ...(hasGames(step) && (effect === 'pause' || effect === 'end') && { idle: true }),
+      ...(isAtStart && !pauses && isUntouched(state) && { afresh: true }),
     },
   };
+}
+
+/** Whether no student has played, solved, voted or seen a question of the ticket in this meeting. */
+function isUntouched(state: ClassState): boolean {
+  const scope = { meeting: state.meeting };
+  return (
+    sessionsIn(state, scope).length + workIn(state.portfolio, scope).size === 0 &&
+    discussionsOfMeeting(state).every(({ first, second }) => first.size + second.size === 0) &&
+    [...state.students.keys()].every((student) => !hasSeenTicket(state, student))
+  );
 }
 
 /** The class as it will be when the waiting students are seated. Null if the change seats nobody. */
@@ -126,7 +151,8 @@ export function setSteps(state: ClassState, steps: readonly Step[]): ClassDecisi
   if (found === -1 && plan.at > 0) return refuse('current-step');
   const step = Math.max(0, found);
   const slide = Math.max(0, Math.min(plan.slide, slidesOf(steps[step]) - 1));
-  return done(...inTurn(state, () => [{ type: 'planned', steps, step, slide }], enterStep));
+  const idle = found === -1 && hasGames(steps[step]);
+  return done(...inTurn(state, () => [{ type: 'planned', steps, step, slide, ...(idle && { idle }) }], enterStep));
 }
 
 /** The plan suggested for the next meeting. The time of the steps that aren't repeated goes to the first missions. */

@@ -1,13 +1,12 @@
 /** A discussion by peer instruction: students vote alone, talk to a neighbour, vote again, and then see the answer. */
 import type { RuleId } from '../protocols.ts';
 import type { Seat } from '../game/seats.ts';
-import { withoutKey, type ClassQuestion, type PosedClassQuestion } from './class-question.ts';
+import type { ClassQuestion } from './class-question.ts';
 import type { ClassCommand } from './commands.ts';
 import { done, refuse, type ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import type { Evidence } from './evidence.ts';
 import type { Film, Shot } from './film.ts';
-import { memo } from './memo.ts';
 import { withEntry } from './persistent-map.ts';
 import { stepId } from './plan.ts';
 import { momentId } from './shortlist.ts';
@@ -38,7 +37,7 @@ export interface Subject {
   readonly origin: Origin | null;
 }
 
-type Votes = ReadonlyMap<Student, string>;
+export type Votes = ReadonlyMap<Student, string>;
 
 export interface Discussion extends Subject {
   /** Counted from 1 over all meetings. */
@@ -59,6 +58,12 @@ export interface Discussion extends Subject {
   readonly skipped?: boolean;
   /** The answer was revealed, and the instructor then went back. */
   readonly seen?: true;
+}
+
+export interface FilmView extends Pick<Origin, 'session' | 'seq' | 'seat'> {
+  readonly shots: readonly Shot[];
+  /** Null while the projector shows the question. */
+  readonly shot: number | null;
 }
 
 /** A new question, or the number of one that was set aside. */
@@ -96,66 +101,17 @@ export type DiscussionEvent =
   | { readonly type: 'discussion-advanced'; readonly stage: DiscussionStage }
   | { readonly type: 'discussion-voted'; readonly student: Student; readonly option: string };
 
-/** The number of votes for each option that got any. */
-type VoteTally = Readonly<Record<string, number>>;
-
-/** What phones and the projector get. */
-export interface DiscussionView {
-  readonly number: number;
-  readonly stage: DiscussionStage;
-  readonly question: PosedClassQuestion;
-  /** The position comes from one of the class's games. */
-  readonly played: boolean;
-  /** Null until the instructor reveals the answer. */
-  readonly outcome: {
-    readonly question: ClassQuestion;
-    readonly first: VoteTally;
-    readonly second: VoteTally;
-    readonly origin: Omit<Origin, 'students'> | null;
-  } | null;
-}
-
-export interface FilmView extends Pick<Origin, 'session' | 'seq' | 'seat'> {
-  readonly shots: readonly Shot[];
-  /** Null while the projector shows the question. */
-  readonly shot: number | null;
-}
-
-export interface StudentDiscussion extends DiscussionView {
-  /** This student's own votes. */
-  readonly first: string | null;
-  readonly second: string | null;
-  /** The projector is showing the film that leads up to the question. */
-  readonly watching: boolean;
-}
-
-export interface DeskDiscussion extends DiscussionView {
-  /** The stage that Back leads to. */
-  readonly previous: DiscussionStage | null;
-  /** Students have seen the answer, although it is hidden again. */
-  readonly seen: boolean;
-  /** The part of the film that belongs to this stage. Null if there is none, or the game has been deleted. */
-  readonly film: FilmView | null;
-  /** How many students have voted in each round. */
-  readonly voted: { readonly first: number; readonly second: number };
-}
-
-/** The instructor's notes. They are in no view, because the projector gets the same view as the dashboard. */
-export interface DiscussionNotes extends Subject {
-  readonly number: number;
-  readonly votes: readonly {
-    readonly student: Student;
-    readonly first: string | null;
-    readonly second: string | null;
-  }[];
-}
-
 export const isDiscussStep = ({ plan }: ClassState): boolean => plan.steps[plan.at]?.kind === 'discuss';
 const isVotingStep = (state: ClassState): boolean =>
   isDiscussStep(state) || state.plan.steps[state.plan.at]?.kind === 'vote';
 
 export function discussionsOfMeeting({ discussions, meeting }: ClassState): readonly Discussion[] {
   return discussions.filter((discussion) => discussion.meeting === meeting);
+}
+
+/** Forgets the current meeting's questions, which are the last ones. */
+export function withoutDiscussions(state: ClassState): ClassState {
+  return { ...state, discussions: state.discussions.filter(({ meeting }) => meeting !== state.meeting) };
 }
 
 /** The questions that have been opened at the current step. They are there again, with their votes, when the class returns. */
@@ -175,8 +131,17 @@ export function isAnswerSecret(state: ClassState): boolean {
   return (current === null ? discussionsOfStep(state) : [current]).some(({ stage }) => stage !== 'revealed');
 }
 
-function stageBefore({ stage, skipped }: Discussion): DiscussionStage | null {
+export function stageBefore({ stage, skipped }: Discussion): DiscussionStage | null {
   return stage === 'revealed' && skipped === true ? 'first-vote' : (STAGES[STAGES.indexOf(stage) - 1] ?? null);
+}
+
+export function filmView({ played }: ClassState, { film, origin, stage, shot = null }: Discussion): FilmView | null {
+  const shots = stage === 'first-vote' ? film?.before : stage === 'revealed' ? film?.after : undefined;
+  if (shots === undefined || origin === null) return null;
+  const { session, seq, seat } = origin;
+  return played.findLast((game) => game.session === session)?.gone === false
+    ? { session, seq, seat, shots, shot }
+    : null;
 }
 
 export function stageAfter(stage: DiscussionStage): DiscussionStage | null {
@@ -323,68 +288,4 @@ function changeIn(
     ...(skips !== skipped && { skipped: skips }),
     ...(stage === 'revealed' && { seen: true }),
   };
-}
-
-function viewOf({ number, stage, question, origin, first, second }: Discussion): DiscussionView {
-  const view = { number, stage, question: withoutKey(question), played: origin?.similar === false };
-  if (stage !== 'revealed') return { ...view, outcome: null };
-  return {
-    ...view,
-    outcome: { question, first: tallyOf(first), second: tallyOf(second), origin: origin && anonymous(origin) },
-  };
-}
-
-function anonymous({ session, seq, at, seat, what, rule, similar }: Origin): Omit<Origin, 'students'> {
-  return { session, seq, at, seat, what, rule, similar };
-}
-
-const TALLIES = memo<VoteTally>();
-
-function tallyOf(votes: Votes): VoteTally {
-  return TALLIES([votes], () => {
-    const tally: Record<string, number> = {};
-    for (const option of votes.values()) tally[option] = (tally[option] ?? 0) + 1;
-    return tally;
-  });
-}
-
-export function studentDiscussion(state: ClassState, student: Student): StudentDiscussion | null {
-  const discussion = currentDiscussion(state);
-  if (discussion === null) return null;
-  const { first, second } = discussion;
-  const watching = discussion.stage === 'first-vote' && (filmView(state, discussion)?.shot ?? null) !== null;
-  return { ...viewOf(discussion), first: first.get(student) ?? null, second: second.get(student) ?? null, watching };
-}
-
-export function deskDiscussion(state: ClassState): DeskDiscussion | null {
-  const discussion = currentDiscussion(state);
-  if (discussion === null) return null;
-  return {
-    ...viewOf(discussion),
-    voted: { first: discussion.first.size, second: discussion.second.size },
-    previous: stageBefore(discussion),
-    seen: discussion.seen === true,
-    film: filmView(state, discussion),
-  };
-}
-
-function filmView({ played }: ClassState, { film, origin, stage, shot = null }: Discussion): FilmView | null {
-  const shots = stage === 'first-vote' ? film?.before : stage === 'revealed' ? film?.after : undefined;
-  if (shots === undefined || origin === null) return null;
-  const { session, seq, seat } = origin;
-  return played.findLast((game) => game.session === session)?.gone === false
-    ? { session, seq, seat, shots, shot }
-    : null;
-}
-
-export function discussionNotes(state: ClassState): DiscussionNotes | null {
-  const discussion = currentDiscussion(state);
-  if (discussion === null) return null;
-  const { number, question, origin, first, second } = discussion;
-  const votes = [...new Set([...first.keys(), ...second.keys()])].map((student) => ({
-    student,
-    first: first.get(student) ?? null,
-    second: second.get(student) ?? null,
-  }));
-  return { number, question, origin, votes };
 }

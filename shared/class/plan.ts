@@ -50,13 +50,15 @@ export interface Plan {
 
 export type PlanEvent =
   /** The whole plan. `step`: the current step's new index. */
-  | { readonly type: 'planned'; readonly steps: readonly StoredStep[]; readonly step?: number; readonly slide?: number }
+  | (Pick<Plan, 'steps' | 'idle'> & { readonly type: 'planned'; readonly step?: number; readonly slide?: number })
   /** The class goes to this step. `at`: when, in milliseconds since 1970. */
   | (Pick<Plan, 'campaign' | 'idle' | 'paused'> & {
       readonly type: 'stepped';
       readonly step: number;
       readonly at: number;
       readonly slide?: number;
+      /** The class is back at the start, and nobody has done anything, so the meeting counts as not begun. */
+      readonly afresh?: true;
     })
   | { readonly type: 'slide-shown'; readonly slide: number; readonly beat?: number }
   | { readonly type: 'nights-held'; readonly on: boolean }
@@ -132,7 +134,8 @@ export function stepAt<Kind extends StepKind>({ steps, at }: Plan, kind: Kind): 
 /** The index of the step whose games, if it has any, are running or paused. -1 if there is none. */
 export function gamesAt(plan: Plan): number {
   if (plan.paused !== undefined) return plan.steps.findIndex((_, index) => stepId(plan, index) === plan.paused);
-  return plan.idle ? -1 : plan.at;
+  // A first step waits until its games are started. In an older client's plan, which has no ids, seating starts them.
+  return plan.idle || (plan.since === null && plan.steps[plan.at]?.id !== undefined) ? -1 : plan.at;
 }
 
 export function isPaused(plan: Plan): boolean {
@@ -141,9 +144,12 @@ export function isPaused(plan: Plan): boolean {
 
 export function evolvePlan({ plan, round, students }: ClassState, event: PlanEvent): Plan {
   switch (event.type) {
-    case 'planned':
-      return { ...plan, steps: event.steps, at: event.step ?? plan.at, slide: event.slide ?? plan.slide };
+    case 'planned': {
+      const { steps, step: at = plan.at, slide = plan.slide, idle } = event;
+      return { ...plan, steps, at, slide, ...(idle && { idle }) };
+    }
     case 'stepped': {
+      if (event.afresh) return newPlan(plan.steps, round, plan.previous);
       const { step: at, at: since, campaign, idle, paused } = event;
       // Older logs don't name the slide. Going back to their briefing returned to its last one.
       const { slide = at < plan.at && plan.steps[at]?.kind === 'brief' ? SLIDES.length - 1 : 0 } = event;

@@ -122,6 +122,10 @@ export function ticketHolder(state: ClassState, student: Student, aliases: reado
   return others.reduce((best, who) => (answered(who) > answered(best) ? who : best), student);
 }
 
+export function hasSeenTicket(state: ClassState, student: Student): boolean {
+  return posedIn(state, ticketOf(state, student)).length > 0;
+}
+
 export function decideQuiz(state: ClassState, quiz: Quiz | null, command: QuizCommand): ClassDecision {
   if (quiz === null) return { ok: false, code: 'not-offered' };
   const posed = posedIn(state, quiz);

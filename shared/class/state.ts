@@ -7,7 +7,7 @@ import { ROOM_DEFAULTS, type RoomSettings } from '../room/settings.ts';
 import { evolveKeys } from './answer-keys.ts';
 import { evolveAttempts, type Assignment, type AssignmentTerms, type Attempt, type Person } from './assignments.ts';
 import { evolveDepartures } from './departures.ts';
-import { evolveDiscussions, type Discussion } from './discussion.ts';
+import { evolveDiscussions, withoutDiscussions, type Discussion } from './discussion.ts';
 import { evolvePortfolio, type Portfolio } from './evidence.ts';
 import { evolveMarking, NO_MARKING, type Marking } from './marking.ts';
 import { evolveMeetings, NO_TERM, type Term } from './meetings.ts';
@@ -303,8 +303,11 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'shown':
     case 'thawed':
       return evolvePolls(state, event);
-    case 'stepped':
-      return { ...state, term: { ...state.term, began: state.term.began ?? event.at }, plan: evolvePlan(state, event) };
+    case 'stepped': {
+      const term = { ...state.term, began: event.afresh ? null : (state.term.began ?? event.at) };
+      const { discussions } = event.afresh ? withoutDiscussions(state) : state;
+      return { ...state, term, discussions, plan: evolvePlan(state, event) };
+    }
     case 'planned':
     case 'slide-shown':
     case 'nights-held':

@@ -52,6 +52,13 @@ export function upgradedPlan(plan: Plan): Plan & Pick<Agenda, 'steps'> {
 
 /** Whether the command comes from today's pages, and finds the class in the middle of rounds. */
 export function needsUpgrade(state: ClassState, { type }: ClassCommand): boolean {
+  const { steps, at } = state.plan;
+  const step = steps[at];
+  // Older clients turn slides too, but not at a step that today's pages take for the briefing before it.
+  if (type === 'slide')
+    return (
+      step !== undefined && isDropped(step, at) && upgradedSteps(steps)[upgradedPlan(state.plan).at]?.kind === 'brief'
+    );
   return ['go', 'set-steps', 'show-shortlist', 'open-moment'].includes(type) && upgrade(state).length > 0;
 }
 

@@ -3,7 +3,7 @@ import type { Person, Task } from '../class/assignments.ts';
 import type { QuizView, TicketView } from '../class/quiz.ts';
 import type { OwnWarmUp, WarmUpView } from '../class/steps/warm-up.ts';
 import type { WorksheetScore } from '../class/worksheets.ts';
-import type { DeskDiscussion, StudentDiscussion } from '../class/discussion.ts';
+import type { DeskDiscussion, StudentDiscussion } from '../class/discussion-views.ts';
 import type { RecordId } from '../class/records.ts';
 import type { MarkKind, Marks } from '../class/marks.ts';
 import type { RosterEntry, StudentKey } from '../class/roster.ts';

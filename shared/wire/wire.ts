@@ -11,7 +11,7 @@ import type { StudentActivity } from '../class/activity-by-person.ts';
 import type { Student } from '../class/events.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import type { Extent } from '../judge/judge.ts';
-import type { DiscussionNotes } from '../class/discussion.ts';
+import type { DiscussionNotes } from '../class/discussion-views.ts';
 import type { ShortlistEntry } from '../class/shortlist.ts';
 import type { SheetView } from '../class/progress-sheets.ts';
 import type { WorksheetView } from '../class/worksheets.ts';

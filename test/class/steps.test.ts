@@ -62,6 +62,41 @@ describe('going forwards and back', () => {
     expect(walk(begun, 1, 2)).toMatchObject({ rooms: ['R0'], plan: { at: 2 } });
   });
 
+  test('students who come after the instructor has gone back from empty games are seated', () => {
+    const begun = evolveClass(walk(given(start.plan.steps, 0), 2, 1), { type: 'arrived', student: 's1', token: 't' });
+    expect(walk(begun, 2).rooms).toEqual(['R0']);
+  });
+
+  test('a room opens for those who came while the games were paused', () => {
+    const late = ['a', 'b', 'c', 'd', 'e'].map((student) => ({ type: 'arrived', student, token: student }));
+    const resumed = walk(late.reduce(evolveClass, walk(start, 4, 3)), 4);
+    expect([...resumed.students.values()].filter(({ place }) => place === null)).toEqual([]);
+  });
+
+  test('back at the start, the meeting has not begun unless somebody has done something', () => {
+    const voting = walk(given(planOf('arrive vote end')), 1);
+    const reveal = { type: 'advance-discussion', discussion: 1, stage: 'revealed', skip: true };
+    const previewed = walk(after(voting, reveal), 2, 0);
+    expect(previewed).toMatchObject({ term: { began: null }, plan: { since: null, finished: [] } });
+    expect(walk(previewed, 1).discussions).toMatchObject([{ number: 1, stage: 'first-vote' }]);
+    const change = { type: 'set-steps', steps: PLANS[50], protocol: 'two-phase-commit' };
+    expect(decided(previewed, change).ok).toBe(true);
+
+    const voted = walk(evolveClass(voting, { type: 'discussion-voted', student: 's1', option: 'a' }), 0);
+    expect(voted.discussions[0].first.size).toBe(1);
+    expect(decided(voted, change)).toEqual({ ok: false, code: 'meeting-begun' });
+  });
+
+  test('a first step with games waits until they are started', () => {
+    const steps = [step('missions', { id: 'first' }), step('end')];
+    const replaced = after(walk(start, 1, 0), { type: 'set-steps', steps });
+    expect([given(steps), replaced, walk(replaced, 0)].map(({ plan }) => gamesOf(plan))).toEqual([
+      'none',
+      'none',
+      'on',
+    ]);
+  });
+
   test('a repeated request takes one step, and does not restart a running game', () => {
     const playing = walk(start, 4);
     expect(decided(playing, { type: 'go', from: 0, to: 4 })).toEqual({ ok: true, events: [] });

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ClassCommand } from '../../../shared/class/commands.ts';
-  import { roundOf, type DeskDiscussion, type DiscussionNotes } from '../../../shared/class/discussion.ts';
+  import { roundOf } from '../../../shared/class/discussion.ts';
+  import type { DeskDiscussion, DiscussionNotes } from '../../../shared/class/discussion-views.ts';
   import type { DeskView, Student } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';

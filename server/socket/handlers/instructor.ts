@@ -1,5 +1,5 @@
 /** Handlers for requests that only the instructor of a class may send. */
-import { discussionNotes } from '../../../shared/class/discussion.ts';
+import { discussionNotes } from '../../../shared/class/discussion-views.ts';
 import { sheetViews } from '../../../shared/class/progress-sheets.ts';
 import { findGame } from '../../../shared/class/state.ts';
 import type { RuleBreak } from '../../../shared/class/violations-by-person.ts';

@@ -1,6 +1,7 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
 import { NO_WORK, workIn } from '../../class/evidence.ts';
-import { deskDiscussion, highlightedMoment, studentDiscussion } from '../../class/discussion.ts';
+import { highlightedMoment } from '../../class/discussion.ts';
+import { deskDiscussion, studentDiscussion } from '../../class/discussion-views.ts';
 import type { Student } from '../../class/events.ts';
 import { conceptsToRevisit, meetingMarks } from '../../class/meetings.ts';
 import { scopeOfGame } from '../../class/marking.ts';

@@ -3,7 +3,7 @@ import type { ClassCommand } from '../../class/commands.ts';
 import { decideClass, newRoomsFor } from '../../class/decide.ts';
 import { isDiscussStep, wantsSubject, type Opening } from '../../class/discussion.ts';
 import type { ClassEvent, Moment, GroundTruth } from '../../class/events.ts';
-import { effectOf } from '../../class/decide-plan.ts';
+import { effectOf, gamesStep } from '../../class/decide-plan.ts';
 import { isPaused, stepId } from '../../class/plan.ts';
 import type { ShortlistEntry } from '../../class/shortlist.ts';
 import type { ClassState } from '../../class/state.ts';
@@ -103,7 +103,11 @@ export class Teaching {
     const hasMovedOn = endsMeeting || stepId(this.#log.decided.plan) !== stepId(before.plan);
     if (hasMovedOn || 'subject' in subject) this.#presence.presenter.stop();
     // The room changes below go into the same commit as the class's decision. A crash cannot separate them.
-    const { settings } = this.#log.decided;
+    const { settings, plan } = this.#log.decided;
+    // The class can't return to games whose step has been removed.
+    if (command.type === 'set-steps' && ![null, gamesStep(plan)].includes(gamesStep(before.plan))) {
+      for (const room of rooms) room.classControl.end();
+    }
     if (settings !== before.settings) {
       this.#log.writer.pay(payer, this.#rooms.sizeOfSettings(rooms.length));
       for (const room of [...rooms, ...fresh]) room.classControl.settle(settingsFor(this.#log.decided, room.code));

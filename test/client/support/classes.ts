@@ -1,5 +1,5 @@
 /** Classes as the server shows them, as short as a test can say it. */
-import type { StudentDiscussion } from '../../../shared/class/discussion.ts';
+import type { StudentDiscussion } from '../../../shared/class/discussion-views.ts';
 import type { Question } from '../../../shared/paxos/questions/question.ts';
 import { marksOf } from '../../../shared/class/marks.ts';
 import { agenda, FIRST_STEP } from './plan.ts';

@@ -68,3 +68,12 @@ test('no room starts its next night while the instructor holds the nights', asyn
   await pass(3);
   expect(seen.room).toMatchObject({ phase: 'playing', game: { header: { mission: 2 } } });
 });
+
+test('removing the step of paused games ends them', async () => {
+  const { go, seen, view, teach, pass } = await classWith('arrive brief play end');
+  await go(2, 10);
+  await go(1);
+  await teach({ type: 'set-steps', steps: (await view()).agenda.steps.toSpliced(2, 1) });
+  await pass(2);
+  expect(seen.room).toMatchObject({ phase: 'over', frozen: false });
+});

@@ -1,0 +1,110 @@
+/** What students, the projector and the instructor see of a discussion. */
+import { withoutKey, type ClassQuestion, type PosedClassQuestion } from './class-question.ts';
+import { currentDiscussion, filmView, stageBefore } from './discussion.ts';
+import type { Discussion, DiscussionStage, FilmView, Origin, Subject, Votes } from './discussion.ts';
+import type { Student } from './events.ts';
+import { memo } from './memo.ts';
+import type { ClassState } from './state.ts';
+
+/** The number of votes for each option that got any. */
+type VoteTally = Readonly<Record<string, number>>;
+
+/** What phones and the projector get. */
+export interface DiscussionView {
+  readonly number: number;
+  readonly stage: DiscussionStage;
+  readonly question: PosedClassQuestion;
+  /** The position comes from one of the class's games. */
+  readonly played: boolean;
+  /** Null until the instructor reveals the answer. */
+  readonly outcome: {
+    readonly question: ClassQuestion;
+    readonly first: VoteTally;
+    readonly second: VoteTally;
+    readonly origin: Omit<Origin, 'students'> | null;
+  } | null;
+}
+
+export interface StudentDiscussion extends DiscussionView {
+  /** This student's own votes. */
+  readonly first: string | null;
+  readonly second: string | null;
+  /** The projector is showing the film that leads up to the question. */
+  readonly watching: boolean;
+}
+
+export interface DeskDiscussion extends DiscussionView {
+  /** The stage that Back leads to. */
+  readonly previous: DiscussionStage | null;
+  /** Students have seen the answer, although it is hidden again. */
+  readonly seen: boolean;
+  /** The part of the film that belongs to this stage. Null if there is none, or the game has been deleted. */
+  readonly film: FilmView | null;
+  /** How many students have voted in each round. */
+  readonly voted: { readonly first: number; readonly second: number };
+}
+
+/** The instructor's notes. They are in no view, because the projector gets the same view as the dashboard. */
+export interface DiscussionNotes extends Subject {
+  readonly number: number;
+  readonly votes: readonly {
+    readonly student: Student;
+    readonly first: string | null;
+    readonly second: string | null;
+  }[];
+}
+
+function viewOf({ number, stage, question, origin, first, second }: Discussion): DiscussionView {
+  const view = { number, stage, question: withoutKey(question), played: origin?.similar === false };
+  if (stage !== 'revealed') return { ...view, outcome: null };
+  return {
+    ...view,
+    outcome: { question, first: tallyOf(first), second: tallyOf(second), origin: origin && anonymous(origin) },
+  };
+}
+
+function anonymous({ session, seq, at, seat, what, rule, similar }: Origin): Omit<Origin, 'students'> {
+  return { session, seq, at, seat, what, rule, similar };
+}
+
+const TALLIES = memo<VoteTally>();
+
+function tallyOf(votes: Votes): VoteTally {
+  return TALLIES([votes], () => {
+    const tally: Record<string, number> = {};
+    for (const option of votes.values()) tally[option] = (tally[option] ?? 0) + 1;
+    return tally;
+  });
+}
+
+export function studentDiscussion(state: ClassState, student: Student): StudentDiscussion | null {
+  const discussion = currentDiscussion(state);
+  if (discussion === null) return null;
+  const { first, second } = discussion;
+  const watching = discussion.stage === 'first-vote' && (filmView(state, discussion)?.shot ?? null) !== null;
+  return { ...viewOf(discussion), first: first.get(student) ?? null, second: second.get(student) ?? null, watching };
+}
+
+export function deskDiscussion(state: ClassState): DeskDiscussion | null {
+  const discussion = currentDiscussion(state);
+  if (discussion === null) return null;
+  return {
+    ...viewOf(discussion),
+    voted: { first: discussion.first.size, second: discussion.second.size },
+    previous: stageBefore(discussion),
+    seen: discussion.seen === true,
+    film: filmView(state, discussion),
+  };
+}
+
+export function discussionNotes(state: ClassState): DiscussionNotes | null {
+  const discussion = currentDiscussion(state);
+  if (discussion === null) return null;
+  const { number, question, origin, first, second } = discussion;
+  const votes = [...new Set([...first.keys(), ...second.keys()])].map((student) => ({
+    student,
+    first: first.get(student) ?? null,
+    second: second.get(student) ?? null,
+  }));
+  return { number, question, origin, votes };
+}
