@@ -155,8 +155,10 @@ export function evolvePlan({ plan, round, students }: ClassState, event: PlanEve
       const { slide = at < plan.at && plan.steps[at]?.kind === 'brief' ? SLIDES.length - 1 : 0 } = event;
       // An instructor who looks through the plan alone finishes nothing.
       const left = at > plan.at && students.size > 0 ? [stepId(plan)] : [];
+      const keepsGames = paused !== undefined || plan.paused === stepId(plan, at);
       return {
         ...newPlan(plan.steps, round, plan.previous),
+        ...(keepsGames && plan.nightsHeld === true && { nightsHeld: true }),
         ...{ at, slide, since, finished: [...new Set([...plan.finished, ...left])] },
         ...(campaign && { campaign }),
         ...(idle && { idle }),

@@ -4,7 +4,7 @@ import type { StepChange } from '../class/decide-plan.ts';
 import { newRound, nextRound } from '../class/decide-seats.ts';
 import { done, eventsOf, refuse, type ClassDecision, type DecisionContext } from '../class/decision.ts';
 import type { ClassEvent } from '../class/events.ts';
-import { PLAN_LIMITS, type Plan, type StoredStep } from '../class/plan.ts';
+import { gamesAt, isPaused, PLAN_LIMITS, type Plan, type StoredStep } from '../class/plan.ts';
 import { inTurn, type ClassState } from '../class/state.ts';
 import { settleFor, undraft } from '../class/steps/play.ts';
 import { rulesOf } from '../class/steps/table.ts';
@@ -104,7 +104,10 @@ export function isAfterPlay(kind: StoredStep['kind'] | undefined): boolean {
 }
 
 /** Whether this step goes back to playing, or enters or leaves missions. Running games then end without last orders. */
-export function oldStepEndsGames({ steps, at }: Plan, { from, to }: OldGo): boolean {
+export function oldStepEndsGames(plan: Plan, { from, to }: OldGo): boolean {
+  const { steps, at } = plan;
+  // Games that today's pages have paused resume.
+  if (isPaused(plan) && gamesAt(plan) === to) return false;
   const [before, after] = [steps[at]?.kind, steps[to]?.kind];
   if (at !== from || after === undefined) return false;
   return (before === 'missions') !== (after === 'missions') || (after === 'play' && isAfterPlay(before));

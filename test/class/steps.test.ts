@@ -97,6 +97,11 @@ describe('going forwards and back', () => {
     ]);
   });
 
+  test('nights stay held while the games are paused, but not beyond their step', () => {
+    const held = after(walk(start, 2), { type: 'hold-nights', on: true });
+    expect([walk(held, 1, 0, 1, 2), walk(held, 1, 3)].map(({ plan }) => plan.nightsHeld)).toEqual([true, undefined]);
+  });
+
   test('a repeated request takes one step, and does not restart a running game', () => {
     const playing = walk(start, 4);
     expect(decided(playing, { type: 'go', from: 0, to: 4 })).toEqual({ ok: true, events: [] });

@@ -77,3 +77,21 @@ test('removing the step of paused games ends them', async () => {
   await pass(2);
   expect(seen.room).toMatchObject({ phase: 'over', frozen: false });
 });
+
+test('today’s page turns the slides of a briefing that an older client has left for the seating', async () => {
+  const { teach, view } = await classWith('arrive');
+  await teach({ type: 'plan', steps: ['arrive', 'brief', 'sit', 'play'].map((kind) => ({ kind, minutes: 3 })) });
+  await teach({ type: 'step', from: 0, to: 2 });
+  await teach({ type: 'slide', slide: 3 });
+  expect((await view()).agenda).toMatchObject({ at: 1, slide: 3 });
+});
+
+test('an older client resumes the games that today’s page has paused', async () => {
+  const { go, seen, teach, pass } = await classWith('arrive discuss play end');
+  await go(2, 5);
+  const { session } = seen.room.game;
+  await go(1);
+  await teach({ type: 'step', from: 1, to: 2 });
+  await pass(2);
+  expect(seen.room).toMatchObject({ phase: 'playing', frozen: false, game: { session } });
+});

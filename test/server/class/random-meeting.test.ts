@@ -3,6 +3,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { openSimulatedClass } from '../../../bench/support/simulated-class.ts';
 import { STAGES } from '../../../shared/class/discussion.ts';
 import { Dice } from '../../../shared/game/dice.ts';
+import type { ClassView } from '../../../shared/wire/class-view.ts';
+import type { RoomView } from '../../../shared/wire/room-view.ts';
 import { PATIENCE_MS } from '../../support/patience.ts';
 import { isLong, seedsFrom } from '../../support/seeds.ts';
 
@@ -59,7 +61,7 @@ async function openMeeting(seed) {
 
 /** Keeps the student's latest views, and everything in them that came before its time. */
 function watch({ socket }) {
-  const seen = { class: null, room: null, leaks: [] };
+  const seen: { class?: ClassView; room?: RoomView; leaks: unknown[] } = { leaks: [] };
   socket.on('class', (view) => {
     seen.class = view;
     const { outcome = null, ...asked } = view.discussion ?? {};
@@ -76,9 +78,9 @@ function watch({ socket }) {
 test.each(seedsFrom(1, 20))('meeting %i keeps its games, votes and secrets', { timeout: 120_000 }, async (seed) => {
   const { students, dice, moves, view, ask, pass, errors } = await openMeeting(seed);
   const watched = students.slice(0, 3).map(watch);
-  const [votes, done, history] = [new Map(), new Map(), []];
+  const [votes, done, history] = [new Map(), new Map(), [] as string[]];
   const keeps = (counts, key, count) => {
-    expect(count, `${key} after ${history}`).toBeGreaterThanOrEqual(counts.get(key) ?? 0);
+    expect(count, `${key} after ${history.join()}`).toBeGreaterThanOrEqual(counts.get(key) ?? 0);
     counts.set(key, count);
   };
 
@@ -89,7 +91,7 @@ test.each(seedsFrom(1, 20))('meeting %i keeps its games, votes and secrets', { t
     await pass(dice.pick([3, 3, 30]));
     const { agenda, meeting, discussion, played, rooms } = await view();
     history.push(`${name}:${agenda.steps[agenda.at].kind}:${agenda.games}`);
-    const after = `after ${history}`;
+    const after = `after ${history.join()}`;
 
     if (before.agenda.games === 'paused' && agenda.games === 'paused') expect(played, after).toEqual(before.played);
     await vi.waitFor(async () => {
@@ -97,7 +99,7 @@ test.each(seedsFrom(1, 20))('meeting %i keeps its games, votes and secrets', { t
       for (const { room, class: own } of watched) {
         if (agenda.games === 'on' && ['none', 'paused'].includes(before.agenda.games))
           expect(own.place, after).not.toBeNull();
-        if (room === null || room.code !== own.place?.room || !rooms.includes(room.code)) continue;
+        if (room === undefined || room.code !== own.place?.room || !rooms.includes(room.code)) continue;
         const isPlaying = room.phase === 'playing';
         if (agenda.games === 'none') expect(isPlaying, after).toBe(false);
         if (agenda.games === 'paused' && isPlaying) expect(room.game.running, after).toBe(false);
