@@ -10,6 +10,7 @@ import { isOwn } from './class-question.ts';
 import type { Origin, Subject } from './discussion.ts';
 import type { Student } from './events.ts';
 import type { MoveSource } from './evidence.ts';
+import { memo } from './memo.ts';
 import type { Turn, Upset } from './part.ts';
 
 export interface FinishedGame {
@@ -95,7 +96,7 @@ function tierOf({ upset, what }: Candidate): number {
 /** Gives each question its own seed, so that the keys of a shortlist don't share a letter. */
 type Seeds = (name: string) => string;
 
-interface Found extends RankedSubject {
+export interface Found extends RankedSubject {
   readonly question: Question;
   readonly candidate: Candidate;
 }
@@ -105,7 +106,7 @@ interface Found extends RankedSubject {
  * then students' mistakes, mistakes made on purpose, correct moves and generated positions.
  */
 export function mostInstructive(
-  candidates: readonly Candidate[],
+  tried: readonly Found[],
   earlier: readonly Subject[],
   seedFor: Seeds,
   named: Named = {},
@@ -113,7 +114,7 @@ export function mostInstructive(
 ): readonly [RankedSubject, ...RankedSubject[]] {
   const discussed = new Set(earlier.map(({ question }) => question.concept));
   const asked = new Set(earlier.flatMap(({ question }) => (isOwn(question) ? [] : gistOf(question))));
-  const found = questionsOn(candidates, earlier, seedFor).filter(
+  const found = tried.filter(
     ({ question, origin, upset }) =>
       upset !== null || (origin?.similar ? !discussed.has(question.concept) : !asked.has(gistOf(question))),
   );
@@ -173,8 +174,12 @@ function descending(a: readonly number[], b: readonly number[]): number {
   return a.map((merit, i) => (b[i] ?? 0) - merit).find((difference) => difference !== 0) ?? 0;
 }
 
-/** Tries a few moves of every kind, from as many rooms as possible. */
-function questionsOn(candidates: readonly Candidate[], earlier: readonly Subject[], seedFor: Seeds): readonly Found[] {
+/** Tries a few moves of every kind, from as many rooms as possible. It is lazy, so the caller can pause between tries. */
+export function* questionsOn(
+  candidates: readonly Candidate[],
+  earlier: readonly Subject[],
+  seedFor: Seeds,
+): Generator<Found> {
   const erring = new Map<Concept, Set<Student>>();
   for (const { rule, student, what } of candidates) {
     if (rule === null || student === null || what === 'staged') continue;
@@ -188,22 +193,20 @@ function questionsOn(candidates: readonly Candidate[], earlier: readonly Subject
   const count = (key: string): number => counts.set(key, (counts.get(key) ?? 0) + 1).get(key) ?? 0;
   const kindOf = ({ upset, what, rule, move, interest, student }: Candidate): string =>
     [upset, what, rule, move.type, interest, student === null].join();
-  return candidates
+  const toTry = candidates
     .filter(isFresh)
     .map(({ upset, ...rest }): Candidate =>
       upset === undefined || shown.has(rest.game.session) ? rest : { ...rest, upset },
     )
     .map((candidate) => ({ candidate, nth: count(`${kindOf(candidate)} ${candidate.game.room}`) }))
     .sort((a, b) => a.nth - b.nth)
-    .filter(({ candidate }) => count(kindOf(candidate)) <= TRIES)
-    .flatMap(({ candidate }) => {
-      const { rule, upset = null, game } = candidate;
-      const subject = subjectOf(candidate, seedFor, () =>
-        candidates.filter((one) => one.game === game && isFresh(one)),
-      );
-      const students = rule === null ? 0 : (erring.get(conceptOfRule(rule))?.size ?? 0);
-      return subject === null ? [] : [{ ...subject, candidate, upset, erring: students }];
-    });
+    .filter(({ candidate }) => count(kindOf(candidate)) <= TRIES);
+  for (const { candidate } of toTry) {
+    const { rule, upset = null, game } = candidate;
+    const subject = subjectOf(candidate, seedFor, () => candidates.filter((one) => one.game === game && isFresh(one)));
+    const students = rule === null ? 0 : (erring.get(conceptOfRule(rule))?.size ?? 0);
+    if (subject !== null) yield { ...subject, candidate, upset, erring: students };
+  }
 }
 
 /** A mistake or an upset whose own position makes no fair question gets the nearest one that is fair. */
@@ -234,6 +237,11 @@ function originOf({ game, seq, seat, what, rule, student }: Candidate, similar: 
 }
 
 /** Equal for questions that read the same, although they come from different games or seats. */
-function gistOf({ prompt, options, key, explanation }: Question): string {
-  return JSON.stringify([prompt, options.map(({ id }) => id).toSorted(), key, explanation.reason.code]);
+function gistOf(question: Question): string {
+  const { prompt, options, key, explanation } = question;
+  return GISTS([question], () =>
+    JSON.stringify([prompt, options.map(({ id }) => id).toSorted(), key, explanation.reason.code]),
+  );
 }
+
+const GISTS = memo<string>();

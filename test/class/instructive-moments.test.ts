@@ -2,7 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Subject } from '../../shared/class/discussion.ts';
 import { filmAround } from '../../shared/class/film.ts';
-import { candidatesIn, mostInstructive, type FinishedGame } from '../../shared/class/instructive-moments.ts';
+import {
+  candidatesIn,
+  mostInstructive,
+  questionsOn,
+  type FinishedGame,
+} from '../../shared/class/instructive-moments.ts';
 import type { PlayerCommand } from '../../shared/paxos/play/commands.ts';
 import type { GameEvent } from '../../shared/paxos/play/events.ts';
 import { fold } from '../../shared/paxos/play/game.ts';
@@ -76,8 +81,15 @@ function stoppedAt(seat: Seat, command: PlayerCommand, rule: RuleId): FinishedGa
   return { ...FLAWLESS, session: 'stopped', stopped: [{ student: 's9', source }] };
 }
 
-const listOf = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) =>
-  mostInstructive(games.flatMap(candidatesIn), earlier, () => `seed ${earlier.length}`, games[0]?.header);
+const listOf = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) => {
+  const seedFor = () => `seed ${earlier.length}`;
+  return mostInstructive(
+    [...questionsOn(games.flatMap(candidatesIn), earlier, seedFor)],
+    earlier,
+    seedFor,
+    games[0]?.header,
+  );
+};
 const pick = (games: readonly FinishedGame[], earlier: readonly Subject[] = []) => listOf(games, earlier)[0];
 
 /** A record of `examples/`, played by bots. */

@@ -6,7 +6,7 @@ import { pagePartOf } from '../../client/protocols.ts';
 import { openBody } from '../../client/replay/open-session.ts';
 import { partOfStory } from '../../client/steps/discuss/shots.ts';
 import { filmAround } from '../../shared/class/film.ts';
-import { candidatesIn, mostInstructive } from '../../shared/class/instructive-moments.ts';
+import { candidatesIn, mostInstructive, questionsOn } from '../../shared/class/instructive-moments.ts';
 import { trailsOf } from '../../shared/replay/letter-trails.ts';
 import { loadPart, partOf, protocolOf } from '../../shared/protocols.ts';
 import { headerFor } from '../support/play.ts';
@@ -30,7 +30,9 @@ test.each(EXAMPLES)('%s tells nothing of the move until the answer is out', asyn
   expect(points.map(({ seq }) => seq)).toEqual(story.beats.map(({ seq }) => seq));
 
   const game = { session: name, room: name, header, events: index.events, verdict, students: new Map(), stopped: [] };
-  const origins = mostInstructive(candidatesIn(game), [], String, header).flatMap(({ origin }) => origin ?? []);
+  const origins = mostInstructive([...questionsOn(candidatesIn(game), [], String)], [], String, header).flatMap(
+    ({ origin }) => origin ?? [],
+  );
   for (const origin of origins.flatMap((one) => [one, { ...one, what: 'stopped' } as const])) {
     const { before, after } = filmAround(origin, points);
     const lead = partOfStory(story, index, { ...origin, shots: before, shot: 0 }, null, cast);

@@ -3,12 +3,16 @@ import { ruleBreaksOf, type RuleBreak } from '../../class/violations-by-person.t
 import { activityIn, type GameActivity } from '../../class/activity-by-person.ts';
 import { judge, readRecord, type Judged } from '../../judge/judge.ts';
 import type { Violation } from '../../game/verdict.ts';
-import type { RuleId } from '../../protocols.ts';
+import type { FinishedGame } from '../../class/instructive-moments.ts';
+import type { Upset } from '../../class/part.ts';
+import { partOf, type RuleId } from '../../protocols.ts';
 
 /** The facts about a game that are requested for whole classes. */
 export interface GameSummary {
   readonly ruleBreaks: readonly RuleBreak[];
   readonly activity: GameActivity;
+  /** How the game's agreement failed, if it did. */
+  readonly upset: Upset['kind'] | null;
 }
 
 export interface JudgedGame {
@@ -26,11 +30,14 @@ export function judgeGame(text: string): JudgedGame {
   const judged = judge(read);
   if (!read.ok || !judged.ok) return { judged, summary: null };
   const violations = judged.verdict.violations as readonly Violation<RuleId>[];
+  // A host judges only its own games, whose records have every field.
+  const { header, events } = read.record as unknown as Pick<FinishedGame, 'header' | 'events'>;
   return {
     judged,
     summary: {
       ruleBreaks: ruleBreaksOf(read.record, violations),
       activity: activityIn(read.record, violations),
+      upset: partOf(header, 'teaching').discussing.upsetIn(header, events, judged.verdict)?.kind ?? null,
     },
   };
 }

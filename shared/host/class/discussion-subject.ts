@@ -12,11 +12,17 @@ import {
   candidatesIn,
   FEWEST_MOMENTS,
   mostInstructive,
+  questionsOn,
   type Candidate,
   type FinishedGame,
+  type Found,
+  type RankedSubject,
 } from '../../class/instructive-moments.ts';
+import { sessionsIn } from '../../class/marking.ts';
+import { memo } from '../../class/memo.ts';
+import type { Upset } from '../../class/part.ts';
 import { highlightedIn, momentId, type ShortlistEntry } from '../../class/shortlist.ts';
-import type { ClassState, Played } from '../../class/state.ts';
+import { findGame, type ClassState, type Played } from '../../class/state.ts';
 import type { GameEvent } from '../../game/events.ts';
 import type { GameHeader } from '../../game/header.ts';
 import { partOf, protocolIdOf } from '../../protocols.ts';
@@ -28,50 +34,58 @@ import type { ClassDeps } from './deps.ts';
 
 type Deps = Pick<ClassDeps, 'store' | 'clock' | 'log' | 'verdicts'>;
 
-/** The games are held in memory during the search, so it takes the latest ones up to this many events, and then only upsets. */
+/** The games are held in memory during the search. It reads this many events of upsets, and as many of the latest others. */
 const MAX_EVENTS = 100_000;
 
 /** The best moment that the meeting hasn't discussed, for a client that has no shortlist. */
 export async function bestSubject(deps: Deps, state: ClassState): Promise<Subject> {
   const seed = seedOf(state, state.discussions.length);
-  const candidates = await candidatesOfMeeting(deps, state);
-  const [{ question, origin }] = mostInstructive(
-    candidates,
-    discussionsOfMeeting(state),
-    () => seed,
-    state.settings.room,
-  );
+  const [{ question, origin }] = await search(deps, state, discussionsOfMeeting(state), () => seed);
   return withPartners(deps, state, { question, origin });
 }
 
 export async function shortlistOf(deps: Deps, state: ClassState): Promise<readonly ShortlistEntry[]> {
-  const entries = entriesOf(state, await candidatesOfMeeting(deps, state));
-  return Promise.all(entries.map((entry) => withPartners(deps, state, entry)));
+  return Promise.all(
+    (await entriesOf(deps, state)).map(async (entry) => {
+      const game = await readGame(deps, state, entry.origin?.session);
+      return {
+        ...(await withPartners(deps, state, entry)),
+        game: game && { room: game.room, night: game.header.mission ?? null, verdict: game.verdict },
+      };
+    }),
+  );
 }
 
 /** The shortlist's highlighted entry, with the film of its night. */
 export async function chosenSubject(deps: Deps, state: ClassState): Promise<Opening> {
-  const candidates = await candidatesOfMeeting(deps, state);
-  const entry = highlightedIn(entriesOf(state, candidates), highlightedMoment(state));
+  const entry = highlightedIn(await entriesOf(deps, state), highlightedMoment(state));
   if (entry === undefined) return bestSubject(deps, state);
   if (entry.asked !== null) return { resume: entry.asked.number };
   const { question, origin } = await withPartners(deps, state, entry);
-  const game = gameOf(candidates, entry);
-  if (origin === null || game === undefined) return { question, origin };
-  const points = partOf(game.header, 'teaching').discussing.pointsIn(
-    { header: game.header, events: game.events },
-    game.verdict,
-  );
+  const game = await readGame(deps, state, origin?.session);
+  if (origin === null || game === null) return { question, origin };
+  const { header, events, verdict } = game;
+  const points = partOf(header, 'teaching').discussing.pointsIn({ header, events }, verdict);
   return { question, origin, film: filmAround(origin, points) };
 }
 
-/** This step's own questions don't change the ranking, so the list looks the same whenever the instructor returns to it. */
-function entriesOf(state: ClassState, candidates: readonly Candidate[]): readonly ShortlistEntry[] {
+/** Every dashboard asks for the list, and Next needs it again. It changes only when a game does. */
+const RANKED = memo<Promise<readonly RankedSubject[]>>();
+
+/**
+ * The entries, without their games. This step's own questions don't change the ranking, so the list looks the same
+ * whenever the instructor returns to it.
+ */
+async function entriesOf(deps: Deps, state: ClassState): Promise<readonly ShortlistEntry[]> {
   const own = discussionsOfStep(state);
   const earlier = discussionsOfMeeting(state).filter((one) => !own.includes(one));
   const seed = seedOf(state, own[0] === undefined ? state.discussions.length : own[0].number - 1);
   const fewest = Math.max(FEWEST_MOMENTS, own.length + 1);
-  const ranked = mostInstructive(candidates, earlier, (name) => `${seed} ${name}`, state.settings.room, fewest);
+  const { played, marking, meeting, settings } = state;
+  const inputs = [state.members, played, marking.games, meeting, settings, seed, fewest] as const;
+  const ranked = await RANKED([...inputs, earlier.map(momentId).join()], () =>
+    search(deps, state, earlier, (name) => `${seed} ${name}`, fewest),
+  );
   const unranked = own.map(({ question, origin }) => ({ question, origin, upset: null, erring: 0 }));
   const ids = [...ranked, ...unranked].map(momentId);
   return [...ranked, ...unranked]
@@ -79,21 +93,13 @@ function entriesOf(state: ClassState, candidates: readonly Candidate[]): readonl
     .map((subject) => {
       const id = momentId(subject);
       const asked = own.findLast((one) => momentId(one) === id);
-      const game = gameOf(candidates, subject);
+      const voters = new Set(asked && [...asked.first.keys(), ...asked.second.keys()]).size;
       return {
         ...subject,
         id,
         question: (asked ?? subject).question,
-        game:
-          game === undefined ? null : { room: game.room, night: game.header.mission ?? null, verdict: game.verdict },
-        asked:
-          asked === undefined
-            ? null
-            : {
-                number: asked.number,
-                stage: asked.stage,
-                voters: new Set([...asked.first.keys(), ...asked.second.keys()]).size,
-              },
+        game: null,
+        asked: asked === undefined ? null : { number: asked.number, stage: asked.stage, voters },
       };
     });
 }
@@ -103,49 +109,78 @@ function seedOf({ link }: ClassState, discussions: number): string {
   return `${link} ${discussions}`;
 }
 
-function gameOf(candidates: readonly Candidate[], { origin }: Subject): FinishedGame | undefined {
-  return candidates.find(({ game }) => game.session === origin?.session)?.game;
+async function search(
+  deps: Deps,
+  state: ClassState,
+  earlier: readonly Subject[],
+  seedFor: (name: string) => string,
+  fewest?: number,
+): Promise<ReturnType<typeof mostInstructive>> {
+  const tried: Found[] = [];
+  for (const found of questionsOn(await candidatesOfMeeting(deps, state), earlier, seedFor)) {
+    tried.push(found);
+    // Each try folds a game, so other work runs in between.
+    await new Promise<void>((resolve) => deps.clock.soon(resolve));
+  }
+  return mostInstructive(tried, earlier, seedFor, state.settings.room, fewest);
 }
 
 async function candidatesOfMeeting(deps: Deps, state: ClassState): Promise<readonly Candidate[]> {
-  const games = state.played.filter(({ session, gone }) => {
-    const scope = state.marking.games.get(session)?.scope;
-    return !gone && scope !== undefined && 'meeting' in scope && scope.meeting === state.meeting;
-  });
-  const candidates: (readonly Candidate[])[] = [];
-  let size = 0;
-  for (const played of games.toReversed()) {
-    const found = await candidatesOf(deps, state, played).catch((error: unknown) => {
-      deps.log.error({ error, class: state.code, session: played.session }, 'failed to read a game for a discussion');
-      return [];
-    });
-    if (size > MAX_EVENTS && found.every(({ upset }) => upset === undefined)) continue;
-    candidates.push(found);
-    size += found[0]?.game.events.length ?? 0;
-    if (size > 2 * MAX_EVENTS) break;
+  const { meeting, portfolio, members, settings } = state;
+  const sessions = sessionsIn(state, { meeting })
+    .filter((one) => state.marking.games.has(one))
+    .toReversed();
+  const upsets = new Map<string, Upset['kind'] | null>();
+  for (const session of sessions) {
+    const summary = await deps.verdicts.summary(session).catch(logged(deps, state, session));
+    if (summary !== null) upsets.set(session, summary.upset);
   }
-  return candidates.flat().filter(({ game }) => protocolIdOf(game.header) === protocolIdOf(state.settings.room));
+  const stops = [...workIn(portfolio, { meeting })].flatMap(([student, { evidence }]) =>
+    evidence.flatMap(({ source }) => (source.kind === 'move' && source.stopped ? [{ student, source }] : [])),
+  );
+  const candidates = new Map<string, readonly Candidate[]>();
+  for (const kinds of [['split', 'alone'], [null]]) {
+    let size = 0;
+    for (const session of kinds.flatMap((kind) => sessions.filter((one) => upsets.get(one) === kind))) {
+      if (size > MAX_EVENTS) break;
+      const game = await readGame(deps, state, session);
+      if (game === null || protocolIdOf(game.header) !== protocolIdOf(settings.room)) continue;
+      const students = members.get(game.room) ?? new Map<string, string>();
+      const stopped = stops.filter(({ source }) => source.session === session);
+      try {
+        candidates.set(session, candidatesIn({ ...game, students, stopped }));
+      } catch (error) {
+        logged(deps, state, session)(error);
+      }
+      size += game.events.length;
+    }
+  }
+  return sessions.flatMap((session) => candidates.get(session) ?? []);
 }
 
-/** Empty for a game that is still running, because its letters are still secret. */
-async function candidatesOf(
-  { store, clock, verdicts }: Deps,
-  state: ClassState,
-  { session, room }: Played,
-): Promise<readonly Candidate[]> {
+/** One damaged game must not hide the others. */
+function logged({ log }: Deps, { code }: ClassState, session: string) {
+  return (error: unknown): null => {
+    log.error({ error, class: code, session }, 'failed to read a game for a discussion');
+    return null;
+  };
+}
+
+type Game = Omit<FinishedGame, 'students' | 'stopped'>;
+
+/** Null for a game that is gone, or that is still running, because its letters are still secret. */
+async function readGame(deps: Deps, state: ClassState, session: string | undefined): Promise<Game | null> {
+  const played = session === undefined ? null : findGame(state, session);
+  return played && finishedGame(deps, played).catch(logged(deps, state, played.session));
+}
+
+async function finishedGame({ store, clock, verdicts }: Deps, { session, room }: Played): Promise<Game | null> {
   const [top, ...lines] = (await store.read(sessionStream(session))).flatMap((stretch) => stretch.lines);
   const events: GameEvent[] = [];
   await inSteps(lines, clock, (line) => events.push(JSON.parse(line) as GameEvent));
-  if (top === undefined || events.at(-1)?.type !== 'ended') return [];
+  if (top === undefined || events.at(-1)?.type !== 'ended') return null;
   const verdict = (await verdicts.on(session))?.verdict;
-  if (verdict === undefined) return [];
-  const stopped = [...workIn(state.portfolio, { meeting: state.meeting })].flatMap(([student, { evidence }]) =>
-    evidence.flatMap(({ source }) =>
-      source.kind === 'move' && source.stopped && source.session === session ? [{ student, source }] : [],
-    ),
-  );
-  const students = state.members.get(room) ?? new Map<string, string>();
-  return candidatesIn({ session, room, header: JSON.parse(top) as GameHeader, events, verdict, students, stopped });
+  return verdict === undefined ? null : { session, room, header: JSON.parse(top) as GameHeader, events, verdict };
 }
 
 /** A record names one player for each seat, but a partner on that seat made the move too. */
