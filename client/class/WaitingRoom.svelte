@@ -15,6 +15,7 @@
 
   const ROLES = ['P1', 'A1'] as const;
 
+  const isBriefing = $derived(view.activity.kind === 'brief');
   const cast = $derived(castOf(view));
   const words = $derived(classPart(view, 'classWords'));
 </script>
@@ -25,14 +26,18 @@
   <p class="eyebrow">{m.class_title({ code: formatCode(view.code) })}</p>
   <div class="card stack-2 pad-4">
     <p>{m.class_waiting_as()} <b class="name"><PersonName name={view.name} /></b></p>
-    <p role="status">{view.waiting > 1 ? m.class_waiting_many({ count: view.waiting }) : m.class_waiting_one()}</p>
+    <p role="status">
+      {#if isBriefing}{m.class_waiting_brief()}{:else if view.waiting > 1}{m.class_waiting_many({
+          count: view.waiting,
+        })}{:else}{m.class_waiting_one()}{/if}
+    </p>
   </div>
   {@render children?.()}
   <p class="wrap-2">
     <button class="button" aria-haspopup="dialog" onclick={onmarks}><Icon name="slip" />{m.own_term()}</button>
     <a class="button" href="/replay"><Icon name="play" />{m.library_mine()}</a>
   </p>
-  <p class="muted large">{view.activity.kind === 'brief' ? m.class_waiting_brief() : m.class_waiting_words()}</p>
+  {#if !isBriefing}<p class="muted large">{m.class_waiting_words()}</p>{/if}
   <section class="stack-1">
     <h2 class="heading-4">{m.class_waiting_game()}</h2>
     <p>{words?.task()} {m.class_waiting_captured()}</p>

@@ -73,6 +73,11 @@
       font: inherit;
       white-space: inherit;
     }
+    pre span {
+      display: block;
+      padding-left: var(--hang);
+      text-indent: calc(-1 * var(--hang));
+    }
     a {
       color: inherit;
     }

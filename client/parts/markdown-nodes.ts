@@ -109,7 +109,7 @@ function nodesOf(tokens: readonly Token[], titleDepth: number): MarkdownNode[] {
       case 'hr':
         return { tag: token.type };
       case 'code':
-        return { tag: 'pre', children: [{ tag: 'code', children: [token.text] }] };
+        return { tag: 'pre', children: [{ tag: 'code', children: codeLines(token.text) }] };
       case 'codespan':
         return { tag: 'code', children: [token.text] };
       case 'escape':
@@ -154,4 +154,12 @@ export function readMarkdown(text: string): MarkdownNode[] {
   } catch {
     return [{ tag: 'pre', children: [text] }];
   }
+}
+
+/** Each line is a block that knows its indentation, so that it keeps it when it wraps on a phone. */
+function codeLines(code: string): readonly MarkdownNode[] {
+  return (code.match(/[^\n]*\n|[^\n]+/g) ?? []).map((line) => {
+    const indent = Math.min(16, line.replaceAll('\t', '    ').search(/[^ ]|$/));
+    return { tag: 'span', attributes: { style: `--hang: ${indent + 2}ch` }, children: [line] };
+  });
 }

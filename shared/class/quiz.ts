@@ -80,7 +80,7 @@ export interface TicketView {
   /** How many students are in the meeting, and how many of them have answered every question. */
   readonly students: number;
   readonly finished: number;
-  /** How many have begun, but not finished. */
+  /** How many have been shown a question, but have not finished. */
   readonly finishing: number;
   /** Somebody has answered, so changes to the plan no longer affect the ticket. */
   readonly fixed: boolean;
@@ -111,8 +111,14 @@ export function quizAtStep(
   if (kind === 'ticket') return ticket;
   const isExtraTime = kind === 'end' && state.plan.slide === 0 && now < (state.plan.since ?? 0) + EXTRA_TIME_MS;
   if (!isExtraTime || !isGradedByTicket(state, state.meeting)) return null;
-  const { length } = answersTo(state, ticket);
-  return length > 0 && length < ticket.size ? ticket : null;
+  return isFinishing(state, ticket) ? ticket : null;
+}
+
+/** Whether the student has been shown a question and has more to answer. A ticket that nobody answered was skipped. */
+function isFinishing(state: ClassState, ticket: Quiz): boolean {
+  return (
+    ticketContents(state).fixed && posedIn(state, ticket).length > 0 && answersTo(state, ticket).length < ticket.size
+  );
 }
 
 /** The pseudonym under which a student has got furthest in this meeting's ticket. */
@@ -223,7 +229,7 @@ const TICKETS = memo<TicketView>();
 
 export function ticketView(state: ClassState): TicketView {
   const { students, portfolio, meeting, settings } = state;
-  return TICKETS([students, workIn(portfolio, { meeting }), settings, ticketContents(state)], () =>
+  return TICKETS([students, workIn(portfolio, { meeting }), settings, ticketContents(state), state.quizzes], () =>
     countTickets(state),
   );
 }
@@ -242,7 +248,7 @@ function countTickets(state: ClassState): TicketView {
   return {
     students: byStudent.length,
     finished: byStudent.filter(({ length }) => length >= size).length,
-    finishing: byStudent.filter(({ length }) => length > 0 && length < size).length,
+    finishing: [...state.students.keys()].filter((student) => isFinishing(state, ticketOf(state, student))).length,
     fixed,
     own: ownResults(own, all),
     revisit: revisit.filter(({ wrong }) => wrong > 0).toSorted((a, b) => b.wrong - a.wrong),

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { measureSlowness } from '../support/slowness.ts';
+import { parseAst } from 'vite';
 import { expect, test } from './fixtures.ts';
 import { Person } from './table/person.ts';
 
@@ -60,7 +61,15 @@ test('a browser that is too old is told so at once, and nothing else', async ({ 
 test('no script holds an expression that Safari reads from 16.4 on only: the whole file would be lost', () => {
   const names = readdirSync(SCRIPTS).filter((name) => name.endsWith('.js'));
   expect(names.length).toBeGreaterThan(0);
-  const isLost = (name: string) => /\(\?<[=!]/.test(readFileSync(path.join(SCRIPTS, name), 'utf8'));
+  const LOOKBEHIND = /\(\?<[=!]/;
+  function isLost(name: string): boolean {
+    const text = readFileSync(path.join(SCRIPTS, name), 'utf8');
+    // The Markdown reader tries this expression first, and keeps its lookbehinds in strings until that has worked.
+    if (!text.includes('(?<=1)(?<!1)')) return LOOKBEHIND.test(text);
+    const literals = JSON.stringify(parseAst(text)).match(/"pattern":"(?:[^"\\]|\\.)*"/g) ?? [];
+    expect(literals.length).toBeGreaterThan(0);
+    return literals.some((literal) => LOOKBEHIND.test(literal));
+  }
   expect(names.filter(isLost)).toEqual([]);
 });
 
