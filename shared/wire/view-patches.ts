@@ -33,9 +33,10 @@ export class LastViews {
   deskFrame(view: DeskView): PatchFrame | null {
     const seconds = secondsBetween(this.#desk, view);
     const before = aged(this.#desk, seconds);
-    const [was, is] = [before.plan.elapsed, view.plan.elapsed];
+    const [was, is] = [before.agenda.elapsed, view.agenda.elapsed];
     const elapsed = was !== null && is !== null && is >= was ? is : was;
-    if (isSameJson({ ...before, plan: { ...before.plan, elapsed } }, view)) return null;
+    const timed = { ...before, agenda: { ...before.agenda, elapsed }, plan: { ...before.plan, elapsed } };
+    if (isSameJson(timed, view)) return null;
     this.#keepDesk(view);
     return { number: (this.#number += 1), ...(seconds > 0 && { seconds }), patch: patchBetween(before, view) };
   }

@@ -45,7 +45,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['teach', { id: ID, command: { type: 'close', room: 'ZZZZ99' } }],
   ['teach', { id: ID, command: { type: 'next-round', rotate: true } }],
   ['teach', { id: ID, command: { type: 'go', from: 0, to: 1 } }],
-  ['teach', { id: ID, command: { type: 'set-steps', steps: [{ kind: 'slides', minutes: 1, slides: ['# Hi'] }] } }],
+  ['teach', { id: ID, command: { type: 'set-steps', steps: [{ kind: 'brief', minutes: 1 }] } }],
   ['teach', { id: ID, command: { type: 'freeze', rooms: ['ZZZZ99'] } }],
   ['teach', { id: ID, command: { type: 'show' } }],
   ['study', { id: ID, command: { type: 'guess', guess: GUESS } }],

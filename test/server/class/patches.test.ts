@@ -129,6 +129,6 @@ test('students who are away add nothing to a patch, and time alone sends none', 
   await pass(2500);
   await whole.line.ask('teach', { id: 'command-lock', command: { type: 'lock', on: true } });
   await pass(100);
-  const patch = { locked: true, plan: { elapsed: 15_080 } };
+  const patch = { locked: true, agenda: { elapsed: 15_080 }, plan: { elapsed: 15_080 } };
   expect(thin.frames).toEqual([{ number: expect.any(Number), seconds: 10, patch }]);
 });

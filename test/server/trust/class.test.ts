@@ -332,7 +332,7 @@ test('I5: a student is sent what a student may see, whatever happens at the desk
     'waiting',
     'partners',
     'marks',
-    ...['step', 'warmUp', 'quiz', 'discussion', 'homework'],
+    ...['activity', 'step', 'warmUp', 'quiz', 'discussion', 'homework'],
     'collecting',
     'handedIn',
     'ask',
