@@ -106,7 +106,7 @@
     </div>
     {#if pictured}
       <p>{m.desk_link_scan()}</p>
-      <div class="qr"><QrCode text={link} label={m.desk_link()} /></div>
+      <div style:width="12rem"><QrCode text={link} label={m.desk_link()} /></div>
     {/if}
     {#if copying.done === 'no'}<input
         class="link-text"
@@ -130,8 +130,5 @@
   }
   .link-text {
     width: 100%;
-  }
-  .qr {
-    width: 12rem;
   }
 </style>

@@ -5,11 +5,10 @@
   import { MOST_NAMES } from '../../shared/room/names.ts';
   import type { ClassModel } from '../class/class-model.svelte.ts';
   import { m } from '../i18n/generated/messages.js';
-  import type { Role } from './roster-columns.ts';
+  import { ROLES, type Role } from './roster-columns.ts';
   import { ENCODING_NAMES, ENCODINGS, type Encoding } from './roster-encoding.ts';
   import { openRoster, type RosterRefusal, type Sheet } from './roster-file.ts';
   import { likeliestSheet, parseRoster } from './roster.ts';
-  import RosterPreview from './RosterPreview.svelte';
   import RosterRemarks from './RosterRemarks.svelte';
   import Choice from '../parts/Choice.svelte';
   import Fold from '../parts/Fold.svelte';
@@ -51,6 +50,25 @@
     { label: m.roster_mode_replace(), hint: null, chosen: replaces, choose: () => (replaces = true) },
   ]);
 
+  /** Limits the columns shown, because a gradebook has a column for each assignment. */
+  const MOST_COLUMNS = 8;
+
+  const columns = $derived(
+    roster.roles.map((role, i) => ({ role, i })).filter(({ role, i }) => i < MOST_COLUMNS || role !== 'none'),
+  );
+
+  const ROLE_WORDS: Readonly<Record<Role, () => string>> = {
+    name: m.roster_role_name,
+    first: m.roster_role_first,
+    last: m.roster_role_last,
+    id: m.roster_role_id,
+    email: m.roster_role_email,
+    username: m.roster_role_username,
+    canvasId: m.roster_role_canvas_id,
+    section: m.roster_role_section,
+    none: m.roster_role_none,
+  };
+
   function choose({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
     const blob = input.files?.[0];
     if (blob !== undefined) void open(blob);
@@ -79,9 +97,8 @@
   }
 
   /** Sets a column's role. No two columns have the same role. */
-  function withRole(before: ReadonlyMap<number, Role>, column: number, role: Role): ReadonlyMap<number, Role> {
-    const others = [...before].filter(([other, its]) => other !== column && its !== role);
-    return new Map([...others, [column, role]]);
+  function setRole(column: number, role: Role): void {
+    chosen = new Map([...[...chosen].filter(([other, its]) => other !== column && its !== role), [column, role]]);
   }
 
   function typed(): void {
@@ -162,7 +179,45 @@
       {/if}
     {/if}
     {#if roster.roles.length > 1}
-      <RosterPreview {roster} onchoose={(column, role) => (chosen = withRole(chosen, column, role))} />
+      <p class="muted small">{m.roster_columns()}</p>
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls can be reached) -->
+      <div class="scrolls" tabindex="0" role="region" aria-label={m.roster_columns()}>
+        <table>
+          <thead>
+            <tr>
+              {#each columns as { role, i } (i)}
+                <td>
+                  <select
+                    class="select"
+                    value={role}
+                    aria-label={m.desk_roster_column_at({
+                      number: i + 1,
+                      head: (roster.head ?? roster.rows[0])?.[i] ?? '',
+                    })}
+                    onchange={({ currentTarget: { value } }) => setRole(i, value as Role)}
+                  >
+                    {#each ROLES as one (one)}<option value={one}>{ROLE_WORDS[one]()}</option>{/each}
+                  </select>
+                </td>
+              {/each}
+            </tr>
+            {#if roster.head !== null}
+              <tr>
+                {#each columns as { role, i } (i)}
+                  <th class="muted" class:quiet={role === 'none'} scope="col">{roster.head[i]}</th>
+                {/each}
+              </tr>
+            {/if}
+          </thead>
+          <tbody>
+            {#each roster.rows as row, line (line)}
+              <tr>
+                {#each columns as { role, i } (i)}<td class:quiet={role === 'none'}>{row[i]}</td>{/each}
+              </tr>
+            {/each}
+          </tbody>
+        </table>
+      </div>
     {/if}
     {#if view.roster.length > 0 && roster.students.length > 0}<Choice legend={m.roster_mode()} options={modes} />{/if}
     <div class="stack-2" role="status">
@@ -202,5 +257,22 @@
   label.button:focus-within {
     outline: 3px solid var(--focus);
     outline-offset: 2px;
+  }
+  table {
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    max-width: 14rem;
+    padding: var(--s-1) var(--s-3) var(--s-1) 0;
+    font-size: var(--text-1);
+    text-align: start;
+    overflow-wrap: anywhere;
+  }
+  tbody td {
+    border-top: 1px solid var(--edge);
+  }
+  td select {
+    min-width: 6.5rem;
   }
 </style>

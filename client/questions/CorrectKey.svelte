@@ -53,3 +53,12 @@
         : refusalWords(outcome)}
   </p>
 </details>
+
+<style>
+  summary {
+    min-height: var(--touch);
+    padding: var(--s-2) 0;
+    font-weight: 700;
+    cursor: pointer;
+  }
+</style>

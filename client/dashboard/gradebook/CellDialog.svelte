@@ -9,23 +9,25 @@
   } from '../../../shared/class/gradebook.ts';
   import { MARK_KINDS, type MarkKind } from '../../../shared/class/marks.ts';
   import { LONGEST_NOTE, type Adjustment } from '../../../shared/class/records.ts';
+  import { protocolOfLesson } from '../../../shared/course/lesson-outlines.ts';
   import type { Concept } from '../../../shared/questions/concepts.ts';
   import { plainText } from '../../../shared/room/typed-text.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import EvidenceList from '../../class/EvidenceList.svelte';
+  import { classPart } from '../../class/load-parts.ts';
+  import { replaysHere } from '../../class/replays.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
   import Dialog from '../../parts/Dialog.svelte';
   import TextField from '../../parts/TextField.svelte';
   import { conceptWords } from '../../questions/words.ts';
-  import { deadlineWords } from '../../words/dates.ts';
+  import { deadlineWords, dateWords } from '../../words/dates.ts';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import DeadlineField from '../DeadlineField.svelte';
   import CorrectKey from '../../questions/CorrectKey.svelte';
   import { Fetched } from '../fetched.svelte.ts';
-  import Attempts from './Attempts.svelte';
   import { scopeOf } from './column-details.ts';
   import { cellWordsInFull, columnWords } from '../../words/gradebook.ts';
 
@@ -55,6 +57,11 @@
   );
 
   const assignment = $derived(view.assignments.find((one) => homeworkColumn(one.assignment) === column.id));
+  const attempts = untrack(() => {
+    const number = assignment && 'lesson' in assignment ? assignment.assignment : null;
+    return number === null ? null : withRetry(() => model.request('results', { assignment: number }));
+  });
+  const replays = replaysHere();
 
   const typed = $state({
     understanding: String(stored.understanding ?? ''),
@@ -67,6 +74,7 @@
   let error = $state.raw<(() => string) | null>(null);
   let deadline = $state<DeadlineField>();
   let isEdited = false;
+  let replayError = $state<string | null>(null);
   let form = $state<HTMLFormElement>();
 
   /**
@@ -143,11 +151,34 @@
 {#snippet evidence()}
   <section class="stack-2">
     <h3 class="heading-3">{concept === undefined ? m.book_evidence() : conceptWords(concept)}</h3>
-    {#if concept === undefined && assignment && 'lesson' in assignment}<Attempts
-        {model}
-        {assignment}
-        record={row.record}
-      />{/if}
+    {#if concept === undefined && attempts && assignment && 'lesson' in assignment}
+      {@const outcomes = classPart(protocolOfLesson(assignment.lesson.id), 'dashboard')?.outcomes}
+      {#await attempts then reply}
+        <ol>
+          {#each reply.ok ? reply.attempts.filter((one) => one.record === row.record) : [] as { room, number, begun, result, session } (room)}
+            {@const replay = result && session !== null ? replays(session) : null}
+            <li class="spread ruled">
+              <p>
+                <b>{m.assign_attempt({ number })}</b> <span class="small quiet">{dateWords(begun)}</span><br />
+                {#if result === null}{m.assign_unfinished()}{:else}
+                  {m.assign_goals({ count: result.goals.filter(Boolean).length, all: result.goals.length })} ·
+                  {outcomes?.[result.outcome]?.()} · {m.keep_violations({ count: result.broken.length })}
+                {/if}
+              </p>
+              {#if replay !== null}
+                {@const label = m.assign_about({ what: m.library_replay(), title: m.assign_attempt({ number }) })}
+                <button class="button" aria-label={label} onclick={async () => (replayError = await replay(0))}>
+                  {m.library_replay()}
+                </button>
+              {/if}
+            </li>
+          {/each}
+        </ol>
+        {#if !reply.ok || replayError !== null}<p class="fault-text" role="alert">
+            {reply.ok ? replayError : refusalWords(reply)}
+          </p>{/if}
+      {/await}
+    {/if}
     {#if work.refusal !== null}
       <p class="fault-text" role="alert">{refusalWords(work.refusal)}</p>
     {:else if work.answer === null}

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { questionSet, type Task } from '../../../shared/class/assignments.ts';
   import type { Difficulty } from '../../../shared/class/diagnosis.ts';
+  import type { RecordId } from '../../../shared/class/records.ts';
   import { LONGEST_TITLE } from '../../../shared/lessons/schema.ts';
   import { ALL_SOLVABLE, solvableOf } from '../../../shared/puzzles/puzzles.ts';
   import { conceptsOf } from '../../../shared/questions/concepts.ts';
@@ -9,16 +10,19 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Said from '../../lessons/Said.svelte';
+  import Choice from '../../parts/Choice.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import TextField from '../../parts/TextField.svelte';
   import { conceptWords } from '../../questions/words.ts';
   import { taskWords } from '../../words/homework.ts';
+  import { recordLabel } from '../../words/identities.ts';
   import { puzzleTitle } from '../../words/puzzles.ts';
   import { refusalWords } from '../../words/refusals.ts';
+  import { byName } from '../by-name.ts';
   import DeadlineField from '../DeadlineField.svelte';
+  import { watchRecords } from '../students/records.svelte.ts';
   import { choicesOf } from './lesson-choices.ts';
   import LessonOptions from './LessonOptions.svelte';
-  import StudentChoice from './StudentChoice.svelte';
   import TaskChoice from './TaskChoice.svelte';
 
   /** Assigns a lesson, puzzles or generated questions, to the class or to some of its students. */
@@ -48,7 +52,6 @@
   let lesson = $state(untrack(() => choicesOf([], [], protocol)[0]?.value));
   let title = $state(practice ? m.assign_practice_title() : '');
   let counts = $state(!practice);
-  let students = $state<StudentChoice>();
   let deadline = $state<DeadlineField>();
   let stage = $state<'editing' | 'sending' | 'assigned'>('editing');
   let error = $state.raw<(() => string) | null>(null);
@@ -67,16 +70,27 @@
   });
   const suggested = $derived(practice?.flatMap((one) => (concepts.includes(one.concept) ? one.missedBy : [])));
 
+  let isForSome = $state(practice !== undefined);
+  /** The selection follows `suggested` until the instructor changes it. */
+  let selected = $state.raw<readonly RecordId[] | null>(null);
+  let isChecked = $state(false);
+
+  const records = untrack(() => watchRecords(model, () => isForSome));
+  const everyone = $derived(records.all?.toSorted(byName) ?? []);
+  const chosen = $derived(everyone.map(({ record }) => record).filter((id) => (selected ?? suggested)?.includes(id)));
+
   async function submit(event: SubmitEvent & { currentTarget: HTMLFormElement }): Promise<void> {
     event.preventDefault();
     const dialog = event.currentTarget.closest('dialog');
-    const [records, until = null] = [students?.read(), deadline?.read()];
-    if (stage !== 'editing' || homework === undefined || records === 'invalid' || until === 'invalid') return;
+    const until = deadline?.read() ?? null;
+    isChecked = true;
+    if (stage !== 'editing' || homework === undefined || (isForSome && chosen.length === 0) || until === 'invalid')
+      return;
     stage = 'sending';
     const terms = {
       title: title.trim() || null,
       until,
-      ...(records && { records }),
+      ...(isForSome && { records: chosen }),
       ...(!counts && { leftOut: true }),
     };
     const refusal = await model.teach({ type: 'assign', ...homework, ...terms });
@@ -120,7 +134,37 @@
       <p class="small quiet">{homework === undefined ? m.assign_choose() : `${taskWords(task)} · ${words}`}</p>
     {/if}
     <label class="option"><input class="tick-box" type="checkbox" bind:checked={counts} />{m.book_counts()}</label>
-    <StudentChoice bind:this={students} {model} {suggested} />
+    <Choice
+      legend={m.assign_to()}
+      options={[
+        { label: m.assign_to_all(), hint: null, chosen: !isForSome, choose: () => (isForSome = false) },
+        {
+          label: m.assign_to_some(),
+          hint: m.assign_to_count({ count: chosen.length }),
+          chosen: isForSome,
+          choose: () => (isForSome = true),
+        },
+      ]}
+    />
+    {#if isForSome}
+      <div class="tick-columns" role="group" aria-label={m.assign_to_some()}>
+        {#each everyone as student (student.record)}
+          {@const others = chosen.filter((id) => id !== student.record)}
+          <label class="option breaks">
+            <input
+              class="tick-box"
+              type="checkbox"
+              checked={chosen.includes(student.record)}
+              onchange={({ currentTarget }) =>
+                (selected = currentTarget.checked ? [...others, student.record] : others)}
+            /><bdi>{recordLabel(student)}</bdi>
+          </label>
+        {:else}
+          <p class="quiet full-row">{records.all === null ? m.keep_coming() : m.grades_nobody()}</p>
+        {/each}
+      </div>
+      {#if isChecked && chosen.length === 0}<p class="fault-text" role="alert">{m.assign_to_nobody()}</p>{/if}
+    {/if}
     <TextField
       id="{uid}-title"
       label={m.assign_title()}

@@ -1,15 +1,23 @@
 <script lang="ts">
   import { isTaking } from '../../../shared/class/assignments.ts';
-  import type { AssignmentView, DeskView } from '../../../shared/wire/class-view.ts';
+  import type { AssignmentView, DeskView, LessonAssignmentView } from '../../../shared/wire/class-view.ts';
+  import { Copying } from '../../browser/clipboard.svelte.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
+  import { chosenHost, hostsFor, joinLink } from '../../net/invite-address.ts';
+  import { withRetry } from '../../net/retry-when-busy.ts';
+  import AddressChoice from '../../parts/AddressChoice.svelte';
   import Fold from '../../parts/Fold.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import QrCode from '../../parts/QrCode.svelte';
   import SureButton from '../../parts/SureButton.svelte';
   import { deadlineWords } from '../../words/dates.ts';
   import { homeworkTitle, homeworkWords } from '../../words/homework.ts';
   import DeadlineField from '../DeadlineField.svelte';
-  import AssignmentLink from './AssignmentLink.svelte';
-  import AttemptsExport from './AttemptsExport.svelte';
+  import { withStudents } from '../gradebook/best-attempts.ts';
+  import CsvButton from '../gradebook/CsvButton.svelte';
+  import { byAlias } from '../gradebook/students.ts';
+  import { attemptsCsv } from './attempts-csv.ts';
 
   /** One assignment: its link, its deadline and its controls. Its results are a column of the gradebook. */
   interface Props {
@@ -24,10 +32,16 @@
   }
   let { model, view, assignment, now, open, onresults, ondrop }: Props = $props();
 
+  const copying = new Copying();
+  let field = $state<HTMLInputElement>();
   let deadline = $state<DeadlineField>();
+  let isNameless = $state(false);
 
   const { assignment: number, until, records, attempts, scored } = $derived(assignment);
   const title = $derived(m.assign_about({ what: m.term_homework({ number }), title: homeworkTitle(assignment) }));
+  const hosts = $derived(hostsFor(location, view.lan));
+  let host = $derived(chosenHost(hosts));
+  const link = $derived(`${joinLink(host, view.code)}/assignment/${number}`);
   const isOver = $derived(until !== null && until <= now);
   const taking = $derived(isTaking(assignment, now));
   const summary = $derived([
@@ -42,13 +56,42 @@
   function set(isOpen: boolean, due: number | null | 'invalid' = until): void {
     if (due !== 'invalid') void model.teach({ type: 'set-assignment', assignment: number, open: isOpen, until: due });
   }
+
+  async function attemptsText(lesson: LessonAssignmentView) {
+    const results = await withRetry(() => model.request('results', { assignment: number }));
+    if (!results.ok) return results;
+    const reply = await withRetry(() => model.request('records', {}));
+    return reply.ok ? attemptsCsv(lesson, withStudents(results.attempts, byAlias(reply.records)), !isNameless) : reply;
+  }
 </script>
 
 <article class="stack-1 breaks" aria-label={title}>
   <Fold heading={title} beside={summary.join(' · ')} {open}>
     <div class="stack-3">
       {#if assignment.title !== null}<p class="muted">{homeworkWords(assignment)}</p>{/if}
-      <AssignmentLink {view} {assignment} />
+      <div class="line-3">
+        <div style:width="8rem"><QrCode text={link} label={m.desk_qr({ address: link })} /></div>
+        <div class="stack-2" style:flex="1 1 15rem">
+          <p>{records === undefined ? m.assign_link_words() : m.assign_link_chosen()}</p>
+          <div class="wrap-2">
+            <input
+              class="link-text"
+              style:flex="1 1 14rem"
+              bind:this={field}
+              readonly
+              value={link}
+              aria-label={m.assign_link()}
+            />
+            <button class="button" onclick={() => void copying.copy(link, () => field)}>
+              <Icon name="copy" />{m.room_copy()}
+            </button>
+          </div>
+          {#if hosts.length > 1}<div class="valley-box"><AddressChoice {hosts} bind:host /></div>{/if}
+          <p class="no-gap" role="status">
+            {#if copying.done === 'yes'}{m.assign_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
+          </p>
+        </div>
+      </div>
       <form
         class="line-2"
         novalidate
@@ -67,7 +110,14 @@
         </button>
         <SureButton sure={m.assign_drop_sure()} onsure={ondrop}>{m.assign_drop()}</SureButton>
       </div>
-      {#if 'lesson' in assignment && attempts > 0}<AttemptsExport {model} {assignment} />{/if}
+      {#if 'lesson' in assignment && attempts > 0}
+        <div class="line-2">
+          <CsvButton name="assignment-{number}.csv" label={m.assign_csv()} text={() => attemptsText(assignment)} />
+          <label class="option">
+            <input class="tick-box" type="checkbox" bind:checked={isNameless} />{m.assign_nameless()}
+          </label>
+        </div>
+      {/if}
     </div>
   </Fold>
 </article>

@@ -8,7 +8,6 @@
   import { exportLesson, jsonIn, ownLessons } from '../../lessons/own-lessons.svelte.ts';
   import { localized } from '../../words/lesson-texts.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import Icon from '../../parts/Icon.svelte';
   import SureButton from '../../parts/SureButton.svelte';
   import { goToOwnLesson } from '../../browser/navigation.ts';
   import { choicesOf } from './lesson-choices.ts';
@@ -54,31 +53,21 @@
 <!-- A lesson may have been written in another tab. -->
 <svelte:window onfocus={() => ownLessons.look()} />
 
+{#snippet action(what: string, name: string, onclick: () => unknown)}
+  <button class="button" aria-label={m.own_lesson_about({ what, name })} {onclick}>{what}</button>
+{/snippet}
+
 <div class="stack-2">
   {#if view.lessons.length === 0}<p class="quiet">{m.desk_lesson_own_none()}</p>{/if}
   <ul class="stack-2">
     {#each view.lessons as lesson (lesson.id)}
       {@const title = localized(lesson.title)}
-      {@const about = (what: string): string => m.own_lesson_about({ what, name: title })}
+      {@const label = m.own_lesson_about({ what: m.keep_delete(), name: title })}
       <li class="line-2 ruled">
         <b class="breaks" style:flex="1 1 12rem">{title}</b>
-        <button
-          type="button"
-          class="button"
-          aria-label={about(m.desk_lesson_edit())}
-          onclick={() => void withWhole(lesson.id, edit)}
-        >
-          {m.desk_lesson_edit()}
-        </button>
-        <button
-          type="button"
-          class="button"
-          aria-label={about(m.own_lesson_export())}
-          onclick={() => void withWhole(lesson.id, exportLesson)}
-        >
-          <Icon name="save" />{m.own_lesson_export()}
-        </button>
-        <SureButton sure={m.keep_delete_sure()} label={about(m.keep_delete())} onsure={() => void drop(lesson)}>
+        {@render action(m.desk_lesson_edit(), title, () => withWhole(lesson.id, edit))}
+        {@render action(m.own_lesson_export(), title, () => withWhole(lesson.id, exportLesson))}
+        <SureButton sure={m.keep_delete_sure()} {label} onsure={() => void drop(lesson)}>
           {m.keep_delete()}
         </SureButton>
       </li>
@@ -86,14 +75,7 @@
     {#each drafts as { value, title, lesson } (value)}
       <li class="line-2 ruled">
         <b class="breaks" style:flex="1 1 12rem">{title} <span class="chip">{m.desk_lesson_browser()}</span></b>
-        <button
-          type="button"
-          class="button"
-          aria-label={m.own_lesson_about({ what: m.desk_lesson_save(), name: title })}
-          onclick={() => void save(lesson)}
-        >
-          {m.desk_lesson_save()}
-        </button>
+        {@render action(m.desk_lesson_save(), title, () => save(lesson))}
       </li>
     {/each}
   </ul>

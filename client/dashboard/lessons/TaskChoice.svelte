@@ -12,10 +12,6 @@
   let { legend, itemsOf, words, chosen = $bindable() }: Props = $props();
 
   const protocols = $derived(OUTLINES.map(({ id }) => id).filter((protocol) => itemsOf({ protocol }).length > 0));
-
-  function choose(item: Item, on: boolean): void {
-    chosen = on ? [...chosen, item] : chosen.filter((other) => other !== item);
-  }
 </script>
 
 <fieldset>
@@ -26,12 +22,7 @@
     <div class="tick-columns" role="group" aria-label={title}>
       {#each itemsOf({ protocol }) as item (item)}
         <label class="option">
-          <input
-            class="tick-box"
-            type="checkbox"
-            checked={chosen.includes(item)}
-            onchange={({ currentTarget }) => choose(item, currentTarget.checked)}
-          />{words(item)}
+          <input class="tick-box" type="checkbox" value={item} bind:group={chosen} />{words(item)}
         </label>
       {/each}
     </div>

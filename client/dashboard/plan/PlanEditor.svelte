@@ -117,7 +117,7 @@
       />
     </p>
     {#if place !== null}
-      <div class="kinds">
+      <div class="tiles" style:--tile="19rem">
         <label class="full-row stack-1">
           <span class="muted small">{m.plan_edit_place()}</span>
           <select class="select wide-select" bind:value={place}>
@@ -230,11 +230,6 @@
 </Dialog>
 
 <style>
-  .kinds {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 19rem), 1fr));
-    gap: var(--s-2);
-  }
   .entry {
     display: grid;
     flex: 1 1 9rem;

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { HELD_SCENES, type Agenda } from '../../../shared/class/plan.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { formatMinutes, startTimes, timeLeft } from '../../class/step-times.ts';
@@ -13,7 +14,6 @@
   import PaceButtons from './PaceButtons.svelte';
   import { storedEdits } from './plan-draft.ts';
   import PlanChoice from './PlanChoice.svelte';
-  import WallChoice from './WallChoice.svelte';
 
   /** The plan, with Back and Next. On a phone it folds into a strip at the top, and the buttons form a footer. */
   interface Props {
@@ -25,6 +25,9 @@
     onresults: () => void;
   }
   let { model, view, seenAt, onnext, onresults }: Props = $props();
+
+  const uid = $props.id();
+  const SCENES = { code: m.plan_wall_code, seats: m.plan_wall_seats };
 
   const draft = $derived(storedEdits(view.code));
   let edits = $state(false);
@@ -41,6 +44,13 @@
   const left = $derived(timeLeft(view.agenda, since));
   const hours = $derived(new Intl.DateTimeFormat(language.locale, { timeStyle: 'short', hourCycle: 'h23' }));
   const starts = $derived(startTimes(view.agenda, since, Date.now()).map((time) => time && hours.format(time)));
+  const isPresenting = $derived(model.debrief.cursor !== null);
+
+  /** Puts the join code or the seats on the projector until the class moves on. */
+  function show(scene: Agenda['held']): void {
+    if (isPresenting) model.debrief.finish();
+    void model.teach({ type: 'hold-wall', scene });
+  }
 
   function showStep(): void {
     opened = null;
@@ -107,7 +117,27 @@
         </li>
       {/each}
     </ol>
-    <div class="folds"><WallChoice {model} {view} /></div>
+    <div class="folds">
+      <div role="group" aria-labelledby={uid}>
+        <p class="spread wrap-0-3 small">
+          <span id={uid}>{m.plan_wall()}</span>
+          <a href="/desk/{view.code}/wall" target="_blank">{m.plan_wall_open()}</a>
+        </p>
+        <p class="wrap-0-3">
+          {#each [null, ...HELD_SCENES] as scene (scene)}
+            {#if scene !== 'seats' || view.rooms.length > 0}
+              <button
+                class="toggle"
+                aria-pressed={!isPresenting && scene === view.agenda.held}
+                onclick={() => show(scene)}
+              >
+                {scene === null ? m.plan_wall_follow() : SCENES[scene]()}
+              </button>
+            {/if}
+          {/each}
+        </p>
+      </div>
+    </div>
     <PaceButtons {pace} {onresults} />
   </div>
 </section>
@@ -134,6 +164,9 @@
   }
   .rail :global(:focus-visible:not(dialog *)) {
     outline-color: var(--lantern);
+  }
+  a {
+    color: inherit;
   }
   .rail :global(.toggle) {
     min-height: var(--touch);

@@ -70,7 +70,7 @@
     {/if}
   </div>
   {#if first.length > 0}
-    <ul>
+    <ul class="tiles" style:--tile="24rem">
       {#each first as one (one.student)}
         {@const name = one.name ?? m.room_nameless()}
         {@const where = { who: cast.label(one.seat), number: one.room.number }}
@@ -109,11 +109,6 @@
 </section>
 
 <style>
-  ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 24rem), 1fr));
-    gap: var(--s-2);
-  }
   li {
     padding: var(--s-1) var(--s-2) var(--s-1) var(--s-3);
   }

@@ -95,7 +95,7 @@
 {#if cards.length === 0}
   <p class="quiet large">{m.board_none()}</p>
 {:else}
-  <ul>
+  <ul class="tiles" style:--tile="13.5rem" style:gap="var(--s-3)">
     {#each cards as card (card.code)}
       <RoomCard
         {card}
@@ -112,10 +112,5 @@
 <style>
   .outcomes {
     margin-left: auto;
-  }
-  ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 13.5rem), 1fr));
-    gap: var(--s-3);
   }
 </style>

@@ -49,15 +49,15 @@
   </div>
   <div class="line-1-2">
     {#await coming}
-      <p class="quiet full-line">{m.keep_coming()}</p>
+      <p class="quiet" style:width="100%">{m.keep_coming()}</p>
     {:then found}
       {#if found.error}
-        <p class="fault-text full-line">{found.error()}</p>
+        <p class="fault-text" style:width="100%">{found.error()}</p>
         {@render action(m.keep_again(), () => (coming = fetch(game)))}
       {:else}
         {@const { verdict } = found}
         {@const review = found.review?.(lessonWith(game.lesson ?? '')?.goals ?? [])}
-        <p class="line-2 full-line">
+        <p class="line-2" style:width="100%">
           <QuadrantChip of={verdict} quadrant={verdict.quadrant} />
           <GoalMark goal={review?.goal ?? null} />
           {review?.why(
@@ -84,9 +84,3 @@
   </div>
   {#if error !== null}<p class="fault-text" role="alert">{error}</p>{/if}
 </li>
-
-<style>
-  .full-line {
-    flex-basis: 100%;
-  }
-</style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { KEEP_DAYS } from '../../../shared/class/retention-days.ts';
   import { oneAtATime } from '../../../shared/host/base/one-at-a-time.ts';
   import type { DeskView, PlayedGame } from '../../../shared/wire/class-view.ts';
   import type { DebriefPlace } from '../../../shared/wire/debrief.ts';
@@ -7,13 +8,13 @@
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { withRetry } from '../../net/retry-when-busy.ts';
+  import Choice from '../../parts/Choice.svelte';
   import SureButton from '../../parts/SureButton.svelte';
   import { refusalWords } from '../../words/refusals.ts';
   import { byAlias } from '../gradebook/students.ts';
   import { watchRecords } from '../students/records.svelte.ts';
   import { actsCsv, zipOf, type JudgedGame } from './exports.ts';
   import { fetchGame } from './fetch-game.ts';
-  import RetentionChoice from './RetentionChoice.svelte';
   import { gameWords, occasionWords } from './session-words.ts';
   import SessionRow from './SessionRow.svelte';
 
@@ -91,6 +92,32 @@
     const count = await each(some, erase, m.keep_not_deleted);
     said = () => (count === 0 ? '' : m.keep_deleted({ count }));
   }
+
+  /** A shorter period deletes older games, so it needs confirmation. Undefined while the selection equals the current setting. */
+  let wanted = $state.raw<number | null | undefined>(undefined);
+  let saved = $state(false);
+
+  const { keeping } = $derived(view);
+  const period = $derived(wanted === undefined ? keeping.chosen : wanted);
+  const days = $derived(period === null ? keeping.byItself : Math.min(period, keeping.most));
+  const periods = $derived(
+    [null, ...KEEP_DAYS.filter((one) => one <= keeping.most)].map((one) => ({
+      label: one === null ? m.keep_long_default({ days: keeping.byItself }) : m.keep_long_days({ days: one }),
+      hint: null,
+      chosen: one === period,
+      choose: () => {
+        wanted = one === keeping.chosen ? undefined : one;
+        saved = false;
+      },
+    })),
+  );
+
+  async function savePeriod(): Promise<void> {
+    if (wanted === undefined) return;
+    const refusal = await model.teach({ type: 'keep', days: wanted });
+    saved = refusal === null;
+    if (refusal === null) wanted = undefined;
+  }
 </script>
 
 <div class="stack-2">
@@ -146,5 +173,19 @@
       <button class="button" onclick={() => (shown += PAGE)}>{m.keep_more({ count: games.length - shown })}</button>
     </p>
   {/if}
-  <RetentionChoice teach={model.teach} keeping={view.keeping} />
+  <section class="stack-2 ruled" aria-labelledby="keep-long-heading">
+    <h3 class="heading-4" id="keep-long-heading">{m.keep_long_heading()}</h3>
+    <Choice legend={m.keep_long_legend()} options={periods} />
+    {#if wanted !== undefined}<p><b>{m.keep_long_pending()}</b></p>{/if}
+    <ul class="small quiet">
+      <li>{m.keep_long_over({ days })}</li>
+      <li>{m.keep_long_unfinished({ days: Math.min(keeping.unfinished, days) })}</li>
+      <li>{m.keep_long_whole({ days: Math.max(keeping.whole, days) })}</li>
+    </ul>
+    {#if wanted !== undefined}
+      {#if days < keeping.over}<p class="fault-text">{m.keep_long_less({ days })}</p>{/if}
+      <p><button class="button primary" onclick={() => void savePeriod()}>{m.keep_long_save({ days })}</button></p>
+    {/if}
+    <p role="status">{saved ? m.keep_long_saved({ days: keeping.over }) : ''}</p>
+  </section>
 </div>

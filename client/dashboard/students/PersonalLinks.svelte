@@ -71,7 +71,7 @@
     <p>{m.links_words()}</p>
     <p class="muted breaks">{personalLink(host, view.code, '…')}</p>
     {#if isOwnMachine(host)}<p class="fault-text">{m.desk_only_here()}</p>{/if}
-    {#if hosts.length > 1}<div class="host"><AddressChoice {hosts} bind:host /></div>{/if}
+    {#if hosts.length > 1}<div class="valley-box"><AddressChoice {hosts} bind:host /></div>{/if}
     <div class="wrap-2">
       <button class="button" onclick={() => void withCards(download)}><Icon name="save" />{m.links_export()}</button>
       <button class="button" onclick={() => void withCards(printCards)}><Icon name="slip" />{m.links_print()}</button>
@@ -94,11 +94,3 @@
   {/if}
 </div>
 {#if printed !== null}<LinkCards code={view.code} cards={printed} />{/if}
-
-<style>
-  .host {
-    padding: var(--s-2) var(--s-3);
-    border-radius: var(--r-control);
-    background: var(--valley);
-  }
-</style>

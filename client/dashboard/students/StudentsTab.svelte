@@ -1,5 +1,8 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import type { ClassSettings } from '../../../shared/class/events.ts';
+  import { isSeatedByCompany, type Leftovers } from '../../../shared/class/seating.ts';
+  import { outlineOf } from '../../../shared/protocols.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
@@ -12,7 +15,7 @@
   import { peopleOf } from '../rooms/people.ts';
   import { watchRooms } from '../rooms/room-card-model.svelte.ts';
   import RosterCard from '../RosterCard.svelte';
-  import SeatingControls from './SeatingControls.svelte';
+  import { waitingIn } from '../seats/seat-options.ts';
   import PersonalLinks from './PersonalLinks.svelte';
   import { watchRecords } from './records.svelte.ts';
   import { FILTERS, fits, groupsOf, rowsOf, type Filter, type Row } from './student-list.ts';
@@ -48,10 +51,60 @@
   const isWhole = $derived(filter === 'all' && search.trim() === '');
   const found = $derived(isWhole ? rows : rows.filter((row) => FILTERS[filter](row) && fits(row, search)));
   const groups = $derived(groupsOf(view, found).filter((one) => one.rows.length > 0 || (isWhole && one.room)));
+
+  const ARMIES = [2, 3, 4, 5];
+  const LEFTOVERS = { bots: m.desk_left_bots, pairs: m.desk_left_pairs, watch: m.desk_left_watch };
+
+  /** Updated optimistically, so a change can build on one that the server has not confirmed yet. */
+  let settings = $derived(view.settings);
+
+  const waiting = $derived(waitingIn(view).length);
+
+  async function settle(next: ClassSettings): Promise<void> {
+    settings = next;
+    if ((await model.teach({ type: 'settle', settings: next })) !== null) settings = view.settings;
+  }
 </script>
 
 <h2 class="hidden">{m.desk_tab_students()}</h2>
-<SeatingControls {model} {view} />
+<div class="line-2" role="group" aria-label={m.desk_seating()}>
+  {#if waiting > 0}
+    <button class="button" onclick={() => void model.teach({ type: 'seat', all: false })}>
+      {m.desk_seat_waiting({ count: waiting })}
+    </button>
+  {/if}
+  {#if view.rooms.length > 0}
+    <SureButton sure={m.desk_seat_all_sure()} onsure={() => void model.teach({ type: 'seat', all: true })}>
+      {m.desk_seat_all()}
+    </SureButton>
+  {/if}
+  {#if outlineOf(settings.room).seating === undefined}
+    <select
+      class="select"
+      aria-label={m.desk_armies_legend()}
+      value={settings.room.armies}
+      onchange={({ currentTarget: { value } }) =>
+        void settle({ ...settings, room: { ...settings.room, armies: Number(value) } })}
+    >
+      {#each ARMIES as armies (armies)}<option value={armies}>
+          {m.desk_armies({ armies, seats: 2 * armies })}
+        </option>{/each}
+    </select>
+    <select
+      class="select"
+      aria-label={m.desk_left_legend()}
+      value={settings.leftovers}
+      onchange={({ currentTarget: { value } }) => void settle({ ...settings, leftovers: value as Leftovers })}
+    >
+      {#each Object.entries(LEFTOVERS) as [value, words] (value)}<option {value}>{words()}</option>{/each}
+    </select>
+  {/if}
+  <button class="button" onclick={() => void model.teach({ type: 'lock', on: !view.locked })}>
+    {view.locked ? m.desk_unlock() : m.desk_lock()}
+  </button>
+  <p class="small muted" role="status">{view.locked ? m.desk_locked_hint() : ''}</p>
+</div>
+{#if isSeatedByCompany(settings.room)}<p class="small muted">{m.desk_companies()}</p>{/if}
 <div class="line-2">
   <input
     class="select"
@@ -77,7 +130,7 @@
     {:else if records.all !== null}{isWhole ? m.people_none() : m.students_none()}{/if}
   </p>
 </div>
-<div class="columns groups">
+<div class="tiles" style:--tile="17rem">
   {#each groups as { heading, room, rows: members } (heading)}
     {@const id = `${uid}-${room?.code ?? heading.replaceAll(' ', '')}`}
     <section class="card" class:full-row={room === undefined} aria-labelledby={id}>
@@ -96,7 +149,7 @@
           </SureButton>
         {/if}
       </header>
-      <ul class="columns">
+      <ul class="tiles" style:gap="0">
         {#each members as row (row.id)}
           <li><StudentRow {view} {row} {since} onopen={() => (opened = row)} /></li>
         {/each}
@@ -124,13 +177,6 @@
     min-width: 0;
     max-width: 22rem;
     font-weight: 400;
-  }
-  .columns {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 17rem), 1fr));
-  }
-  .groups {
-    gap: var(--s-2);
   }
   section {
     padding: 0 var(--s-1) var(--s-1);
