@@ -97,6 +97,8 @@ export type DiscussionEvent =
   | (Subject & { readonly type: 'discussion-opened'; readonly film?: Film })
   | { readonly type: 'discussion-resumed'; readonly discussion: number }
   | { readonly type: 'shortlist-shown'; readonly moment: string | null }
+  /** The instructor's question has a new key or explanation, and keeps its votes. */
+  | { readonly type: 'vote-corrected'; readonly question: ClassQuestion }
   | { readonly type: 'shot-shown'; readonly shot: number | null }
   | { readonly type: 'discussion-advanced'; readonly stage: DiscussionStage }
   | { readonly type: 'discussion-voted'; readonly student: Student; readonly option: string };
@@ -273,10 +275,14 @@ export function evolveDiscussions(state: ClassState, event: DiscussionEvent): Cl
 
 function changeIn(
   discussion: Discussion,
-  event: Extract<DiscussionEvent, { type: 'shot-shown' | 'discussion-advanced' | 'discussion-voted' }>,
+  event: Extract<
+    DiscussionEvent,
+    { type: 'shot-shown' | 'vote-corrected' | 'discussion-advanced' | 'discussion-voted' }
+  >,
 ): Partial<Discussion> {
   const { stage, film, skipped = false } = discussion;
   if (event.type === 'shot-shown') return { shot: event.shot };
+  if (event.type === 'vote-corrected') return { question: event.question };
   if (event.type === 'discussion-voted') {
     const round = roundOf(stage) ?? 'first';
     return { [round]: withEntry(discussion[round], event.student, event.option) };

@@ -293,6 +293,7 @@ export function evolveClass(state: ClassState, event: ClassEvent): ClassState {
     case 'discussion-voted':
     case 'discussion-resumed':
     case 'shortlist-shown':
+    case 'vote-corrected':
     case 'shot-shown':
       return evolveDiscussions(state, event);
     case 'kept':

@@ -137,6 +137,7 @@ const CLASS: Readonly<Record<ClassEvent['type'], true>> = {
   'discussion-resumed': true,
   'shortlist-shown': true,
   'shot-shown': true,
+  'vote-corrected': true,
   kept: true,
   frozen: true,
   guessed: true,

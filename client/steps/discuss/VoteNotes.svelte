@@ -43,6 +43,8 @@
   let open = $state(true);
 
   const { number, stage, question, film } = $derived(discussion);
+  /** An edit of the plan may correct the answer. */
+  const { steps } = $derived(view.agenda);
   const shot = $derived(film?.shot ?? null);
   const isFilming = $derived(shot !== null && stage === 'first-vote');
   const round = $derived(isFilming ? null : roundOf(stage));
@@ -78,7 +80,7 @@
   }
 
   $effect(() => {
-    void [number, stage];
+    void [number, stage, steps];
     untrack(() => void refresh());
     let intervals = 0;
     const timer = setInterval(() => {

@@ -120,6 +120,16 @@ describe('a vote', () => {
     expect(bo.desk.marks.activities).toEqual({ done: 0, offered: 1 });
   });
 
+  test('takes a corrected key until the answer is revealed, and keeps its votes', async () => {
+    await go(VOTE);
+    await vote(ada, 'a');
+    await setSteps(planWith({ ...QUORUM, answer: 0 }, []));
+    await advance('revealed', true);
+    await setSteps(planWith(QUORUM, []));
+    expect(instructor.desk.discussion?.outcome).toMatchObject({ question: { key: 'a' }, first: { a: 1 } });
+    expect((await evidenceOf('s1')).evidence).toMatchObject([{ outcome: 'right' }]);
+  });
+
   test('follows edits until the first vote, and keeps its votes through edits, Back and a restart', async () => {
     await go(VOTE);
     const first = number();
