@@ -54,7 +54,8 @@
     if (cursor !== null) return m.wall_look();
     const held = view?.agenda.held ?? null;
     if (held !== null) return held === 'seats' ? m.wall_find() : null;
-    return step === undefined || viewsOf(step).showsCode ? null : titleOf(step);
+    if (step === undefined || viewsOf(step).showsCode) return null;
+    return step.title ?? viewsOf(step).publicName?.() ?? titleOf(step);
   });
 
   $effect.pre(() => {

@@ -13,6 +13,7 @@
     start: m.plan_next_missions,
     nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_stops() : ''),
     backWarning,
+    returnWarning: m.plan_back_ended,
     dashboard,
     projector,
     phone,

@@ -21,6 +21,7 @@
     start: m.plan_next_play,
     nextWarning: (at) => (gamesUnderWay(at) > 0 ? m.plan_next_cuts({ count: gamesUnderWay(at) }) : ''),
     backWarning,
+    returnWarning: m.plan_back_ended,
     dashboard,
     projector,
     phone,

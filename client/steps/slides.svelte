@@ -22,6 +22,7 @@
 
   export const slides: StepViews<'slides'> = {
     name: m.plan_slides,
+    publicName: m.slides_heading,
     about: m.plan_about_slides,
     summary: (step) => firstLine(step.slides[0] ?? '') || m.slides_count({ count: step.slides.length }),
     outline: (step) => step.slides.map((text, i) => m.plan_slide({ number: i + 1, title: firstLine(text) })),

@@ -75,6 +75,10 @@ export interface StepViews<Kind extends StepKind> {
   /** What Next cuts short, and what Back can't undo, when they leave this step. */
   readonly nextWarning?: (at: AtStep<Kind>) => string;
   readonly backWarning?: (at: AtStep<Kind>) => string;
+  /** What Back can't undo when it returns to this step after the class has played. */
+  readonly returnWarning?: () => string;
+  /** What the projector's footer calls the step, if its name is meant for the instructor. */
+  readonly publicName?: () => string;
   /** The projector's view shows the class code itself, so it needs no footer for latecomers. */
   readonly showsCode?: true;
   readonly dashboard: Snippet<[DashboardProps<Kind>]>;

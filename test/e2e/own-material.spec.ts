@@ -98,14 +98,11 @@ test('own slides and questions, Back from every step, and the plan in a new clas
   await reach('Warm-up');
   await reach('Missions');
   await reach('Discussion', () => expect(instructor.button('Play on')).toBeVisible());
+  await expect(back).toHaveAccessibleDescription('Back can’t resume the games that have ended.');
   await instructor.next('Discuss this one').click();
   await instructor.button('Another moment').waitFor();
-  while (!(await instructor.next('Talk it over').isVisible())) {
-    const label = await instructor.next('').innerText();
-    await expect(instructor.next('')).toBeEnabled();
-    if (!label.includes('Talk it over')) await instructor.next('').click();
-    await expect(instructor.next('')).toBeEnabled();
-  }
+  // The bots may have played far enough for a film.
+  if (await instructor.button('Skip to the vote').isVisible()) await instructor.button('Skip to the vote').click();
   await vote(phone.locator('[data-option]').first());
   await expectTally();
   await instructor.rail.getByRole('button', { name: /Exit ticket$/ }).click();

@@ -190,7 +190,12 @@
             <Icon name="close" />
           </button>
           {#if key === open}
-            <div class="fields stack-3" role="group" aria-label={name}>
+            <div
+              class="fields stack-3"
+              role="group"
+              aria-label={name}
+              {@attach (fields) => fields.parentElement?.scrollIntoView({ block: 'nearest' })}
+            >
               {#if said?.step === step.id}<p class="fault-text" role="alert" tabindex="-1">{said.words}</p>{/if}
               <StepFields
                 {model}

@@ -42,7 +42,11 @@ export function pressTo(model: ClassModel, view: DeskView, to: number): Press | 
   if (step === undefined || target === undefined || to === at) return null;
   const [views, here] = [viewsOf(step), { model, view, step }];
   const command = { type: 'go', from: at, to } as const;
-  if (to < at) return { name: titleOf(target), warning: views.backWarning?.(here) ?? '', command };
+  if (to < at) {
+    const isOver = to !== gamesAt && finished.includes(target.id) && view.rooms.length > 0;
+    const warnings = [views.backWarning?.(here), isOver && viewsOf(target).returnWarning?.()];
+    return { name: titleOf(target), warning: warnings.filter(Boolean).join(' '), command };
+  }
   const resumes = to === gamesAt && isPlaying(model);
   const isNew = to !== gamesAt && !finished.includes(target.id);
   return {
