@@ -38,8 +38,6 @@ export type RuleId = (typeof OUTLINES)[number]['rules'][number]['id'];
 
 export const ALL_RULES = OUTLINES.flatMap(({ rules }): readonly { id: RuleId; severity: Severity }[] => rules);
 
-export const severityOf = (rule: RuleId): Severity => ALL_RULES.find(({ id }) => id === rule)?.severity ?? 'odd';
-
 /** Anything that may name a protocol: a header, a room's settings, a lesson or a verdict. Without a name, it is Paxos. */
 export type Named = Pick<Setting, 'protocol'>;
 

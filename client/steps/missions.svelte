@@ -28,7 +28,7 @@
 {/snippet}
 
 {#snippet projector({ model, view, left }: ProjectorProps<'missions'>)}
-  <Later part={() => import('../dashboard/wall/WallGame.svelte')}>
+  <Later part={() => import('./WallGame.svelte')}>
     {#snippet children(WallGame)}<WallGame {model} {view} {left} />{/snippet}
   </Later>
 {/snippet}

@@ -126,11 +126,6 @@ export function stepId({ steps, at }: Pick<Plan, 'steps' | 'at'>, index = at): s
   return steps[index]?.id ?? String(index);
 }
 
-/** The current step, if it is of this kind. */
-export function stepAt<Kind extends StepKind>({ steps, at }: Plan, kind: Kind): StepOf<Kind> | null {
-  return steps[at]?.kind === kind ? (steps[at] as StepOf<Kind>) : null;
-}
-
 /** The index of the step whose games, if it has any, are running or paused. -1 if there is none. */
 export function gamesAt(plan: Plan): number {
   if (plan.paused !== undefined) return plan.steps.findIndex((_, index) => stepId(plan, index) === plan.paused);

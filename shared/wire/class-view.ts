@@ -15,7 +15,7 @@ import type { Activity, Agenda } from '../class/plan.ts';
 import type { OldDeskView, OldStudentView } from '../compat/views.ts';
 import type { RuleId } from '../protocols.ts';
 import type { Concept } from '../questions/concepts.ts';
-import type { ClassSettings, Guess, RehearsalStatus, SeatPlace, Student, GroundTruth } from '../class/events.ts';
+import type { ClassSettings, RehearsalStatus, SeatPlace, Student } from '../class/events.ts';
 
 /** The information available to anyone who has the class's code. */
 export interface ClassCard {
@@ -274,7 +274,7 @@ export interface StudentView extends OldStudentView {
 
 export type ClassView = DeskView | StudentView;
 
-export type { RosterEntry, Guess, SeatPlace, Student, GroundTruth };
+export type { RosterEntry, SeatPlace, Student };
 
 /** A limit that the class is near, or has reached. `size` and `disk` are given in percent. */
 export interface LimitWarning {

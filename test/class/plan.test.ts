@@ -5,7 +5,7 @@ import { decideClass, newRoomsFor } from '../../shared/class/decide.ts';
 import { decideClassInternal } from '../../shared/class/decide-internal.ts';
 import type { DecisionContext } from '../../shared/class/decision.ts';
 import type { ClassEvent } from '../../shared/class/events.ts';
-import { PLAN_LIMITS, PLANS, SLIDES } from '../../shared/class/plan.ts';
+import { minutesOf, PLAN_LIMITS, PLANS, SLIDES } from '../../shared/class/plan.ts';
 import { sceneOf } from '../../shared/compat/views.ts';
 import { CLASS_DEFAULTS, evolveClass, NO_CLASS, type ClassState } from '../../shared/class/state.ts';
 
@@ -35,7 +35,7 @@ describe('the plans', () => {
     'that of %i minutes lasts as long, and has every part of a prepared class',
     (length) => {
       const steps = PLANS[length];
-      expect(steps.reduce((sum, { minutes }) => sum + (minutes ?? 0), 0)).toBe(length);
+      expect(minutesOf(steps)).toBe(length);
       const kinds = new Set(steps.map(({ kind }) => kind));
       expect([...kinds]).toEqual(['arrive', 'brief', 'warm-up', 'missions', 'discuss', 'ticket', 'end']);
       expect(steps.length).toBeLessThanOrEqual(PLAN_LIMITS.steps);

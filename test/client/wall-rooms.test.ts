@@ -1,7 +1,7 @@
 /** What the projector shows while the rooms play. */
 import { cleanup, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test } from 'vitest';
-import WallGame from '../../client/dashboard/wall/WallGame.svelte';
+import WallGame from '../../client/steps/WallGame.svelte';
 import { deskRoom, fakeClass, type DeskRoom } from './support/board.ts';
 import { student } from './support/dashboard.ts';
 import { PLAYING } from './support/plan.ts';

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { DeskView } from '../../../shared/wire/class-view.ts';
-  import type { ClassModel } from '../../class/class-model.svelte.ts';
-  import { classPart } from '../../class/load-parts.ts';
-  import { m } from '../../i18n/generated/messages.js';
-  import { titleIn } from '../lessons/lesson-titles.ts';
-  import { watchRooms } from '../rooms/room-card-model.svelte.ts';
-  import { missionProgress } from '../rooms/mission-progress.ts';
-  import WallSeats from './WallSeats.svelte';
+  import type { DeskView } from '../../shared/wire/class-view.ts';
+  import type { ClassModel } from '../class/class-model.svelte.ts';
+  import { classPart } from '../class/load-parts.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import { titleIn } from '../dashboard/lessons/lesson-titles.ts';
+  import { watchRooms } from '../dashboard/rooms/room-card-model.svelte.ts';
+  import { missionProgress } from '../dashboard/rooms/mission-progress.ts';
+  import WallSeats from '../dashboard/wall/WallSeats.svelte';
 
   /** Shows the task and the rooms. Players can see it, so it never says how a room's running game stands. */
   interface Props {
