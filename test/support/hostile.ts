@@ -55,7 +55,7 @@ export const WELL_FORMED: readonly (readonly [RequestName, object])[] = [
   ['study', { id: ID, command: { type: 'vote', discussion: 1, option: 'yes' } }],
   ['discussion', {}],
   ['shortlist', {}],
-  ['teach', { id: ID, command: { type: 'show-shortlist', after: 0, moment: 'generated choosing' } }],
+  ['teach', { id: ID, command: { type: 'show-shortlist', after: 0 } }],
   ['teach', { id: ID, command: { type: 'open-moment' } }],
   ['teach', { id: ID, command: { type: 'show-shot', discussion: 1, shot: 1 } }],
   ['stuck', { on: { session: 'a-session', rule: 'O4', since: 1000 } }],
