@@ -139,13 +139,18 @@ test.describe('looked at', () => {
       .first()
       .click();
     await page.waitForURL(/\/desk\//);
-    await page.getByRole('tab', { name: /^(Teach|上课)$/ }).click();
-    await page.getByRole('heading', { name: /^(Lesson|课程)$/ }).click();
-    const choice = page.getByRole('combobox', { name: /^(Lesson for the rooms|房间要玩的课程)$/ });
-    await expect(choice.getByRole('option').last()).toHaveText(/Our own|我们自己/);
-    await choice.selectOption({ index: (await choice.getByRole('option').count()) - 1 });
-    await page.getByRole('button', { name: /^(Save to class|保存到课堂)$/ }).click();
-    await expect(page.getByRole('listitem').filter({ hasText: /Our own|我们自己/ })).toBeVisible();
+    await page.getByRole('tab', { name: /^(Marks|成绩)$/ }).click();
+    await page.getByRole('heading', { name: /^(Lessons saved in this class|保存在这个课堂的课程)$/ }).click();
+    await page
+      .getByRole('button', { name: /^(Save to class|保存到课堂)/ })
+      .first()
+      .click();
+    await expect(
+      page
+        .getByRole('listitem')
+        .filter({ hasText: /Our own|我们自己/ })
+        .first(),
+    ).toBeVisible();
     await lookAround(page, 'class-lesson');
   });
 });

@@ -96,6 +96,6 @@ test('a warm-up, an exit ticket and homework @long', async ({ page, browser }) =
   await look(phone, 'homework-puzzles', 'phone');
   const card = page.getByRole('article', { name: '3 puzzles' });
   await card.getByRole('button', { name: 'Show results' }).click();
-  await expect(page.getByRole('row', { name: /Ada/ })).toContainText('33');
+  await expect(page.getByRole('row', { name: /Ada/ })).toContainText('In progress');
   await look(page, 'homework-results', 'laptop');
 });

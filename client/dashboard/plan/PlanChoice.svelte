@@ -31,8 +31,7 @@
       const fresh = plan.map((step) => ({ ...step, id: newId() }));
       void model.teach({ type: 'set-steps', steps: fresh, replaces, ...(id !== protocol && { protocol: id }) });
     }
-    // What the prepared plans or the last meeting's contain can be chosen again.
-    const kept = new Set([...Object.values(PLANS).flat(), ...(previous ?? [])].map(contentOf));
+    const kept = new Set(Object.values(PLANS).flat().map(contentOf));
     if (steps.every((step) => kept.has(contentOf(step)))) replace();
     else asked = replace;
   }

@@ -17,7 +17,8 @@
   import { planFaultWords } from '../../words/plan-faults.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { listed } from '../../words/text.ts';
-  import { draftOf, loadSchemas, storedEdits, type Edits } from './plan-draft.ts';
+  import { storedEdits, type Edits } from '../../class/unsaved-plan.ts';
+  import { draftOf, loadSchemas } from './plan-draft.ts';
   import PlanFileButtons from './PlanFileButtons.svelte';
   import StepFields from './StepFields.svelte';
 

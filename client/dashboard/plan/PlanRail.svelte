@@ -12,7 +12,7 @@
   import { pressTo } from './next-press.ts';
   import { Pace } from './pace.svelte.ts';
   import PaceButtons from './PaceButtons.svelte';
-  import { storedEdits } from './plan-draft.ts';
+  import { storedEdits } from '../../class/unsaved-plan.ts';
   import PlanChoice from './PlanChoice.svelte';
 
   /** The plan, with Back and Next. On a phone it folds into a strip at the top, and the buttons form a footer. */
@@ -96,7 +96,9 @@
             onclick={({ detail }) => detail < 2 && (opened = jump === null && i !== at ? step.id : null)}
           >
             <time>
-              {#if i < at}<Icon name="check" /><span class="hidden">{m.plan_done()}</span>{:else}{starts[i]}{/if}
+              {#if i >= at}{starts[i]}{:else if finished.includes(step.id)}<Icon name="check" /><span class="hidden">
+                  {m.plan_done()}
+                </span>{/if}
             </time>
             <b><bdi>{titleOf(step)}</bdi></b>
             {#if i === at}{@render timer()}{:else if i === view.agenda.gamesAt}<small>{m.board_paused()}</small>{/if}

@@ -1,34 +1,20 @@
 /** The plan as it is being edited. It is stored in the browser, and follows the changes that are saved elsewhere. */
-import * as v from 'valibot';
 import { digestOf, isSame, keyOf, mergeSteps, withCurrent, withIds } from '../../../shared/class/plan-edits.ts';
 import { faultInPlan, playedIn, type PlanFault, type PlanFile } from '../../../shared/class/plan-file.ts';
 import type { Agenda } from '../../../shared/class/plan.ts';
-import { STEP_KINDS } from '../../../shared/class/steps/table.ts';
 import { loadPart, OUTLINES, protocolIdOf } from '../../../shared/protocols.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import type { Refused } from '../../../shared/wire/refusal.ts';
-import { StoredDraft } from '../../browser/stored-draft.svelte.ts';
+import type { StoredDraft } from '../../browser/stored-draft.svelte.ts';
 import type { ClassModel } from '../../class/class-model.svelte.ts';
+import type { Edits } from '../../class/unsaved-plan.ts';
 import { newId } from '../../net/new-id.ts';
 
 type Steps = Agenda['steps'];
 
-/** `base`: the class's steps when the draft was last edited. `file`: what a loaded file brings besides its steps. */
-export interface Edits {
-  readonly base: Steps;
-  readonly steps: Steps;
-  readonly file?: Omit<PlanFile, 'steps'> | undefined;
-}
-
-const STEPS = v.array(v.object({ id: v.string(), kind: v.picklist(STEP_KINDS) }));
-const EDITS = v.object({ base: STEPS, steps: STEPS });
-
 /** A plan is checked with these. A plan without settings can do without them, so a failure isn't reported here. */
 export const loadSchemas = (): Promise<unknown> =>
   Promise.allSettled(OUTLINES.map(({ id }) => loadPart({ protocol: id }, 'settingsSchema')));
-
-export const storedEdits = (code: string): StoredDraft<Edits> =>
-  new StoredDraft(`plan-draft/${code}`, (value) => v.is(EDITS, value));
 
 /** The stored edits on top of the class's plan as it is now. */
 export function draftOf(stored: StoredDraft<Edits>, view: DeskView) {

@@ -8,6 +8,7 @@
   import { goHome, goToDesk } from '../../browser/navigation.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import RehearsalBadge from '../../class/RehearsalBadge.svelte';
+  import { bringBack } from '../../class/unsaved-plan.ts';
   import { m } from '../../i18n/generated/messages.js';
   import { openSocket } from '../../net/open-socket.ts';
   import type { ClientSocket } from '../../net/socket-interface.ts';
@@ -33,6 +34,7 @@
   $effect(() => (isOn && real !== null ? leadProjector(code, real) : undefined));
 
   async function leave(): Promise<void> {
+    if (real !== null) bringBack(code, real, view.agenda.steps, protocol);
     // The server doesn't know that a class from an earlier release is a rehearsal, so that one is locked instead.
     const ended = model.teach(view.rehearsal === undefined ? { type: 'lock', on: true } : { type: 'end-rehearsal' });
     // Leaving closes the connection. Without one, there is nothing to wait for.

@@ -6,6 +6,7 @@ import type { RehearsalStatus } from '../../../shared/class/events.ts';
 import { defaultSettings } from '../../../shared/room/settings.ts';
 import type { DeskView } from '../../../shared/wire/class-view.ts';
 import { forget, recall, remember } from '../../browser/storage.ts';
+import { rehearsedSteps } from '../../class/unsaved-plan.ts';
 import type { Credential } from '../../net/credentials.ts';
 import { forgetOwnClass, openClass, recallOwnClass } from '../../net/instructor-credentials.ts';
 import { once } from '../../net/join-requests.ts';
@@ -37,6 +38,7 @@ export async function openRehearsal(view: DeskView, password: string): Promise<R
   });
   if (!reply.ok) return reply;
   remember(`rehearsal/${reply.code}`, real);
+  rehearsedSteps(reply.code).value = agenda.steps;
   forgetOwnClass(reply.code);
   const named = view.lessons.filter(({ id }) => agenda.steps.some((step) => 'lesson' in step && step.lesson === id));
   const own = recallOwnClass(real);
