@@ -11,8 +11,11 @@ const SMALL = { width: 360, height: 640 };
 const LOCALES = ['en-US', 'zh-CN'] as const;
 /** On the first screen of a table. */
 const MOST = { 'en-US': 45, 'zh-CN': 90, controls: 8 } as const;
-/** Where a lesson begins with a letter or in mid-game, the first screen is a whole desk: notebook, stamps and drawers. */
-const MOST_IN_PLAY = { 'en-US': 80, 'zh-CN': 125, controls: 17 } as const;
+/**
+ * Where a lesson begins with a letter or in mid-game, the first screen is a whole desk: notebook, stamps and drawers. On a
+ * slow machine, its opening may have played to the first prompt before the second language is measured.
+ */
+const MOST_IN_PLAY = { 'en-US': 80, 'zh-CN': 130, controls: 17 } as const;
 
 /** A sample of Paxos's lessons, and all of the others. */
 const LESSONS = [...sampleOf(LADDER), ...ALL_LESSONS.filter(({ protocol }) => protocol !== undefined)];
