@@ -195,7 +195,7 @@
               class="fields stack-3"
               role="group"
               aria-label={name}
-              {@attach (fields) => fields.parentElement?.scrollIntoView({ block: 'nearest' })}
+              {@attach (fields: HTMLElement) => fields.parentElement?.scrollIntoView({ block: 'nearest' })}
             >
               {#if said?.step === step.id}<p class="fault-text" role="alert" tabindex="-1">{said.words}</p>{/if}
               <StepFields
