@@ -1,7 +1,8 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { m } from '../i18n/generated/messages.js';
   import Icon from './Icon.svelte';
-  import type { PlanSection } from './plan-sections.ts';
+  import type { PlanLine, PlanSection } from './plan-sections.ts';
 
   /** A plan as pseudocode. Lines are named by their ids. */
   interface Props {
@@ -14,14 +15,17 @@
     added?: readonly string[];
     /** Shows only the active lines, until the reader unfolds the rest. */
     folded?: boolean;
+    /** The lines that `control` draws, around the words that it is given. The other lines are then quiet. */
+    unlocked?: readonly string[];
+    control?: Snippet<[line: PlanLine, words: Snippet<[PlanLine]>]>;
   }
-  let { plan, active = [], faulty = [], added = [], folded = false }: Props = $props();
+  let { plan, active = [], faulty = [], added = [], folded = false, unlocked = [], control }: Props = $props();
 
   const lines = $derived(plan.flatMap((section) => section.lines));
   const running = $derived(lines.filter(({ id }) => active.includes(id)));
 </script>
 
-{#snippet words({ id, text, term }: PlanSection['lines'][number])}
+{#snippet words({ id, text, term }: PlanLine)}
   <span>
     {#if faulty.includes(id)}<b class="mark">{m.pseudocode_mark_faulty()}</b>
     {:else if added.includes(id)}<b class="mark">{m.pseudocode_mark_added()}</b>{/if}
@@ -39,14 +43,16 @@
       </p>
       <ol aria-label={name}>
         {#each own as line (line.id)}
+          {@const isControl = unlocked.includes(line.id)}
           <li
-            class="line"
+            class:line={!isControl}
+            class:locked={!isControl && unlocked.length > 0}
             class:active={active.includes(line.id)}
             class:faulty={faulty.includes(line.id)}
             class:added={added.includes(line.id)}
             aria-current={active.includes(line.id) ? 'step' : undefined}
           >
-            {@render words(line)}
+            {#if isControl}{@render control?.(line, words)}{:else}{@render words(line)}{/if}
           </li>
         {/each}
       </ol>
@@ -99,6 +105,10 @@
     color: var(--ink-3);
     font: var(--slanted) 1em / 1.3 var(--font-display);
   }
+  .locked {
+    color: var(--ink-2);
+  }
+  li .term,
   .line .term {
     padding-inline: 0.4em;
     border: 1px solid color-mix(in srgb, currentColor 45%, transparent);

@@ -3,8 +3,14 @@ export interface PlanSection {
   readonly name: string;
   /** The textbook's word for the role. Empty if the name says it already. */
   readonly term: string;
-  /** A line's `term` is what the textbook calls that step, or empty. */
-  readonly lines: readonly { readonly id: string; readonly text: string; readonly term: string }[];
+  readonly lines: readonly PlanLine[];
+}
+
+export interface PlanLine {
+  readonly id: string;
+  readonly text: string;
+  /** What the textbook calls this step, or empty. */
+  readonly term: string;
 }
 
 /** The ids of the lines of `plan` that read differently in `before`, or aren't in it. */

@@ -1,0 +1,162 @@
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { keyOf } from '../browser/keyboard.ts';
+  import { m } from '../i18n/generated/messages.js';
+  import Icon from '../parts/Icon.svelte';
+  import type { PlanLine, PlanSection } from '../parts/plan-sections.ts';
+  import PlanCard from '../parts/PlanCard.svelte';
+
+  /** A plan whose lines can be rewritten in place. */
+  interface Props {
+    plan: readonly PlanSection[];
+    /** What each unlocked line can say. A choice with the line's own text is the current one. */
+    choices: Partial<Record<string, readonly { id: string; text: string; note?: string | undefined }[]>>;
+    onpick: (line: string, choice: string) => void;
+    faulty?: readonly string[];
+    added?: readonly string[];
+  }
+  let { plan, choices, onpick, faulty = [], added = [] }: Props = $props();
+
+  const uid = $props.id();
+  const wide = new MediaQuery('min-width: 60rem');
+  const unlocked = $derived(plan.flatMap(({ lines }) => lines.flatMap(({ id }) => (choices[id]?.length ? [id] : []))));
+  /** A single unlocked line is always open. On a phone, the locked lines would push its choices off the screen. */
+  const isSingle = $derived(unlocked.length === 1);
+  const canFold = $derived(isSingle && !wide.current);
+  let isWhole = $state(false);
+  let open = $state<string | null>(null);
+
+  const shown = $derived(
+    canFold && !isWhole
+      ? plan
+          .map((section) => ({ ...section, lines: section.lines.filter(({ id }) => unlocked.includes(id)) }))
+          .filter(({ lines }) => lines.length > 0)
+      : plan,
+  );
+
+  const elementOf = (line: string): HTMLElement | null => document.getElementById(`${uid}-${line}`);
+
+  async function toggle(line: string): Promise<void> {
+    open = open === line ? null : line;
+    await tick();
+    elementOf(line)?.parentElement?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** The choices go, so the focus returns to their line. */
+  function close(): void {
+    if (open !== null) elementOf(open)?.focus();
+    open = null;
+  }
+
+  function pick(line: string, choice: string): void {
+    close();
+    onpick(line, choice);
+  }
+
+  function closeOnEscape(event: KeyboardEvent): void {
+    if (keyOf(event) === 'Escape') close();
+  }
+</script>
+
+{#snippet control(line: PlanLine, words: Snippet<[PlanLine]>)}
+  {@const id = `${uid}-${line.id}`}
+  <div class="control" class:ruled={!isSingle}>
+    {#if isSingle}
+      <p {id} class="line">{@render words(line)}</p>
+    {:else}
+      <button
+        {id}
+        class="line bare-button"
+        aria-expanded={open === line.id}
+        onclick={() => void toggle(line.id)}
+        onkeydown={closeOnEscape}
+      >
+        {@render words(line)}<Icon name={open === line.id ? 'up' : 'down'} />
+      </button>
+    {/if}
+    {#if isSingle || open === line.id}
+      <div class="choices stack-1" role="group" aria-labelledby={id}>
+        {#each choices[line.id] ?? [] as choice (choice.id)}
+          {@const isCurrent = choice.text === line.text}
+          <button
+            class="choice button"
+            aria-current={isCurrent || undefined}
+            onclick={() => pick(line.id, choice.id)}
+            onkeydown={closeOnEscape}
+          >
+            <span>
+              {choice.text}
+              {#if choice.note}<i class="note">{choice.note}</i>{/if}
+            </span>
+            {#if isCurrent}<Icon name="check" />{/if}
+          </button>
+        {/each}
+      </div>
+    {/if}
+  </div>
+{/snippet}
+
+<div class="editor">
+  <PlanCard plan={shown} {faulty} {added} {unlocked} {control} />
+  {#if canFold}
+    <button class="button plain small" aria-expanded={isWhole} onclick={() => (isWhole = !isWhole)}>
+      {m.pseudocode_whole()}<Icon name={isWhole ? 'up' : 'down'} />
+    </button>
+  {/if}
+</div>
+
+<style>
+  .editor {
+    display: grid;
+  }
+  /* The margins keep an opened line clear of a sticky header and a sticky row of buttons. */
+  .control {
+    scroll-margin-block: 4rem;
+  }
+  .ruled {
+    border-top: 1px solid var(--edge);
+  }
+  .line {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    width: 100%;
+    min-height: var(--touch);
+    padding: var(--s-1) var(--s-2) var(--s-1) var(--s-4);
+    color: inherit;
+    font: inherit;
+    text-align: start;
+  }
+  .line > :global(:first-child) {
+    flex: 1;
+  }
+  button.line:hover {
+    background: color-mix(in srgb, var(--ink) 6%, transparent);
+  }
+  button.line:focus-visible {
+    outline-offset: -3px;
+  }
+  .choices {
+    padding: 0 var(--s-2) var(--s-2) var(--s-4);
+  }
+  .choice {
+    justify-content: space-between;
+    padding: var(--s-1) var(--s-2);
+    font-size: max(1em, 0.9375rem);
+    font-weight: 400;
+    line-height: 1.25;
+    text-align: start;
+  }
+  .choice[aria-current='true'] {
+    border-color: var(--action);
+    box-shadow: inset 0 0 0 1px var(--action);
+  }
+  .note {
+    display: block;
+    color: var(--ink-2);
+    font-size: var(--text-1);
+    font-style: normal;
+    font-weight: 600;
+  }
+</style>
