@@ -19,12 +19,10 @@
     /** The heading, the faulty line, the text and the controls after a win. */
     won: { readonly heading: string; readonly faulty?: string | undefined; readonly words: string };
     onward: Snippet;
-    /** Opens the side challenge that a remark may link to. */
-    ondetour?: () => void;
-    /** Leaves a side challenge without winning it. */
+    /** Leaves the game without winning it. */
     onleave?: () => void;
   }
-  let { attempt, intro, unaided, won, onward, ondetour, onleave }: Props = $props();
+  let { attempt, intro, unaided, won, onward, onleave }: Props = $props();
 
   const { kit, challenge, position, positions, moves, isWon } = $derived(attempt);
   const plan = $derived(kit.planOf(challenge));
@@ -89,14 +87,7 @@
       <p>{intro}</p>
     {:else}
       <p>{kit.turnWords(challenge, positions)}</p>
-      {#if remark !== null}
-        <Note>
-          {remark.text}
-          {#if ondetour && remark.detour !== undefined}
-            <button class="why bare-button bold" onclick={ondetour}>{remark.detour}</button>
-          {/if}
-        </Note>
-      {/if}
+      {#if remark !== null}<Note>{remark}</Note>{/if}
     {/if}
   </div>
   {#snippet actions()}
@@ -125,10 +116,3 @@
     {/if}
   {/snippet}
 </Screen>
-
-<style>
-  .why {
-    padding: 0;
-    text-decoration: underline;
-  }
-</style>

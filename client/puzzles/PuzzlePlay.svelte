@@ -23,7 +23,7 @@
 
   const score = $derived.by(() => {
     const par = search.win?.length;
-    if (run.stage !== 'attack' || run.detour !== null) return run.stage === 'brief' && par ? m.puzzle_par({ par }) : '';
+    if (run.stage !== 'attack') return run.stage === 'brief' && par ? m.puzzle_par({ par }) : '';
     const count = run.attempt.moves.length;
     return par === undefined ? m.puzzle_moves({ count }) : m.puzzle_moves_par({ count, par });
   });

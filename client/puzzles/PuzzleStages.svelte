@@ -6,7 +6,6 @@
   import { changedLines } from '../parts/plan-sections.ts';
   import { puzzleTitle, scoreWords } from '../words/puzzles.ts';
   import AttackScreen from './AttackScreen.svelte';
-  import { Attempt } from './attempt.svelte.ts';
   import Note from './Note.svelte';
   import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import RepairTrial from './RepairTrial.svelte';
@@ -18,22 +17,17 @@
   /** `search` runs from the puzzle's first position. It gives the par, or shows that there is no break. */
   let { run, search }: { run: PuzzleRun; search: Search } = $props();
 
-  const { kit, id, puzzle, attempt, stage, detour } = $derived(run);
+  const { kit, id, puzzle, attempt, stage } = $derived(run);
   const { flaw } = $derived(puzzle);
   const plan = $derived(kit.planOf(puzzle));
   const words = $derived(kit.puzzleWords(id));
   const earned = $derived(flaw === null ? plan : kit.planOf(kit.model.repaired(puzzle, flaw.right)));
   const Interlude = $derived(flaw === null ? undefined : kit.interludeAfter?.(flaw.right));
-  const detourWords = $derived(kit.detour?.words());
 
   $effect(() => {
     if (stage === 'end' || stage === 'interlude')
       progress.finish(id, attempt.isWon ? { fewest: attempt.moves.length } : {});
   });
-
-  function openDetour(): void {
-    if (kit.detour !== undefined) run.detour = new Attempt(kit, kit.detour.challenge);
-  }
 </script>
 
 {#snippet replay()}<ReplayLink {attempt} id="puzzle-{id}" title={puzzleTitle(id)} />{/snippet}
@@ -48,18 +42,7 @@
   </button>
 {/snippet}
 
-{#if detour !== null && detourWords !== undefined}
-  <AttackScreen
-    attempt={detour}
-    intro={detourWords.intro}
-    won={{ heading: detourWords.won, words: detourWords.why }}
-    onleave={() => (run.detour = null)}
-  >
-    {#snippet onward()}
-      <button class="button primary" onclick={() => (run.detour = null)}>{m.puzzle_back()}</button>
-    {/snippet}
-  </AttackScreen>
-{:else if stage === 'brief'}
+{#if stage === 'brief'}
   <Screen heading={kit.goalWords(puzzle)} code={{ plan }}>
     <p>{words.brief}</p>
     {#if progress.isDone(id)}<Note tone="good">{m.puzzle_solved()}</Note>{/if}
@@ -73,15 +56,16 @@
 {:else if stage === 'attack'}
   <AttackScreen
     {attempt}
-    intro={flaw === null && kit.unbreakable ? kit.unbreakable.howWords() : kit.howWords()}
-    unaided={flaw === null ? giveUp : undefined}
+    intro={puzzle.isImpossible && kit.unbreakable ? kit.unbreakable.howWords() : kit.howWords()}
+    unaided={puzzle.isImpossible ? giveUp : undefined}
     won={{ heading: scoreWords(attempt.moves.length, search.win?.length), faulty: flaw?.line, words: words.why }}
-    ondetour={openDetour}
   >
     {#snippet onward()}
       <button class="button" onclick={() => attempt.undo(attempt.moves.length)}>{m.puzzle_restart()}</button>
       {#if !kit.hidesReplay?.(puzzle)}{@render replay()}{/if}
-      <button class="button primary" onclick={() => (run.stage = 'choose')}>{m.puzzle_repair()}</button>
+      <button class="button primary" onclick={() => (run.stage = flaw === null ? 'end' : 'choose')}>
+        {flaw === null ? m.puzzle_continue() : m.puzzle_repair()}
+      </button>
     {/snippet}
   </AttackScreen>
 {:else if stage === 'choose' && flaw !== null}
@@ -113,14 +97,13 @@
   <Interlude ondone={() => (run.stage = 'end')} />
 {:else}
   <Screen heading={words.earned} code={{ plan: earned, added: changedLines(plan, earned) }}>
-    {#if flaw === null}<SearchStatus {search} />
+    {#if puzzle.isImpossible}<SearchStatus {search} />
       <p>{words.takeaway}</p>
       {#if kit.unbreakable}<kit.unbreakable.Recap />{/if}
     {:else}<Note tone="good">{words.takeaway}</Note>{/if}
     <p class="wrap-2">
       {#if flaw === null}
         <button class="button" onclick={() => (run.stage = 'attack')}>{m.puzzle_keep_trying()}</button>
-        {#if detourWords}<button class="button" onclick={openDetour}>{detourWords.open}</button>{/if}
       {:else}
         <button class="button" onclick={() => (run.stage = 'choose')}>{m.puzzle_other_repairs()}</button>
         {#if attempt.isWon}{@render replay()}{/if}

@@ -58,23 +58,14 @@ export interface Kit<T extends Types = Types> {
   /** Why a game can't be won. Its last position is the first lost one. */
   readonly lossWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
 
-  /** A note under the last move. `unaided`: the student gets no hints. `detour`: the label of a link to the detour. */
-  readonly remark?: (
-    challenge: T['challenge'],
-    position: T['position'],
-    unaided: boolean,
-  ) => { readonly text: string; readonly detour?: string | undefined } | null;
+  /** A note under the last move. `unaided`: the student gets no hints. */
+  readonly remark?: (challenge: T['challenge'], position: T['position'], unaided: boolean) => string | null;
   /** Whether the goal is to stop the armies from deciding, where by default it is to split them. */
   readonly isAboutProgress?: (challenge: T['challenge']) => boolean;
   /** Whether the referee's verdict on an attack would give the repair away. */
   readonly hidesReplay?: (challenge: T['challenge']) => boolean;
   /** A screen that follows the right repair. */
   readonly interludeAfter?: (repair: string) => Component<{ ondone: () => void }> | undefined;
-  /** A side challenge. */
-  readonly detour?: {
-    readonly challenge: T['challenge'];
-    readonly words: () => Readonly<Record<'open' | 'intro' | 'won' | 'why', string>>;
-  };
   /** For a puzzle whose plan is sound. The student may give up once they have tried. */
   readonly unbreakable?: {
     readonly howWords: () => string;

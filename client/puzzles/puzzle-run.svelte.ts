@@ -17,8 +17,6 @@ export class PuzzleRun {
   readonly attempt: Attempt;
   stage = $state.raw<Stage>('brief');
   tried = $state.raw<readonly string[]>([]);
-  /** The side challenge, while it is open. */
-  detour = $state.raw<Attempt | null>(null);
 
   /** Continues where the student was. A finished puzzle opens at its brief, and a trial at the list of repairs. */
   constructor(kit: Kit, id: PuzzleId) {

@@ -55,7 +55,13 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'highest',
-    items: [core(puzzle('first-report')), core(lesson('crossing')), lesson('stubborn-officer'), core(puzzle('paxos'))],
+    items: [
+      core(puzzle('first-report')),
+      core(puzzle('same-number')),
+      core(lesson('crossing')),
+      lesson('stubborn-officer'),
+      core(puzzle('paxos')),
+    ],
   },
   {
     id: 'knowing',

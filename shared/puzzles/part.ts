@@ -5,8 +5,11 @@ import type { SessionRecord } from '../game/record.ts';
 export interface PuzzleList {
   /** In the order of the course. */
   readonly puzzles: readonly string[];
-  /** Those of them that have no solution, because the plan is sound. */
-  readonly unbreakable: readonly string[];
+  /**
+   * Those that a class can set. Don't change a released list: a stored class takes its warm-ups from it in turn, and an
+   * older page can't show a puzzle that it doesn't know.
+   */
+  readonly classPuzzles: readonly string[];
 }
 
 /** A protocol names narrower types, and the registry erases them. All three are plain data. */
@@ -68,8 +71,12 @@ export interface Flaw<Line extends string = string, Repair extends string = stri
   readonly right: Repair;
 }
 
-/** The flaw is null if the plan is sound. */
-export type Puzzle<T extends Types = Types> = T['challenge'] & { readonly flaw: Flaw | null };
+export type Puzzle<T extends Types = Types> = T['challenge'] & {
+  /** Null if the plan is sound, so that there is nothing to repair. */
+  readonly flaw: Flaw | null;
+  /** The goal is out of reach, and the student plays until they are convinced. */
+  readonly isImpossible?: boolean;
+};
 
 /** A student's attack, played again after a repair. */
 export interface Rematch<Position> {

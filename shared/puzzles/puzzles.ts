@@ -8,7 +8,7 @@ export type PuzzleId = (typeof OUTLINES)[number]['puzzles'][number];
 const LISTS: readonly (PuzzleList & { readonly id: ProtocolId })[] = OUTLINES;
 
 export const ALL_PUZZLES: readonly PuzzleId[] = OUTLINES.flatMap(({ puzzles }) => puzzles);
-export const ALL_SOLVABLE = ALL_PUZZLES.filter((id) => !LISTS.some(({ unbreakable }) => unbreakable.includes(id)));
+export const CLASS_PUZZLES: readonly PuzzleId[] = OUTLINES.flatMap(({ classPuzzles }) => classPuzzles);
 
 export function isPuzzleId(id: string | undefined): id is PuzzleId {
   return ALL_PUZZLES.some((one) => one === id);
@@ -20,9 +20,9 @@ export function protocolOfPuzzle(id: PuzzleId): { readonly protocol: ProtocolId 
   return { protocol: owner.id };
 }
 
-/** One protocol's puzzles that have a solution. */
-export function solvableOf(named: Named): readonly PuzzleId[] {
-  return ALL_SOLVABLE.filter((id) => protocolOfPuzzle(id).protocol === protocolIdOf(named));
+/** One protocol's puzzles that a class can set. */
+export function classPuzzlesOf(named: Named): readonly PuzzleId[] {
+  return CLASS_PUZZLES.filter((id) => protocolOfPuzzle(id).protocol === protocolIdOf(named));
 }
 
 /** Whether the moves with these ids are all legal, and win the puzzle. */

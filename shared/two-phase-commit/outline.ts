@@ -48,5 +48,5 @@ export const outline = {
   misconceptions: MISCONCEPTIONS,
   ruleConcepts: RULE_CONCEPTS satisfies Record<RuleId, string>,
   puzzles: ['majority-commit', 'leave-after-yes'],
-  unbreakable: [],
+  classPuzzles: ['majority-commit', 'leave-after-yes'],
 } as const satisfies Outline & ClassLengths & Syllabus & PuzzleList;

@@ -9,7 +9,7 @@ import { letterId, milliseconds, number, numberOrNone, some, seat } from '../gam
 import { customLessonIn } from '../lessons/built-in.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { lessonId, LONGEST_TITLE, MOST_QUESTIONS } from '../lessons/schema.ts';
-import { ALL_SOLVABLE } from '../puzzles/puzzles.ts';
+import { CLASS_PUZZLES } from '../puzzles/puzzles.ts';
 import { MAX_ARMIES } from '../game/seats.ts';
 import { MOST_NAMES, tidyText } from '../room/names.ts';
 import { CODE, plainCode } from '../room/typed-text.ts';
@@ -140,7 +140,7 @@ const task = v.variant('kind', [
     concepts: choiceOf(ALL_CONCEPTS),
     count: v.pipe(number, v.maxValue(MOST_SET_QUESTIONS)),
   }),
-  v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(ALL_SOLVABLE) }),
+  v.strictObject({ kind: v.literal('puzzles'), puzzles: choiceOf(CLASS_PUZZLES) }),
 ]);
 
 const assignmentTerms = {
@@ -158,7 +158,7 @@ const WORK_COMMANDS = [
   v.strictObject({ type: v.literal('pick'), question: shortId, option: shortId }),
   v.strictObject({
     type: v.literal('solve'),
-    puzzle: v.picklist(ALL_SOLVABLE),
+    puzzle: v.picklist(CLASS_PUZZLES),
     moves: v.pipe(v.array(shortId), v.maxLength(MOST_MOVES), v.readonly()),
   }),
 ] as const;

@@ -8,7 +8,7 @@ import { hintsFor, obstaclesIn, unmatchedVotes } from '../../shared/paxos/puzzle
 import { isWon, startOf, wayToAgree, type Challenge } from '../../shared/paxos/puzzles/challenge.ts';
 import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
 import { legalMoves, play, positionsOf, timesChosen } from '../../shared/paxos/puzzles/position.ts';
-import { PUZZLE_IDS, PUZZLES, repaired, SAME_TIME, type PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
+import { PUZZLE_IDS, PUZZLES, repaired, type PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
 import { recordOf } from '../../shared/paxos/puzzles/record.ts';
 import { rematch } from '../../shared/paxos/puzzles/rematch.ts';
 import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
@@ -109,7 +109,7 @@ describe('Paxos', () => {
   test('is what the six repairs add up to', () => {
     const first = PUZZLE_IDS.slice(0, 6);
     const plans = first.map((id) => repaired(PUZZLES[id], PUZZLES[id].flaw?.right ?? 'resend').plan);
-    expect(plans).toEqual(PUZZLE_IDS.slice(1, 7).map((id) => PUZZLES[id].plan));
+    expect(plans).toEqual([...first.slice(1).map((id) => PUZZLES[id].plan), paxos.plan]);
     expect({ ...paxos.plan, refused: 'retry', storage: 'both' }).toEqual(PAXOS);
   });
 
@@ -143,12 +143,13 @@ describe('Paxos', () => {
   });
 
   test('one time under two numbers is not chosen, and another can still win', () => {
-    const start = startOf(SAME_TIME);
+    const puzzle = PUZZLES['same-number'];
+    const start = startOf(puzzle);
     expect(unmatchedVotes(start)).toEqual([
       { n: 1, value: '06:00' },
       { n: 3, value: '06:00' },
     ]);
-    const record = recordOf(SAME_TIME, [...(SAME_TIME.prologue ?? []), ...shortestWin(SAME_TIME)], 'same-time');
+    const record = recordOf(puzzle, [...(puzzle.prologue ?? []), ...shortestWin(puzzle)], 'same-number');
     expect(judgeRecord(record)).toMatchObject({ chosen: [{ value: '07:00' }], violations: [] });
   });
 

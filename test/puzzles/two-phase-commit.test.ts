@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { writeRecord } from '../../shared/game/record.ts';
 import { readRecord } from '../../shared/judge/judge.ts';
-import { ALL_SOLVABLE, shortestSolution, solvableOf, solves } from '../../shared/puzzles/puzzles.ts';
+import { CLASS_PUZZLES, shortestSolution, classPuzzlesOf, solves } from '../../shared/puzzles/puzzles.ts';
 import { search } from '../../shared/puzzles/search.ts';
 import { judgeRecord } from '../../shared/two-phase-commit/judge.ts';
 import { puzzles as model, PUZZLES } from '../../shared/two-phase-commit/puzzles/model.ts';
@@ -79,14 +79,20 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, rule, ending]) => {
 });
 
 describe('through the registry', () => {
-  test.each(ALL_SOLVABLE)('%s takes its solution, and nothing shorter, longer or made up', (id) => {
+  test.each(CLASS_PUZZLES)('%s takes its solution, and nothing shorter, longer or made up', (id) => {
     const moves = shortestSolution(id);
     const tries = [moves, moves.slice(0, -1), [...moves, 'nonsense'], ['__proto__'], []];
     expect(tries.map((one) => solves(id, one))).toEqual([true, false, false, false, false]);
   });
 
+  test('classes keep the puzzles that were released, in the order of their warm-ups', () => {
+    expect(classPuzzlesOf({}).join(' ')).toBe(
+      'accept-everything first-order-wins no-report one-reply no-promise first-report paxos-stall memory-only count-copies',
+    );
+  });
+
   test('each protocol keeps to its own puzzles', () => {
-    expect(solvableOf({ protocol: 'two-phase-commit' })).toEqual(Object.keys(SOLVED));
-    expect([...solvableOf({}), ...Object.keys(SOLVED)]).toEqual(ALL_SOLVABLE);
+    expect(classPuzzlesOf({ protocol: 'two-phase-commit' })).toEqual(Object.keys(SOLVED));
+    expect([...classPuzzlesOf({}), ...Object.keys(SOLVED)]).toEqual(CLASS_PUZZLES);
   });
 });

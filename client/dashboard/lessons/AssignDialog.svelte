@@ -4,7 +4,7 @@
   import type { Difficulty } from '../../../shared/class/diagnosis.ts';
   import type { RecordId } from '../../../shared/class/records.ts';
   import { LONGEST_TITLE } from '../../../shared/lessons/schema.ts';
-  import { ALL_SOLVABLE, solvableOf } from '../../../shared/puzzles/puzzles.ts';
+  import { CLASS_PUZZLES, classPuzzlesOf } from '../../../shared/puzzles/puzzles.ts';
   import { conceptsOf } from '../../../shared/questions/concepts.ts';
   import type { DeskView } from '../../../shared/wire/class-view.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
@@ -48,7 +48,7 @@
 
   let kind = $state<(typeof KINDS)[number][0]>(practice ? 'questions' : 'lesson');
   let concepts = $state(practice?.map(({ concept }) => concept) ?? [...conceptsOf(protocol)]);
-  let puzzles = $state(solvableOf(protocol).slice(0, 3));
+  let puzzles = $state(classPuzzlesOf(protocol).slice(0, 3));
   let lesson = $state(untrack(() => choicesOf([], [], protocol)[0]?.value));
   let title = $state(practice ? m.assign_practice_title() : '');
   let counts = $state(!practice);
@@ -60,7 +60,7 @@
   const picked = $derived(choices.find(({ value }) => value === lesson));
   const task = $derived<Task>(
     kind === 'puzzles'
-      ? { kind, puzzles: ALL_SOLVABLE.filter((id) => puzzles.includes(id)) }
+      ? { kind, puzzles: CLASS_PUZZLES.filter((id) => puzzles.includes(id)) }
       : questionSet([...concepts]),
   );
   /** Undefined while nothing is chosen. */
@@ -124,7 +124,12 @@
       <p class="small quiet">{m.assign_level()}</p>
     {:else}
       {#if kind === 'puzzles'}
-        <TaskChoice legend={m.assign_kind_puzzles()} itemsOf={solvableOf} words={puzzleTitle} bind:chosen={puzzles} />
+        <TaskChoice
+          legend={m.assign_kind_puzzles()}
+          itemsOf={classPuzzlesOf}
+          words={puzzleTitle}
+          bind:chosen={puzzles}
+        />
       {:else}
         {@const itemsOf: typeof conceptsOf = (of) =>
           conceptsOf(of).filter((one) => practice?.some(({ concept }) => concept === one) ?? true)}

@@ -4,7 +4,7 @@ import type { Challenge } from '../../../shared/paxos/puzzles/challenge.ts';
 import { puzzles, type Types } from '../../../shared/paxos/puzzles/model.ts';
 import { hasPromises, type LineId } from '../../../shared/paxos/puzzles/plan.ts';
 import type { Position } from '../../../shared/paxos/puzzles/position.ts';
-import { SAME_TIME, type PuzzleId, type RepairId } from '../../../shared/paxos/puzzles/puzzles.ts';
+import { type PuzzleId, type RepairId } from '../../../shared/paxos/puzzles/puzzles.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Kit } from '../../puzzles/kit.ts';
 import { planSections } from '../words/plan.ts';
@@ -16,15 +16,15 @@ import { puzzleWords, repairWords } from './texts.ts';
 import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
 
 /** Without hints, it says what stops the officer who has just moved, or else the next one to start. */
-function remark(challenge: Challenge, position: Position, unaided: boolean): ReturnType<NonNullable<Kit['remark']>> {
+function remark(challenge: Challenge, position: Position, unaided: boolean): string | null {
   const { plan, goal } = challenge;
   const mover = position.last?.chose === undefined ? position.last?.move.officer : undefined;
   const obstacles = unaided && position.chosen.length > 0 ? obstaclesIn(challenge, position) : [];
   const obstacle = obstacles.find(({ officer }) => mover === undefined || officer === mover);
-  if (obstacle !== undefined) return { text: obstacleWords(plan, obstacle) };
+  if (obstacle !== undefined) return obstacleWords(plan, obstacle);
   const unmatched = unmatchedVotes(position);
   if (unmatched === null || goal.kind === 'choose') return null;
-  return { text: m.puzzle_unmatched(unmatched[0]), detour: hasPromises(plan) ? m.puzzle_unmatched_why() : undefined };
+  return m.puzzle_unmatched(unmatched[0]);
 }
 
 const kit: Kit<Types> = {
@@ -52,15 +52,6 @@ const kit: Kit<Types> = {
   isAboutProgress: ({ goal }) => goal.kind !== 'split',
   hidesReplay: ({ plan }) => !hasPromises(plan),
   interludeAfter: (repair) => (repair === 'ask_majority' ? Overlap : undefined),
-  detour: {
-    challenge: SAME_TIME,
-    words: () => ({
-      open: m.puzzle_same_time_open(),
-      intro: m.puzzle_same_time_intro(),
-      won: m.puzzle_same_time_won(),
-      why: m.puzzle_same_time_why(),
-    }),
-  },
   unbreakable: { howWords: m.puzzle_paxos_how, hasTried: ({ chosen }) => chosen.length > 0, Recap },
 };
 

@@ -5,7 +5,7 @@ import type { PuzzleWords } from '../../puzzles/kit.ts';
 
 type Message = () => string;
 
-/** A puzzle without a flaw has no `why` and no `question`. */
+/** A puzzle without a flaw has no `question`, and one without a win has no `why`. */
 type PuzzleTexts = Record<'brief' | 'earned' | 'takeaway', Message> & Partial<Record<keyof PuzzleWords, Message>>;
 
 const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
@@ -50,6 +50,12 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
     question: m.puzzle_first_report_question,
     earned: m.puzzle_first_report_earned,
     takeaway: m.puzzle_first_report_takeaway,
+  },
+  'same-number': {
+    brief: m.puzzle_same_number_brief,
+    why: m.puzzle_same_number_takeaway,
+    earned: m.puzzle_same_number_earned,
+    takeaway: m.puzzle_same_number_takeaway,
   },
   paxos: {
     brief: m.puzzle_paxos_brief,

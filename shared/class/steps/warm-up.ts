@@ -1,6 +1,6 @@
 /** The warm-up: every student solves the meeting's puzzle alone, and the instructor shows the shortest solution. */
 import { protocolIdOf } from '../../protocols.ts';
-import { solvableOf, solves, type PuzzleId } from '../../puzzles/puzzles.ts';
+import { classPuzzlesOf, solves, type PuzzleId } from '../../puzzles/puzzles.ts';
 import type { ClassDecision } from '../decision.ts';
 import type { ClassEvent, Student } from '../events.ts';
 import { withEntry } from '../persistent-map.ts';
@@ -101,7 +101,7 @@ function isOn({ plan }: ClassState): boolean {
 
 /** Each meeting on a protocol has that protocol's next puzzle. */
 function puzzleOf({ settings: { room }, term }: ClassState): PuzzleId {
-  const puzzles = solvableOf(room);
+  const puzzles = classPuzzlesOf(room);
   const earlier = term.ended.filter((meeting) => protocolIdOf(meeting) === protocolIdOf(room)).length;
   const puzzle = puzzles[earlier % puzzles.length];
   if (puzzle === undefined) throw new RangeError(`${protocolIdOf(room)} has no puzzle for a warm-up`);

@@ -1,5 +1,5 @@
 /**
- * The ten puzzles. The first six are cumulative: each plan is the previous one with its right repair, and the last
+ * The puzzles. The first six are cumulative: each plan is the previous one with its right repair, and the last
  * repair gives Paxos. A plan still has every later flaw, so its cast is limited until only its own flaw can be used.
  */
 import type { Flaw } from '../../puzzles/part.ts';
@@ -56,8 +56,8 @@ const REPAIRS = {
 export type RepairId = keyof typeof REPAIRS;
 
 export interface Puzzle extends Challenge {
-  /** Null for Paxos itself. */
   readonly flaw: Flaw<LineId, RepairId> | null;
+  readonly isImpossible?: boolean;
 }
 
 const TWO: Cast = { generals: 3, officers: 2 };
@@ -113,6 +113,25 @@ const firstReport: Puzzle = {
 };
 const INVENTED = planAfter(firstReport);
 
+const round = (officer: number, ...generals: readonly number[]): readonly Move[] => [
+  { kind: 'start', officer },
+  ...generals.map((general) => ({ kind: 'deliver', officer, general }) as const),
+];
+
+/** Two generals hold 06:00 under different numbers. It isn't chosen, and 07:00 can still win. */
+const sameNumber: Puzzle = {
+  plan: { ...INVENTED, refused: 'retry' },
+  cast: THREE,
+  goal: { kind: 'choose', value: '07:00' },
+  prologue: [
+    ...round(1, 1, 2, 1),
+    ...round(2, 2, 3, 2),
+    ...round(3, 1, 3, 3),
+    { kind: 'deliver', officer: 2, general: 3 },
+  ],
+  flaw: null,
+};
+
 export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {
   'accept-everything': acceptEverything,
   'first-order-wins': firstOrderWins,
@@ -120,7 +139,8 @@ export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {
   'one-reply': oneReply,
   'no-promise': noPromise,
   'first-report': firstReport,
-  paxos: { plan: INVENTED, cast: THREE, goal: SPLIT, flaw: null },
+  'same-number': sameNumber,
+  paxos: { plan: INVENTED, cast: THREE, goal: SPLIT, flaw: null, isImpossible: true },
   'paxos-stall': {
     plan: { ...INVENTED, refused: 'retry' },
     cast: TWO,
@@ -146,21 +166,3 @@ export function repaired({ plan, cast, goal }: Challenge, repair: RepairId): Cha
   const change: Change = REPAIRS[repair];
   return { plan: { ...plan, ...change.plan }, cast: { ...cast, ...change.cast }, goal: change.goal ?? goal };
 }
-
-const round = (officer: number, ...generals: readonly number[]): readonly Move[] => [
-  { kind: 'start', officer },
-  ...generals.map((general) => ({ kind: 'deliver', officer, general }) as const),
-];
-
-/** Under Paxos, two generals hold 06:00 under different numbers. It isn't chosen, and 07:00 can still win. */
-export const SAME_TIME: Challenge = {
-  plan: { ...INVENTED, refused: 'retry' },
-  cast: THREE,
-  goal: { kind: 'choose', value: '07:00' },
-  prologue: [
-    ...round(1, 1, 2, 1),
-    ...round(2, 2, 3, 2),
-    ...round(3, 1, 3, 3),
-    { kind: 'deliver', officer: 2, general: 3 },
-  ],
-};
