@@ -34,8 +34,8 @@
     ground?: Snippet<[Layout]>;
     /** Where the red camp stands, as a fraction of the valley's width. */
     redAt?: number;
-    /** The red camp has been taken. */
-    fallen?: boolean;
+    /** Left out at night. The sun rises once the red camp has been taken. */
+    sky?: 'sunrise' | 'overcast' | undefined;
     /** For a low screen: what is pinned stands beside each badge, and only players' names are shown. */
     compact?: boolean;
     /** The valley's height in pixels, for a caller that spaces its letters. The least is `--valley-height`. */
@@ -55,7 +55,7 @@
     gate,
     ground,
     redAt = 0.5,
-    fallen = false,
+    sky,
     compact = false,
     height = $bindable(0),
     children,
@@ -112,13 +112,17 @@
 {/snippet}
 
 <div
-  class={['board', { fog, compact, wide: room >= WIDE, narrow: compact || room < NARROW, crowded: room < CROWDED }]}
+  class={[
+    'board',
+    sky,
+    { fog, compact, wide: room >= WIDE, narrow: compact || room < NARROW, crowded: room < CROWDED },
+  ]}
   style:--camps={Math.max(far.length, near.length)}
   style:--ridge="{ridgeOf(layout)}px"
 >
   {@render camps(far)}
   <div class="valley" bind:clientWidth={width} bind:clientHeight={height}>
-    <Landscape {layout} {redAt} {fallen}>
+    <Landscape {layout} {redAt} fallen={sky === 'sunrise'}>
       <linearGradient id="{uid}-fog" gradientUnits="userSpaceOnUse" x2="0" y1={layout.height} y2="0">
         <stop offset="0.2" /><stop offset="0.7" stop-opacity="0" />
       </linearGradient>
@@ -266,6 +270,19 @@
     overflow: clip;
     background: radial-gradient(var(--valley) 35%, var(--valley-deep));
     forced-color-adjust: none;
+  }
+  /* The sky at dawn: the paper colour, mixed with some of the night and sun colours. */
+  @supports (color: color-mix(in srgb, red, red)) {
+    .sunrise {
+      --valley: color-mix(in srgb, var(--lantern) 36%, var(--day));
+      --valley-deep: var(--day);
+      --red-on-valley: var(--captured);
+      --day: color-mix(in srgb, var(--valley-line) 22%, var(--paper));
+    }
+    /* Without a victory, the valley only turns grey. */
+    .overcast {
+      --valley: color-mix(in srgb, var(--valley-deep) 55%, gray);
+    }
   }
   .fog .valley {
     background: linear-gradient(rgb(185 196 218 / 0.24) 15%, transparent 70%) var(--valley);

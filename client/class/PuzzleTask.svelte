@@ -48,7 +48,7 @@
 
   $effect(() => search.start(puzzle));
   $effect(() => {
-    tabMemory.remember(key, attempt.moveIds.join('.'));
+    tabMemory.remember(key, attempt.saved);
   });
   $effect(() => {
     if (attempt.isWon) untrack(() => void handIn());
@@ -61,7 +61,8 @@
     {attempt}
     intro={kit.howWords()}
     won={{
-      heading: scoreWords(attempt.moves.length, search.win?.length),
+      heading: scoreWords(attempt.spent, search.win?.length),
+      stars: attempt.stars(search.win?.length),
       faulty: puzzle.flaw?.line,
       words: `${status} ${words.why}`.trim(),
     }}

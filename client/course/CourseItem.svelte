@@ -5,7 +5,9 @@
   import { builtInLesson } from '../lessons/load.ts';
   import { progress } from '../lessons/progress.svelte.ts';
   import Said from '../lessons/Said.svelte';
+  import { starsOf } from '../lessons/stored-progress.ts';
   import Icon from '../parts/Icon.svelte';
+  import Stars from '../puzzles/Stars.svelte';
   import { itemTitle } from '../words/course.ts';
   import { roleWords } from '../words/lessons.ts';
 
@@ -23,7 +25,8 @@
   /** Before the lesson is done, its idea would reveal the answer. */
   const idea = $derived(item.kind === 'lesson' && done ? builtInLesson(item.id)?.idea : undefined);
   const climbed = $derived(item.kind === 'lesson' ? progress.climbed(item.id) : null);
-  const { fewest, best, goals } = $derived(progress.finished(item.id) ?? {});
+  const { best, goals } = $derived(progress.finished(item.id) ?? {});
+  const stars = $derived(starsOf(progress.finished(item.id) ?? {}));
 </script>
 
 <li class="no-outline" class:optional={!item.core} class:next={isNext} class:done id={item.id} tabindex="-1">
@@ -44,7 +47,7 @@
           </span>{/if}
         <span>{m.lessons_times({ count: climbed.times })}</span>
       {/if}
-      {#if fewest !== undefined}<span>{m.course_fewest({ moves: fewest })}</span>{/if}
+      {#if stars !== null}<Stars earned={stars} small />{/if}
       {#if best !== undefined && goals !== undefined}<span>{m.course_score({ best, goals })}</span>{/if}
     </p>
   </div>

@@ -2,6 +2,7 @@
   import { countStars, type Stars } from '../../shared/game/verdict.ts';
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
+  import Star from '../parts/Star.svelte';
   import type { Story } from '../replay/story.ts';
 
   /** The team's three stars, and why any was missed. */
@@ -21,10 +22,8 @@
   aria-label={m.dawn_stars({ count: countStars(stars), most: LABELS.length })}
 >
   {#each LABELS as [star, label], i (star)}
-    <li class:earned={stars[star]} style:--order={i}>
-      <svg viewBox="0 0 24 24" role="img" aria-label={stars[star] ? m.dawn_star_earned() : m.dawn_star_missed()}>
-        <path d="M12 1.8l3 6.7 7.3.8-5.4 4.9 1.5 7.2L12 17.7l-6.4 3.7 1.5-7.2-5.4-4.9L9 8.5z" />
-      </svg>
+    <li>
+      <Star earned={stars[star]} order={i} />
       <p class="breaks">
         <b class:missed={!stars[star]}>{label()}</b>
         {#if !stars[star]}<span class="muted">{cast.sentence(misses[star])}</span>{/if}
@@ -35,6 +34,7 @@
 
 <style>
   ul {
+    --star: 2.125rem;
     display: grid;
     gap: var(--s-1);
     /* A star that flies in must not widen the page. */
@@ -54,23 +54,9 @@
     color: var(--ink-2);
     text-decoration: line-through;
   }
-  svg {
-    flex: none;
-    width: 2.125rem;
-    height: 2.125rem;
-    fill: none;
-    stroke: var(--line);
-    stroke-width: 1.2;
-    stroke-linejoin: round;
-  }
-  /* Gold means "chosen", so a star has the colour of success. */
-  .earned svg {
-    fill: var(--army-3);
-    stroke: var(--army-3);
-    animation: award var(--t-seal) calc((var(--order) + 1) * var(--t-seal)) backwards;
-  }
   /* With nothing to explain, the stars stand side by side, and larger. */
   .perfect {
+    --star: 3.5rem;
     grid-auto-columns: minmax(0, 1fr);
     grid-auto-flow: column;
     text-align: center;
@@ -82,15 +68,5 @@
   .perfect b {
     margin: 0;
     font-size: var(--text-2);
-  }
-  .perfect svg {
-    width: 3.5rem;
-    height: 3.5rem;
-  }
-  @keyframes award {
-    from {
-      opacity: 0;
-      transform: scale(2.6) rotate(-50deg);
-    }
   }
 </style>

@@ -35,10 +35,16 @@ export interface Climbed {
   readonly done?: number;
 }
 
+/** A puzzle's stars: for solving it, for doing so in the fewest moves, and for doing so without help. */
+export const STARS = ['solved', 'par', 'unaided'] as const;
+export type Earned = Readonly<Record<(typeof STARS)[number], boolean>>;
+
 /** The best result of a finished puzzle or course page. It is empty if the item has no score. */
 export interface Finished {
   /** The fewest moves that solved a puzzle. */
   readonly fewest?: number;
+  /** Every star that any attempt has earned. */
+  readonly stars?: Earned;
   /** The best score, out of `goals`. Both are present, or neither. */
   readonly best?: number;
   readonly goals?: number;
@@ -154,7 +160,17 @@ export function bestOf(...results: readonly Finished[]): Finished {
   const scores = results.flatMap(({ best, goals }) =>
     isCount(best) && isCount(goals) && best <= goals ? [{ best, goals }] : [],
   );
-  return { ...fewestOf(...results.map(({ fewest }) => fewest)), ...(scores.length > 0 && scores.reduce(betterScore)) };
+  const has = (star: keyof Earned): boolean => results.some(({ stars }) => objectIn(stars)[star] === true);
+  return {
+    ...fewestOf(...results.map(({ fewest }) => fewest)),
+    ...(STARS.some(has) && { stars: { solved: has('solved'), par: has('par'), unaided: has('unaided') } }),
+    ...(scores.length > 0 && scores.reduce(betterScore)),
+  };
+}
+
+/** Null for an item without stars. A result from before there were stars proves only that the puzzle was solved. */
+export function starsOf({ stars, fewest }: Finished): Earned | null {
+  return stars ?? (fewest === undefined ? null : { solved: true, par: false, unaided: false });
 }
 
 function conceptsOf(answersOn: (concept: Concept) => Answers | undefined): Pick<Progress, 'concepts'> {

@@ -2,6 +2,7 @@
   import { tick, untrack, type Snippet } from 'svelte';
   import type { Types } from '../../shared/puzzles/part.ts';
   import { m } from '../i18n/generated/messages.js';
+  import type { Earned } from '../lessons/stored-progress.ts';
   import type { Attempt } from './attempt.svelte.ts';
   import Note from './Note.svelte';
   import Screen from './Screen.svelte';
@@ -12,12 +13,17 @@
     /** Shown before the first move. */
     intro: string;
     /**
-     * For a plan that may have no break. Its controls replace the hints, and the student isn't told when the game is
-     * lost, only which rules are in the way.
+     * For a plan that may have no break. Its controls replace the hints, and the student is told which rules are in the
+     * way.
      */
     unaided?: Snippet | undefined;
-    /** The heading, the faulty line, the text and the controls after a win. */
-    won: { readonly heading: string; readonly faulty?: string | undefined; readonly words: string };
+    /** The heading, the stars, the faulty line, the text and the controls after a win. */
+    won: {
+      readonly heading: string;
+      readonly stars?: Earned | undefined;
+      readonly faulty?: string | undefined;
+      readonly words: string;
+    };
     onward: Snippet;
     /** Leaves the game without winning it. */
     onleave?: () => void;
@@ -30,13 +36,20 @@
 
   const search = new Search(untrack(() => kit));
   $effect(() => (unaided === undefined && !isWon ? search.start(challenge, moves) : undefined));
-  const undo = $derived(search.result?.undo ?? null);
 
   /** How many hints the student has asked for. The latest is shown until the next move. */
   let asked = $state(0);
   let askedAfter = $state.raw<readonly T['move'][] | null>(null);
   const hints = $derived(search.win === null || isWon ? [] : kit.hints(challenge, position, search.win, won.faulty));
   const hint = $derived(askedAfter === moves ? hints[Math.min(asked, hints.length) - 1] : undefined);
+
+  /** In a lost position the only hint is how many moves to go back. Nothing shows that it is lost until one is asked for. */
+  const undo = $derived(askedAfter === moves ? (search.result?.undo ?? null) : null);
+  /** The board itself shows that the attack has failed. */
+  const hasRunOut = $derived(
+    kit.model.legalMoves(challenge, position).length === 0 || kit.model.isHopeless?.(challenge, position) === true,
+  );
+  let undoneTo = $state.raw<readonly T['move'][] | null>(null);
 
   const remark = $derived(kit.remark?.(challenge, position, unaided !== undefined) ?? null);
 
@@ -47,9 +60,18 @@
 
   function askHint(): void {
     if (search.failed) search.start(challenge, moves);
-    asked += 1;
+    if (!search.result?.undo) asked += 1;
     askedAfter = moves;
   }
+
+  function takeBack(): void {
+    attempt.undo();
+    undoneTo = attempt.moves;
+  }
+
+  $effect(() => {
+    if (hint !== undefined || undo !== null) attempt.isAided = true;
+  });
 
   /** A control that leaves with the change hands the focus to the heading. */
   $effect(() => {
@@ -65,6 +87,8 @@
     scene: kit.sceneOf(challenge, positions),
     onmove: isWon ? undefined : play,
     hinted: hint?.move && kit.model.moveId(hint.move),
+    ending: isWon ? kit.endingOf(challenge, position) : undefined,
+    stars: won.stars,
   }}
   code={isWon && won.faulty
     ? { plan, active: [won.faulty], faulty: [won.faulty] }
@@ -85,16 +109,19 @@
       <Note tone="bad">{m.puzzle_search_failed()}</Note>
     {:else if moves.length === 0}
       <p>{intro}</p>
+    {:else if undoneTo === moves && won.stars !== undefined}
+      <p>{m.puzzle_undo_counts()}</p>
     {:else}
       <p>{kit.turnWords(challenge, positions)}</p>
-      {#if remark !== null}<Note>{remark}</Note>{/if}
+      {#if hasRunOut && unaided === undefined}<Note>{m.puzzle_run_out()}</Note>
+      {:else if remark !== null}<Note>{remark}</Note>{/if}
     {/if}
   </div>
   {#snippet actions()}
     {#if isWon}
       {@render onward()}
     {:else}
-      <button class="button" aria-disabled={moves.length === 0} onclick={() => attempt.undo()}>
+      <button class="button" aria-disabled={moves.length === 0} onclick={takeBack}>
         {m.puzzle_undo()}
       </button>
       {#if onleave && moves.length === 0}
@@ -109,8 +136,12 @@
       {:else if undo !== null}
         <button class="button primary" onclick={() => attempt.undo(undo)}>{m.puzzle_undo_lost({ count: undo })}</button>
       {:else}
-        <button class="button" onclick={askHint}>
-          {asked === 0 ? m.puzzle_hint() : asked + 1 < hints.length ? m.puzzle_hint_more() : m.puzzle_hint_show()}
+        <button class={['button', { primary: hasRunOut }]} onclick={askHint}>
+          {hint === undefined
+            ? m.puzzle_hint()
+            : asked + 1 < hints.length
+              ? m.puzzle_hint_more()
+              : m.puzzle_hint_show()}
         </button>
       {/if}
     {/if}

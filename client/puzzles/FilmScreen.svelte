@@ -5,6 +5,7 @@
   import { m } from '../i18n/generated/messages.js';
   import Icon from '../parts/Icon.svelte';
   import type { Kit } from './kit.ts';
+  import { paceOf, QUICK } from './pace.ts';
   import Screen from './Screen.svelte';
 
   /** Plays a game by itself. The student can pause it, step through it, or skip to the end. */
@@ -19,6 +20,11 @@
     from?: number;
     /** After this position, the red army no longer interferes. */
     attackEnds?: number;
+    /**
+     * Whether the film ends with dawn, as it does by default if the attack wins. Ask for it after a plan has held: with
+     * one time chosen, the armies charge together.
+     */
+    dawn?: boolean;
     /** The text before the first move. */
     intro: string;
     /** The text and the controls after the last move. */
@@ -33,14 +39,11 @@
     added = [],
     from = 0,
     attackEnds = Infinity,
+    dawn,
     intro,
     verdict,
     onward,
   }: Props = $props();
-
-  const MOVE_MS = 850;
-  /** Leaves time to read the introduction, and the moves that decide something. */
-  const LONG_MS = 1800;
 
   /** The index of the position shown. One past the last shows the verdict. */
   let frame = $derived(from);
@@ -49,11 +52,21 @@
   const isOver = $derived(frame >= positions.length);
   const shown = $derived(positions.slice(0, frame + 1));
   const position = $derived(shown.at(-1) ?? kit.model.opening(setup));
+  const hasDawn = $derived(isOver && (dawn ?? kit.model.isWon(setup, position)));
+
+  /** The short captions of a film that is playing. Most moves have none. */
+  const captions = $derived(
+    positions.map((_, index) => {
+      if (index <= from) return index === from ? intro : null;
+      return index === attackEnds + 1 ? m.puzzle_film_open() : kit.highlight(setup, positions.slice(0, index + 1));
+    }),
+  );
+  const duration = $derived(paceOf(captions)[frame]);
 
   $effect(() => {
     if (!isPlaying || isOver) return undefined;
-    const matters = frame === from || kit.matters(position);
-    const timer = setTimeout(() => (frame += 1), matters ? LONG_MS : MOVE_MS);
+    const next = frame + 1;
+    const timer = setTimeout(() => (frame = next), duration);
     return () => clearTimeout(timer);
   });
 
@@ -71,13 +84,18 @@
 <Screen
   bind:this={screen}
   {heading}
-  board={{ scene: kit.sceneOf(setup, shown) }}
+  board={{
+    scene: kit.sceneOf(setup, shown),
+    ending: hasDawn ? kit.endingOf(setup, position) : undefined,
+    tripMs: isPlaying && duration === QUICK ? QUICK : undefined,
+  }}
   code={{ plan: kit.planOf(setup), added, active: frame === from || isOver ? added : kit.linesRun(setup, position) }}
 >
   {#snippet status()}<kit.Status {position} />{/snippet}
   <div aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
     {#if isOver}{@render verdict()}
     {:else if frame === from}<p>{intro}</p>
+    {:else if isPlaying}<p>{captions.slice(0, frame + 1).findLast((caption) => caption !== null)}</p>
     {:else}<p>
         {#if frame > attackEnds}<b>{m.puzzle_film_open()}</b>{/if}
         {kit.turnWords(setup, shown)}

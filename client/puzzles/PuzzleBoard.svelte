@@ -1,15 +1,19 @@
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { prefersReducedMotion, Tween } from 'svelte/motion';
   import type { Seat } from '../../shared/game/seats.ts';
   import Board from '../board/Board.svelte';
   import Card from '../board/Card.svelte';
+  import Charge from '../board/Charge.svelte';
   import { roadOf } from '../board/layout.ts';
   import Stamp from '../board/Stamp.svelte';
   import { m } from '../i18n/generated/messages.js';
+  import type { Earned } from '../lessons/stored-progress.ts';
   import Badge from '../parts/Badge.svelte';
   import Icon from '../parts/Icon.svelte';
   import CampLines from './CampLines.svelte';
+  import { Dawn, type Ending } from './dawn.svelte.ts';
+  import DawnNote from './DawnNote.svelte';
   import { leastHeight, rowsIn } from './rows.ts';
   import type { Action, Scene, Stop } from './scene.ts';
 
@@ -20,12 +24,18 @@
     onmove?: ((id: string) => void) | undefined;
     hinted?: string | undefined;
     compact?: boolean;
+    /** Once it is given, dawn comes and the armies charge. The stars follow. */
+    ending?: Ending | undefined;
+    stars?: Earned | undefined;
+    /** The milliseconds in which a letter arrives and its reply returns. */
+    tripMs?: number | undefined;
   }
-  let { scene, onmove, hinted, compact = false }: Props = $props();
+  let { scene, onmove, hinted, compact = false, ending, stars, tripMs = 950 }: Props = $props();
 
-  /** The time in which a letter arrives and its reply returns, and the letter's share of it. */
-  const TRIP_MS = 950;
+  /** The letter's share of a trip. */
   const OUTWARD = 0.2;
+
+  const dawn = new Dawn(() => ending);
 
   let board = $state<HTMLElement>();
   let height = $state(0);
@@ -46,7 +56,7 @@
   $effect(() => {
     void turn;
     void trip.set(isMoving ? 0 : 1, { duration: 0 });
-    if (isMoving) void trip.set(1, { duration: TRIP_MS });
+    if (isMoving) void trip.set(1, { duration: untrack(() => tripMs) });
   });
 
   function placeOf({ from, row }: Stop): number {
@@ -101,8 +111,9 @@
     far={scene.generals}
     near={scene.officers}
     down={scene.down ?? []}
-    letters={[...waiting, ...travelling]}
-    {redAt}
+    letters={dawn.ending ? [] : [...waiting, ...travelling]}
+    redAt={dawn.ending ? 0.5 : redAt}
+    sky={dawn.sky}
     {compact}
     bind:height
   >
@@ -121,9 +132,16 @@
         {:else}<CampLines {camp} active={seat === scene.active} />{/if}
       </div>
     {/snippet}
-    {#snippet gate(seat)}{@render powers(scene.campOf(seat).powers ?? [], seat)}{/snippet}
+    {#snippet gate(seat)}
+      {@const order = dawn.ending?.orders.find((one) => one.seat === seat)}
+      {#if order}<b class="order" aria-hidden="true">{order.hour ?? order.words}</b>
+      {:else}{@render powers(scene.campOf(seat).powers ?? [], seat)}{/if}
+    {/snippet}
     {#snippet ground(layout)}
-      {#each scene.used as { from, to } (`${from} ${to}`)}<path d={roadOf(layout, from, to)} />{/each}
+      {#each dawn.waves as wave (wave.hour)}<Charge battle={wave} {layout} charging={wave.charging} />{/each}
+      {#each dawn.ending ? [] : scene.used as { from, to } (`${from} ${to}`)}<path
+          d={roadOf(layout, from, to)}
+        />{/each}
       {#if scene.red}<text x={layout.width * redAt} y="50%" dy={layout.height / 8 + 12}>{scene.red}</text>{/if}
     {/snippet}
     {#snippet letter({ from, letter, power, trace, text }: Piece)}
@@ -153,6 +171,7 @@
         <b class="travelling" aria-hidden="true"><Icon name="slip" />{text}</b>
       {/if}
     {/snippet}
+    <DawnNote {dawn} {stars} />
   </Board>
 </div>
 
@@ -164,6 +183,7 @@
     --bright: #fffdf7;
     --on-bright: #241d14;
     --s-1: 2px;
+    --t-charge: calc(1.35 * var(--t-mark));
     min-width: 0;
   }
   .camp,
@@ -176,6 +196,16 @@
   .camp {
     display: flex;
     min-height: calc(var(--room) * var(--line-height) + 2px);
+  }
+  .order {
+    justify-self: center;
+    margin-top: calc(-1 * var(--gate-inset));
+    padding: 0 0.4em;
+    border: 1px solid var(--ink);
+    border-radius: var(--r-paper);
+    background: var(--raised);
+    font-size: calc(1.15 * var(--size));
+    line-height: 1.3;
   }
   path {
     fill: none;

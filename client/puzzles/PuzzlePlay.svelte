@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { progress } from '../lessons/progress.svelte.ts';
   import { provideCast } from '../parts/cast.ts';
   import { puzzleTitle } from '../words/puzzles.ts';
   import type { Kit } from './kit.ts';
@@ -21,10 +22,16 @@
   const search = new Search(run.kit);
   $effect(() => search.start(run.puzzle));
 
+  // Storing stars marks a puzzle as done, so those of a first win wait until the plan is repaired.
+  const isDone = $derived(progress.isDone(id));
+  $effect(() => {
+    if (isDone && run.attempt.isWon) progress.finish(id, { stars: run.attempt.stars(search.win?.length) });
+  });
+
   const score = $derived.by(() => {
     const par = search.win?.length;
     if (run.stage !== 'attack') return run.stage === 'brief' && par ? m.puzzle_par({ par }) : '';
-    const count = run.attempt.moves.length;
+    const count = run.attempt.spent;
     return par === undefined ? m.puzzle_moves({ count }) : m.puzzle_moves_par({ count, par });
   });
 </script>

@@ -58,7 +58,12 @@
     {attempt}
     intro={puzzle.isImpossible && kit.unbreakable ? kit.unbreakable.howWords() : kit.howWords()}
     unaided={puzzle.isImpossible ? giveUp : undefined}
-    won={{ heading: scoreWords(attempt.moves.length, search.win?.length), faulty: flaw?.line, words: words.why }}
+    won={{
+      heading: scoreWords(attempt.spent, search.win?.length),
+      stars: attempt.stars(search.win?.length),
+      faulty: flaw?.line,
+      words: words.why,
+    }}
   >
     {#snippet onward()}
       <button class="button" onclick={() => attempt.undo(attempt.moves.length)}>{m.puzzle_restart()}</button>

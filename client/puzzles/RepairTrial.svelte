@@ -45,6 +45,7 @@
     positions={shown}
     {added}
     {attackEnds}
+    dawn={isBroken || isRight}
     intro={m.puzzle_rematch_intro({ repair: m.puzzle_your_repair({ repair: text }) })}
   >
     {#snippet verdict()}

@@ -1,7 +1,10 @@
 <script lang="ts">
   import { onMount, type ComponentProps, type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
+  import { m } from '../i18n/generated/messages.js';
+  import { castHere } from '../parts/cast.ts';
   import PlanCard from '../parts/PlanCard.svelte';
+  import { listed } from '../words/text.ts';
   import PuzzleBoard from './PuzzleBoard.svelte';
 
   /** The layout of every stage of a puzzle. On a phone, the plan folds down to one line while the board is shown. */
@@ -22,6 +25,14 @@
   const folded = $derived(board !== undefined && !wide.current);
   let title = $state<HTMLElement>();
 
+  const cast = castHere();
+  /** The charge in words, for a screen reader. */
+  const dawnWords = $derived.by(() => {
+    if (board?.ending === undefined) return '';
+    const orders = board.ending.orders.map(({ seat, words }) => m.puzzle_dawn_order({ army: cast.army(seat), words }));
+    return m.puzzle_dawn({ orders: listed(orders), outcome: board.ending.words });
+  });
+
   /** The control that led here is gone, so the focus starts again at the heading. */
   export function focus(): void {
     if (document.activeElement === document.body) title?.focus({ preventScroll: true });
@@ -38,7 +49,12 @@
     <h2 class="no-outline" class:heading-4={!board} tabindex="-1" bind:this={title}>{heading}</h2>
     {@render status?.()}
   </div>
-  {#if board}<div class="board"><PuzzleBoard {...board} compact={sideways.current} /></div>{/if}
+  {#if board}
+    <div class="board">
+      <PuzzleBoard {...board} compact={sideways.current} />
+      <p class="hidden" aria-live="polite">{dawnWords}</p>
+    </div>
+  {/if}
   <div class="say stack-2">{@render children()}</div>
   {#if code}
     <div class="code">

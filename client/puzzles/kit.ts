@@ -1,6 +1,7 @@
 import type { Component } from 'svelte';
 import type { Model, Types } from '../../shared/puzzles/part.ts';
 import type { PlanSection } from '../parts/plan-sections.ts';
+import type { Ending } from './dawn.svelte.ts';
 import type { Scene } from './scene.ts';
 
 /** A hint may also point at a line of the plan, or at a move on the board. */
@@ -35,8 +36,9 @@ export interface Kit<T extends Types = Types> {
   readonly planOf: (challenge: T['challenge']) => readonly PlanSection[];
   /** The lines of the plan that the last move ran. The last one matters most. */
   readonly linesRun: (challenge: T['challenge'], position: T['position']) => readonly string[];
-  /** Whether a film should stay longer on the last move. */
-  readonly matters: (position: T['position']) => boolean;
+  /** A few words on the last move, if it matters enough for a film to dwell on it. */
+  readonly highlight: (challenge: T['challenge'], positions: readonly T['position'][]) => string | null;
+  readonly endingOf: (challenge: T['challenge'], position: T['position']) => Ending;
   /** Each gives away more of the solution than the one before. */
   readonly hints: (
     challenge: T['challenge'],

@@ -50,6 +50,6 @@ export class PuzzleRun {
   save(): void {
     if (this.stage === 'brief') return;
     const stage = typeof this.stage === 'object' ? 'choose' : this.stage;
-    remember(`puzzle:${this.id}`, [stage, this.attempt.moveIds.join('.'), this.tried.join('.')].join(' '));
+    remember(`puzzle:${this.id}`, [stage, this.attempt.saved, this.tried.join('.')].join(' '));
   }
 }

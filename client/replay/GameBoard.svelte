@@ -1,15 +1,16 @@
 <script lang="ts">
   import type { Setting } from '../../shared/game/header.ts';
   import type { Seat } from '../../shared/game/seats.ts';
+  import type { Battle } from '../board/battle.ts';
   import Board from '../board/Board.svelte';
+  import Charge from '../board/Charge.svelte';
   import { sidesOf } from '../board/layout.ts';
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
   import Icon from '../parts/Icon.svelte';
   import { pagePartOf } from '../protocols.ts';
-  import Charge from './Charge.svelte';
   import type { RoadLetter } from './letters-on-roads.ts';
-  import type { Battle, Standing } from './replay-part.ts';
+  import type { Standing } from './replay-part.ts';
   import SeatStanding from './SeatStanding.svelte';
 
   /** The board without fog: every letter on its road, every notebook under its name, and at dawn the battle. */
@@ -42,10 +43,11 @@
 
   const cast = castHere();
   const words = $derived(pagePartOf(setting, 'diagram').words);
+  const sky = $derived(battle === null || charging ? undefined : battle.won ? 'sunrise' : 'overcast');
 </script>
 
-<div class={['game', { filmed }, battle !== null && !charging && (battle.won ? 'sunrise' : 'overcast')]}>
-  <Board {...sidesOf(setting)} {down} {letters} apart={LETTER} fallen={battle?.won === true && !charging}>
+<div class={['game', { filmed }]}>
+  <Board {...sidesOf(setting)} {down} {letters} apart={LETTER} {sky}>
     {#snippet camp(seat)}
       {#if lit.includes(seat)}<i class="spot a{cast.army(seat)}"></i>{/if}
       <SeatStanding standing={standing?.(seat)} order={battle?.orders.find((one) => one.seat === seat)?.words} />
@@ -129,22 +131,6 @@
   @keyframes appear {
     from {
       opacity: 0;
-    }
-  }
-  .game :global(.valley) {
-    transition: background-color var(--t-mark) var(--ease);
-  }
-  /* The sky at dawn: the paper colour, mixed with some of the night and sun colours. */
-  @supports (color: color-mix(in srgb, red, red)) {
-    .sunrise {
-      --valley: color-mix(in srgb, var(--lantern) 36%, var(--day));
-      --valley-deep: var(--day);
-      --red-on-valley: var(--captured);
-      --day: color-mix(in srgb, var(--valley-line) 22%, var(--paper));
-    }
-    /* Without a victory, the valley only turns grey. */
-    .overcast {
-      --valley: color-mix(in srgb, var(--valley-deep) 55%, gray);
     }
   }
 </style>

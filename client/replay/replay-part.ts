@@ -11,6 +11,7 @@ import type { Cast, Face } from '../words/protocol-words.ts';
 import type { FullSession, Session } from './open-session.ts';
 import type { Playhead } from './playhead.svelte.ts';
 import type { Scale } from './scale.ts';
+import type { Battle } from '../board/battle.ts';
 import type { Viewpoint } from './track.ts';
 
 /** A turning point of a game. It reveals no later event. */
@@ -29,16 +30,6 @@ export interface Standing extends Face {
   readonly look?: 'chosen' | 'conflict' | 'blank' | undefined;
   /** `known`: the seat has proof. `fault`: the notebook isn't what the seat's letters bind it to. */
   readonly note?: { readonly words: string; readonly look?: 'known' | 'fault' } | undefined;
-}
-
-/** What the armies did at dawn. */
-export interface Battle {
-  readonly won: boolean;
-  readonly orders: readonly {
-    readonly seat: Seat;
-    readonly words: string;
-    readonly fate: 'stays' | 'attacks' | 'repelled';
-  }[];
 }
 
 type Lazy<Props extends Record<string, unknown>> = () => Promise<{ readonly default: Component<Props> }>;

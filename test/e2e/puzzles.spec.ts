@@ -95,11 +95,12 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await press('Start officer 2');
   await deliver(2, 1);
   await deliver(2, 2);
+  await expect(page.getByText('07:00 is chosen.')).toBeVisible();
+  await press('Hint');
   await expect(page.getByText('can’t get #1 06:00 past generals 1 and 2, who accepted a higher number')).toBeVisible();
   expect(await fits()).toBe(true);
   await check(page, 'a lost puzzle');
   await press('Go back 1 move');
-  await page.reload();
   await press('Hint');
   await expect(page.getByText('Look at this line of the plan')).toBeVisible();
   await press('Another hint');
@@ -108,8 +109,12 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await press('(hint)');
   await deliver(1, 2);
   await deliver(1, 3);
+  await page.reload();
   await deliver(2, 2);
-  await expect(page.getByRole('heading', { name: 'You did it in the fewest moves!' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'You did it, with 1 extra move' })).toBeVisible();
+  await expect(page.getByRole('list', { name: '1 of 3 stars' })).toBeVisible();
+  await expect(page.getByText(/^At dawn, army 1 attacks at 07:00, .* army 3 attacks at 06:00/)).toBeAttached();
+  await check(page, 'a won puzzle');
   expect(await fits()).toBe(true);
 
   await press('Repair the plan');
@@ -213,10 +218,11 @@ test('leaving after yes splits the armies, the repair blocks, and Practice asks 
   await move(page, 'd1');
   await check(page, 'commit-board');
   await move(page, 't1');
+  await button(page, 'Hint').click();
   await expect(page.getByText('You can’t win from here.')).toBeVisible();
   await button(page, 'Go back 1 move').click();
   await move(page, 'd2 d3 v1 v2 v3 d1 r0 r1 t2');
-  await expect(page.getByRole('heading', { name: 'You did it in the fewest moves!' })).toBeVisible();
+  await expect(page.getByText('At dawn, army 1 attacks, army 2 goes home and army 3')).toBeAttached();
 
   await button(page, 'Replay').click();
   await page.getByRole('link', { name: 'Back to the puzzle' }).click();

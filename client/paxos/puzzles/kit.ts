@@ -9,6 +9,7 @@ import { m } from '../../i18n/generated/messages.js';
 import type { Kit } from '../../puzzles/kit.ts';
 import { planSections } from '../words/plan.ts';
 import ChosenTimes from './ChosenTimes.svelte';
+import { endingOf, highlight } from './film.ts';
 import Overlap from './Overlap.svelte';
 import Recap from './Recap.svelte';
 import { sceneOf } from './scene.ts';
@@ -34,7 +35,8 @@ const kit: Kit<Types> = {
   Status: ChosenTimes,
   planOf: ({ plan }) => planSections(plan),
   linesRun: ({ plan }, { last }) => linesRun(plan, last),
-  matters: ({ last }) => last?.reply?.kind === 'reject' || (last?.proposed?.from ?? null) !== null,
+  highlight,
+  endingOf,
   hints: (challenge, position, solution, faulty) =>
     hintsFor(challenge, position, solution, faulty as LineId | undefined).map((hint) => ({
       text: hintWords(challenge.plan, hint),

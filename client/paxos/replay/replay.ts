@@ -8,6 +8,7 @@ import type { PlayerLog } from '../../../shared/paxos/replay/retry.ts';
 import { sessionIndexOf, type SessionIndex } from '../../../shared/paxos/replay/session-index.ts';
 import { takeawaysOf } from '../../../shared/paxos/replay/takeaways.ts';
 import { tourOf, type Stop } from '../../../shared/paxos/replay/tour.ts';
+import type { Battle } from '../../board/battle.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type * as Replay from '../../replay/replay-part.ts';
 import Facts from './Facts.svelte';
@@ -34,7 +35,7 @@ const told = (stop: Stop): Replay.Stop => ({
 function battle(
   { battle: { outcome, armies, value: won }, outcome: agreement }: Verdict,
   index: SessionIndex | null,
-): Replay.Battle | null {
+): Battle | null {
   if (index !== null && endsOnChoice(index)) return null;
   return {
     // The sun doesn't rise over two chosen times, even if the orders happened to match.

@@ -2,6 +2,7 @@
 import { puzzles, type PuzzleId, type RepairId, type Types } from '../../../shared/two-phase-commit/puzzles/model.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Kit, PuzzleWords } from '../../puzzles/kit.ts';
+import { endingOf, highlight } from './film.ts';
 import { sceneOf } from './scene.ts';
 import Standing from './Standing.svelte';
 import { hints, linesRun, lossWords, planOf, turnWords } from './words.ts';
@@ -39,7 +40,8 @@ const kit: Kit<Types> = {
   Status: Standing,
   planOf,
   linesRun,
-  matters: ({ move, acts }) => move?.kind === 'time-out' || acts.some(({ type }) => type === 'wrote'),
+  highlight,
+  endingOf,
   hints,
   puzzleWords: (id) => PUZZLES[id as PuzzleId](),
   repairWords(repair) {

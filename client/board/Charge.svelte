@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { Seat } from '../../shared/game/seats.ts';
-  import { gateOf, type Layout } from '../board/layout.ts';
   import { castHere } from '../parts/cast.ts';
-  import type { Battle } from './replay-part.ts';
+  import type { Battle } from './battle.ts';
+  import { gateOf, type Layout } from './layout.ts';
 
   /**
    * The battle, on the valley's floor: each army that attacks runs at the red camp. Once they are no longer `charging`,
@@ -18,7 +18,7 @@
     [13, 8],
   ] as const;
   /** A lower valley has room only for the arrows. */
-  const ROOMY = 200;
+  const ROOMY = 140;
   const RAYS = 14;
   /** An arrow's head, and its half width at the camp and at the neck, in pixels. */
   const [HEAD, BROAD, NECK] = [22, 13, 7];

@@ -1,0 +1,42 @@
+<script lang="ts">
+  import { m } from '../i18n/generated/messages.js';
+
+  /** One star, `--star` wide. With an `order`, an earned star flies in after those before it. */
+  let { earned, order }: { earned: boolean; order?: number | undefined } = $props();
+</script>
+
+<svg
+  class={{ earned, awarded: earned && order !== undefined }}
+  style:--order={order}
+  viewBox="0 0 24 24"
+  role="img"
+  aria-label={earned ? m.dawn_star_earned() : m.dawn_star_missed()}
+>
+  <path d="M12 1.8l3 6.7 7.3.8-5.4 4.9 1.5 7.2L12 17.7l-6.4 3.7 1.5-7.2-5.4-4.9L9 8.5z" />
+</svg>
+
+<style>
+  svg {
+    flex: none;
+    width: var(--star);
+    height: var(--star);
+    fill: none;
+    stroke: var(--line);
+    stroke-width: 1.2;
+    stroke-linejoin: round;
+  }
+  /* Gold means "chosen", so a star has the colour of success. */
+  .earned {
+    fill: var(--army-3);
+    stroke: var(--army-3);
+  }
+  .awarded {
+    animation: award var(--t-seal) calc((var(--order) + 1) * var(--t-star, var(--t-seal))) backwards;
+  }
+  @keyframes award {
+    from {
+      opacity: 0;
+      transform: scale(2.6) rotate(-50deg);
+    }
+  }
+</style>

@@ -1,0 +1,56 @@
+/** Plays the ending of a puzzle's game: dawn comes, and the armies charge, one wave for each hour. */
+import { prefersReducedMotion } from 'svelte/motion';
+import type { Battle, Order } from '../board/battle.ts';
+
+/** What the armies would do at dawn, if the night ended in this position. */
+export interface Ending extends Battle {
+  /** `hour` is left out by an army that stays, and in a protocol that chooses no time. */
+  readonly orders: readonly (Order & { readonly hour?: string })[];
+  /** The outcome, in a few words. */
+  readonly words: string;
+}
+
+/** Milliseconds. The night lasts long enough for the last letter to arrive. */
+const [NIGHT, CHARGE, CLASH] = [700, 950, 650];
+
+/** Create it during component initialisation. With reduced motion, it shows only its last frame. */
+export class Dawn {
+  /** Undefined while it is still night. */
+  readonly ending: Ending | undefined;
+  /** The waves that have set out so far. */
+  readonly waves: readonly (Battle & { readonly hour: string; readonly charging: boolean })[];
+  readonly isOver: boolean;
+  /** 0 is the night. Each wave then takes two steps, its charge and its clash. */
+  #step = $state(0);
+
+  constructor(endingOf: () => Ending | undefined) {
+    const { won = false, orders = [] } = $derived(endingOf() ?? ({} as Partial<Ending>));
+    const attacks = $derived(orders.filter(({ fate }) => fate !== 'stays'));
+    const hours = $derived([...new Set(attacks.map(({ hour = '' }) => hour))].toSorted());
+    const last = $derived(endingOf() === undefined ? 0 : 2 * hours.length + 1);
+    const step = $derived(prefersReducedMotion.current ? last : Math.min(last, this.#step));
+
+    this.ending = $derived(step === 0 ? undefined : endingOf());
+    this.isOver = $derived(step > 0 && step === last);
+    this.waves = $derived(
+      hours.slice(0, Math.ceil(step / 2)).map((hour, index) => ({
+        won,
+        hour,
+        orders: attacks.filter((order) => (order.hour ?? '') === hour),
+        charging: step === 2 * index + 1,
+      })),
+    );
+
+    $effect(() => {
+      if (last === 0) this.#step = 0;
+      if (step === last) return undefined;
+      const timer = setTimeout(() => (this.#step += 1), step === 0 ? NIGHT : step % 2 === 1 ? CHARGE : CLASH);
+      return () => clearTimeout(timer);
+    });
+  }
+
+  get sky(): 'sunrise' | 'overcast' | undefined {
+    if (this.ending === undefined) return undefined;
+    return this.ending.won && !this.waves.some(({ charging }) => charging) ? 'sunrise' : 'overcast';
+  }
+}

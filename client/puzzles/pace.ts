@@ -1,0 +1,26 @@
+/** The pace of a film. The board does most of the telling, and no caption is replaced before it can be read. */
+
+/** Milliseconds for a move without a caption, and for one with. */
+export const QUICK = 550;
+const DWELL = 1100;
+/** Milliseconds to notice a caption, to read a word, and to read a Chinese character. */
+const [GLANCE, WORD, CHARACTER] = [300, 260, 170];
+
+export function readingTime(text: string): number {
+  const characters = text.match(/\p{Script=Han}/gu) ?? [];
+  const words = text.match(/[A-Za-z0-9][\w:’-]*/g) ?? [];
+  return GLANCE + WORD * words.length + CHARACTER * characters.length;
+}
+
+/**
+ * How long each frame lasts. A caption stays up through the frames without one that follow it, so its own frame lasts
+ * longer only if those are too few to read it in.
+ */
+export function paceOf(captions: readonly (string | null)[]): readonly number[] {
+  return captions.map((caption, frame) => {
+    if (caption === null) return QUICK;
+    const later = captions.slice(frame + 1);
+    const next = later.findIndex((one) => one !== null);
+    return Math.max(DWELL, readingTime(caption) - QUICK * (next === -1 ? later.length : next));
+  });
+}
