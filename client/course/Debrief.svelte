@@ -135,7 +135,7 @@
   });
 
   /** Half of a lesson leads on to the rest, even in an assignment. */
-  const sequel = $derived(isHalfOfRaid(item) ? inCourse(item).next : null);
+  const sequel = $derived(isHalfOfRaid(item) ? inCourse(item, () => false).next : null);
   const isCompared = $derived(sequel !== null && role !== null && isTold && view.record);
   $effect(() => {
     if (isCompared) void untrack(keepRecord);

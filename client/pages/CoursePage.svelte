@@ -11,6 +11,7 @@
   /** The body of each page. It takes no props, and has its own heading and its own link to the next item. */
   const BODIES: Readonly<Record<PageId, () => Promise<{ readonly default: Component }>>> = {
     replicas: () => import('../course/Opening.svelte'),
+    'who-knows': () => import('../paxos/course/WhoKnows.svelte'),
     assemble: () => import('../paxos/course/Assemble.svelte'),
     'why-highest': () => import('../paxos/course/WhyHighest.svelte'),
     'replicated-log': () => import('../paxos/course/ReplicatedLog.svelte'),

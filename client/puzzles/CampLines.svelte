@@ -2,10 +2,12 @@
   import { m } from '../i18n/generated/messages.js';
   import Badge from '../parts/Badge.svelte';
   import { castHere } from '../parts/cast.ts';
-  import type { Camp } from './scene.ts';
+  import type { Camp, Line } from './scene.ts';
 
   /** What a seat has written down or keeps in mind, under its name. */
   let { camp, active }: { camp: Camp; active: boolean } = $props();
+
+  const PRINTED = new Set<Line['look']>(['note', 'alarm', 'known']);
 
   const cast = castHere();
 </script>
@@ -16,7 +18,7 @@
       {#if spoken !== undefined}<span class="hidden">{spoken}</span>{/if}
       {#if label !== undefined}<span class="label muted">{label}</span>{/if}
       {#each badges as seat, place (place)}<Badge {seat} /><span class="hidden">{cast.label(seat)}</span>{/each}
-      {#if entry !== undefined}<span class={[look, { hand: look !== 'note' && look !== 'alarm' }]}>{entry}</span>{/if}
+      {#if entry !== undefined}<span class={[look, { hand: !PRINTED.has(look) }]}>{entry}</span>{/if}
       {#if look?.includes('chosen')}<span class="hidden">{m.puzzle_vote_chosen()}</span>{/if}
     </p>
   {/each}
@@ -72,6 +74,13 @@
   }
   .alarm {
     color: var(--violation);
+    font-weight: 700;
+  }
+  .known {
+    padding: 0.1em 0.4em;
+    border-radius: var(--r-round);
+    background: var(--known);
+    color: var(--paper);
     font-weight: 700;
   }
   .struck {

@@ -18,7 +18,7 @@ export interface Line {
   readonly badges?: readonly Seat[];
   readonly entry?: string;
   /** A `note` is printed, whereas other entries are handwritten. */
-  readonly look?: 'note' | 'chosen' | 'struck' | 'chosen struck' | 'alarm' | undefined;
+  readonly look?: 'note' | 'chosen' | 'struck' | 'chosen struck' | 'alarm' | 'known' | undefined;
 }
 
 export interface Camp {

@@ -6,18 +6,17 @@ import { localized } from './lesson-texts.ts';
 import { puzzleTitle } from './puzzles.ts';
 
 const CHAPTER_TITLES = {
-  problem: m.course_chapter_problem,
   choosing: m.course_chapter_choosing,
   promises: m.course_chapter_promises,
-  highest: m.course_chapter_highest,
   knowing: m.course_chapter_knowing,
-  failures: m.course_chapter_failures,
   systems: m.course_chapter_systems,
+  finale: m.course_chapter_finale,
   commit: m.course_chapter_commit,
 };
 
 const PAGE_TITLES = {
   replicas: m.course_item_replicas,
+  'who-knows': m.course_item_who_knows,
   sandbox: m.course_item_sandbox,
   assemble: m.course_item_assemble,
   'why-highest': m.course_item_why_highest,

@@ -1,12 +1,12 @@
 /**
- * The course: chapters of lessons, puzzles and pages, in teaching order. A puzzle motivates a rule, and a lesson then
- * has the student carry it out. The core path is complete in itself, and every other item is optional.
+ * The course: chapters of lessons, puzzles and pages, in teaching order. On the core path, which is complete in itself,
+ * the student breaks and repairs plans, and finally builds one. Every other item is optional.
  */
 import { outlineOf, type LessonId } from './lesson-outlines.ts';
 import type { PuzzleId } from '../puzzles/puzzles.ts';
 
-export type PageId = 'replicas' | 'assemble' | 'why-highest' | 'replicated-log' | 'exam' | 'side-by-side';
-export type ChapterId = 'problem' | 'choosing' | 'promises' | 'highest' | 'knowing' | 'failures' | 'systems' | 'commit';
+export type PageId = 'replicas' | 'who-knows' | 'assemble' | 'why-highest' | 'replicated-log' | 'exam' | 'side-by-side';
+export type ChapterId = 'choosing' | 'promises' | 'knowing' | 'systems' | 'finale' | 'commit';
 
 export type Item = (
   | { readonly kind: 'lesson'; readonly id: LessonId }
@@ -33,11 +33,17 @@ const core = (item: Item): Item => ({ ...item, core: true });
 /** The two halves of one lesson: the same raid under each protocol. The page `side-by-side` compares their replays. */
 export const ONE_RAID = ['one-raid', 'same-raid'] as const satisfies readonly LessonId[];
 
+const FIRST_SCENE = lesson('one-after-another');
+const SECOND_SCENE = lesson('crossing');
+/** The two scenes of the story that the game tells. They are the only optional items that the core path offers. */
+export const STORY: readonly Item[] = [FIRST_SCENE, SECOND_SCENE];
+
 export const CHAPTERS: readonly Chapter[] = [
-  { id: 'problem', items: [core(page('replicas', 1)), lesson('two-armies')] },
   {
     id: 'choosing',
     items: [
+      core(page('replicas', 1)),
+      lesson('two-armies'),
       core(puzzle('accept-everything')),
       core(puzzle('first-order-wins')),
       core(puzzle('no-report')),
@@ -48,49 +54,44 @@ export const CHAPTERS: readonly Chapter[] = [
     id: 'promises',
     items: [
       core(puzzle('no-promise')),
-      core(lesson('one-general')),
+      lesson('one-general'),
       lesson('one-officer'),
-      lesson('one-after-another'),
-    ],
-  },
-  {
-    id: 'highest',
-    items: [
+      FIRST_SCENE,
       core(puzzle('first-report')),
-      core(puzzle('same-number')),
-      core(lesson('crossing')),
+      SECOND_SCENE,
       lesson('stubborn-officer'),
-      core(puzzle('paxos')),
+      puzzle('paxos'),
+      page('why-highest', 2),
     ],
   },
   {
     id: 'knowing',
-    items: [core(lesson('no-general-knows')), lesson('retry'), lesson('vanished'), lesson('overtaken')],
-  },
-  {
-    id: 'failures',
     items: [
-      puzzle('count-copies'),
-      lesson('ghost-letter'),
-      lesson('sleeping-officer'),
-      puzzle('memory-only'),
-      lesson('lost-notebook'),
-      puzzle('paxos-stall'),
-      lesson('duel'),
-      lesson('five-armies'),
-      lesson('red-army'),
-      sandbox,
+      core(puzzle('same-number')),
+      core(page('who-knows', 2)),
+      lesson('no-general-knows'),
+      lesson('retry'),
+      lesson('vanished'),
+      lesson('overtaken'),
     ],
   },
   {
     id: 'systems',
     items: [
-      core(page('assemble', 2)),
-      core(page('why-highest', 2)),
+      puzzle('count-copies'),
+      lesson('ghost-letter'),
+      lesson('sleeping-officer'),
+      core(puzzle('memory-only')),
+      lesson('lost-notebook'),
+      puzzle('paxos-stall'),
+      lesson('duel'),
+      lesson('five-armies'),
+      lesson('red-army'),
       core(page('replicated-log', 2)),
       core(page('exam', 3)),
     ],
   },
+  { id: 'finale', items: [core(page('assemble', 2)), sandbox] },
   {
     id: 'commit',
     items: [
@@ -129,15 +130,30 @@ export function addressOf({ kind, id }: Item): string {
   return { lesson: `/lessons/${id}`, puzzle: `/puzzles/${id}`, page: `/course/${id}`, sandbox: '/sandbox' }[kind];
 }
 
+export interface Onward {
+  /** Null when there is nothing to lead to, and outside the course. */
+  readonly next: Item | null;
+  /** An unfinished scene of the story that `next` passes. */
+  readonly scene: Item | null;
+}
+
 /**
- * Where a student goes after an item. A core item leads to the next core item, past the optional ones in `skipped`,
- * and an optional item leads to whatever follows it. `next` is null after the last item, and outside the course.
+ * Where a student goes after an item, which is always to an unfinished one. A core item leads along the core path, a
+ * scene of the story leads back to it, and any other item leads to whatever follows. At the end, the student returns to
+ * any core item that they skipped.
  */
-export function after(id: string | null): { readonly next: Item | null; readonly skipped: readonly Item[] } {
+export function after(id: string | null, isDone: (id: string) => boolean): Onward {
   const item = itemWith(id);
-  const rest = item === null ? [] : ITEMS.slice(ITEMS.indexOf(item) + 1);
-  const next = rest.find((other) => other.core || item?.core === false) ?? null;
-  return { next, skipped: next === null ? rest : rest.slice(0, rest.indexOf(next)) };
+  if (item === null) return { next: null, scene: null };
+  const unfinished = ITEMS.filter((other) => other !== item && !isDone(other.id));
+  const ahead = unfinished.filter((other) => ITEMS.indexOf(other) > ITEMS.indexOf(item));
+  const firstGap = unfinished.find((other) => other.core);
+  if (!item.core && !STORY.includes(item)) return { next: ahead[0] ?? firstGap ?? null, scene: null };
+
+  const onPath = item.core ? (ahead.find((other) => other.core) ?? firstGap) : firstGap;
+  const next = onPath ?? ahead[0] ?? null;
+  const passed = next !== null && ahead.includes(next) ? ahead.slice(0, ahead.indexOf(next)) : ahead;
+  return { next, scene: passed.find((other) => STORY.includes(other)) ?? null };
 }
 
 export function minutesOf(items: readonly Item[]): number {

@@ -24,7 +24,7 @@ describe('the course', () => {
 
   test('gives only lessons a chapter title', () => {
     expect(['crossing', 'paxos', 'saboteur'].map((id) => chapterOfLesson(id)?.id)).toEqual([
-      'highest',
+      'promises',
       undefined,
       undefined,
     ]);
@@ -32,20 +32,54 @@ describe('the course', () => {
 });
 
 describe('Next', () => {
-  test('walks the core path, and names every optional item on the way', () => {
-    const steps = CORE.map(({ id }) => after(id));
-    expect(steps.map(({ next }) => next)).toEqual([...CORE.slice(1), null]);
-    expect(steps.flatMap(({ skipped }) => skipped)).toEqual(ITEMS.filter(({ core }) => !core));
+  const doneOf =
+    (...done: readonly string[]) =>
+    (id: string) =>
+      done.includes(id);
+  const coreBefore = (id: string) => idsOf(CORE.slice(0, idsOf(CORE).indexOf(id)));
+  const last = CORE.at(-1)?.id ?? '';
+
+  test('walks the core path, and offers only the story’s scenes, once each', () => {
+    const steps = CORE.map(({ id }) => ({ id, ...after(id, doneOf(...coreBefore(id), id)) }));
+    expect(steps.slice(0, -1).map(({ next }) => next)).toEqual(CORE.slice(1));
+    expect(steps.at(-1)?.next).toBe(ITEMS[idsOf(ITEMS).indexOf(last) + 1]);
+    expect(steps.flatMap(({ id, scene }) => (scene === null ? [] : [[id, scene.id]]))).toEqual([
+      ['no-promise', 'one-after-another'],
+      ['first-report', 'crossing'],
+    ]);
   });
 
-  test('leads from an optional item to the item that follows it', () => {
-    for (const [i, { id, core }] of ITEMS.entries()) {
-      if (!core) expect(after(id)).toEqual({ next: ITEMS[i + 1] ?? null, skipped: [] });
+  test('never leads to a finished item, or to the one just left', () => {
+    for (const { id } of ITEMS) {
+      for (const gap of ITEMS) {
+        const { next, scene } = after(id, (other) => other !== gap.id && other !== id);
+        const isDue = gap.id !== id && (gap.core || idsOf(ITEMS).indexOf(id) < ITEMS.indexOf(gap));
+        expect({ next, scene }, `${id}, ${gap.id}`).toEqual({ next: isDue ? gap : null, scene: null });
+      }
     }
   });
 
+  test('returns to a skipped core item at the end of the path, before any optional one', () => {
+    const done = doneOf(...coreBefore('exam').filter((id) => id !== 'no-report'));
+    expect([after('exam', done).next?.id, after(last, (id) => done(id) || id === 'exam').next?.id]).toEqual([
+      last,
+      'no-report',
+    ]);
+  });
+
+  test('leads from a scene of the story to where the student left the core path', () => {
+    const onPath = after('one-after-another', doneOf(...coreBefore('first-report')));
+    expect(onPath).toMatchObject({ next: { id: 'first-report' }, scene: null });
+    expect(after('one-after-another', doneOf())).toMatchObject({ next: { id: 'replicas' }, scene: { id: 'crossing' } });
+  });
+
+  test('leads from any other optional item to the unfinished item that follows it', () => {
+    expect(after('one-general', doneOf()).next?.id).toBe('one-officer');
+    expect(after('all-or-none', doneOf('leave-after-yes')).next?.id).toBe('yes-is-a-promise');
+  });
+
   test('leads nowhere from outside the course', () => {
-    expect(after('saboteur')).toEqual({ next: null, skipped: [] });
+    expect(after('saboteur', doneOf())).toEqual({ next: null, scene: null });
   });
 });
 
