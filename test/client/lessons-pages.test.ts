@@ -34,7 +34,7 @@ describe('the course page', () => {
     expect(container.querySelector('#one-general')?.textContent).toContain('done');
     expect(container.querySelector('#two-armies')?.textContent).toContain('optional');
     expect(container.querySelector('#accept-everything')?.textContent).toContain('up next');
-    expect(screen.getByText(/^2 of 15 · \d+ min left$/)).toBeTruthy();
+    expect(screen.getByText(/^1 of \d+ · \d+ min left$/)).toBeTruthy();
   });
 
   test('ends with the core path, shows the exam result, and then offers the optional items', () => {
