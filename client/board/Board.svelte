@@ -295,6 +295,9 @@
     stroke-linecap: round;
     opacity: 0.7;
   }
+  :is(.sunrise, .overcast) .roads {
+    opacity: 0.25;
+  }
   stop {
     stop-color: var(--on-valley);
   }

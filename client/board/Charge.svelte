@@ -27,6 +27,8 @@
   const cast = castHere();
 
   const red = $derived({ x: layout.width / 2, y: layout.height / 2 });
+  /** Armies shrink in a low valley, so that they don't cover each other. */
+  const size = $derived(Math.min(1, layout.height / 260));
   const rays = $derived.by(() => {
     const far = layout.width + layout.height;
     const corner = (step: number) =>
@@ -40,7 +42,7 @@
     const [dx, dy] = [red.x - x, red.y - y];
     const tip = Math.max(HEAD + 6, Math.hypot(dx, dy) - Math.min(46, layout.height / 7));
     const [neck, bend] = [tip - HEAD, (Math.sign(dx) * tip) / 9];
-    const along = Math.max(0, tip - 38) / (Math.hypot(dx, dy) || 1);
+    const along = Math.max(0, tip - 38 * size) / (Math.hypot(dx, dy) || 1);
     return {
       tip,
       from: { x, y },
@@ -66,8 +68,8 @@
     {#if repelled}<path class="cross" d="M{tip - 16} -10l20 20m0 -20l-20 20" />{/if}
   </g>
   {#if layout.height >= ROOMY}
-    <g transform="translate({from.x + march.x} {from.y + march.y})">
-      <g class={['troops', `a${army}`, { fallen: repelled }]} style:--x="{-march.x}px" style:--y="{-march.y}px">
+    <g transform="translate({from.x + march.x} {from.y + march.y}) scale({size})">
+      <g class={['troops', `a${army}`, { fallen: repelled }]} style:--x="{-march.x / size}px" style:--y="{-march.y / size}px">
         {#each RANKS as [x, y] (x)}
           <g transform="translate({x} {y})">
             <path class="soldier" d="M-5 8l2 -12h6l2 12zM0 -12a3.6 3.6 0 1 0 0.1 0zM7 8v-24" />

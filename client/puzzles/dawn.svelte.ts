@@ -20,15 +20,15 @@ export class Dawn {
   /** The waves that have set out so far. */
   readonly waves: readonly (Battle & { readonly hour: string; readonly charging: boolean })[];
   readonly isOver: boolean;
-  /** 0 is the night. Each wave then takes two steps, its charge and its clash. */
-  #step = $state(0);
 
   constructor(endingOf: () => Ending | undefined) {
+    /** Step 0 is the night. Each wave then takes two steps, its charge and its clash. */
+    let reached = $state(0);
     const { won = false, orders = [] } = $derived(endingOf() ?? ({} as Partial<Ending>));
     const attacks = $derived(orders.filter(({ fate }) => fate !== 'stays'));
     const hours = $derived([...new Set(attacks.map(({ hour = '' }) => hour))].toSorted());
     const last = $derived(endingOf() === undefined ? 0 : 2 * hours.length + 1);
-    const step = $derived(prefersReducedMotion.current ? last : Math.min(last, this.#step));
+    const step = $derived(prefersReducedMotion.current ? last : Math.min(last, reached));
 
     this.ending = $derived(step === 0 ? undefined : endingOf());
     this.isOver = $derived(step > 0 && step === last);
@@ -42,9 +42,9 @@ export class Dawn {
     );
 
     $effect(() => {
-      if (last === 0) this.#step = 0;
+      if (last === 0) reached = 0;
       if (step === last) return undefined;
-      const timer = setTimeout(() => (this.#step += 1), step === 0 ? NIGHT : step % 2 === 1 ? CHARGE : CLASH);
+      const timer = setTimeout(() => (reached += 1), step === 0 ? NIGHT : step % 2 === 1 ? CHARGE : CLASH);
       return () => clearTimeout(timer);
     });
   }
