@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import {
   merged,
   NO_PROGRESS,
+  starsOf,
   progressIn,
   PROGRESS_FORMAT,
   type Progress,
@@ -236,6 +237,20 @@ describe('puzzles and course pages', () => {
     const later = new LearnerProgress();
     expect(later.kept.items).toEqual({ 'no-report': { fewest: 6 }, exam: { best: 7, goals: 9 }, replicas: {} });
     expect(['replicas', 'exam', 'paxos'].map((id) => later.isDone(id))).toEqual([true, true, false]);
+  });
+
+  test('keep every star that was earned, here or in an imported file', () => {
+    const [none, progress] = [{ solved: true, par: false, unaided: false }, new LearnerProgress()];
+    const imported = (item: object) => progress.add(JSON.stringify({ ...NO_PROGRESS, items: { 'one-reply': item } }));
+    const shown = () => starsOf(new LearnerProgress().finished('one-reply') ?? {});
+    expect(shown()).toBeNull();
+    for (const stars of [undefined, null, 3, { par: 'yes' }]) imported({ fewest: 8, stars });
+    expect(shown()).toEqual(none);
+    progress.finish('one-reply', { stars: { ...none, unaided: true } });
+    progress.finish('one-reply', { stars: none });
+    expect(shown()).toEqual({ ...none, unaided: true });
+    imported({ stars: { ...none, par: true } });
+    expect(shown()).toEqual({ solved: true, par: true, unaided: true });
   });
 
   test('are separate from custom lessons with the same id', () => {

@@ -102,7 +102,7 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await check(page, 'a lost puzzle');
   await press('Go back 1 move');
   await press('Hint');
-  await expect(page.getByText('Look at this line of the plan')).toBeVisible();
+  await expect(page.getByText('How can you turn this line against them?')).toBeVisible();
   await press('Another hint');
   await expect(page.getByText('You can win in 4 more moves.')).toBeVisible();
   await press('Show a move');

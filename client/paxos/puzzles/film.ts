@@ -11,7 +11,7 @@ export function highlight(setup: Setup, positions: readonly Position[]): string 
   if (!position?.last) return null;
   const { move, request, reply, proposed, chose } = position.last;
   const { officer = 0, general = 0 } = move;
-  if (chose) return (timesChosen(position).length > 1 ? m.puzzle_short_chosen_too : m.puzzle_short_chosen)(chose);
+  if (chose) return (timesChosen(position).length > 1 ? m.puzzle_short_chosen_too : m.puzzle_turn_chosen)(chose);
   if (move.kind === 'start') return null;
   if (move.kind === 'raid') return m.puzzle_short_raid({ general });
   if (move.kind === 'copy') return m.puzzle_turn_copy({ general });
@@ -44,7 +44,7 @@ export function endingOf({ cast }: Setup, position: Position): Ending {
     orders: armies.map((army) => {
       const seat = acceptorOf(army);
       const hour = followers.includes(army) ? (second ?? first) : first;
-      if (hour === undefined || !free.includes(army)) return { seat, words: m.army_holds(), fate: 'stays' };
+      if (hour === undefined || !free.includes(army)) return { seat, words: m.puzzle_dawn_stays(), fate: 'stays' };
       return { seat, hour, words: m.army_attacks({ value: hour }), fate: won ? 'attacks' : 'repelled' };
     }),
   };

@@ -9,7 +9,6 @@ import {
   generalIn,
   officerIn,
   opening,
-  repliesNeeded,
   type General,
   type Move,
   type Position,
@@ -72,14 +71,15 @@ export function turnWords(setup: Setup, positions: readonly Position[]): string 
   if (reply?.kind === 'promise') {
     const answer =
       request === undefined ? m.puzzle_turn_copy({ general }) : reportWords(plan, general, n, reply.accepted);
-    return m.puzzle_sentences({ first: answer, second: reactionWords(setup, before, after, officer) });
+    const second = reactionWords(before, after, officer);
+    return second === null ? answer : m.puzzle_sentences({ first: answer, second });
   }
   const vote =
     mind.accepted === null
       ? m.puzzle_turn_accept({ general, proposal })
       : m.puzzle_turn_switch({ general, proposal, earlier: proposalLabel(plan, mind.accepted) });
   if (chose === undefined) return vote;
-  const second = m.puzzle_turn_chosen({ generals: generalsWords(chose.by), value: chose.value });
+  const second = m.puzzle_turn_chosen(chose);
   return m.puzzle_sentences({ first: vote, second });
 }
 
@@ -96,13 +96,11 @@ function reportWords(plan: Plan, general: number, n: number, accepted: Pair | nu
   return (hasPromises(plan) ? m.puzzle_turn_promise : m.puzzle_turn_report)({ general, n, report });
 }
 
-/** What an officer makes of a reply. */
-function reactionWords(setup: Setup, before: Position, after: Position, officer: number): string {
+/** What an officer makes of a reply. Null if it only counts it, which the board shows. */
+function reactionWords(before: Position, after: Position, officer: number): string | null {
   const { heard } = officerIn(after, officer);
-  if (after.last?.proposed === undefined) {
-    if (heard.length === officerIn(before, officer).heard.length) return m.puzzle_turn_ignored({ officer });
-    return m.puzzle_turn_waits({ officer, count: repliesNeeded(setup) - heard.length });
-  }
+  if (after.last?.proposed === undefined)
+    return heard.length === officerIn(before, officer).heard.length ? m.puzzle_turn_ignored({ officer }) : null;
   const { value, from } = after.last.proposed;
   if (from !== null) return m.puzzle_turn_adopts({ officer, value, general: from });
   const hasReport = heard.some(({ accepted }) => accepted !== null);

@@ -30,7 +30,8 @@ export function endingOf(_: Challenge, position: Position): Ending {
   const orders = states.map((state, index): Ending['orders'][number] => {
     const seat = seatAt(index + 1);
     if (state === 'committed') return { seat, words: m.tpc_dawn_attacks(), fate: won ? 'attacks' : 'repelled' };
-    const words = state === 'aborted' ? m.tpc_dawn_home() : state === 'prepared' ? m.tpc_in_doubt() : m.army_holds();
+    const words =
+      state === 'aborted' ? m.tpc_dawn_home() : state === 'prepared' ? m.tpc_in_doubt() : m.puzzle_dawn_stays();
     return { seat, words, fate: 'stays' };
   });
   if (won) return { won, orders, words: m.puzzle_dawn_together() };

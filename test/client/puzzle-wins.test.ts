@@ -1,0 +1,187 @@
+/** How a puzzle's game ends: the charge, the stars, the hint in a lost position, and the pace of a film. */
+import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { createRawSnippet, flushSync } from 'svelte';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import kit from '../../client/paxos/puzzles/kit.ts';
+import AttackScreen from '../../client/puzzles/AttackScreen.svelte';
+import { Attempt } from '../../client/puzzles/attempt.svelte.ts';
+import FilmScreen from '../../client/puzzles/FilmScreen.svelte';
+import type { Kit } from '../../client/puzzles/kit.ts';
+import { readingTime } from '../../client/puzzles/pace.ts';
+import { Search } from '../../client/puzzles/search.svelte.ts';
+import commitKit from '../../client/two-phase-commit/puzzles/kit.ts';
+import { PUZZLES } from '../../shared/paxos/puzzles/puzzles.ts';
+import { analyse } from '../../shared/puzzles/search.ts';
+import { finish, shortestWin } from '../support/puzzles.ts';
+import { fakeMotion } from './support/stand-ins.ts';
+
+const motion = fakeMotion();
+const FIRST = PUZZLES['accept-everything'];
+const WIN = 's10 d11 d12 s20 d22 d23';
+const nothing = createRawSnippet(() => ({ render: () => '<i></i>' }));
+
+const after = (challenge: object, ids: string, using: Kit = kit) => Attempt.after(using, challenge, ids.split(/[ .]/));
+const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
+const count = (selector: string) => document.querySelectorAll(selector).length;
+
+function play(attempt: Attempt, ids: string): void {
+  for (const move of kit.model.movesNamed(attempt.challenge, ids.split(' '), attempt.position)) attempt.play(move);
+}
+
+function wait(ms: number): void {
+  flushSync();
+  vi.advanceTimersByTime(ms);
+  flushSync();
+}
+
+function attack(attempt: Attempt): void {
+  const won = { heading: 'Won', words: 'Why', stars: attempt.stars(6) };
+  render(AttackScreen, { props: { attempt, intro: 'Intro', won, onward: nothing } });
+}
+
+// The search answers at once, without a worker.
+beforeEach(() => {
+  vi.spyOn(Search.prototype, 'start').mockImplementation(function (this: Search, challenge, moves) {
+    this.result = finish(analyse(kit.model, challenge, kit.model.positionsOf(challenge, moves)));
+    return () => this.stop();
+  });
+});
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  cleanup();
+  vi.useRealTimers();
+});
+
+describe('at dawn', () => {
+  const ordersOf = ({ kit: { endingOf }, challenge, position }: Attempt) =>
+    endingOf(challenge, position).orders.map(({ hour, words, fate }) => `${hour ?? words} ${fate}`);
+
+  test.each([
+    ['the generals follow the times that they hold', WIN, ['06:00', '07:00', '07:00']],
+    ['a general who holds nothing follows the first time', 's10 d11 d12 s20 d21 d22', ['07:00', '07:00', '06:00']],
+    ['the first time keeps an army when all have switched', `${WIN} d21`, ['06:00', '07:00', '07:00']],
+  ])('%s', (_, ids, hours) => {
+    expect(ordersOf(after(FIRST, ids))).toEqual(hours.map((hour) => `${hour} repelled`));
+  });
+
+  test('one chosen time is a victory, and a deadlock moves nobody', () => {
+    expect(new Set(ordersOf(after(FIRST, 's10 d11 d12')))).toEqual(new Set(['06:00 attacks']));
+    const deadlock = after(PUZZLES['first-order-wins'], 's10 d11 s20 d22 s30 d33');
+    expect(new Set(ordersOf(deadlock))).toEqual(new Set(['stays stays']));
+  });
+
+  test('in two-phase commit, one army attacks while another goes home', () => {
+    const split = after(commitKit.model.puzzle('leave-after-yes'), 'd1 d2 d3 v1 v2 v3 d1 r0 r1 t2', commitKit);
+    expect(ordersOf(split)).toEqual(['attacks repelled', 'goes home stays', 'in doubt stays']);
+  });
+
+  test('the armies fall one hour after the other, and then come the stars', () => {
+    vi.useFakeTimers();
+    attack(after(FIRST, WIN));
+    expect(screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 attacks at 07:00 and army 3/)).toBeTruthy();
+    const seen = new Set<string>();
+    for (let ms = 0; ms < 4200; ms += 50) {
+      wait(50);
+      seen.add(`${count('.arrow')} out, ${count('.cross')} beaten, ${count('.awarded')} stars`);
+    }
+    expect([...seen]).toEqual([
+      '0 out, 0 beaten, 0 stars',
+      '1 out, 0 beaten, 0 stars',
+      '1 out, 1 beaten, 0 stars',
+      '3 out, 1 beaten, 0 stars',
+      '3 out, 3 beaten, 0 stars',
+      '3 out, 3 beaten, 3 stars',
+    ]);
+  });
+});
+
+describe('stars', () => {
+  test('undone moves count against par, even after a reload, until the attack starts again', () => {
+    const before = after(FIRST, 's10 d13');
+    before.undo();
+    const attempt = after(FIRST, before.saved);
+    play(attempt, 'd11 d12 s20 d22 d23');
+    expect(attempt.stars(6)).toEqual({ solved: true, par: false, unaided: true });
+    attempt.undo(6);
+    play(attempt, WIN);
+    expect(attempt.stars(6).par).toBe(true);
+  });
+
+  test('a hint outlasts a restart and a reload, but not a win', async () => {
+    const before = after(FIRST, 's10');
+    attack(before);
+    await press('Hint');
+    await press('Restart');
+    const attempt = after(FIRST, before.saved);
+    play(attempt, WIN);
+    expect(attempt.stars(6)).toEqual({ solved: true, par: true, unaided: false });
+    attempt.undo(6);
+    play(attempt, WIN);
+    expect(attempt.stars(6).unaided).toBe(true);
+  });
+});
+
+describe('a lost position', () => {
+  const isInviting = () => screen.getByRole('button', { name: 'Hint' }).classList.contains('primary');
+
+  test('looks like any other until a hint is asked for, which offers the way back', async () => {
+    const attempt = after(FIRST, 's10 d11 d12 s20 d21');
+    const lost = after(PUZZLES['first-report'], 's20 d21 d22');
+    attack(attempt);
+    const labels = () => [...document.querySelectorAll('.actions button')].map((one) => one.outerHTML);
+    const winnable = labels();
+    cleanup();
+    attack(lost);
+    expect([labels(), screen.queryByText('You can’t win from here.')]).toEqual([winnable, null]);
+    await press('Hint');
+    expect(screen.getByText('You can’t win from here.')).toBeTruthy();
+    await press('Go back 1 move');
+    expect([lost.moveIds, lost.isAided]).toEqual([['s20', 'd21'], true]);
+  });
+
+  test.each([
+    ['no move is left', 'no-report', 's20 d21 d22 d23 s10 d11 d12 d13'],
+    ['a time is chosen, and none should be', 'first-order-wins', 's10 d11 d12'],
+  ] as const)('invites a hint once %s', (_, id, ids) => {
+    attack(after(PUZZLES[id], ids));
+    expect(isInviting()).toBe(true);
+  });
+});
+
+describe('a film', () => {
+  const film = (attempt: Attempt, more = {}) =>
+    render(FilmScreen, {
+      props: {
+        kit,
+        heading: 'Film',
+        setup: attempt.challenge,
+        positions: attempt.positions,
+        intro: 'The red army has found an attack in 14 moves.',
+        verdict: nothing,
+        onward: nothing,
+        ...more,
+      },
+    });
+  const caption = () => document.querySelector('.say')?.textContent.trim() ?? '';
+
+  test('of 14 moves takes about 12 seconds, and every caption can be read', () => {
+    vi.useFakeTimers();
+    film(new Attempt(kit, PUZZLES['first-report'], shortestWin(PUZZLES['first-report'])));
+    const shown = new Map<string, number>();
+    for (wait(0); caption() !== ''; wait(10)) shown.set(caption(), (shown.get(caption()) ?? 0) + 10);
+    expect(shown.size).toBeGreaterThan(3);
+    for (const [text, ms] of shown) expect(ms, text).toBeGreaterThanOrEqual(readingTime(text));
+    expect([...shown.values()].reduce((sum, ms) => sum + ms)).toBeLessThan(13_000);
+    expect(screen.getByText(/Beaten, one after the other!$/)).toBeTruthy();
+  });
+
+  test('tells each move in full when it is stepped, and can end with a victory', async () => {
+    motion.isReduced = true;
+    film(after(FIRST, 's10 d11 d12'), { dawn: true });
+    await press('Next move');
+    expect(caption()).toBe('Officer 1 proposes 06:00.');
+    await press('Skip to the result');
+    expect([count('.arrow'), count('.cross'), count('.sunrise')]).toEqual([3, 0, 1]);
+  });
+});
