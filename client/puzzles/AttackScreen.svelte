@@ -30,6 +30,9 @@
   }
   let { attempt, intro, unaided, won, onward, onleave }: Props = $props();
 
+  /** After this many moves a hint is suggested anyway, because some lost games never run out. */
+  const LONG = 24;
+
   const { kit, challenge, position, positions, moves, isWon } = $derived(attempt);
   const plan = $derived(kit.planOf(challenge));
   let screen = $state<ReturnType<typeof Screen>>();
@@ -43,7 +46,7 @@
   const hints = $derived(search.win === null || isWon ? [] : kit.hints(challenge, position, search.win, won.faulty));
   const hint = $derived(askedAfter === moves ? hints[Math.min(asked, hints.length) - 1] : undefined);
 
-  /** In a lost position the only hint is how many moves to go back. Nothing shows that it is lost until one is asked for. */
+  /** In a lost position, the hint is how many moves to go back. Until it is asked for, nothing gives the loss away. */
   const undo = $derived(askedAfter === moves ? (search.result?.undo ?? null) : null);
   /** The board itself shows that the attack has failed. */
   const hasRunOut = $derived(
@@ -113,8 +116,9 @@
       <p>{m.puzzle_undo_counts()}</p>
     {:else}
       <p>{kit.turnWords(challenge, positions)}</p>
-      {#if hasRunOut && unaided === undefined}<Note>{m.puzzle_run_out()}</Note>
-      {:else if remark !== null}<Note>{remark}</Note>{/if}
+      {#if hasRunOut && unaided === undefined}<Note>{m.puzzle_run_out()} {m.puzzle_try_hint()}</Note>
+      {:else if remark !== null}<Note>{remark}</Note>
+      {:else if hasRunOut}<Note>{m.puzzle_run_out()}</Note>{/if}
     {/if}
   </div>
   {#snippet actions()}
@@ -136,7 +140,7 @@
       {:else if undo !== null}
         <button class="button primary" onclick={() => attempt.undo(undo)}>{m.puzzle_undo_lost({ count: undo })}</button>
       {:else}
-        <button class={['button', { primary: hasRunOut }]} onclick={askHint}>
+        <button class={['button', { primary: hasRunOut || attempt.spent >= LONG }]} onclick={askHint}>
           {hint === undefined
             ? m.puzzle_hint()
             : asked + 1 < hints.length

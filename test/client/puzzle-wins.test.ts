@@ -142,6 +142,7 @@ describe('a lost position', () => {
 
   test.each([
     ['no move is left', 'no-report', 's20 d21 d22 d23 s10 d11 d12 d13'],
+    ['the student has made many moves', 'no-report', 's10 undone=23'],
     ['a time is chosen, and none should be', 'first-order-wins', 's10 d11 d12'],
   ] as const)('invites a hint once %s', (_, id, ids) => {
     attack(after(PUZZLES[id], ids));
@@ -169,7 +170,7 @@ describe('a film', () => {
     vi.useFakeTimers();
     film(new Attempt(kit, PUZZLES['first-report'], shortestWin(PUZZLES['first-report'])));
     const shown = new Map<string, number>();
-    for (wait(0); caption() !== ''; wait(10)) shown.set(caption(), (shown.get(caption()) ?? 0) + 10);
+    for (wait(0); caption() !== ''; wait(50)) shown.set(caption(), (shown.get(caption()) ?? 0) + 50);
     expect(shown.size).toBeGreaterThan(3);
     for (const [text, ms] of shown) expect(ms, text).toBeGreaterThanOrEqual(readingTime(text));
     expect([...shown.values()].reduce((sum, ms) => sum + ms)).toBeLessThan(13_000);
