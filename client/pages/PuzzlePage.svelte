@@ -1,17 +1,18 @@
 <script lang="ts">
   import { isPuzzleId, protocolOfPuzzle } from '../../shared/puzzles/puzzles.ts';
-  import { route } from '../browser/navigation.ts';
+  import { route, searchOf } from '../browser/navigation.ts';
   import Part from '../parts/Part.svelte';
   import PuzzlePlay from '../puzzles/PuzzlePlay.svelte';
   import NotFoundPage from './NotFoundPage.svelte';
 
   const id = $derived(route.params.id);
+  const atSummary = $derived(searchOf('at') === 'summary');
 </script>
 
-{#key id}
+{#key `${id} ${atSummary}`}
   {#if isPuzzleId(id)}
     <Part of={protocolOfPuzzle(id)} name="puzzles">
-      {#snippet children(kit)}<PuzzlePlay {kit} {id} />{/snippet}
+      {#snippet children(kit)}<PuzzlePlay {kit} {id} {atSummary} />{/snippet}
     </Part>
   {:else}
     <NotFoundPage />

@@ -66,7 +66,9 @@
       <summary class="card">
         <span class="running">
           {#each running as line (line.id)}
-            <span class="line" class:faulty={faulty.includes(line.id)}>{@render words(line)}</span>
+            <span class="line" class:faulty={faulty.includes(line.id)} class:added={added.includes(line.id)}>
+              {@render words(line)}
+            </span>
           {:else}
             <span class="line bold">{m.pseudocode_unfold()}</span>
           {/each}

@@ -1,5 +1,5 @@
 <script lang="ts" generics="T extends Types">
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Types } from '../../shared/puzzles/part.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -25,6 +25,12 @@
      * one time chosen, the armies charge together.
      */
     dawn?: boolean;
+    /**
+     * The film runs to this position without captions, and waits there with the verdict and the last of the `added` lines.
+     * The student may then play on.
+     */
+    stopAt?: number | undefined;
+    opensAtStop?: boolean;
     /** The text before the first move. */
     intro: string;
     /** The text and the controls after the last move. */
@@ -40,16 +46,21 @@
     from = 0,
     attackEnds = Infinity,
     dawn,
+    stopAt,
+    opensAtStop = false,
     intro,
     verdict,
     onward,
   }: Props = $props();
 
+  /** A stop at the last position is the film's end, so that dawn follows. */
+  const stop = $derived(stopAt === positions.length - 1 ? positions.length : stopAt);
   /** The index of the position shown. One past the last shows the verdict. */
-  let frame = $derived(from);
-  let isPlaying = $state(!prefersReducedMotion.current);
+  let frame = $derived(stop !== undefined && (opensAtStop || prefersReducedMotion.current) ? stop : from);
+  let isPlaying = $state(!prefersReducedMotion.current && !untrack(() => opensAtStop));
   let screen = $state<ReturnType<typeof Screen>>();
   const isOver = $derived(frame >= positions.length);
+  const isStopped = $derived(frame === stop);
   const shown = $derived(positions.slice(0, frame + 1));
   const position = $derived(shown.at(-1) ?? kit.model.opening(setup));
   const hasDawn = $derived(isOver && (dawn ?? kit.model.isWon(setup, position)));
@@ -57,7 +68,7 @@
   /** The short captions of a film that is playing. Most moves have none. */
   const captions = $derived(
     positions.map((_, index) => {
-      if (index <= from) return index === from ? intro : null;
+      if (index <= from || index < (stopAt ?? 0)) return index === from ? intro : null;
       return index === attackEnds + 1 ? m.puzzle_film_open() : kit.highlight(setup, positions.slice(0, index + 1));
     }),
   );
@@ -66,12 +77,12 @@
   $effect(() => {
     if (!isPlaying || isOver) return undefined;
     const next = frame + 1;
-    const timer = setTimeout(() => (frame = next), duration);
+    const timer = setTimeout(() => (next === stop ? step(next) : (frame = next)), duration);
     return () => clearTimeout(timer);
   });
 
   $effect(() => {
-    void isOver;
+    void [isOver, isStopped];
     screen?.focus();
   });
 
@@ -79,6 +90,16 @@
     isPlaying = false;
     frame = Math.max(from, to);
   }
+
+  function playOn(): void {
+    frame += 1;
+    isPlaying = true;
+  }
+
+  const active = $derived.by(() => {
+    if (isStopped && added.length > 0) return added.slice(-1);
+    return !isStopped && (frame === from || isOver) ? added : kit.linesRun(setup, position);
+  });
 </script>
 
 <Screen
@@ -89,11 +110,12 @@
     ending: hasDawn ? kit.endingOf(setup, position) : undefined,
     tripMs: isPlaying && duration === QUICK ? QUICK : undefined,
   }}
-  code={{ plan: kit.planOf(setup), added, active: frame === from || isOver ? added : kit.linesRun(setup, position) }}
+  code={{ plan: kit.planOf(setup), added, active }}
 >
   {#snippet status()}<kit.Status {position} />{/snippet}
-  <div aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
-    {#if isOver}{@render verdict()}
+  <div class="stack-1" aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
+    {#if isStopped}<p class="bold">{kit.highlight(setup, shown) ?? kit.turnWords(setup, shown)}</p>{/if}
+    {#if isOver || isStopped}{@render verdict()}
     {:else if frame === from}<p>{intro}</p>
     {:else if isPlaying}<p>{captions.slice(0, frame + 1).findLast((caption) => caption !== null)}</p>
     {:else}<p>
@@ -106,6 +128,12 @@
       <button class="button square" aria-label={m.puzzle_film_again()} onclick={() => step(0)}>
         <Icon name="first" />
       </button>
+      {@render onward()}
+    {:else if isStopped}
+      <button class="button square" aria-label={m.puzzle_film_back()} onclick={() => step(frame - 1)}>
+        <Icon name="back" />
+      </button>
+      <button class="button square" aria-label={m.puzzle_film_go_on()} onclick={playOn}><Icon name="play" /></button>
       {@render onward()}
     {:else}
       <button class="button square" aria-label={m.puzzle_film_back()} onclick={() => step(frame - 1)}>
@@ -121,7 +149,9 @@
       <button class="button square" aria-label={m.puzzle_film_forward()} onclick={() => step(frame + 1)}>
         <Icon name="forward" />
       </button>
-      <button class="button" onclick={() => step(positions.length)}>{m.puzzle_film_skip()}</button>
+      <button class="button" onclick={() => step(stop !== undefined && frame < stop ? stop : positions.length)}>
+        {m.puzzle_film_skip()}
+      </button>
     {/if}
   {/snippet}
 </Screen>

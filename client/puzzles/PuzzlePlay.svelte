@@ -12,11 +12,11 @@
   import { Search } from './search.svelte.ts';
 
   /** One puzzle, from its brief to its summary. A different puzzle creates a new component. */
-  let { kit, id }: { kit: Kit; id: PuzzleId } = $props();
+  let { kit, id, atSummary }: { kit: Kit; id: PuzzleId; atSummary: boolean } = $props();
 
   provideCast(() => protocolOfPuzzle(id));
 
-  const run = untrack(() => new PuzzleRun(kit, id));
+  const run = untrack(() => new PuzzleRun(kit, id, atSummary));
   $effect(() => run.save());
 
   const search = new Search(run.kit);
@@ -30,7 +30,7 @@
 
   const score = $derived.by(() => {
     const par = search.win?.length;
-    if (run.stage !== 'attack') return run.stage === 'brief' && par ? m.puzzle_par({ par }) : '';
+    if (run.stage !== 'attack') return '';
     const count = run.attempt.spent;
     return par === undefined ? m.puzzle_moves({ count }) : m.puzzle_moves_par({ count, par });
   });

@@ -1,41 +1,32 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Puzzle } from '../../shared/puzzles/part.ts';
   import { m } from '../i18n/generated/messages.js';
-  import { changedLines } from '../parts/plan-sections.ts';
   import AttackScreen from './AttackScreen.svelte';
   import { Attempt } from './attempt.svelte.ts';
   import FilmScreen from './FilmScreen.svelte';
-  import type { Kit } from './kit.ts';
   import Note from './Note.svelte';
+  import type { PuzzleRun } from './puzzle-run.svelte.ts';
   import { Search } from './search.svelte.ts';
 
-  /** Tests a repair: first against the student's own attack, and then, if it is wrong, against a new one. */
-  interface Props {
-    kit: Kit;
-    puzzle: Puzzle;
-    attack: readonly object[];
-    repair: string;
-    ondone: () => void;
-  }
-  let { kit, puzzle, attack, repair, ondone }: Props = $props();
+  /** Shows by play that a repair is wrong: with the student's own attack or, if it stops that, with a new one. */
+  let { run, repair }: { run: PuzzleRun; repair: string } = $props();
 
-  const challenge = $derived(kit.model.repaired(puzzle, repair));
-  const isRight = $derived(repair === puzzle.flaw?.right);
-  const added = $derived(changedLines(kit.planOf(puzzle), kit.planOf(challenge)));
-  const { text, verdict: reason } = $derived(kit.repairWords(repair));
-  const { positions, isBroken, attackEnds } = $derived(kit.model.rematch(puzzle, attack, challenge));
-  /** A wrong repair might fail if other letters arrived, so the film must not pick some and then call it safe. */
-  const shown = $derived(isRight || kit.isAboutProgress?.(puzzle) ? positions : positions.slice(0, attackEnds + 1));
+  const { kit, puzzle } = $derived(run);
+  const { challenge, added, positions, isBroken, attackEnds, turnsAt } = $derived(run.trial(repair));
+  const reason = $derived(kit.failureWords(repair));
+  /** The plan might fail if other letters arrived, so the film must not pick some and then look safe. */
+  const shown = $derived(kit.isAboutProgress?.(puzzle) ? positions : positions.slice(0, attackEnds + 1));
   const attempt = untrack(() => new Attempt(kit, challenge));
   let stage = $state<'rematch' | 'attack' | 'watch'>('rematch');
 
   const search = new Search(attempt.kit);
   $effect(() => search.start(challenge));
+
+  const leave = (): void => void (run.stage = 'choose');
 </script>
 
 {#snippet failure()}<Note tone="bad"><b>{m.puzzle_repair_fails()}</b> {reason}</Note>{/snippet}
-{#snippet another()}<button class="button primary" onclick={ondone}>{m.puzzle_repair_another()}</button>{/snippet}
+{#snippet another()}<button class="button primary" onclick={leave}>{m.puzzle_repair_another()}</button>{/snippet}
 
 {#if stage === 'rematch'}
   <FilmScreen
@@ -45,42 +36,41 @@
     positions={shown}
     {added}
     {attackEnds}
-    dawn={isBroken || isRight}
-    intro={m.puzzle_rematch_intro({ repair: m.puzzle_your_repair({ repair: text }) })}
+    stopAt={isBroken ? undefined : Math.min(turnsAt, shown.length - 1)}
+    dawn={isBroken}
+    intro={m.puzzle_rematch_intro()}
   >
     {#snippet verdict()}
       {#if isBroken}{@render failure()}
-      {:else if isRight}<Note tone="good"><b>{m.puzzle_attack_fails()}</b> {reason}</Note>
-      {:else}<Note><b>{m.puzzle_attack_fails()}</b> {m.puzzle_repair_weak()} {kit.powerWords(challenge)}</Note>{/if}
+      {:else}<Note><b>{m.puzzle_attack_fails()}</b> {m.puzzle_repair_weak()}</Note>{/if}
     {/snippet}
     {#snippet onward()}
       {#if isBroken}{@render another()}
-      {:else if isRight}<button class="button primary" onclick={ondone}>{m.puzzle_repair_keep()}</button>
       {:else}
-        {#if search.win !== null}<button class="button" onclick={() => (stage = 'watch')}>
-            {m.puzzle_repair_watch()}
-          </button>{/if}
-        <button class="button primary" onclick={() => (stage = 'attack')}>{m.puzzle_repair_attack()}</button>
+        <button class="button" onclick={() => (stage = 'attack')}>{m.puzzle_repair_attack()}</button>
+        {#if !search.failed}
+          <button class="button primary" onclick={() => (stage = 'watch')}>{m.puzzle_repair_watch()}</button>
+        {/if}
       {/if}
     {/snippet}
   </FilmScreen>
-{:else if stage === 'watch'}
+{:else if stage === 'watch' && search.win !== null}
   <FilmScreen
     {kit}
     heading={m.puzzle_new_attack()}
     setup={challenge}
-    positions={kit.model.positionsOf(challenge, search.win ?? [])}
+    positions={kit.model.positionsOf(challenge, search.win)}
     {added}
-    intro={m.puzzle_your_repair({ repair: text })}
+    intro={kit.goalWords(challenge)}
     verdict={failure}
     onward={another}
   />
 {:else}
   <AttackScreen
     {attempt}
-    intro="{m.puzzle_your_repair({ repair: text })} {kit.powerWords(challenge)}"
-    won={{ heading: m.puzzle_repair_broken(), faulty: added[0], words: reason }}
+    intro={kit.powerWords(challenge)}
+    won={{ heading: m.puzzle_repair_broken(), faulty: puzzle.flaw?.line, words: reason }}
     onward={another}
-    onleave={ondone}
+    onleave={leave}
   />
 {/if}

@@ -1,4 +1,4 @@
-import type { Component } from 'svelte';
+import type { Component, Snippet } from 'svelte';
 import type { Model, Types } from '../../shared/puzzles/part.ts';
 import type { PlanSection } from '../parts/plan-sections.ts';
 import type { Ending } from './dawn.svelte.ts';
@@ -16,9 +16,9 @@ export interface PuzzleWords {
   readonly brief: string;
   /** What went wrong. It is true of every winning attack. */
   readonly why: string;
-  /** Asks for the repair. */
+  /** Asks how to rewrite the faulty line, and explains any idea that the choices need. */
   readonly question: string;
-  /** The heading and the text of the last screen. */
+  /** The heading and the text of the summary. */
   readonly earned: string;
   readonly takeaway: string;
 }
@@ -48,8 +48,8 @@ export interface Kit<T extends Types = Types> {
   ) => readonly Hint<T>[];
 
   readonly puzzleWords: (id: string) => PuzzleWords;
-  /** What a repair does, and why it holds or fails. */
-  readonly repairWords: (repair: string) => { readonly text: string; readonly verdict: string };
+  /** Why a wrong repair fails. */
+  readonly failureWords: (repair: string) => string;
   /** How to make a move. */
   readonly howWords: () => string;
   readonly goalWords: (challenge: T['challenge'], position?: T['position']) => string;
@@ -66,12 +66,8 @@ export interface Kit<T extends Types = Types> {
   readonly isAboutProgress?: (challenge: T['challenge']) => boolean;
   /** Whether the referee's verdict on an attack would give the repair away. */
   readonly hidesReplay?: (challenge: T['challenge']) => boolean;
-  /** A screen that follows the right repair. */
-  readonly interludeAfter?: (repair: string) => Component<{ ondone: () => void }> | undefined;
-  /** For a puzzle whose plan is sound. The student may give up once they have tried. */
-  readonly unbreakable?: {
-    readonly howWords: () => string;
-    readonly hasTried: (position: T['position']) => boolean;
-    readonly Recap: Component;
-  };
+  /** A screen that follows the right repair. It is given the control that leads on. */
+  readonly interludeAfter?: (repair: string) => Component<{ children: Snippet }> | undefined;
+  /** Whether the student has tried an impossible puzzle for long enough to give up. */
+  readonly hasTried?: (position: T['position']) => boolean;
 }

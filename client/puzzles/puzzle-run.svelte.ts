@@ -2,53 +2,122 @@
  * A student's way through one puzzle: the attack, the repairs that they have tried, and the stage that they are at. The
  * browser remembers it, so a reload or a visit to the replay loses nothing.
  */
-import type { Puzzle } from '../../shared/puzzles/part.ts';
+import type { Component, Snippet } from 'svelte';
+import type { Puzzle, Rematch } from '../../shared/puzzles/part.ts';
 import type { PuzzleId } from '../../shared/puzzles/puzzles.ts';
+import { finish, search } from '../../shared/puzzles/search.ts';
 import { recall, remember } from '../browser/storage.ts';
+import { progress } from '../lessons/progress.svelte.ts';
+import { changedLines } from '../parts/plan-sections.ts';
 import { Attempt } from './attempt.svelte.ts';
 import type { Kit } from './kit.ts';
 
-export type Stage = 'brief' | 'attack' | 'choose' | { readonly repair: string } | 'interlude' | 'end';
+/** `old-attack` replays an earlier puzzle's attack, a `repair` is a wrong one on trial, and `end` is the summary. */
+export type Stage = 'old-attack' | 'attack' | 'choose' | { readonly repair: string } | 'end' | 'interlude';
+
+interface Trial extends Rematch<object> {
+  readonly challenge: object;
+  /** The lines that the repair has changed. The one that the student rewrote comes last. */
+  readonly added: readonly string[];
+}
+
+function recalled(id: string): Readonly<Record<'stage' | 'moves' | 'tried', string>> {
+  const [stage = '', moves = '', tried = ''] = (recall(`puzzle:${id}`) ?? '').split(' ');
+  return { stage, moves, tried };
+}
 
 export class PuzzleRun {
   readonly kit: Kit;
   readonly id: PuzzleId;
   readonly puzzle: Puzzle;
   readonly attempt: Attempt;
-  stage = $state.raw<Stage>('brief');
+  /** The student is only reading the summary of an unfinished puzzle, so nothing is stored. */
+  readonly isPreview: boolean;
+  stage = $state.raw<Stage>('attack');
   tried = $state.raw<readonly string[]>([]);
+  /** The summary follows straight from picking the right repair, so its film plays from the start. */
+  hasJustPicked = $state(false);
 
-  /** Continues where the student was. A finished puzzle opens at its brief, and a trial at the list of repairs. */
-  constructor(kit: Kit, id: PuzzleId) {
+  /** Continues where the student was. A finished puzzle opens at its summary, and a trial at the choice of repairs. */
+  constructor(kit: Kit, id: PuzzleId, atSummary = false) {
     this.kit = kit;
     this.id = id;
     this.puzzle = kit.model.puzzle(id);
-    const [stage, moves = '', tried = ''] = (recall(`puzzle:${id}`) ?? '').split(' ');
+    const { stage, moves, tried } = recalled(id);
+    const isDone = progress.isDone(id);
+    const isOver = stage === 'end' || stage === 'interlude';
+    this.isPreview = atSummary && !isDone;
     this.attempt = Attempt.after(kit, this.puzzle, moves.split('.'));
     this.tried = this.puzzle.flaw?.repairs.filter((repair) => tried.split('.').includes(repair)) ?? [];
-    if (stage === 'attack' || (stage === 'choose' && this.attempt.isWon)) this.stage = stage;
+    // The student has cleared their progress since.
+    if (isOver && !isDone) this.begin();
+
+    const mayRepair = this.attempt.isWon || isDone || this.puzzle.repeats !== undefined;
+    if (atSummary || (isOver && isDone)) this.stage = 'end';
+    else if (stage === 'choose' && mayRepair) this.stage = 'choose';
+    else if (stage !== 'attack') this.showAttack();
   }
 
   get isRepaired(): boolean {
     return this.tried.some((repair) => repair === this.puzzle.flaw?.right);
   }
 
-  /** Starts the attack. After a finished puzzle, the repairs are a fresh choice too. */
+  get Interlude(): Component<{ children: Snippet }> | undefined {
+    return this.puzzle.flaw === null ? undefined : this.kit.interludeAfter?.(this.puzzle.flaw.right);
+  }
+
+  /** A winning attack, with its prologue: the student's own here or in the puzzle that this one repeats, or the shortest. */
+  get attack(): readonly object[] {
+    const { kit, puzzle, attempt } = this;
+    if (attempt.isWon) return attempt.allMoves;
+    const old = Attempt.after(kit, puzzle, puzzle.repeats ? recalled(puzzle.repeats).moves.split('.') : []);
+    if (old.isWon) return old.allMoves;
+    const found = finish(search(kit.model, puzzle));
+    return new Attempt(kit, puzzle, found.kind === 'win' ? found.moves : []).allMoves;
+  }
+
+  /** How the attack goes after this repair. */
+  trial(repair: string): Trial {
+    const { kit, puzzle } = this;
+    const challenge = kit.model.repaired(puzzle, repair);
+    const isRewritten = (line: string): number => Number(line === puzzle.flaw?.line);
+    const changed = changedLines(kit.planOf(puzzle), kit.planOf(challenge));
+    const added = changed.toSorted((a, b) => isRewritten(a) - isRewritten(b));
+    return { ...kit.model.rematch(puzzle, this.attack, challenge), challenge, added };
+  }
+
+  /** Starts a new attack by hand. The repairs are then a fresh choice too. */
   begin(): void {
     this.attempt.undo(this.attempt.moves.length);
     this.tried = [];
     this.stage = 'attack';
   }
 
-  /** Leaves the trial of a repair. */
-  tested(repair: string): void {
-    this.tried = [...this.tried, repair];
-    if (repair !== this.puzzle.flaw?.right) this.stage = 'choose';
-    else this.stage = this.kit.interludeAfter?.(repair) === undefined ? 'end' : 'interlude';
+  showAttack(): void {
+    this.stage = this.puzzle.repeats === undefined || this.attempt.isWon ? 'attack' : 'old-attack';
+  }
+
+  pick(repair: string): void {
+    if (!this.tried.includes(repair)) this.tried = [...this.tried, repair];
+    if (repair === this.puzzle.flaw?.right) {
+      this.finish();
+      this.hasJustPicked = true;
+    } else this.stage = { repair };
+  }
+
+  /** Goes to the summary. */
+  finish(): void {
+    this.markDone();
+    this.hasJustPicked = false;
+    this.stage = 'end';
+  }
+
+  markDone(): void {
+    progress.finish(this.id, this.attempt.isWon ? { fewest: this.attempt.moves.length } : {});
   }
 
   save(): void {
-    if (this.stage === 'brief') return;
+    if (this.isPreview) return;
     const stage = typeof this.stage === 'object' ? 'choose' : this.stage;
     remember(`puzzle:${this.id}`, [stage, this.attempt.saved, this.tried.join('.')].join(' '));
   }

@@ -66,7 +66,7 @@ export function gameOf<Setup, Position, Move>(rules: Rules<Setup, Position, Move
 export interface Flaw<Line extends string = string, Repair extends string = string> {
   /** The line of the plan that the attack exploits. */
   readonly line: Line;
-  /** In the order in which they are offered. */
+  /** Each rewrites that line in a different way. */
   readonly repairs: readonly Repair[];
   readonly right: Repair;
 }
@@ -76,6 +76,8 @@ export type Puzzle<T extends Types = Types> = T['challenge'] & {
   readonly flaw: Flaw | null;
   /** The goal is out of reach, and the student plays until they are convinced. */
   readonly isImpossible?: boolean;
+  /** An earlier puzzle whose attack works here too. It is replayed for the student. */
+  readonly repeats?: string;
 };
 
 /** A student's attack, played again after a repair. */
@@ -85,6 +87,8 @@ export interface Rematch<Position> {
   readonly isBroken: boolean;
   /** The attack is over at this index. Any further positions show the armies carrying on undisturbed. */
   readonly attackEnds: number;
+  /** The index of the position that shows the repair at work, usually the first in which a move has another outcome. */
+  readonly turnsAt: number;
 }
 
 export interface Model<T extends Types = Types> extends Game<T['challenge'], T['position'], T['move']> {

@@ -54,6 +54,14 @@ export function* search<T extends Types>(
   return { kind: 'none', searched: seen.size };
 }
 
+/** Runs a search to its end. */
+export function finish<Result>(steps: Generator<Progress, Result>): Result {
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}
+
 function movesOf<Move>(path: Path<Move> | null): readonly Move[] {
   return path === null ? [] : [...movesOf(path.before), path.move];
 }

@@ -1,5 +1,6 @@
 /** The puzzles and the sandbox, played through the page on a phone. */
 import { test as unwatched, type Page } from '@playwright/test';
+import { Dice } from '../../shared/game/dice.ts';
 import { moveId } from '../../shared/paxos/puzzles/position.ts';
 import { PUZZLE_IDS, PUZZLES, type PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
 import { shortestWin } from '../support/puzzles.ts';
@@ -39,28 +40,31 @@ unwatched(
     await goOffline(page, server);
 
     for (const id of PUZZLE_IDS) {
-      const { flaw } = PUZZLES[id];
+      const puzzle = PUZZLES[id];
       await page.goto(`${home}puzzles/${id}`);
-      await button(page, 'Attack this plan').click();
-      if (flaw === null) {
+      if (puzzle.isImpossible) {
         await move(page, 's10 d11 d12 d11 d12');
         await expect(page.getByText('will hear of 06:00 and adopt it')).toBeVisible();
         await button(page, 'I’m convinced').click();
         await expect(page.getByText('There is no break.')).toBeVisible();
         continue;
       }
-      await move(page, solutionOf(id));
-      await expect(page.getByRole('heading', { name: 'You did it in the fewest moves!' })).toBeVisible();
+      if (puzzle.repeats) await button(page, 'Skip to the result').click();
+      else {
+        await move(page, solutionOf(id));
+        await expect(page.getByRole('heading', { name: 'You did it in the fewest moves!' })).toBeVisible();
+      }
       if (id === 'first-report') {
         await button(page, 'Replay').click();
         await expect(page.getByText('Agreement broken').first()).toBeVisible();
         await page.getByRole('link', { name: 'Back to the puzzle' }).click();
       }
-      await button(page, 'Repair the plan').click();
-      await page.locator('.repair').nth(flaw.repairs.indexOf(flaw.right)).click();
-      await button(page, 'Skip to the result').click();
-      await button(page, 'Keep this repair').click();
-      if (id === 'one-reply') await button(page, 'Skip').click();
+      if (puzzle.flaw !== null) {
+        await button(page, 'Repair the plan').click();
+        const choices = new Dice(`${id}/repairs`).shuffled(puzzle.flaw.repairs);
+        await page.locator('.choice').nth(choices.indexOf(puzzle.flaw.right)).click();
+      }
+      if (id === 'one-reply') await button(page, 'Continue').click();
       await expect(page.getByRole('link', { name: /^Next: / })).toBeVisible();
     }
 
@@ -91,7 +95,8 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
     press(new RegExp(`from officer ${officer} to general ${general}`));
 
   await page.goto('/puzzles/no-report');
-  await press('Attack this plan');
+  await press('Skip to the result');
+  await press('Play it myself');
   await press('Start officer 2');
   await deliver(2, 1);
   await deliver(2, 2);
@@ -118,21 +123,12 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   expect(await fits()).toBe(true);
 
   await press('Repair the plan');
-  await press('change their minds once');
+  await check(page, 'the choice of a repair');
+  await press('Use the latest time');
   await press('Skip to the result');
   await expect(page.getByText('This repair fails.')).toBeVisible();
-  await press('Choose another repair');
-  await press('The lower number wins');
-  await press('Skip to the result');
-  await press('Attack it');
-  for (const step of ['Start officer 2', /officer 2 to general 1/, /officer 2 to general 2/, 'Start officer 1'])
-    await press(step);
-  await deliver(1, 1);
-  await deliver(1, 2);
-  await press('Choose another repair');
-  await press('Officers ask first');
-  await press('Skip to the result');
-  await press('Keep this repair');
+  await press('Try another repair');
+  await press('Use the first time reported');
   await expect(page.getByRole('heading', { name: 'Ask first, then propose' })).toBeVisible();
   await check(page, 'the end of a puzzle');
 });
@@ -212,8 +208,7 @@ test('a reply travels back to its officer, and the focus moves to the next lette
 
 test('leaving after yes splits the armies, the repair blocks, and Practice asks about it', async ({ page }) => {
   await page.goto('/puzzles/leave-after-yes');
-  await expect(page.getByText('Fewest moves: 10')).toBeVisible();
-  await button(page, 'Attack this plan').click();
+  await expect(page.getByText('fewest 10')).toBeVisible();
   await page.setViewportSize({ width: 360, height: 740 });
   await move(page, 'd1');
   await check(page, 'commit-board');
@@ -227,10 +222,8 @@ test('leaving after yes splits the armies, the repair blocks, and Practice asks 
   await button(page, 'Replay').click();
   await page.getByRole('link', { name: 'Back to the puzzle' }).click();
   await button(page, 'Repair the plan').click();
-  await button(page, /^Stay prepared/).click();
-  await button(page, 'Skip to the result').click();
+  await button(page, /keep waiting/i).click();
   await expect(page.getByText('Blocked', { exact: true })).toBeVisible();
-  await button(page, 'Keep this repair').click();
   await expect(page.getByText('This is why two-phase commit blocks')).toBeVisible();
 
   await page.goto('/practice?concept=blocking');

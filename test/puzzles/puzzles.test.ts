@@ -83,9 +83,8 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
     expect(solve(repaired(puzzle, right)).kind).toBe(id === 'no-report' ? 'win' : 'none');
   });
 
-  test('it has two wrong repairs, and each can be broken', () => {
-    const wrong = repairs.filter((repair) => repair !== right);
-    expect(wrong.map((repair) => shortestWin(repaired(puzzle, repair)).length > 0)).toEqual([true, true]);
+  test.each(repairs.filter((repair) => repair !== right))('the wrong repair %s can be broken', (repair) => {
+    expect(shortestWin(repaired(puzzle, repair)).length).toBeGreaterThan(0);
   });
 
   test('after any opening, undoing as advised and following the last hint wins', () => {
@@ -108,7 +107,7 @@ describe('Paxos', () => {
 
   test('is what the six repairs add up to', () => {
     const first = PUZZLE_IDS.slice(0, 6);
-    const plans = first.map((id) => repaired(PUZZLES[id], PUZZLES[id].flaw?.right ?? 'resend').plan);
+    const plans = first.map((id) => repaired(PUZZLES[id], PUZZLES[id].flaw?.right ?? 'leap').plan);
     expect(plans).toEqual([...first.slice(1).map((id) => PUZZLES[id].plan), paxos.plan]);
     expect({ ...paxos.plan, refused: 'retry', storage: 'both' }).toEqual(PAXOS);
   });
@@ -122,6 +121,7 @@ describe('Paxos', () => {
   });
 
   test.each([
+    ['first-order-wins', 'numbers'],
     ['one-reply', 'ask_majority'],
     ['no-promise', 'promise'],
   ] as const)('the right repair of %s survives the cut that stops a wrong one', (id, repair) => {

@@ -69,7 +69,11 @@ export const PARTS: readonly Part[] = [
     lines: ['chosen'],
     ordered: false,
     distractors: [
-      flawed('chosen', 'accept-everything', m.assemble_breaks_unanimous, 'unanimous'),
+      {
+        line: 'chosen',
+        plan: { ...PAXOS, chosen: 'all' },
+        flaw: { puzzle: 'accept-everything', breaks: m.assemble_breaks_unanimous },
+      },
       // The line is from a plan without numbers. It fails only with them, in the detour of the Paxos puzzle.
       {
         line: 'chosen',

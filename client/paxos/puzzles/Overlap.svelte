@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { acceptorOf, armiesOf, quorumOf } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
   import Badge from '../../parts/Badge.svelte';
@@ -8,14 +9,13 @@
   import Screen from '../../puzzles/Screen.svelte';
 
   /** The student tries to pick a majority of five generals that misses the majority who accepted. */
-  let { ondone }: { ondone: () => void } = $props();
+  let { children }: { children: Snippet } = $props();
 
   const GENERALS = armiesOf(5);
   const VOTERS = [1, 2, 3];
   const RADIUS = 36;
 
   let asked = $state<readonly number[]>([]);
-  let hasTried = $state(false);
   const shared = $derived(VOTERS.filter((general) => asked.includes(general)));
   const isMajority = $derived(asked.length >= quorumOf(GENERALS.length));
 
@@ -29,7 +29,6 @@
 
   function toggle(general: number): void {
     asked = GENERALS.filter((one) => asked.includes(one) !== (one === general));
-    hasTried ||= isMajority;
   }
 </script>
 
@@ -65,11 +64,7 @@
       <Note>{(shared.length === 0 ? m.puzzle_overlap_missed : m.puzzle_overlap_few)({ count: asked.length })}</Note>
     {/if}
   </div>
-  {#snippet actions()}
-    <button class={['button', { primary: hasTried }]} onclick={ondone}>
-      {hasTried ? m.puzzle_continue() : m.puzzle_skip()}
-    </button>
-  {/snippet}
+  {#snippet actions()}{@render children()}{/snippet}
 </Screen>
 
 <style>

@@ -11,9 +11,8 @@ import { planSections } from '../words/plan.ts';
 import ChosenTimes from './ChosenTimes.svelte';
 import { endingOf, highlight } from './film.ts';
 import Overlap from './Overlap.svelte';
-import Recap from './Recap.svelte';
 import { sceneOf } from './scene.ts';
-import { puzzleWords, repairWords } from './texts.ts';
+import { failureWords, puzzleWords } from './texts.ts';
 import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
 
 /** Without hints, it says what stops the officer who has just moved, or else the next one to start. */
@@ -44,7 +43,7 @@ const kit: Kit<Types> = {
       move: hint.kind === 'move' ? hint.move : undefined,
     })),
   puzzleWords: (id) => puzzleWords(id as PuzzleId),
-  repairWords: (repair) => repairWords(repair as RepairId),
+  failureWords: (repair) => failureWords(repair as RepairId),
   howWords: m.puzzle_how,
   goalWords: ({ goal }, position) => goalWords(goal, position),
   powerWords,
@@ -54,7 +53,7 @@ const kit: Kit<Types> = {
   isAboutProgress: ({ goal }) => goal.kind !== 'split',
   hidesReplay: ({ plan }) => !hasPromises(plan),
   interludeAfter: (repair) => (repair === 'ask_majority' ? Overlap : undefined),
-  unbreakable: { howWords: m.puzzle_paxos_how, hasTried: ({ chosen }) => chosen.length > 0, Recap },
+  hasTried: ({ chosen }) => chosen.length > 0,
 };
 
 export default kit;

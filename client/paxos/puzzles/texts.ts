@@ -85,35 +85,26 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
 };
 
-/** What each repair does, and why it holds or fails. */
-const REPAIRS: Readonly<Record<RepairId, readonly [text: Message, verdict: Message]>> = {
-  unanimous: [m.puzzle_fix_unanimous, m.puzzle_fix_unanimous_verdict],
-  first_only: [m.puzzle_fix_first_only, m.puzzle_fix_first_only_verdict],
-  later_time: [m.puzzle_fix_later_time, m.puzzle_fix_later_time_verdict],
-  resend: [m.puzzle_fix_resend, m.puzzle_fix_resend_verdict],
-  five_generals: [m.puzzle_fix_five_generals, m.puzzle_fix_five_generals_verdict],
-  numbers: [m.puzzle_fix_numbers, m.puzzle_fix_numbers_verdict],
-  ask: [m.puzzle_fix_ask, m.puzzle_fix_ask_verdict],
-  lower_wins: [m.puzzle_fix_lower_wins, m.puzzle_fix_lower_wins_verdict],
-  switch_once: [m.puzzle_fix_switch_once, m.puzzle_fix_switch_once_verdict],
-  ask_all: [m.puzzle_fix_ask_all, m.puzzle_fix_ask_all_verdict],
-  ask_majority: [m.puzzle_fix_ask_majority, m.puzzle_fix_ask_majority_verdict],
-  ask_first_general: [m.puzzle_fix_ask_first_general, m.puzzle_fix_ask_first_general_verdict],
-  lock: [m.puzzle_fix_lock, m.puzzle_fix_lock_verdict],
-  more_replies: [m.puzzle_fix_more_replies, m.puzzle_fix_more_replies_verdict],
-  promise: [m.puzzle_fix_promise, m.puzzle_fix_promise_verdict],
-  last_report: [m.puzzle_fix_last_report, m.puzzle_fix_last_report_verdict],
-  highest_report: [m.puzzle_fix_highest_report, m.puzzle_fix_highest_report_verdict],
-  commonest_report: [m.puzzle_fix_commonest_report, m.puzzle_fix_commonest_report_verdict],
-  leap: [m.puzzle_fix_leap, m.puzzle_fix_leap_verdict],
-  no_promises: [m.puzzle_fix_no_promises, m.puzzle_fix_no_promises_verdict],
-  leader: [m.puzzle_fix_leader, m.puzzle_fix_leader_verdict],
-  store_both: [m.puzzle_fix_store_both, m.puzzle_fix_store_both_verdict],
-  store_vote: [m.puzzle_fix_store_vote, m.puzzle_fix_store_vote_verdict],
-  store_promise: [m.puzzle_fix_store_promise, m.puzzle_fix_store_promise_verdict],
-  three_letters: [m.puzzle_fix_three_letters, m.puzzle_fix_three_letters_verdict],
-  count_generals: [m.puzzle_fix_count_generals, m.puzzle_fix_count_generals_verdict],
-  check_numbers: [m.puzzle_fix_check_numbers, m.puzzle_fix_check_numbers_verdict],
+/** Why each wrong repair fails. */
+const FAILURES: Readonly<Partial<Record<RepairId, Message>>> = {
+  later_time: m.puzzle_fix_later_time_verdict,
+  earlier_time: m.puzzle_fix_earlier_time_verdict,
+  same_time: m.puzzle_fix_same_time_verdict,
+  switch_once: m.puzzle_fix_switch_once_verdict,
+  latest_report: m.puzzle_fix_latest_report_verdict,
+  ask_latest: m.puzzle_fix_latest_report_verdict,
+  ask_outranking: m.puzzle_fix_outranking_report_verdict,
+  ask_all: m.puzzle_fix_ask_all_verdict,
+  ask_first_general: m.puzzle_fix_ask_first_general_verdict,
+  lock: m.puzzle_fix_lock_verdict,
+  promise_any: m.puzzle_fix_promise_any_verdict,
+  last_report: m.puzzle_fix_last_report_verdict,
+  commonest_report: m.puzzle_fix_commonest_report_verdict,
+  leap: m.puzzle_fix_leap_verdict,
+  pause: m.puzzle_fix_pause_verdict,
+  store_vote: m.puzzle_fix_store_vote_verdict,
+  store_promise: m.puzzle_fix_store_promise_verdict,
+  three_letters: m.puzzle_fix_three_letters_verdict,
 };
 
 export function puzzleWords(id: PuzzleId): PuzzleWords {
@@ -121,7 +112,6 @@ export function puzzleWords(id: PuzzleId): PuzzleWords {
   return { brief: brief(), why: why?.() ?? '', question: question?.() ?? '', earned: earned(), takeaway: takeaway() };
 }
 
-export function repairWords(id: RepairId): { readonly text: string; readonly verdict: string } {
-  const [text, verdict] = REPAIRS[id];
-  return { text: text(), verdict: verdict() };
+export function failureWords(id: RepairId): string {
+  return FAILURES[id]?.() ?? '';
 }

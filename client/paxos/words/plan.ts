@@ -28,24 +28,28 @@ const PICK: Words<'pick'> = {
   first: m.pseudocode_pick_first,
   last: m.pseudocode_pick_last,
   commonest: m.pseudocode_pick_commonest,
+  latest: m.pseudocode_pick_latest,
+  outranking: m.pseudocode_pick_outranking,
   highest: m.pseudocode_pick_highest,
 };
 const RETRY: Words<'refused'> = {
-  resend: m.pseudocode_resend,
   retry: m.pseudocode_retry,
+  pause: m.pseudocode_pause,
   leap: m.pseudocode_leap,
   'leader-retries': m.pseudocode_leader,
 };
 const PROMISE: Words<'promise'> = {
   none: m.pseudocode_report,
   first: m.pseudocode_promise_first,
+  any: m.pseudocode_promise_any,
   higher: m.pseudocode_promise,
 };
 const ACCEPT: Words<'accept'> = {
   all: m.pseudocode_accept_all,
   first: m.pseudocode_accept_first,
   'later-time': m.pseudocode_accept_later,
-  lower: m.pseudocode_accept_lower,
+  'earlier-time': m.pseudocode_accept_earlier,
+  'same-time': m.pseudocode_accept_same,
   once: m.pseudocode_accept_once,
   unraised: m.pseudocode_accept_unraised,
   higher: m.pseudocode_accept_higher,

@@ -24,13 +24,12 @@ const PUZZLES: Readonly<Record<PuzzleId, () => PuzzleWords>> = {
   }),
 };
 
-const REPAIRS: Readonly<Record<RepairId, readonly [text: () => string, verdict: () => string]>> = {
-  quiet_majority: [m.tpc_puzzle_fix_quiet_majority, m.tpc_puzzle_fix_quiet_majority_verdict],
-  every_yes: [m.tpc_puzzle_fix_every_yes, m.tpc_puzzle_fix_every_yes_verdict],
-  count_letters: [m.tpc_puzzle_fix_count_letters, m.tpc_puzzle_fix_count_letters_verdict],
-  wait_longer: [m.tpc_puzzle_fix_wait_longer, m.tpc_puzzle_fix_wait_longer_verdict],
-  attack_anyway: [m.tpc_puzzle_fix_attack_anyway, m.tpc_puzzle_fix_attack_anyway_verdict],
-  keep_waiting: [m.tpc_puzzle_fix_keep_waiting, m.tpc_puzzle_fix_keep_waiting_verdict],
+/** Why each wrong repair fails. */
+const FAILURES: Readonly<Partial<Record<RepairId, () => string>>> = {
+  quiet_majority: m.tpc_puzzle_fix_quiet_majority_verdict,
+  count_letters: m.tpc_puzzle_fix_count_letters_verdict,
+  wait_longer: m.tpc_puzzle_fix_wait_longer_verdict,
+  attack_anyway: m.tpc_puzzle_fix_attack_anyway_verdict,
 };
 
 const kit: Kit<Types> = {
@@ -44,10 +43,7 @@ const kit: Kit<Types> = {
   endingOf,
   hints,
   puzzleWords: (id) => PUZZLES[id as PuzzleId](),
-  repairWords(repair) {
-    const [text, verdict] = REPAIRS[repair as RepairId];
-    return { text: text(), verdict: verdict() };
-  },
+  failureWords: (repair) => FAILURES[repair as RepairId]?.() ?? '',
   howWords: m.tpc_puzzle_how,
   goalWords: () => m.tpc_puzzle_goal(),
   powerWords: ({ powers }) => (powers.copy > 0 ? m.puzzle_power_copy({ count: powers.copy }) : m.tpc_puzzle_power()),

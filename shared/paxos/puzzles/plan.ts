@@ -7,16 +7,16 @@ export interface Plan {
   /** With `letters`, a copy of a reply counts again. */
   readonly count: 'generals' | 'letters';
   /** Which reported time an officer adopts. With `own`, it ignores the reports. */
-  readonly pick: 'own' | 'first' | 'last' | 'commonest' | 'highest';
+  readonly pick: 'own' | 'first' | 'last' | 'commonest' | 'latest' | 'outranking' | 'highest';
   /** What a refused officer does. `leap` retries with a far higher number. Left out, each officer tries only once. */
-  readonly refused?: 'resend' | 'retry' | 'leap' | 'leader-retries';
+  readonly refused?: 'retry' | 'pause' | 'leap' | 'leader-retries';
   /** What a general promises when asked. With `first`, it serves only the first officer who asks. */
-  readonly promise: 'none' | 'first' | 'higher';
+  readonly promise: 'none' | 'first' | 'any' | 'higher';
   /**
    * Which proposals a general accepts. `higher` is the rule of Paxos: any number that isn't below one that it has
    * promised or accepted. `unraised` looks at promises alone, and `once` allows a single change of mind.
    */
-  readonly accept: 'all' | 'first' | 'later-time' | 'lower' | 'once' | 'unraised' | 'higher';
+  readonly accept: 'all' | 'first' | 'same-time' | 'later-time' | 'earlier-time' | 'once' | 'unraised' | 'higher';
   /** What survives a raid. Left out of a plan that has never met one, and then everything survives. */
   readonly storage?: 'nothing' | 'promise' | 'vote' | 'both';
   /** How many generals must accept a proposal for its time to be chosen. */
@@ -58,5 +58,5 @@ export function hasPromises(plan: Plan): boolean {
 
 /** Every letter in a record has a number, but the earliest plans never look at it. */
 export function hasNumbers(plan: Plan): boolean {
-  return hasPhaseOne(plan) || !['all', 'first', 'later-time'].includes(plan.accept);
+  return hasPhaseOne(plan) || !['all', 'first', 'same-time', 'later-time', 'earlier-time'].includes(plan.accept);
 }

@@ -183,7 +183,8 @@ function mayStart({ plan, cast }: Setup, position: Position, officer: number): b
   const { n, refused } = officerIn(position, officer);
   if (n === 0) return cast.late !== true || officer === 1 || position.chosen.length > 0;
   if (refused === null) return false;
-  return plan.refused === 'retry' || plan.refused === 'leap' || (plan.refused === 'leader-retries' && officer === 1);
+  if (plan.refused === 'leader-retries') return officer === 1;
+  return plan.refused !== undefined;
 }
 
 /** The position after a legal move. */
@@ -232,7 +233,7 @@ function propose({ cast }: Setup, position: Position, officer: number, adopted: 
 export function refuses(plan: Plan, general: General, n: number, value: string | null): boolean {
   const { promised, accepted } = general;
   if (plan.promise === 'first' && promised > 0) return n !== promised;
-  if (value === null) return plan.promise !== 'none' && n < promised;
+  if (value === null) return plan.promise === 'higher' && n < promised;
   switch (plan.accept) {
     case 'all':
       return false;
@@ -240,8 +241,10 @@ export function refuses(plan: Plan, general: General, n: number, value: string |
       return accepted !== null;
     case 'later-time':
       return accepted !== null && value < accepted.value;
-    case 'lower':
-      return accepted !== null && n > accepted.n;
+    case 'earlier-time':
+      return accepted !== null && value > accepted.value;
+    case 'same-time':
+      return accepted !== null && value !== accepted.value;
     case 'once':
       return n < promised || general.hasSwitched;
     case 'unraised':
@@ -256,10 +259,7 @@ function deliver(setup: Setup, before: Position, officer: number, general: numbe
   const mind = generalIn(before, general);
   const isRefused = refuses(plan, mind, n, value);
   const arrived = noted(before, { request: { n, value } });
-  const position =
-    isRefused && plan.refused === 'resend'
-      ? arrived
-      : withOfficer(arrived, officer, { held: held.filter((one) => one !== general) });
+  const position = withOfficer(arrived, officer, { held: held.filter((one) => one !== general) });
   if (isRefused) return refuse(position, officer, mind.promised);
   if (value !== null) return accept(setup, position, officer, general, { n, value });
   const promised = plan.promise === 'none' ? position : withGeneral(position, general, { promised: n });
@@ -299,10 +299,13 @@ function hear(setup: Setup, before: Position, officer: number, report: Report): 
   if (isRepeat || (plan.wait === 'first-general' && report.general !== 1)) return before;
   const heard = [...earlier, report];
   const position = withOfficer(before, officer, { heard });
-  return heard.length < repliesNeeded(setup) ? position : propose(setup, position, officer, pick(plan, heard));
+  return heard.length < repliesNeeded(setup)
+    ? position
+    : propose(setup, position, officer, pick(plan, position, officer));
 }
 
-function pick(plan: Plan, heard: readonly Report[]): Report | undefined {
+function pick(plan: Plan, position: Position, officer: number): Report | undefined {
+  const { n, heard } = officerIn(position, officer);
   const reports = heard.filter(({ accepted }) => accepted !== null);
   const backing = (report: Report): number =>
     reports.filter(({ accepted }) => accepted?.value === report.accepted?.value).length;
@@ -317,6 +320,12 @@ function pick(plan: Plan, heard: readonly Report[]): Report | undefined {
       return reports.find((one) =>
         reports.every((other) => other.accepted?.value === one.accepted?.value || backing(other) < backing(one)),
       );
+    case 'latest':
+      return reports
+        .filter(({ accepted }) => (accepted?.value ?? '') > wishOf(officer))
+        .sort((a, b) => (b.accepted?.value ?? '').localeCompare(a.accepted?.value ?? ''))[0];
+    case 'outranking':
+      return reports.find(({ accepted }) => (accepted?.n ?? 0) > n);
     case 'highest':
       return reports.sort((a, b) => (b.accepted?.n ?? 0) - (a.accepted?.n ?? 0))[0];
   }

@@ -11,7 +11,7 @@ import type { Cast, Move } from './position.ts';
 export const PUZZLE_IDS = outline.puzzles;
 export type PuzzleId = (typeof PUZZLE_IDS)[number];
 
-/** What a repair changes in the plan. A wrong repair may need another cast or goal to show how it fails. */
+/** A repair rewrites the faulty line. A wrong one may need another power or goal to show how it fails. */
 interface Change {
   readonly plan: Partial<Plan>;
   readonly cast?: Partial<Cast>;
@@ -24,40 +24,41 @@ const DEADLOCK: Goal = { kind: 'deadlock' };
 const FRAGILE = { cast: { late: false, powers: { cut: 1 } }, goal: DEADLOCK } as const;
 
 const REPAIRS = {
-  unanimous: { plan: { chosen: 'all' } },
   first_only: { plan: { accept: 'first' } },
   later_time: { plan: { accept: 'later-time' } },
-  resend: { plan: { refused: 'resend' } },
-  five_generals: { plan: {}, cast: { generals: 5 } },
+  earlier_time: { plan: { accept: 'earlier-time' } },
   numbers: { plan: { accept: 'higher' } },
+  same_time: { plan: { accept: 'same-time' } },
+  switch_once: { plan: { accept: 'once' }, ...FRAGILE },
+  // An officer has no reports to pick from until it asks.
   ask: { plan: { wait: 'one', pick: 'first' } },
-  lower_wins: { plan: { accept: 'lower' } },
-  switch_once: { plan: { accept: 'once' } },
+  ask_latest: { plan: { wait: 'one', pick: 'latest' } },
+  ask_outranking: { plan: { wait: 'one', pick: 'outranking' } },
   ask_all: { plan: { wait: 'all' }, ...FRAGILE },
   ask_majority: { plan: { wait: 'majority' } },
   ask_first_general: { plan: { wait: 'first-general' } },
   lock: { plan: { promise: 'first' }, ...FRAGILE },
-  more_replies: { plan: { wait: 'all' } },
+  promise_any: { plan: { promise: 'any' } },
   promise: { plan: { promise: 'higher' } },
   last_report: { plan: { pick: 'last' } },
   highest_report: { plan: { pick: 'highest' } },
+  latest_report: { plan: { pick: 'latest' } },
   commonest_report: { plan: { pick: 'commonest' } },
   leap: { plan: { refused: 'leap' } },
-  no_promises: { plan: { promise: 'none' }, goal: SPLIT },
+  pause: { plan: { refused: 'pause' } },
   leader: { plan: { refused: 'leader-retries' } },
   store_both: { plan: { storage: 'both' } },
   store_vote: { plan: { storage: 'vote' } },
   store_promise: { plan: { storage: 'promise' } },
   three_letters: { plan: { wait: 'all' }, cast: { powers: { copy: 2 } } },
   count_generals: { plan: { count: 'generals' } },
-  // Officers do this already.
-  check_numbers: { plan: {} },
 } as const satisfies Readonly<Record<string, Change>>;
 export type RepairId = keyof typeof REPAIRS;
 
 export interface Puzzle extends Challenge {
   readonly flaw: Flaw<LineId, RepairId> | null;
   readonly isImpossible?: boolean;
+  readonly repeats?: PuzzleId;
 }
 
 const TWO: Cast = { generals: 3, officers: 2 };
@@ -79,19 +80,20 @@ const acceptEverything: Puzzle = {
   plan: NAIVE,
   cast: TWO,
   goal: SPLIT,
-  flaw: { line: 'accept', repairs: ['unanimous', 'first_only', 'later_time'], right: 'first_only' },
+  flaw: { line: 'accept', repairs: ['first_only', 'later_time', 'earlier_time'], right: 'first_only' },
 };
 const firstOrderWins: Puzzle = {
   plan: planAfter(acceptEverything),
   cast: THREE,
   goal: DEADLOCK,
-  flaw: { line: 'accept', repairs: ['resend', 'five_generals', 'numbers'], right: 'numbers' },
+  flaw: { line: 'accept', repairs: ['numbers', 'same_time', 'switch_once'], right: 'numbers' },
 };
 const noReport: Puzzle = {
   plan: planAfter(firstOrderWins),
   cast: TWO,
   goal: SPLIT,
-  flaw: { line: 'pick', repairs: ['switch_once', 'ask', 'lower_wins'], right: 'ask' },
+  repeats: 'accept-everything',
+  flaw: { line: 'pick', repairs: ['ask', 'ask_latest', 'ask_outranking'], right: 'ask' },
 };
 const oneReply: Puzzle = {
   plan: planAfter(noReport),
@@ -103,13 +105,17 @@ const noPromise: Puzzle = {
   plan: planAfter(oneReply),
   cast: TWO,
   goal: SPLIT,
-  flaw: { line: 'promise', repairs: ['promise', 'lock', 'more_replies'], right: 'promise' },
+  flaw: { line: 'promise', repairs: ['promise', 'lock', 'promise_any'], right: 'promise' },
 };
 const firstReport: Puzzle = {
   plan: planAfter(noPromise),
   cast: THREE,
   goal: SPLIT,
-  flaw: { line: 'pick', repairs: ['commonest_report', 'highest_report', 'last_report'], right: 'highest_report' },
+  flaw: {
+    line: 'pick',
+    repairs: ['commonest_report', 'highest_report', 'last_report', 'latest_report'],
+    right: 'highest_report',
+  },
 };
 const INVENTED = planAfter(firstReport);
 
@@ -145,7 +151,7 @@ export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {
     plan: { ...INVENTED, refused: 'retry' },
     cast: TWO,
     goal: { kind: 'stall', rounds: 3 },
-    flaw: { line: 'retry', repairs: ['leap', 'no_promises', 'leader'], right: 'leader' },
+    flaw: { line: 'retry', repairs: ['leap', 'pause', 'leader'], right: 'leader' },
   },
   'memory-only': {
     plan: { ...INVENTED, storage: 'nothing' },
@@ -157,7 +163,7 @@ export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {
     plan: { ...INVENTED, count: 'letters' },
     cast: { ...TWO, powers: { copy: 1 } },
     goal: SPLIT,
-    flaw: { line: 'wait', repairs: ['count_generals', 'three_letters', 'check_numbers'], right: 'count_generals' },
+    flaw: { line: 'wait', repairs: ['count_generals', 'three_letters'], right: 'count_generals' },
   },
 };
 

@@ -48,8 +48,7 @@ export function recordOf(setup: Setup, moves: readonly Move[], id: string): Sess
         { type: 'delivered', letter: reply.id },
       );
       replies.set(road, reply.id);
-      // An officer who resends a refused letter keeps it on the road.
-      if (draft.kind !== 'reject' || setup.plan.refused !== 'resend') held.delete(road);
+      held.delete(road);
     }
     if (move.kind === 'copy') acts.push({ type: 'delivered', letter: replies.get(road) ?? '' });
     if (move.kind === 'raid' || move.kind === 'cut') {

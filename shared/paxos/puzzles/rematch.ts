@@ -22,14 +22,16 @@ import {
 export function rematch(original: Challenge, attack: readonly Move[], repaired: Setup): Rematch<Position> {
   let position = opening(repaired);
   const positions = [position];
-  const attempt = (move: Move): void => {
-    if (legalMove(repaired, position, moveId(move)) === undefined) return;
-    position = play(repaired, position, move);
-    positions.push(position);
-  };
-  for (const { last } of positionsOf(original, attack)) {
-    if (last === null) continue;
-    const { move, request } = last;
+  let turnsAt: number | undefined;
+  for (const before of positionsOf(original, attack)) {
+    if (before.last === null) continue;
+    const { move, request } = before.last;
+    const attempt = (next: Move): void => {
+      if (legalMove(repaired, position, moveId(next)) === undefined) return;
+      position = play(repaired, position, next);
+      positions.push(position);
+      if (differs(before, position)) turnsAt ??= positions.length - 1;
+    };
     if (move.kind !== 'deliver') {
       attempt(move);
       continue;
@@ -43,6 +45,17 @@ export function rematch(original: Challenge, attack: readonly Move[], repaired: 
     if (wasAsking === isAsking()) attempt(move);
   }
   const isBroken = isWon({ ...repaired, goal: original.goal }, position);
-  const agreeing = isBroken ? [] : (wayToAgree(repaired, position) ?? []);
-  return { positions: [...positions, ...agreeing], isBroken, attackEnds: positions.length - 1 };
+  const attackEnds = positions.length - 1;
+  positions.push(...(isBroken ? [] : (wayToAgree(repaired, position) ?? [])));
+  // An attack on progress may go just as before. The repair then shows in the time that gets chosen after all.
+  return { positions, isBroken, attackEnds, turnsAt: turnsAt ?? positions.length - 1 };
+}
+
+/** Whether the last move has turned out differently: a proposal gets the other answer, or carries another time. */
+function differs(before: Position, { last }: Position): boolean {
+  if (last?.proposed !== undefined) {
+    const { value } = officerIn(before, last.move.officer ?? 0);
+    return value !== null && value !== last.proposed.value;
+  }
+  return (last?.reply?.kind === 'reject') !== (before.last?.reply?.kind === 'reject');
 }

@@ -3,7 +3,7 @@ import { PROTOCOL_RECORD_FORMAT } from '../../game/header.ts';
 import type { SessionRecord } from '../../game/record.ts';
 import type { Flaw, Model, Rematch } from '../../puzzles/part.ts';
 import { outline } from '../outline.ts';
-import { GAME, isSplit, type Challenge, type Move, type Plan, type Position } from './position.ts';
+import { campIn, GAME, isSplit, type Challenge, type Move, type Plan, type Position } from './position.ts';
 
 export type PuzzleId = (typeof outline.puzzles)[number];
 
@@ -56,7 +56,7 @@ function repaired({ plan, ready, powers }: Challenge, repair: string): Challenge
  * Moves that the repair has made impossible are left out. Afterwards every letter gets through, and each camp that is
  * still waiting loses patience once, unless it just has.
  */
-function rematch(_: Challenge, attack: readonly Move[], challenge: Challenge): Rematch<Position> {
+function rematch(original: Challenge, attack: readonly Move[], challenge: Challenge): Rematch<Position> {
   let position = GAME.opening(challenge);
   const positions = [position];
   const attempt = (move: Move | undefined): boolean => {
@@ -64,14 +64,19 @@ function rematch(_: Challenge, attack: readonly Move[], challenge: Challenge): R
     positions.push((position = GAME.play(challenge, position, move)));
     return true;
   };
-  for (const move of attack) if (!isSplit(position)) attempt(move);
+  let turnsAt: number | undefined;
+  for (const before of GAME.positionsOf(original, attack)) {
+    if (!isSplit(position)) attempt(before.move ?? undefined);
+    if (position.camps.some(({ state }, camp) => state !== campIn(before, camp).state))
+      turnsAt ??= positions.length - 1;
+  }
   const [isBroken, attackEnds] = [isSplit(position), positions.length - 1];
   const hasAsked = position.move?.kind === 'time-out' ? position.move.camp : null;
   for (const camp of isBroken ? [] : position.camps.keys()) {
     while (attempt(GAME.legalMoves(challenge, position).find(({ kind }) => kind === 'vote' || kind === 'deliver')));
     if (camp !== hasAsked) attempt({ kind: 'time-out', camp });
   }
-  return { positions, isBroken, attackEnds };
+  return { positions, isBroken, attackEnds, turnsAt: turnsAt ?? attackEnds };
 }
 
 const MS_PER_EVENT = 500;

@@ -1,0 +1,68 @@
+<script lang="ts">
+  import { m } from '../i18n/generated/messages.js';
+  import NextInCourse from '../lessons/NextInCourse.svelte';
+  import { puzzleTitle } from '../words/puzzles.ts';
+  import FilmScreen from './FilmScreen.svelte';
+  import Note from './Note.svelte';
+  import type { PuzzleRun } from './puzzle-run.svelte.ts';
+  import ReplayLink from './ReplayLink.svelte';
+  import Screen from './Screen.svelte';
+  import type { Search } from './search.svelte.ts';
+  import SearchStatus from './SearchStatus.svelte';
+
+  /** What a puzzle teaches: the attack, stopped where the repair defeats it, and the takeaway. */
+  let { run, search }: { run: PuzzleRun; search: Search } = $props();
+
+  const { kit, id, puzzle, attempt } = $derived(run);
+  const words = $derived(kit.puzzleWords(id));
+  const film = $derived.by(() => {
+    if (puzzle.flaw !== null) return run.trial(puzzle.flaw.right);
+    const positions = kit.model.positionsOf(puzzle, run.attack);
+    return { challenge: puzzle, added: [], positions, attackEnds: Infinity, turnsAt: positions.length - 1 };
+  });
+</script>
+
+{#snippet verdict()}
+  <Note tone="good">{words.takeaway}</Note>
+  {#if !run.isPreview}
+    <p class="wrap-2">
+      <button class="button" onclick={() => run.begin()}>{m.puzzle_again()}</button>
+      {#if puzzle.flaw !== null}
+        <button class="button" onclick={() => (run.stage = 'choose')}>{m.puzzle_other_repairs()}</button>
+      {/if}
+      {#if attempt.isWon}<ReplayLink {attempt} id="puzzle-{id}" title={puzzleTitle(id)} />{/if}
+    </p>
+  {/if}
+{/snippet}
+
+{#snippet onward()}
+  {#if run.isPreview}
+    <a class="button primary" href="/puzzles/{id}">{m.puzzle_play()}</a>
+  {:else if run.Interlude !== undefined}
+    <button class="button primary" onclick={() => (run.stage = 'interlude')}>{m.puzzle_continue()}</button>
+  {:else}
+    <NextInCourse after={id} />
+  {/if}
+{/snippet}
+
+{#if puzzle.isImpossible}
+  <Screen heading={words.earned} code={{ plan: kit.planOf(puzzle) }} actions={onward}>
+    <SearchStatus {search} />
+    {@render verdict()}
+  </Screen>
+{:else}
+  <FilmScreen
+    {kit}
+    heading={words.earned}
+    setup={film.challenge}
+    positions={film.positions}
+    added={film.added}
+    attackEnds={film.attackEnds}
+    stopAt={film.turnsAt}
+    opensAtStop={!run.hasJustPicked}
+    dawn
+    intro={puzzle.flaw === null ? kit.goalWords(puzzle) : m.puzzle_rematch_intro()}
+    {verdict}
+    {onward}
+  />
+{/if}

@@ -1,0 +1,131 @@
+/** From a won attack to the summary: the choice of a repair, its trial, and what the browser remembers. */
+import { cleanup, render, screen } from '@testing-library/svelte';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { progress } from '../../client/lessons/progress.svelte.ts';
+import paxosKit from '../../client/paxos/puzzles/kit.ts';
+import type { Kit } from '../../client/puzzles/kit.ts';
+import { PuzzleRun } from '../../client/puzzles/puzzle-run.svelte.ts';
+import PuzzleStages from '../../client/puzzles/PuzzleStages.svelte';
+import { Search } from '../../client/puzzles/search.svelte.ts';
+import commitKit from '../../client/two-phase-commit/puzzles/kit.ts';
+import { ALL_PUZZLES, protocolOfPuzzle, type PuzzleId } from '../../shared/puzzles/puzzles.ts';
+import { analyse, finish } from '../../shared/puzzles/search.ts';
+import { tap } from './support/desk.ts';
+
+afterEach(() => {
+  cleanup();
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  progress.clear();
+  localStorage.clear();
+});
+
+const kitOf = (id: PuzzleId) => (protocolOfPuzzle(id).protocol === 'paxos' ? paxosKit : commitKit) as unknown as Kit;
+const press = (name: string | RegExp) => tap(screen.getByRole('button', { name }));
+const text = () => document.body.textContent;
+const ATTACK = 's10.d11.d12.s20.d21.d22';
+
+function open(id: PuzzleId, stored: string, atSummary = false): PuzzleRun {
+  // There is no worker here.
+  vi.spyOn(Search.prototype, 'start').mockImplementation(function (this: Search, challenge) {
+    this.result = finish(analyse(kitOf(id).model, challenge, []));
+    return () => undefined;
+  });
+  localStorage.setItem(`puzzle:${id}`, stored);
+  const run = new PuzzleRun(kitOf(id), id, atSummary);
+  render(PuzzleStages, { run, search: new Search(run.kit) });
+  return run;
+}
+
+describe.each(ALL_PUZZLES.filter((id) => kitOf(id).model.puzzle(id).flaw !== null))('%s', (id) => {
+  const kit = kitOf(id);
+  const puzzle = kit.model.puzzle(id);
+  const { line = '', repairs = [], right = '' } = puzzle.flaw ?? {};
+
+  test('each repair gives the faulty line a new text, and each wrong one has its reason', () => {
+    const texts = [puzzle, ...repairs.map((repair) => kit.model.repaired(puzzle, repair))].map(
+      (challenge) =>
+        kit
+          .planOf(challenge)
+          .flatMap(({ lines }) => lines)
+          .find((one) => one.id === line)?.text,
+    );
+    expect(texts).not.toContain(undefined);
+    expect(new Set(texts).size).toBe(repairs.length + 1);
+    expect(repairs.filter((repair) => kit.failureWords(repair) === '')).toEqual([right]);
+  });
+});
+
+test.each([
+  ['accept-everything', 'General 1 refuses 07:00'],
+  ['first-order-wins', '07:00 is chosen'],
+  ['no-report', 'Officer 2 adopts 06:00'],
+  ['one-reply', 'Officer 2 adopts 06:00'],
+  ['no-promise', 'General 2 refuses #1 06:00'],
+  ['first-report', 'Officer 3 adopts 07:00'],
+  ['same-number', '07:00 is chosen'],
+  ['memory-only', 'Officer 2 adopts 06:00'],
+  ['majority-commit', 'That isn’t enough to commit yet'],
+  ['leave-after-yes', 'It stays prepared and waits'],
+] as const)('the summary of %s can be read unsolved, at the move that fails, and stores nothing', (id, caption) => {
+  open(id, 'attack s10 ', true).save();
+  expect(text()).toContain(caption);
+  expect(text()).toContain(kitOf(id).puzzleWords(id).takeaway);
+  expect(screen.getByRole('link', { name: 'Play this puzzle' }).getAttribute('href')).toBe(`/puzzles/${id}`);
+  expect([progress.isDone(id), localStorage.getItem(`puzzle:${id}`)]).toEqual([false, 'attack s10 ']);
+});
+
+test('the right repair runs to the move that fails, and waits there for the student', async () => {
+  vi.useFakeTimers();
+  open('accept-everything', `choose ${ATTACK} `);
+  await press(/^Accept the first proposal/);
+  expect(progress.isDone('accept-everything')).toBe(true);
+  await vi.advanceTimersByTimeAsync(2500);
+  expect(text()).toContain('Does the attack still work?');
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(text()).toContain('General 1 refuses 07:00');
+  expect(document.querySelector('.added')?.textContent).toContain('Accept the first proposal');
+  await press('Play on');
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(screen.queryByRole('button', { name: 'Play on' })).toBeNull();
+  expect(screen.queryByRole('link', { name: /^Next: / })).not.toBeNull();
+});
+
+test('a wrong repair that stops the attack falls to a new one, shown or found by hand', async () => {
+  open('accept-everything', `choose ${ATTACK} `);
+  const tryEarlier = async () => {
+    await press(/an earlier time/);
+    await press('Skip to the result');
+  };
+  await tryEarlier();
+  await press('Show me');
+  await press('Skip to the result');
+  expect(text()).toContain('This repair fails.');
+  await press('Try another repair');
+  expect(screen.getByRole('button', { name: /an earlier time/ }).textContent).toContain('Failed');
+
+  await tryEarlier();
+  await press('Let me find it');
+  for (const id of 's20 d21 d22 s10 d11 d12'.split(' ')) await tap(document.querySelector(`[data-move=${id}]`));
+  expect(screen.queryByRole('heading', { name: 'You broke the repair' })).not.toBeNull();
+  expect(progress.isDone('accept-everything')).toBe(false);
+});
+
+test.each([
+  ['their own first attack', 's10.d13.d12.s20.d22.d23', 's10.d13.d12.s20.d22.d23'],
+  ['the shortest, if numbers stop theirs', 's20.d21.d22.s10.d11.d12', ATTACK],
+])('no-report replays %s', (_, first, replayed) => {
+  localStorage.setItem('puzzle:accept-everything', `end ${first} first_only`);
+  const { stage, attack, kit } = open('no-report', '');
+  expect([stage, attack.map(kit.model.moveId).join('.')]).toEqual(['old-attack', replayed]);
+});
+
+test('what an earlier release stored still opens', () => {
+  expect(open('accept-everything', `choose ${ATTACK} unanimous.later_time`)).toMatchObject({
+    stage: 'choose',
+    tried: ['later_time'],
+  });
+  progress.finish('no-report');
+  expect(open('no-report', `end ${ATTACK} lower_wins.ask`)).toMatchObject({ stage: 'end', isRepaired: true });
+  expect(open('one-reply', 'interlude s10 ask_majority')).toMatchObject({ stage: 'attack', tried: [] });
+});
