@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { addressOf, type Item } from '../../shared/course/course.ts';
+  import { addressOf, FINALE, STORY, type Item } from '../../shared/course/course.ts';
   import { protocolOfLesson, roleInLesson } from '../../shared/course/lesson-outlines.ts';
   import { m } from '../i18n/generated/messages.js';
   import { builtInLesson } from '../lessons/load.ts';
@@ -11,7 +11,7 @@
   import { itemTitle } from '../words/course.ts';
   import { roleWords } from '../words/lessons.ts';
 
-  /** One item on the course page. Core items are stops on the rail, and optional items branch off it. */
+  /** One item on the course page. Core items are stops on a rail, and the story's scenes branch off it. */
   let { item, isNext }: { item: Item; isNext: boolean } = $props();
 
   const KINDS = {
@@ -21,6 +21,8 @@
     sandbox: { icon: 'fork', name: m.course_kind_sandbox },
   } as const;
 
+  /** Counts from 1. It is 0 for any other item. */
+  const scene = $derived(STORY.indexOf(item) + 1);
   const done = $derived(progress.isDone(item.id));
   /** Before the lesson is done, its idea would reveal the answer. */
   const idea = $derived(item.kind === 'lesson' && done ? builtInLesson(item.id)?.idea : undefined);
@@ -29,17 +31,22 @@
   const stars = $derived(starsOf(progress.finished(item.id) ?? {}));
 </script>
 
-<li class="no-outline" class:optional={!item.core} class:next={isNext} class:done id={item.id} tabindex="-1">
-  <span class="stop"><Icon name={done ? 'check' : KINDS[item.kind].icon} /></span>
+<li
+  class={['no-outline', { optional: !item.core, scene: scene > 0, boss: item === FINALE, next: isNext, done }]}
+  id={item.id}
+  tabindex="-1"
+>
+  <span class="stop"><Icon name={done ? 'check' : item === FINALE ? 'attack' : KINDS[item.kind].icon} /></span>
   <div class="about">
-    <h3><a href={addressOf(item)}>{itemTitle(item)}</a></h3>
+    {#if scene > 0}<p class="small bold">{m.course_scene({ number: scene })}</p>{/if}
+    <h4><a href={addressOf(item)}>{itemTitle(item)}</a></h4>
+    {#if item === FINALE}<p>{m.course_finale_words()}</p>{/if}
     {#if idea !== undefined}<p class="muted"><Said text={idea} /></p>{/if}
     <p class="facts muted small line-0">
       {#if isNext}<span class="chip">{m.lessons_next()}</span>{/if}
       {#if done}<span class="hidden">{m.lesson_done()}</span>{/if}
-      <span class:bold={item.core}>{item.core ? m.course_core() : m.course_optional()}</span>
-      <span>{KINDS[item.kind].name()}</span>
-      <span>{m.lesson_minutes({ minutes: item.minutes })}</span>
+      {#if scene > 0}<span>{m.course_optional()}</span>{:else if !item.core}<span>{KINDS[item.kind].name()}</span>{/if}
+      {#if !done}<span>{m.lesson_minutes({ minutes: item.minutes })}</span>{/if}
       {#if item.kind === 'lesson'}<span>{roleWords(roleInLesson(item.id), protocolOfLesson(item.id))}</span>{/if}
       {#if climbed !== null}
         {#if climbed.best < climbed.goals}<span>
@@ -55,18 +62,19 @@
 
 <style>
   li {
-    --stop: 2.5rem;
+    --stop: 2.25rem;
     position: relative;
     display: grid;
     grid-template-columns: var(--stop) minmax(0, 1fr);
+    align-items: center;
     gap: var(--s-1);
-    padding-block: var(--s-1);
+    padding-block: 2px;
     scroll-margin-top: 5rem;
   }
-  li::before {
+  li:is(.scene, :not(.optional))::before {
     content: '';
     position: absolute;
-    inset: 0 auto 0 calc(1.25rem - 1px);
+    inset: 0 auto 0 calc(1.125rem - 1px);
     border-left: 2px solid var(--line);
   }
   .stop {
@@ -74,22 +82,29 @@
     display: grid;
     place-items: center;
     height: var(--stop);
-    margin-top: var(--s-2);
     border: 2px solid var(--ink-2);
     border-radius: var(--r-round);
     background: var(--raised);
   }
   .about {
     position: relative;
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0 var(--s-2);
+    min-height: var(--touch);
     padding: var(--s-1) var(--s-2);
     border-radius: var(--r-paper);
   }
-  h3 {
-    font: 700 var(--text-4) / 1.25 var(--font-display);
+  :is(.optional, .boss) .about {
+    display: grid;
+    justify-content: stretch;
+  }
+  h4 {
+    font: 700 var(--text-3) / 1.25 var(--font-display);
   }
   .optional {
     --stop: 1.75rem;
-    padding: 0 0 0 2.75rem;
   }
   .optional .stop {
     border: 1px dashed var(--line);
@@ -100,8 +115,31 @@
     width: 1rem;
     height: 1rem;
   }
-  .optional h3 {
-    font: 400 var(--text-3) / 1.3 var(--font-display);
+  .optional:not(.scene) h4 {
+    font-weight: 400;
+  }
+  .scene {
+    padding: var(--s-1) 0 var(--s-1) 2rem;
+  }
+  .scene .about {
+    padding: var(--s-2) var(--s-3);
+    border: 1px solid var(--line);
+    background: var(--notebook);
+  }
+  li.boss.boss::before {
+    bottom: 50%;
+  }
+  .boss.boss .about {
+    --ink: var(--on-valley);
+    --ink-2: var(--on-valley-2);
+    gap: var(--s-1);
+    padding: var(--s-4);
+    border: 2px solid var(--red-on-valley);
+    background: var(--valley);
+    color: var(--ink);
+  }
+  .boss h4 {
+    font-size: var(--text-5);
   }
   .done .stop {
     border-color: var(--army-3);
@@ -130,6 +168,7 @@
     inset: 0;
   }
   .facts {
+    flex: none;
     column-gap: var(--s-3);
   }
   @media (forced-colors: active) {

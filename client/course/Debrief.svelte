@@ -19,6 +19,7 @@
   import ReplayButton from '../room/ReplayButton.svelte';
   import { itemTitle } from '../words/course.ts';
   import { reachedWords } from '../words/lesson-result.ts';
+  import { saidIn } from '../words/lesson-texts.ts';
   import type { Headline } from '../words/protocol-words.ts';
   import { hasDecidedWell, sceneAnswers, slipsIn } from '../lessons/choices.ts';
   import DecideAgain from '../lessons/DecideAgain.svelte';
@@ -111,7 +112,7 @@
     role === null ? [] : ownMistakes(role, verdict).filter(({ rule }) => !ordered.includes(rule)),
   );
 
-  const headline = $derived(headlineOf(goals, own.acted));
+  const headline = $derived({ ...headlineOf(goals, own.acted), idea: saidIn(lesson.idea) });
   const canRestart = $derived(view.you.host && view.class === null);
   /** After a missed goal, another try is the main action, unless a decision can be made again on this page. */
   const shouldRestart = $derived(canRestart && headline.won === false && erred === null);
@@ -195,7 +196,6 @@
       </a>
     {/if}
   </div>
-  <p class="idea"><Said text={lesson.idea} /></p>
   {#if erred !== null}
     {#key mended}
       <Later part={() => loadQuestions(lesson)}>
@@ -256,11 +256,6 @@
 <section aria-labelledby="lesson-over">{@render ending(headline, result, story)}</section>
 
 <style>
-  .idea {
-    padding-left: var(--s-3);
-    border-left: 4px solid var(--line);
-    font: 700 var(--text-3) / 1.3 var(--font-display);
-  }
   .actions > :global(*) {
     flex: 1 1 auto;
   }

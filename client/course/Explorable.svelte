@@ -60,6 +60,11 @@
     display: grid;
     align-content: start;
   }
+  @media (max-width: 380px) {
+    .caption {
+      min-height: 9.75rem;
+    }
+  }
   @media (min-width: 900px) {
     article {
       grid-template: 1fr 1fr / minmax(0, 3fr) minmax(0, 2fr);

@@ -4,15 +4,26 @@
   import type { Headline } from '../words/protocol-words.ts';
 
   let { headline }: { headline: Headline } = $props();
+
+  const { words, lang, won, idea } = $derived(headline);
 </script>
 
-<header class:won={headline.won === true} class:lost={headline.won === false}>
-  {#if headline.won !== null}<span class="mark"><Icon name={headline.won ? 'check' : 'close'} /></span>{/if}
-  <div>
-    <h1 class="hidden">{m.verdict_heading()}</h1>
-    <h2 class="heading-5 breaks" lang={headline.lang}>{headline.words}</h2>
-  </div>
-</header>
+{#snippet taught()}
+  {#if idea !== undefined}<p class="idea breaks" lang={idea.lang}>{idea.words}</p>{/if}
+{/snippet}
+
+<h1 class="hidden">{m.verdict_heading()}</h1>
+<!-- A lesson's idea is new to whoever missed it, so it comes before the judgement, and the miss gets no cross. -->
+{#if idea !== undefined && won === false}
+  {@render taught()}
+  <h2 class="heading-3 breaks" {lang}>{words}</h2>
+{:else}
+  <header class:won={won === true} class:lost={won === false}>
+    {#if won !== null}<span class="mark"><Icon name={won ? 'check' : 'close'} /></span>{/if}
+    <h2 class="heading-5 breaks" {lang}>{words}</h2>
+  </header>
+  {@render taught()}
+{/if}
 
 <style>
   header {
@@ -22,6 +33,14 @@
     padding: var(--s-3) var(--s-4);
     border: 2px solid var(--edge);
     border-radius: var(--r-control);
+  }
+  .idea {
+    padding-left: var(--s-3);
+    border-left: 4px solid var(--action);
+    font: 700 var(--text-3) / 1.3 var(--font-display);
+  }
+  h1 + .idea {
+    font-size: var(--text-4);
   }
   .mark {
     display: grid;
@@ -51,7 +70,7 @@
     header {
       padding: var(--s-2) var(--s-3);
     }
-    h2 {
+    header h2 {
       font-size: var(--text-4);
       line-height: 1.15;
     }

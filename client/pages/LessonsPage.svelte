@@ -1,10 +1,11 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { CHAPTERS, minutesOf, standingOf } from '../../shared/course/course.ts';
+  import { CHAPTERS, standingOf, STORY, type Item } from '../../shared/course/course.ts';
   import { showFragment } from '../browser/navigation.ts';
   import CourseItem from '../course/CourseItem.svelte';
   import CourseStart from '../course/CourseStart.svelte';
   import { m } from '../i18n/generated/messages.js';
+  import Fold from '../parts/Fold.svelte';
   import Icon from '../parts/Icon.svelte';
   import Page from '../parts/Page.svelte';
   import { hasPagePart } from '../protocols.ts';
@@ -15,22 +16,20 @@
   import Said from '../lessons/Said.svelte';
 
   const { next, done, count } = $derived(standingOf((id) => progress.isDone(id)));
-  const complete = $derived(done === count);
   const { best, goals } = $derived(progress.finished('exam') ?? {});
   const practise = $derived(toPractise(progress.kept.mistakes));
+
+  const isOnPath = (item: Item): boolean => item.core || STORY.includes(item);
+  const chaptersWith = (isListed: (item: Item) => boolean) =>
+    CHAPTERS.map(({ id, items }) => ({ id, items: items.filter(isListed) })).filter(({ items }) => items.length > 0);
 
   onMount(showFragment);
 </script>
 
-{#snippet finish()}
-  <section class="finish card pad-4" class:complete aria-labelledby="finish-heading">
-    <Icon name="dawn" />
-    <div class="stack-1">
-      <h2 class="heading-5" id="finish-heading">{complete ? m.course_complete() : m.course_end()}</h2>
-      <p>{complete ? m.course_complete_words() : m.course_end_words({ count: count - done })}</p>
-      {#if best !== undefined && goals !== undefined}<p class="bold">{m.course_exam_result({ best, goals })}</p>{/if}
-    </div>
-  </section>
+{#snippet list(items: readonly Item[])}
+  <ol>
+    {#each items as item (item.id)}<CourseItem {item} isNext={item === next} />{/each}
+  </ol>
 {/snippet}
 
 <Page title={m.course_title()}>
@@ -38,7 +37,18 @@
   <div class="course page-body stack-5">
     <header class="stack-3">
       <h1 class="heading-6">{m.course_title()}</h1>
-      {#if complete}{@render finish()}{:else}<p class="large">{m.course_words()}</p>{/if}
+      {#if done === count}
+        <section class="finish card pad-4" aria-labelledby="finish-heading">
+          <Icon name="dawn" />
+          <div class="stack-1">
+            <h2 class="heading-5" id="finish-heading">{m.course_complete()}</h2>
+            <p>{m.course_complete_words()}</p>
+            {#if best !== undefined && goals !== undefined}
+              <p class="bold">{m.course_exam_result({ best, goals })}</p>
+            {/if}
+          </div>
+        </section>
+      {:else}<p class="large">{m.course_words()}</p>{/if}
       <CourseStart><a href="/practice">{m.practice_link()}</a></CourseStart>
     </header>
     {#if practise !== null}
@@ -55,21 +65,33 @@
         </p>
       </section>
     {/if}
-    {#each CHAPTERS as chapter, i (chapter.id)}
-      {@const minutes = minutesOf(chapter.items.filter(({ core }) => core))}
-      <section class="stack-1" aria-labelledby="chapter-{chapter.id}">
-        <p class="eyebrow">
-          {m.course_chapter({ number: i + 1 })} · {minutes > 0 ? m.lesson_minutes({ minutes }) : m.course_optional()}
-        </p>
-        <h2 class="heading-5" id="chapter-{chapter.id}">{chapterTitle(chapter)}</h2>
-        <ol>
-          {#each chapter.items as item (item.id)}<CourseItem {item} isNext={item === next} />{/each}
-        </ol>
-        {#if chapter === CHAPTERS.at(-1)}<p><a class="button" href="/lab">{m.lab_title()}</a></p>{/if}
-      </section>
-    {/each}
-    {#if !complete}{@render finish()}{/if}
-    <p><a class="button" href="/lessons/edit"><Icon name="slip" />{m.own_lessons_link()}</a></p>
+    <section class="stack-3" aria-labelledby="path-heading">
+      <h2 class="hidden" id="path-heading">{m.course_path()}</h2>
+      {#each chaptersWith(isOnPath) as chapter (chapter.id)}
+        <div class="stack-1">
+          <h3 class="eyebrow">{chapterTitle(chapter)}</h3>
+          {@render list(chapter.items)}
+        </div>
+      {/each}
+    </section>
+    <section class="extras stack-2" aria-labelledby="more-heading">
+      <h2 class="heading-5" id="more-heading">{m.course_more()}</h2>
+      {#each chaptersWith((item) => !isOnPath(item)) as chapter (chapter.id)}
+        {@const { items } = chapter}
+        <Fold
+          heading={chapterTitle(chapter)}
+          beside="{items.filter(({ id }) => progress.isDone(id)).length}/{items.length}"
+          open={items.some((item) => item === next || location.hash === `#${item.id}`)}
+          kept
+        >
+          {@render list(items)}
+        </Fold>
+      {/each}
+    </section>
+    <p class="wrap-2">
+      <a class="button" href="/lab">{m.lab_title()}</a>
+      <a class="button" href="/lessons/edit"><Icon name="slip" />{m.own_lessons_link()}</a>
+    </p>
     <ProgressFile />
   </div>
 </Page>
@@ -78,15 +100,18 @@
   .course {
     max-width: 42rem;
   }
+  .extras :global(h3) {
+    flex: 1;
+    font-size: var(--text-3);
+    font-weight: 400;
+  }
   .finish {
     display: flex;
     gap: var(--s-4);
+    background: var(--army-3-soft);
   }
   .finish > :global(.icon) {
     width: 2.5rem;
     height: 2.5rem;
-  }
-  .complete {
-    background: var(--army-3-soft);
   }
 </style>

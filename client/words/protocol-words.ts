@@ -12,6 +12,8 @@ export interface Headline {
   /** The language tag, if it differs from the page's language. */
   readonly lang?: string | undefined;
   readonly won: boolean | null;
+  /** What a lesson set out to teach. */
+  readonly idea?: Pick<Headline, 'words' | 'lang'>;
 }
 
 /** How a protocol and its seats are named. It is always loaded. */

@@ -108,6 +108,9 @@ export const CHAPTERS: readonly Chapter[] = [
 
 export const ITEMS: readonly Item[] = CHAPTERS.flatMap(({ items }) => items);
 
+/** The boss fight, with which the core path ends. */
+export const FINALE = ITEMS.findLast((item) => item.core);
+
 export function itemWith(id: string | null): Item | null {
   return ITEMS.find((item) => item.id === id) ?? null;
 }
@@ -156,7 +159,7 @@ export function after(id: string | null, isDone: (id: string) => boolean): Onwar
   return { next, scene: passed.find((other) => STORY.includes(other)) ?? null };
 }
 
-export function minutesOf(items: readonly Item[]): number {
+function minutesOf(items: readonly Item[]): number {
   return items.reduce((sum, { minutes }) => sum + minutes, 0);
 }
 

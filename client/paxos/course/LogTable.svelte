@@ -1,89 +1,107 @@
 <script lang="ts">
+  import { acceptorOf } from '../../../shared/game/seats.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import Icon from '../../parts/Icon.svelte';
-  import { ballotLabel } from '../words/letters.ts';
-  import type { Cell, ReplicaRow } from './log.ts';
+  import Badge from '../../parts/Badge.svelte';
+  import { seatLabel } from '../../words/judge.ts';
+  import { capitalised } from '../../words/text.ts';
+  import { ballotLabel, kindWords } from '../words/letters.ts';
+  import { firstOpen, REPLICAS, type Log, type Slot } from './log.ts';
 
+  /** Each general's notebook as a row of pages, above the round trips that each page has cost. */
   interface Props {
-    rows: readonly ReplicaRow[];
-    /** The phases that were run for each slot. Without it, the columns aren't slots yet. */
-    trips?: readonly (readonly number[])[];
+    log: Log;
+    nameOf: (order: string) => string;
+    /** A general who hasn't answered the student, and whose open pages are therefore hidden. */
+    unseen?: number | undefined;
+    /** Offers the open pages. They count from 0. */
+    onpick?: ((slot: number) => void) | undefined;
   }
-  let { rows, trips }: Props = $props();
+  let { log, nameOf, unseen, onpick }: Props = $props();
 
-  const STATES: Partial<Record<Cell['state'], () => string>> = {
-    promised: m.log_cell_promised,
-    accepted: m.log_cell_accepted,
-    learned: m.question_game_chosen,
+  /** `learned`: the general knows that the order is chosen. `promised`: the page is empty, and phase 1 is done. */
+  const STATES = {
+    empty: m.replicas_empty,
+    unseen: m.log_cell_unseen,
+    promised: m.puzzle_promised,
+    accepted: m.puzzle_vote,
+    learned: m.puzzle_vote_chosen,
   };
+  const PHASES = [
+    [1, 'prepare'],
+    [2, 'accept'],
+  ] as const;
+
+  function cellOf(slot: Slot, general: number): { state: keyof typeof STATES; text?: string; n?: number } {
+    const known = slot.learned[general - 1] ?? null;
+    const { promised = 0, accepted = null } = slot.notebooks[general - 1] ?? {};
+    if (known !== null) return { state: 'learned', text: nameOf(known) };
+    if (general === unseen) return { state: 'unseen', text: '?' };
+    if (accepted !== null) return { state: 'accepted', text: nameOf(accepted.value), n: accepted.n };
+    return promised === 0 ? { state: 'empty' } : { state: 'promised', n: promised };
+  }
 </script>
 
 <table>
   <thead>
     <tr>
-      <th scope="col" class="side">{trips === undefined ? m.log_replica() : m.log_slot()}</th>
-      {#if trips === undefined}
-        <th scope="col" colspan={rows[0]?.cells.length}>{m.log_arrival()}</th>
-      {:else}
-        {#each trips, at (at)}<th scope="col">{at + 1}</th>{/each}
-      {/if}
-      <th scope="col" class="fare">{m.log_fare()}</th>
+      <th scope="col" class="side">{m.log_slot()}</th>
+      {#each log, at (at)}
+        <th scope="col">
+          {#if onpick !== undefined && at >= firstOpen(log)}
+            <button class="button primary" aria-label={m.log_pick({ page: at + 1 })} onclick={() => onpick(at)}>
+              {at + 1}
+            </button>
+          {:else}{at + 1}{/if}
+        </th>
+      {/each}
     </tr>
   </thead>
   <tbody>
-    {#each rows as { cells, fare, status }, row (row)}
-      <tr class:down={status === 'down'}>
-        <th scope="row">
-          <span class="replica">
-            <Icon name={status === 'down' ? 'close' : status === 'leader' ? 'host' : 'store'} />
-            <span class="hidden">{m.log_replica()}</span>{row + 1}
-          </span>
-          {#if status !== undefined}<small>{status === 'down' ? m.log_down() : m.log_leader()}</small>{/if}
-        </th>
-        {#each cells as { text, state, n }, at (at)}
+    {#each REPLICAS as general (general)}
+      <tr>
+        <th scope="row"><Badge seat={acceptorOf(general)} />{capitalised(seatLabel(acceptorOf(general)))}</th>
+        {#each log as slot, at (at)}
+          {@const { state, text, n } = cellOf(slot, general)}
           <td>
             <span class="cell {state}">
               {text}
               {#if n !== undefined}<small>{ballotLabel(n)}</small>{/if}
-              <span class="hidden">{STATES[state]?.()}</span>
+              <span class="hidden">{STATES[state]()}</span>
             </span>
           </td>
         {/each}
-        <td class="total">{fare}</td>
       </tr>
     {/each}
   </tbody>
-  {#if trips !== undefined}
-    <tfoot>
-      {#each [1, 2] as phase (phase)}
-        <tr>
-          <th scope="row">{m.log_phase({ phase })}</th>
-          {#each trips as phases, at (at)}
-            <td>
-              <span class="trips">
-                {#each phases.filter((one) => one === phase), i (i)}
-                  <svg class="trip" viewBox="0 0 24 18" role="img" aria-label={m.log_trip()}>
-                    <path d="M4 5.5h15l-4-3M20 12.5H5l4 3" />
-                  </svg>
-                {/each}
-              </span>
-            </td>
-          {/each}
-          <td></td>
-        </tr>
-      {/each}
-    </tfoot>
-  {/if}
+  <tfoot>
+    {#each PHASES as [phase, kind] (phase)}
+      <tr>
+        <th scope="row">{kindWords(kind)}</th>
+        {#each log as { trips }, at (at)}
+          <td>
+            <span class="trips">
+              {#each trips.filter((one) => one === phase), i (i)}
+                <svg class="trip" viewBox="0 0 24 18" role="img" aria-label={m.log_trip()}>
+                  <path d="M4 5.5h15l-4-3M20 12.5H5l4 3" />
+                </svg>
+              {/each}
+            </span>
+          </td>
+        {/each}
+      </tr>
+    {/each}
+  </tfoot>
 </table>
 
 <style>
   table {
     width: 100%;
+    height: 100%;
     table-layout: fixed;
     border-collapse: collapse;
     background: var(--raised);
     box-shadow: var(--lift-1);
-    font-size: var(--text-1);
+    font-size: var(--board-size);
   }
   table,
   table :global(*) {
@@ -95,53 +113,46 @@
     padding: 3px 1px;
     text-align: center;
   }
-  thead th,
-  tfoot th {
-    padding-block: var(--s-1);
+  th {
     color: var(--ink-2);
     font-weight: 400;
   }
-  .side {
-    width: 4.5em;
+  tbody th {
+    white-space: nowrap;
   }
-  .fare {
-    width: 4em;
+  /* Room for the buttons, so that the rows stay in place. */
+  thead th {
+    height: calc(var(--touch) + 6px);
+  }
+  .button {
+    width: 100%;
+    min-width: 0;
+    padding: 0;
+  }
+  .side {
+    width: 5.3em;
+  }
+  th > :global(.badge) {
+    display: block;
+    margin-inline: auto;
   }
   tbody tr,
   tfoot tr {
     border-top: 1px solid var(--edge);
   }
   small {
-    display: block;
     font-size: inherit;
     font-weight: 400;
-  }
-  .replica {
-    display: inline-flex;
-    align-items: center;
-    gap: 2px;
-    font-size: 1.15em;
-  }
-  .total {
-    font-size: 1.3em;
-    font-weight: 700;
-  }
-  .down {
-    background: var(--sunk);
-    color: var(--ink-2);
   }
   .cell {
     display: grid;
     place-content: center;
-    height: 3em;
+    height: 3.8em;
     border: 1px solid var(--line);
     border-radius: var(--r-paper);
-    background: var(--slip);
+    background: var(--notebook);
     font-weight: 700;
     transition: background var(--t-mark) var(--ease);
-  }
-  .plain {
-    font-size: 1.3em;
   }
   .empty,
   .unseen {
@@ -158,8 +169,7 @@
     background: var(--chosen-soft);
   }
   tfoot th {
-    height: 2em;
-    white-space: nowrap;
+    height: 2.2em;
   }
   .trips {
     display: flex;
@@ -183,15 +193,6 @@
       scale: 0 1;
     }
   }
-  @media (min-width: 901px) {
-    table {
-      font-size: var(--text-3);
-    }
-    th,
-    td {
-      padding: var(--s-2) 3px;
-    }
-  }
   @media (forced-colors: active) {
     .empty,
     .unseen {
@@ -199,9 +200,6 @@
     }
     .learned {
       border: 4px double;
-    }
-    .down {
-      color: GrayText;
     }
     .trip {
       outline: 1px solid;

@@ -17,26 +17,19 @@
     options: readonly QuizOption[];
     /** Puts short options side by side. */
     inline?: boolean;
-    /** Moves the focus to the question, if it replaces the control that had it. */
-    focused?: boolean;
     onnext?: () => void;
   }
-  let { question, options, inline = false, focused = false, onnext }: Props = $props();
+  let { question, options, inline = false, onnext }: Props = $props();
 
   const uid = $props.id();
-  let prompt = $state<HTMLElement>();
   let picked = $state<number>();
 
   const option = $derived(picked === undefined ? undefined : options[picked]);
   const right = $derived(option?.right === true);
-
-  $effect(() => {
-    if (focused) prompt?.focus({ preventScroll: true });
-  });
 </script>
 
 {#if !right}
-  <p class="no-outline" id={uid} tabindex="-1" bind:this={prompt}>{question}</p>
+  <p id={uid}>{question}</p>
   <div class="options" class:inline role="group" aria-labelledby={uid}>
     {#each options as { text, onpick }, index (index)}
       <button

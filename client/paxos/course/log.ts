@@ -5,7 +5,6 @@ import { highestReported } from '../../../shared/paxos/safe-values.ts';
 import { armiesOf, quorumOf } from '../../../shared/game/seats.ts';
 
 export const REPLICAS = armiesOf(3);
-export const OPENING_FARE = 100;
 
 export interface Slot {
   /** One for each replica, in order. */
@@ -17,7 +16,7 @@ export interface Slot {
 }
 export type Log = readonly Slot[];
 
-export const EMPTY_LOG: Log = Array.from({ length: 7 }, () => ({
+export const EMPTY_LOG: Log = Array.from({ length: 5 }, () => ({
   notebooks: REPLICAS.map(() => EMPTY_NOTEBOOK),
   learned: REPLICAS.map(() => null),
   trips: [],
@@ -83,34 +82,4 @@ export function commit(log: Log, proposer: Proposer, index: number, value: strin
 /** The first slot whose command no replica has learned. */
 export function firstOpen(log: Log): number {
   return log.findIndex(({ learned }) => learned.every((command) => command === null));
-}
-
-export function roundTrips(slots: Log): number {
-  return slots.reduce((sum, { trips }) => sum + trips.length, 0);
-}
-
-/** Applies commands such as "+10" and "×2" in order, and stops at the first that isn't known. */
-export function fareAfter(commands: readonly (string | null)[]): number {
-  let fare = OPENING_FARE;
-  for (const command of commands) {
-    if (command === null) break;
-    const amount = Number(command.slice(1));
-    if (command.startsWith('×')) fare *= amount;
-    else fare += command.startsWith('+') ? amount : -amount;
-  }
-  return fare;
-}
-
-/** What the picture shows for one replica in one slot. */
-export interface Cell {
-  readonly text: string;
-  /** `learned`: the replica knows that the command is chosen. `promised`: the slot is empty, and phase 1 is done. */
-  readonly state: 'plain' | 'empty' | 'promised' | 'accepted' | 'learned' | 'unseen';
-  readonly n?: number;
-}
-
-export interface ReplicaRow {
-  readonly cells: readonly Cell[];
-  readonly fare: string;
-  readonly status?: 'leader' | 'down' | undefined;
 }

@@ -92,8 +92,7 @@ function campOf(delivered: Delivered, seat: Seat): Camp {
     ? { entry: m.knows_yes({ value: PROPOSAL.value }), look: 'known' }
     : { entry: m.knows_no(), look: 'note' };
   if (isAcceptor(seat)) {
-    const hasAccepted = delivered.accept.includes(armyOf(seat));
-    const vote = hasAccepted ? { spoken: m.puzzle_vote(), entry: VOTE } : { label: m.puzzle_no_vote() };
+    const vote = { spoken: m.puzzle_vote(), entry: reportOf(delivered, armyOf(seat)) };
     return { lines: [vote, knowledge], room: 2, kept: 'notebook' };
   }
   const badges = witnessesOf(delivered, seat).map(acceptorOf);

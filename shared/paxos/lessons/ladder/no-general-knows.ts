@@ -9,8 +9,8 @@ export const noGeneralKnows: SceneLesson = {
   idea: text('Consensus can be reached without any general knowing it.', '系统已经达成共识，可没有一个将军能确定。'),
   before: [
     text(
-      'The two officers are proposing at once again. This time you’re a general, and you’ve already given your promise.',
-      '两个参谋又交叉提议了。这次你是将军，已经作过承诺。',
+      'Two officers are proposing at once. You’re a general, and you’ve already given your promise.',
+      '两个参谋在交叉提议。你是将军，已经作过承诺。',
     ),
     text('Now the proposals arrive.', '现在，进攻时间送来了。'),
     text('Once you’ve accepted a time, is it chosen?', '你接受了一个时间，它就选定了吗？'),
