@@ -17,19 +17,6 @@ import {
   withBallot,
   type Row,
 } from '../../client/paxos/course/induction.ts';
-import {
-  accept,
-  chosenIn,
-  commit,
-  EMPTY_LOG,
-  fareAfter,
-  firstOpen,
-  prepare,
-  REPLICAS,
-  reportedIn,
-  roundTrips,
-} from '../../client/paxos/course/log.ts';
-import ReplicatedLog from '../../client/paxos/course/ReplicatedLog.svelte';
 import WhyHighest from '../../client/paxos/course/WhyHighest.svelte';
 import { recall } from '../../client/browser/storage.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
@@ -147,52 +134,6 @@ describe('why the highest report', () => {
     expect([status(), canContinue()]).toEqual([expect.stringContaining('only by luck'), false]);
     await press('#4, 06:00');
     expect(status()).toContain('#4 never reached a majority');
-  });
-});
-
-describe('the replicated log', () => {
-  const leader = { n: 2, reach: REPLICAS };
-  const successor = { n: 3, reach: [2, 3] };
-
-  test('commands apply in order, up to the first gap', () => {
-    expect(
-      [
-        ['+10', '×2'],
-        ['×2', '+10'],
-        ['−5', null, '×2'],
-      ].map(fareAfter),
-    ).toEqual([220, 210, 95]);
-  });
-
-  test('a leader pays for phase 1 once', () => {
-    const log = [0, 1, 2].reduce((before, slot) => commit(before, leader, slot, '+10'), prepare(EMPTY_LOG, leader, 0));
-    expect([firstOpen(log), roundTrips(log)]).toEqual([3, 4]);
-    expect(log.at(-1)?.notebooks.map(({ promised }) => promised)).toEqual([2, 2, 2]);
-  });
-
-  test('a new leader finds a command that was chosen but never learned, and the old leader can’t choose another', () => {
-    const crashed = accept(prepare(EMPTY_LOG, leader, 0), { ...leader, reach: [1, 2] }, 0, '+50');
-    expect([crashed.map(chosenIn)[0], firstOpen(crashed)]).toEqual(['+50', 0]);
-    const elected = prepare(crashed, successor, 0);
-    expect([0, 1].map((slot) => reportedIn(elected, successor, slot))).toEqual(['+50', null]);
-    const stale = commit(elected, leader, 1, '×3');
-    expect([stale.map(chosenIn)[1], stale[1]?.learned]).toEqual([null, [null, null, null]]);
-  });
-
-  test('the page counts round trips, and recovers the interrupted slot before the waiting command', async () => {
-    const row = (replica: number): string =>
-      screen.getAllByRole('row')[replica]?.textContent.replaceAll(/chosen|\s/g, '') ?? '';
-    render(ReplicatedLog);
-    await press('210', 'Continue', 'Append +10', 'Append ×2');
-    expect(status()).toContain('2 commands took 4 round trips');
-    await press('Continue', /^Phase 1/, 'Continue', 'Append −5', 'Append −5', 'Append +10');
-    expect(status()).toContain('3 commands in 4 round trips');
-    await press('Continue', 'Crash the leader', /^No/, 'Continue');
-    expect(row(1)).not.toContain('+50');
-    await press('−20');
-    expect(row(1)).toContain('+50');
-    await press('+50');
-    expect(row(2)).toBe('Replica2+10×2−5−5+10+50−20250');
   });
 });
 

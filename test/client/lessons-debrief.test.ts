@@ -137,6 +137,14 @@ describe('the debrief', () => {
     expect(progress.climbed('crossing')).toMatchObject({ times: 1, best: 4 });
   });
 
+  test('gives the idea before it judges a miss, and draws no large cross', async () => {
+    answered(false);
+    await over({ lesson: CROSSING });
+    const judgement = screen.getByRole('heading', { name: 'A question to revisit' });
+    expect(judgement.previousElementSibling?.textContent).toContain('A general who has promised a number rejects');
+    expect(document.querySelector('.ending .mark')).toBeNull();
+  });
+
   test('as homework, two right answers are practice and leave the goals as the server scored them', async () => {
     vi.spyOn(Math, 'random').mockReturnValue(0.5);
     const { key } = generateQuestion('choosing', '0.5');

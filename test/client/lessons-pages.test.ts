@@ -6,7 +6,7 @@ import { language } from '../../client/i18n/language.svelte.ts';
 import GlossaryPage from '../../client/pages/GlossaryPage.svelte';
 import LessonsPage from '../../client/pages/LessonsPage.svelte';
 import { progress } from '../../client/lessons/progress.svelte.ts';
-import { addressOf, ITEMS } from '../../shared/course/course.ts';
+import { addressOf, FINALE, ITEMS, STORY } from '../../shared/course/course.ts';
 import { DEFINITIONS } from '../../shared/lessons/lesson.ts';
 import { RULES } from '../../shared/paxos/rules.ts';
 
@@ -23,16 +23,20 @@ const done = (lesson: string, session: string) =>
 const hrefOf = (name: string | RegExp) => screen.getByRole('link', { name }).getAttribute('href');
 
 describe('the course page', () => {
-  test('links to every item in order, and Start turns into Continue', async () => {
+  test('lists the core path with the story’s scenes, folds the other items, and Start turns into Continue', async () => {
     const { container } = render(LessonsPage);
-    expect([...container.querySelectorAll('li h3 a')].map((a) => a.getAttribute('href'))).toEqual(ITEMS.map(addressOf));
+    const links = (selector: string) => [...container.querySelectorAll(selector)].map((a) => a.getAttribute('href'));
+    const onPath = ITEMS.filter((item) => item.core || STORY.includes(item));
+    expect(links('[aria-labelledby=path-heading] a')).toEqual(onPath.map(addressOf));
+    expect(links('details:not([open]) a')).toEqual(ITEMS.filter((item) => !onPath.includes(item)).map(addressOf));
+    expect(container.querySelector('#crossing')?.textContent).toContain('The story, scene 2 of 2');
+    expect(container.querySelector('.boss')?.id).toBe(FINALE?.id);
     expect(hrefOf('Start the course')).toBe('/course/replicas');
     progress.finish('replicas');
     done('one-general', 'g1');
     await tick();
     expect(hrefOf(/^Continue: /)).toBe('/puzzles/accept-everything');
     expect(container.querySelector('#one-general')?.textContent).toContain('done');
-    expect(container.querySelector('#two-armies')?.textContent).toContain('optional');
     expect(container.querySelector('#accept-everything')?.textContent).toContain('up next');
     expect(screen.getByText(/^1 of \d+ · \d+ min left$/)).toBeTruthy();
   });
@@ -45,6 +49,16 @@ describe('the course page', () => {
     render(LessonsPage);
     expect(screen.getByRole('region', { name: 'Course complete' }).textContent).toContain('7 of 9 correct');
     expect(hrefOf('Explore further: Two armies')).toBe('/lessons/two-armies');
+  });
+
+  test('keeps the ticks of items that have left the core path, and unfolds the one in the address', () => {
+    for (const id of ['one-general', 'crossing', 'no-general-knows']) done(id, id);
+    for (const id of ['paxos', 'why-highest']) progress.finish(id);
+    location.hash = '#paxos';
+    const { container } = render(LessonsPage);
+    location.hash = '';
+    expect(container.querySelectorAll('li.done')).toHaveLength(5);
+    expect(container.querySelector('details[open] summary')?.textContent).toMatch(/Promises and reports\s*3\/5/);
   });
 
   test('O1: what was done wrong is offered to practise', () => {

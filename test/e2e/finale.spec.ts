@@ -17,12 +17,11 @@ async function activate(page: Page, control: Locator): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('a student assembles Paxos, completes the proof, runs a log and takes the exam', async ({ page }) => {
+test('a student assembles Paxos, completes the proof and takes the exam', async ({ page }) => {
   const press = async (...names: readonly (string | RegExp)[]): Promise<void> => {
     for (const name of names) await activate(page, page.getByRole('button', { name }).first());
   };
   const ask = (...generals: readonly number[]): Promise<void> => press(...generals.map((one) => `Ask general ${one}`));
-  const nextPage = (): Promise<void> => activate(page, page.getByRole('link', { name: /^Next: / }));
 
   await page.goto('/course/assemble');
   await press('Wait for one reply');
@@ -30,8 +29,8 @@ test('a student assembles Paxos, completes the proof, runs a log and takes the e
   await press(/^Take a number/, /^Send prepare/, /from a majority/, 'Continue');
   await press(/highest number/, /^Propose it/, /start again/, 'Continue');
   await press(/^On prepare n, unless/, /^On accept n, unless/, /notebook/, 'Continue', /same number/, 'Continue');
-  await nextPage();
 
+  await page.goto('/course/why-highest');
   await press('#3, 06:00', 'Continue');
   await ask(1, 2, 3);
   await press('Continue', /^No/, 'Continue', /^#2/, /^#3/, 'Continue');
@@ -40,14 +39,8 @@ test('a student assembles Paxos, completes the proof, runs a log and takes the e
   await press(/^#4/, 'Continue');
   await ask(1, 2, 5);
   await press(/^#5/, 'Continue', /^Its highest report/, 'Continue');
-  await nextPage();
 
-  await press('210', 'Continue', 'Append +10', 'Append +10', 'Continue', /^Phase 1/, 'Continue');
-  await press('Append +10', 'Append +10', 'Append +10', 'Continue', 'Crash the leader', /^No/, 'Continue');
-  await check(page, 'a new leader');
-  await press('+50', 'Continue', /quorum/, 'Continue', /^2$/);
-  await nextPage();
-
+  await page.goto('/course/exam');
   await press('Start the exam');
   await expect(page.getByRole('main')).toContainText(/acceptors/);
   for (let question = 0; question < 9; question += 1) {
@@ -59,5 +52,5 @@ test('a student assembles Paxos, completes the proof, runs a log and takes the e
 
   const stored = await page.evaluate(() => localStorage.getItem('progress'));
   const { items } = JSON.parse(stored ?? '') as { items: object };
-  expect(Object.keys(items).sort()).toEqual(['assemble', 'exam', 'replicated-log', 'why-highest']);
+  expect(Object.keys(items).sort()).toEqual(['assemble', 'exam', 'why-highest']);
 });

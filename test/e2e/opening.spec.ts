@@ -1,17 +1,21 @@
-/** From the home page through the course's opening, on a phone with its browser bars showing. */
+/** The course's opening, and the other pages with one picture, on a phone with its browser bars showing. */
+import type { Page } from '@playwright/test';
 import { expect, test } from './fixtures.ts';
 import { violations } from './table/axe.ts';
 
 test.use({ viewport: { width: 390, height: 664 }, locale: 'en-US' });
 
+async function press(page: Page, ...names: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of names) {
+    await page.getByRole('button', { name }).press('Enter');
+    await expect(page.locator('.caption')).toBeFocused();
+    expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight), String(name)).toBe(0);
+  }
+}
+
 test('the home page addresses three visitors, and the opening works by keyboard without scrolling', async ({
   page,
 }) => {
-  const press = async (name: string): Promise<void> => {
-    await page.getByRole('button', { name }).press('Enter');
-    await expect(page.locator('.caption')).toBeFocused();
-    expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight), name).toBe(0);
-  };
   const picture = page.getByRole('main').getByRole('img').first();
 
   await page.goto('/');
@@ -19,15 +23,14 @@ test('the home page addresses three visitors, and the opening works by keyboard 
   await expect(page.getByRole('button', { name: /Start a class/ })).toBeInViewport({ ratio: 1 });
   await page.getByRole('link', { name: 'Start the course' }).press('Enter');
 
-  await press('Write 06:00 to all three');
-  await press('Lose the message to replica 3');
+  await press(page, 'Write 06:00 to all three');
+  await press(page, 'Lose the message to replica 3');
   await expect(picture).toHaveAccessibleName('Replica 1: 07:00, Replica 2: 07:00, Replica 3: 06:00');
-  await press('Enter the valley');
-  await press('Take command');
-  await press('Let the letter to general 3 through');
-  await expect(page.getByText('one of three isn’t enough')).toBeVisible();
+  await press(page, 'Enter the valley');
+  await press(page, 'Let the letter to general 3 through');
+  await expect(page.getByRole('heading', { name: 'One isn’t enough' })).toBeVisible();
   expect(await violations(page)).toEqual([]);
-  await press('Let the letter to general 1 through');
+  await press(page, 'Let the letter to general 1 through');
   await expect(page.getByRole('heading', { name: '06:00 is chosen' })).toBeVisible();
   await expect(page.locator('[data-seat^=A]')).toHaveText([/06:00\s+chosen/, /empty/, /06:00\s+chosen/]);
   await expect(page.getByRole('link', { name: /^Next: / })).toHaveAttribute('href', '/puzzles/accept-everything');
@@ -35,4 +38,19 @@ test('the home page addresses three visitors, and the opening works by keyboard 
   await page.goto('/');
   await expect(page.getByRole('link', { name: /^Continue: / })).toHaveAttribute('href', '/puzzles/accept-everything');
   await expect(page.getByRole('progressbar')).toHaveAttribute('value', '1');
+});
+
+test('who knows and the log each take ten presses, by keyboard without scrolling', async ({ page }) => {
+  const next = page.getByRole('link', { name: /^Next: / });
+  await page.goto('/course/who-knows');
+  await press(page, /to general 1/, /to general 2/, /from general 1/, /from general 2/, /to general 1/, /to general 2/);
+  expect(await violations(page)).toEqual([]);
+  await press(page, /to general 1/, /to general 2/, /to general 3/);
+  await expect(next).toHaveAttribute('href', '/puzzles/memory-only');
+
+  await page.goto('/course/replicated-log');
+  await press(page, 'March', 'Scout', 'Prepare every page', 'Camp', 'Raid the leader', 'Take over');
+  expect(await violations(page)).toEqual([]);
+  await press(page, 'Put Rest on page 5', 'Let the letters through', 'Leave the valley');
+  await expect(next).toHaveAttribute('href', '/course/exam');
 });

@@ -33,7 +33,7 @@ test('a red army that captures only accept letters holds out within its budget, 
   const red = new Person(page, 'Player');
   await page.addInitScript(capture, 'accept #');
   await startLesson(page, 'red-army');
-  await expect(page.getByText('When things go wrong')).toBeVisible();
+  await expect(page.getByText('Failures and real systems')).toBeVisible();
   await expect(page.getByText('Stop them agreeing for 60 s.')).toBeInViewport();
   await expect(page.getByText(/^Catches left: \d+ of 20$/)).toBeInViewport();
   await expect(red.button('End now')).toBeInViewport();

@@ -1,0 +1,100 @@
+/** The core path's pages on who knows the outcome and on the replicated log. */
+import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { progress } from '../../client/lessons/progress.svelte.ts';
+import {
+  accept,
+  chosenIn,
+  commit,
+  EMPTY_LOG,
+  firstOpen,
+  prepare,
+  REPLICAS,
+  reportedIn,
+} from '../../client/paxos/course/log.ts';
+import ReplicatedLog from '../../client/paxos/course/ReplicatedLog.svelte';
+import { deliver, NOTHING_DELIVERED, sceneOf, type Delivered } from '../../client/paxos/course/who-knows.ts';
+import WhoKnows from '../../client/paxos/course/WhoKnows.svelte';
+
+beforeEach(() => {
+  localStorage.clear();
+  progress.clear();
+});
+afterEach(cleanup);
+
+async function press(...names: readonly (string | RegExp)[]): Promise<void> {
+  for (const name of names) await fireEvent.click(screen.getByRole('button', { name }));
+}
+const caption = (): string => document.querySelector('.caption')?.textContent ?? '';
+
+describe('who knows', () => {
+  /** Every way to play on, as the seats that know after each move. */
+  function plays(delivered: Delivered): readonly (readonly string[])[] {
+    const { generals, officers, campOf, stops } = sceneOf(delivered);
+    const knowing = [...officers, ...generals].filter((seat) => campOf(seat).lines.at(-1)?.look === 'known').join();
+    const rests = stops.flatMap(({ letter }) => (letter ? plays(deliver(delivered, Number(letter.id))) : []));
+    return rests.length === 0 ? [[knowing]] : rests.map((rest) => [knowing, ...rest]);
+  }
+
+  test('in any order, an officer knows only after two witnesses, and a general only once told', () => {
+    const courses = plays(NOTHING_DELIVERED).map((play) => play.map((seats) => seats.replaceAll(/A\d/g, 'A')));
+    const told = ['P1,P2', 'P1,P2,A', 'P1,P2,A,A', 'P1,P2,A,A,A'];
+    expect(new Set(courses.map((play) => play.join(' ')))).toEqual(
+      new Set([['', '', '', '', 'P1', 'P1', ...told].join(' '), ['', '', '', '', 'P1', 'P1', 'P1', ...told].join(' ')]),
+    );
+  });
+
+  test('the page explains an empty report, and is finished when everyone knows', async () => {
+    render(WhoKnows);
+    await press(/to general 3$/, /to general 1$/);
+    expect(caption()).toContain('nothing changed in general 3’s notebook');
+    await press(/from general 1/, /from general 3/, /to general 2$/);
+    expect(caption()).toContain('General 2 has nothing to report');
+    await press(/to general 1$/, /to general 3$/, /to general 1$/, /to general 2$/);
+    expect(progress.isDone('who-knows')).toBe(false);
+    await press(/to general 3$/);
+    expect(caption()).toContain('Anyone else must ask or be told');
+    expect(progress.isDone('who-knows')).toBe(true);
+  });
+});
+
+describe('the replicated log', () => {
+  const leader = { n: 1, reach: REPLICAS };
+  const successor = { n: 2, reach: [2, 3] };
+
+  test('a leader pays for phase 1 once', () => {
+    const log = [0, 1, 2].reduce((before, slot) => commit(before, leader, slot, 'a'), prepare(EMPTY_LOG, leader, 0));
+    expect(log.map(({ trips }) => trips)).toEqual([[1, 2], [2], [2], [], []]);
+    expect(log.at(-1)?.notebooks.map(({ promised }) => promised)).toEqual([1, 1, 1]);
+  });
+
+  test('a new leader finds a command that was chosen but never learned, and the old leader can’t choose another', () => {
+    const crashed = accept(prepare(EMPTY_LOG, leader, 0), { ...leader, reach: [1, 2] }, 0, 'a');
+    expect([crashed.map(chosenIn)[0], firstOpen(crashed)]).toEqual(['a', 0]);
+    const elected = prepare(crashed, successor, 0);
+    expect([0, 1].map((slot) => reportedIn(elected, successor, slot))).toEqual(['a', null]);
+    const stale = commit(elected, leader, 1, 'b');
+    expect([stale.map(chosenIn)[1], stale[1]?.learned]).toEqual([null, [null, null, null]]);
+  });
+
+  test('the page counts round trips, and recovers the interrupted page before the new leader’s order', async () => {
+    const row = (general: number): string =>
+      screen.getAllByRole('row')[general]?.textContent.replaceAll(/chosen|\s/g, '') ?? '';
+    const trips = (): number => screen.getAllByRole('img', { name: 'One round trip' }).length;
+    render(ReplicatedLog);
+    await press('Scout', 'March');
+    expect(trips()).toBe(4);
+    await press('Prepare every page at once', 'Camp');
+    expect(trips()).toBe(6);
+    await press('Raid the leader', 'Take over with #2');
+    expect(row(1)).not.toContain('Attack');
+    await press('Put Rest on page 4');
+    expect(caption()).toContain('It may be chosen already');
+    await press('Put Rest on page 5', 'Let the letters through');
+    expect(row(2)).toMatch(/ScoutMarchCampAttackRest$/);
+    expect(progress.isDone('replicated-log')).toBe(false);
+    await press('Leave the valley');
+    expect(screen.getByText(/Spanner/)).toBeTruthy();
+    expect(progress.isDone('replicated-log')).toBe(true);
+  });
+});
