@@ -173,6 +173,7 @@
           <li class="item-line"><Icon name="wait" />{m.assignment_alone()}</li>
           <li class="item-line"><Icon name="eye" />{m.assignment_exam()}</li>
           <li class="item-line"><Icon name="back" />{m.assignment_again()}</li>
+          {#if !card.leftOut}<li class="item-line"><Icon name="slip" />{m.assignment_marked()}</li>{/if}
         {:else}
           <li class="item-line">
             <Icon name="eye" />{card.task.kind === 'questions' ? m.homework_questions_how() : m.homework_puzzles_how()}

@@ -59,7 +59,10 @@
 <div class="quiz stack-3 breaks">
   {#if current !== null}
     {#key id}
-      <p class="muted small">{m.practice_position({ number, count: size })} · {m.quiz_first_counts()}</p>
+      <p class="muted small">
+        {m.practice_position({ number, count: size })} · {m.quiz_first_counts()}{#if number === 1}<br
+          />{m.marks_graded_rule()}{/if}
+      </p>
       <h2 class="heading-4 no-outline" tabindex="-1" bind:this={heading}>{asked}</h2>
       <QuestionCard
         question={current.question}

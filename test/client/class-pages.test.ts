@@ -72,7 +72,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('an exit ticket sends only the first answer', async () => {
+test('an exit ticket says what a wrong answer costs, and sends only the first answer', async () => {
   const { concept, prompt, position, options } = generateQuestion('progress', 'a seed');
   const current = { id: 'ticket-1-s1-1', question: { concept, prompt, position, options }, answer: null };
   await come(
@@ -83,6 +83,7 @@ test('an exit ticket sends only the first answer', async () => {
   );
   await vi.dynamicImportSettled();
   await flush();
+  expect(screen.getByText(/a wrong or missing one costs a third/)).toBeTruthy();
   for (const option of document.querySelectorAll('[data-option]')) await press(option);
   await flush();
   const sent = line().take('study');
