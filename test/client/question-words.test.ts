@@ -66,6 +66,15 @@ describe.each(['en', 'zh'] as const)('in %s', (locale) => {
     expect(faulty).toEqual([]);
   });
 
+  test.each(['higher', 'raises'] as const)('a general who has promised nothing is not told of #0: %s', (code) => {
+    language.choose(locale);
+    const question = generateQuestion('promising', 'a seed');
+    const explanation = { ...question.explanation, reason: { code, n: 2, promised: 0 } };
+    const words = explanationWords({ ...question, explanation });
+    expect(words).toContain('#2');
+    expect(words).not.toContain('#0');
+  });
+
   test('a question about a report does not show that report in an earlier promise', () => {
     language.choose(locale);
     const promises = QUESTIONS.filter(({ prompt }) => prompt.form === 'report').flatMap((question) =>

@@ -92,7 +92,7 @@ export function reasonWords(reason: Reason, armies: number): string {
     case 'vote-excluded':
       return capitalised(m.question_why_vote_excluded(facts));
     case 'higher':
-      return m.question_why_higher(reason);
+      return reason.promised === 0 ? m.question_why_first_promise(reason) : m.question_why_higher(reason);
     case 'lower':
       return m.question_why_lower(reason);
     case 'not-lower':
@@ -100,7 +100,7 @@ export function reasonWords(reason: Reason, armies: number): string {
     case 'first-vote':
       return m.question_why_first_vote(reason);
     case 'raises':
-      return m.question_why_raises(reason);
+      return reason.promised === 0 ? m.question_why_raises_first(reason) : m.question_why_raises(reason);
     case 'write-first':
       return m.question_why_write_first(reason);
     case 'none-reported':
