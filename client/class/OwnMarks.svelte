@@ -4,7 +4,9 @@
   import type { EvidenceView, WorkView } from '../../shared/wire/marks-view.ts';
   import { m } from '../i18n/generated/messages.js';
   import Fold from '../parts/Fold.svelte';
-  import { conceptWords } from '../questions/words.ts';
+  import QuestionCard from '../questions/QuestionCard.svelte';
+  import { conceptWords, questionWords } from '../questions/words.ts';
+  import { outcomeWords } from '../words/marks.ts';
   import EvidenceList from './EvidenceList.svelte';
 
   /** A student's two marks, how they were worked out, and their attempts, with the graded ones apart from the rest. */
@@ -15,6 +17,8 @@
   const [weakest] = $derived(marks.weakest);
   const graded = $derived(evidence.filter((one) => one.graded));
   const others = $derived(evidence.filter((one) => !one.graded && one.outcome !== 'unanswered'));
+  /** The ticket may have ended before the student could read this explanation. */
+  const last = $derived(marks.graded && graded.findLast(({ outcome }) => outcome !== 'unanswered'));
 
   /** `asked`: a ticket may also have questions that the student never reached. */
   function scoreWords(some: readonly EvidenceView[], asked = some.length): string {
@@ -62,6 +66,13 @@
       <dd class="small muted">{m.marks_own_activities(marks.activities)}</dd>
     </div>
   </dl>
+  {#if last !== undefined && last.source.kind === 'question' && last.source.answered !== null}
+    {@const { question, option } = last.source.answered}
+    <Fold heading={m.marks_last_answer()} beside={outcomeWords(last.outcome)} open>
+      <p class="bold breaks">{questionWords(question)}</p>
+      <QuestionCard {question} answer={option} onanswer={() => undefined} />
+    </Fold>
+  {/if}
   {#if marks.graded === undefined}
     {@render byConcept(graded)}
   {:else if marks.graded.answered > 0}

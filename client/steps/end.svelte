@@ -52,8 +52,9 @@
   {@const { model, view, room, notices } = props}
   {#if view.quiz?.purpose === 'ticket'}{@render ticket.phone(props)}{:else}
     {@const hasMarks = view.marks.activities.offered > 0}
-    <!-- The last mission was probably cut short, so its verdict would be a poor end to the meeting. -->
-    {@const showsRoom = !hasMarks || Boolean(view.place && !model.rooms.get(view.place.room)?.view?.mission)}
+    {@const isGame = view.place !== null && !model.rooms.get(view.place.room)?.view?.mission}
+    <!-- A ticket's results matter more than the game before it, and the last mission was probably cut short. -->
+    {@const showsRoom = !hasMarks || (isGame && !view.marks.graded?.answered)}
     {#if !showsRoom}{@render notices()}
       <h1 class="hidden">{m.plan_end()}</h1>{/if}
     {#if view.homework.length > 0 && (!showsRoom || view.place)}<div class="page-body">

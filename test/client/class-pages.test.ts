@@ -93,6 +93,23 @@ test('an exit ticket says what a wrong answer costs, and sends only the first an
   expect(() => line().take('study')).toThrow('study');
 });
 
+test('the wrap-up shows the ticket’s mark and explains its last answer, instead of the last game', async () => {
+  const question = generateQuestion('progress', 'a seed');
+  const graded = { size: 5, answered: 5, right: 4 };
+  const marks = { ...studentView().marks, understanding: 73, graded, activities: { done: 1, offered: 1 } };
+  await come(seatedView(ROOM, { activity: { kind: 'end', games: 'none' }, marks }));
+  await sit(inRoom({ session: null, phase: 'over' }));
+  await vi.dynamicImportSettled();
+  await flush();
+  const source = { kind: 'question', answered: { question, option: question.key } } as const;
+  const evidence = [{ concept: 'progress', outcome: 'right', graded: true, misconception: null, source }] as const;
+  line().take('evidence').answer({ ok: true, marks, evidence });
+  await flush();
+  expect(screen.getByText('73')).toBeTruthy();
+  expect(screen.getByText(explanationWords(question)).closest('details')?.open).toBe(true);
+  expect(screen.queryByText(/Your instructor will start the next game/)).toBeNull();
+});
+
 describe('waiting and being seated', () => {
   test('whose place was opened elsewhere is told so, not that they were removed', async () => {
     await come(studentView());
