@@ -20,6 +20,7 @@
   import { Door, type DoorAnswer } from '../room/door.svelte.ts';
   import DoorQuestion from '../room/DoorQuestion.svelte';
   import { goToRoom } from '../browser/navigation.ts';
+  import MeetingNotice from './MeetingNotice.svelte';
   import type { Identity } from './StudentIdentity.svelte';
 
   /** Shows an assignment and the form that starts an attempt or opens a worksheet. */
@@ -192,6 +193,7 @@
 {/snippet}
 
 <Page {title} footer={token === null}>
+  <MeetingNotice {code} {card} />
   {#if 'lesson' in card}
     <LessonIntro lesson={card.lesson} {role} {heading}>{@render start()}</LessonIntro>
   {:else if token === null}

@@ -88,6 +88,8 @@ export type AssignmentCard = AssignmentHeading & {
   readonly notAssigned?: true;
   /** It doesn't count towards the average. */
   readonly leftOut?: true;
+  /** A meeting of the class is under way. */
+  readonly meetingOn?: true;
 } & (
     | {
         readonly lesson: LessonForPlayers;

@@ -1,7 +1,7 @@
 /** Who a browser is at a homework's address: by personal link, by its class credential, or by name. */
 import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { recallAttempt, recallPlace, rememberAttempt, rememberPlace } from '../../client/net/credentials.ts';
 import { classCredentials, keepPersonalLink } from '../../client/net/student-credentials.ts';
 import AssignmentPage from '../../client/pages/AssignmentPage.svelte';
@@ -21,6 +21,7 @@ fakeWays({ code, number: '1' });
 
 afterEach(() => {
   cleanup();
+  vi.useRealTimers();
   classCredentials.forget(code);
   classCredentials.release(code);
   localStorage.clear();
@@ -110,4 +111,18 @@ test.each([
   await showCard({ open: false, ...rest });
   expect(nameField() !== null).toBe(asks);
   expect(document.body.textContent).not.toMatch(/finish/);
+});
+
+test('homework leads to a meeting that begins while it is open, until that is over', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  const link = () => screen.queryByRole('link', { name: 'Join the meeting' });
+  open();
+  await showCard();
+  expect(link()).toBeNull();
+  vi.advanceTimersByTime(60_000);
+  await showCard({ meetingOn: true });
+  expect(link()?.getAttribute('href')).toBe(`/class/${code}`);
+  await fireEvent(document, new Event('visibilitychange'));
+  await showCard();
+  expect(link()).toBeNull();
 });

@@ -84,11 +84,18 @@ export function assignmentCard(
     until,
     open: isTaking(assignment, now, extension),
     ...leftOutIn(state, number),
+    ...(isMeetingOn(state, now) && ({ meetingOn: true } as const)),
   };
   if ('task' in assignment) return { ...terms, task: assignment.task };
   const { lesson } = assignment;
   // Version-1 clients expect `questions` in every lesson.
   return { ...terms, lesson: { questions: [], ...forPlayers(examOf(lesson, null)) }, seats: lesson.seats };
+}
+
+/** From the first step to the wrap-up. Instructors don't always get that far, so a step that is an hour overdue is over too. */
+function isMeetingOn({ plan: { steps, at, since } }: ClassState, now: number): boolean {
+  const step = steps[at];
+  return since !== null && step?.kind !== 'end' && now < since + ((step?.minutes ?? 0) + 60) * 60_000;
 }
 
 function leftOutIn({ marking }: ClassState, number: number): Pick<AssignmentCard, 'leftOut'> {

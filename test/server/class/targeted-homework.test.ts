@@ -158,3 +158,21 @@ test('the diagnosis names the records that missed a concept, and the key points 
   await term.teach({ type: 'slide', slide: 1 });
   expect((await term.enter(ann)).quiz).toBeNull();
 });
+
+test('its page knows when a meeting is under way, and doesn’t make the student present', async () => {
+  const as = await term.attend('Ann');
+  await term.assign();
+  await term.restart();
+  await term.nextMeeting();
+  const isOn = async () =>
+    accepted(await term.phone.request('assignment', { code: term.code, assignment: 1, as })).assignment.meetingOn;
+  expect(await isOn()).toBeUndefined();
+  await term.step('ticket');
+  expect(await isOn()).toBe(true);
+  expect((await term.desk()).absent).toMatchObject([{ name: 'Ann' }]);
+  await term.step('end');
+  expect(await isOn()).toBeUndefined();
+  await term.step('ticket');
+  term.now += DAY;
+  expect(await isOn()).toBeUndefined();
+});
