@@ -15,7 +15,7 @@
   let work = $state.raw<WorkView | null>(null);
 
   // Serialized, because the view updates much more often than the marks do.
-  const marks = $derived(JSON.stringify(view.marks));
+  const marks = $derived(JSON.stringify([view.marks, view.corrections]));
   $effect(() => {
     void marks;
     untrack(() => void fetch());
@@ -28,4 +28,6 @@
   }
 </script>
 
-{#if work !== null}<div class="page-body"><OwnMarks {work} /></div>{/if}
+{#if work !== null}<div class="page-body">
+    <OwnMarks {work} corrected={view.marks.meeting in view.corrections} />
+  </div>{/if}

@@ -10,7 +10,7 @@
   import EvidenceList from './EvidenceList.svelte';
 
   /** A student's two marks, how they were worked out, and their attempts, with the graded ones apart from the rest. */
-  let { work }: { work: WorkView } = $props();
+  let { work, corrected = false }: { work: WorkView; corrected?: boolean } = $props();
 
   const uid = $props.id();
   const { marks, evidence } = $derived(work);
@@ -66,6 +66,7 @@
       <dd class="small muted">{m.marks_own_activities(marks.activities)}</dd>
     </div>
   </dl>
+  {#if corrected}<p>{m.marks_key_corrected()}</p>{/if}
   {#if last !== undefined && last.source.kind === 'question' && last.source.answered !== null}
     {@const { question, option } = last.source.answered}
     <Fold heading={m.marks_last_answer()} beside={outcomeWords(last.outcome)} open>

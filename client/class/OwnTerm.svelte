@@ -20,7 +20,7 @@
   }
 
   // Serialized, because the view updates much more often than the marks do.
-  const changes = $derived(JSON.stringify([view.marks, view.homework]));
+  const changes = $derived(JSON.stringify([view.marks, view.homework, view.corrections]));
   $effect(() => {
     void changes;
     untrack(() => void load());

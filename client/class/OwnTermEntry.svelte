@@ -54,6 +54,9 @@
       <dd><b>{cell.grade}</b> <span class="muted small">{stateWords(cell)}</span></dd>
     {/each}
   </dl>
+  {#if 'meeting' in column && column.meeting in view.corrections && row.marks[index]}
+    <p class="note">{m.marks_key_corrected()}</p>
+  {/if}
   {#if adjustment.note}<p class="note breaks">{m.own_term_note()} <bdi>{adjustment.note}</bdi></p>{/if}
   {#if 'assignment' in column}
     {@const { assignment } = column}

@@ -60,6 +60,7 @@
         <p class="muted">{m.question_belief({ belief: misconceptionWords(misconception) })}</p>
       {/if}
       <p class="breaks">{explanationWords(keyed)}</p>
+      {#if 'corrections' in keyed}<p class="muted">{m.own_question_was_corrected()}</p>{/if}
     {/if}
   </div>
   {#if keyed !== null && answer !== null}<WitnessGames question={keyed} />{/if}

@@ -2,7 +2,7 @@
 import { done, refuse, type ClassDecision } from './decision.ts';
 import type { Student } from './events.ts';
 import { scopeKey, workIn, type Evidence } from './evidence.ts';
-import { meetingMarks } from './meetings.ts';
+import { meetingMarks, type Term } from './meetings.ts';
 import { withEntry } from './persistent-map.ts';
 import type { StoredStep } from './plan.ts';
 import type { ClassState } from './state.ts';
@@ -44,7 +44,8 @@ export function evolveKeys(state: ClassState, event: KeyCorrected): ClassState {
   const questions = term.ticketQuestions[meeting] ?? [];
   const question = questions[index];
   if (question === undefined) return state;
-  const ticketQuestions = { ...term.ticketQuestions, [meeting]: questions.with(index, { ...question, key }) };
+  const rekeyed = { ...question, key, corrections: (question.corrections ?? 0) + 1 };
+  const ticketQuestions = { ...term.ticketQuestions, [meeting]: questions.with(index, rekeyed) };
   const ended = term.ended.map((one, i) => {
     if (i + 1 !== meeting) return one;
     const marks = Object.entries(one.marks).map(
@@ -71,6 +72,14 @@ export function evolveKeys(state: ClassState, event: KeyCorrected): ClassState {
     },
     meeting,
   );
+}
+
+/** How often a key has been corrected, for each meeting in which one was. */
+export function correctionsIn({ ticketQuestions }: Term): Readonly<Record<number, number>> {
+  const counts = Object.entries(ticketQuestions).map(
+    ([meeting, questions]) => [meeting, questions.reduce((sum, { corrections = 0 }) => sum + corrections, 0)] as const,
+  );
+  return Object.fromEntries(counts.filter(([, count]) => count > 0));
 }
 
 /** Marks a meeting's answers by the keys as they are now. A shelf may have been written before one was corrected. */

@@ -15,6 +15,8 @@ export interface PosedOwn {
 
 export interface KeyedOwn extends PosedOwn {
   readonly key: string;
+  /** How often the key has been corrected since the exit ticket began. */
+  readonly corrections?: number;
   /** `text` may be empty. No misconception is known for a wrong option. */
   readonly explanation: { readonly text: string; readonly misconceptions: Readonly<Record<string, Misconception>> };
 }

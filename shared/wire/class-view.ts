@@ -266,6 +266,8 @@ export interface StudentView extends OldStudentView {
   readonly homework: readonly OpenHomework[];
   /** This student's marks in the current meeting. */
   readonly marks: Marks & { readonly meeting: number };
+  /** By meeting: how often an answer key has been corrected. */
+  readonly corrections: Readonly<Record<number, number>>;
   /** Whether the instructor is asking for progress sheets, and how this student has uploaded one. */
   readonly collecting: boolean;
   readonly handedIn: 'named' | 'nameless' | null;

@@ -1,6 +1,7 @@
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, expect, test, vi } from 'vitest';
 import OwnTerm from '../../client/class/OwnTerm.svelte';
+import { keyedOwn } from '../../shared/class/class-question.ts';
 import type { Gradebook } from '../../shared/class/gradebook.ts';
 import { generateQuestion } from '../../shared/paxos/questions/generate.ts';
 import type { StudentView } from '../../shared/wire/class-view.ts';
@@ -34,12 +35,12 @@ const gradebook: Gradebook = {
 async function show(rest: Partial<StudentView> = {}) {
   const request = vi.fn().mockResolvedValue({ ok: true, gradebook, evidence: [] });
   const view = studentView({ homework: [{ assignment: 1, title: 'Week 1', until: null, task }], ...rest });
-  render(OwnTerm, { model: { request }, view });
+  const { rerender } = render(OwnTerm, { model: { request }, view });
   const entries = await screen.findAllByRole('listitem');
   const fold = screen.getByRole<HTMLDetailsElement>('group');
   fold.open = true;
   await fireEvent(fold, new Event('toggle'));
-  return { request, entries };
+  return { request, entries, view, rerender };
 }
 
 test('a student sees overrides beside the computed mark, absences, their own deadline and the average', async () => {
@@ -58,4 +59,26 @@ test('explanations stay hidden while the class is being asked a question', async
   const { request } = await show({ discussion: studentDiscussion(generateQuestion('progress', 'a seed')) });
   expect(screen.getByText(/once the class has finished/)).toBeTruthy();
   expect(request).toHaveBeenCalledOnce();
+});
+
+test('a corrected key is announced, and refreshes the marks and the answers that are open', async () => {
+  const { request, view, rerender } = await show();
+  expect(screen.queryByText(/corrected/)).toBeNull();
+  const question = { ...keyedOwn({ text: 'How many?', options: ['one', 'two'], answer: 1 }, {}), corrections: 1 };
+  const source = { kind: 'question', answered: { question, option: 'b' }, own: 0 };
+  request.mockResolvedValue({
+    ok: true,
+    gradebook: {
+      ...gradebook,
+      rows: gradebook.rows.map((row) => ({
+        ...row,
+        adjusted: {},
+        marks: [{ ...computed, understanding: 57 }, null, null],
+      })),
+    },
+    evidence: [{ concept: null, outcome: 'right', graded: true, misconception: null, source }],
+  });
+  await rerender({ view: { ...view, corrections: { 1: 1 } } });
+  await screen.findByText('The answer key to this question has been corrected.');
+  expect(screen.getAllByRole('listitem')[0]?.textContent).toMatch(/57.*Your instructor corrected an answer key/s);
 });

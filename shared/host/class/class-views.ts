@@ -1,4 +1,5 @@
 /** Builds the instructor's and the students' views of a class. Only the fields listed here are exposed. */
+import { correctionsIn } from '../../class/answer-keys.ts';
 import { NO_WORK, workIn } from '../../class/evidence.ts';
 import { highlightedMoment } from '../../class/discussion.ts';
 import { deskDiscussion, studentDiscussion } from '../../class/discussion-views.ts';
@@ -38,6 +39,7 @@ interface ViewedClass extends Pick<DeskView, 'code' | 'keeping' | 'lan' | 'stall
 
 const PLAYED = memo<DeskView['played']>();
 const REVISIT = memo<DeskView['revisit']>();
+const CORRECTIONS = memo<StudentView['corrections']>();
 const OWN_MARKS = memo<StudentView['marks']>();
 
 export function deskView(classroom: ViewedClass, atServer: boolean): DeskView {
@@ -158,6 +160,7 @@ export function studentView(classroom: ViewedClass, student: Student): StudentVi
       meeting: state.meeting,
       ...meetingMarks(state, state.meeting, work),
     })),
+    corrections: CORRECTIONS([state.term], () => correctionsIn(state.term)),
     collecting: state.sheets.collecting,
     handedIn: handedIn(state.sheets, code, enrolled.token),
     discussion: studentDiscussion(state, student),

@@ -24,6 +24,7 @@ export function studentView(rest: Partial<StudentView> = {}): StudentView {
     warmUp: null,
     quiz: null,
     homework: [],
+    corrections: {},
     collecting: false,
     handedIn: null,
     marks: { meeting: 1, ...marksOf() },

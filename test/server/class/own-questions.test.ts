@@ -254,7 +254,10 @@ describe('the exit ticket', () => {
       [78, 'wrong'],
     ]);
     expect(await correct('c')).toMatchObject({ code: 'not-offered' });
+    await bo.enterClass(instructor.code, bo.token);
+    expect(bo.desk.corrections).toEqual({});
     expect(await correct('b')).toEqual({ ok: true });
+    await bo.until(() => bo.desk.corrections[1] === 1, 'word of the correction');
     expect(await marks()).toEqual([
       [78, 'wrong'],
       [100, 'right'],
