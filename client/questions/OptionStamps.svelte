@@ -14,13 +14,15 @@
     picked?: string | null;
     /** The right option, once it may be shown. */
     key?: string | undefined;
+    /** Other options that count as right. */
+    alsoRight?: readonly string[] | undefined;
     /** Options have letters where a class talks about them. An instructor's always do, since they may refer to each other. */
     lettered?: boolean;
     /** Without it, the stamps can't be pressed. */
     onpick?: ((id: string) => void) | undefined;
     below?: Snippet<[id: string]>;
   }
-  let { question, picked = null, key, lettered: isDiscussed = false, onpick, below }: Props = $props();
+  let { question, picked = null, key, alsoRight = [], lettered: isDiscussed = false, onpick, below }: Props = $props();
 
   /** Titles up to this length fit in one row on a phone. */
   const SHORT = 12;
@@ -38,13 +40,14 @@
 <ul aria-label={m.question_options()} class:written style:--columns={columns}>
   {#each options as { id, ...face } (id)}
     {@const letter = lettered ? optionLetter(question, id) : ''}
-    {@const mark = id === key ? m.question_mark_key() : id === picked && !onpick ? m.question_mark_yours() : ''}
+    {@const isRight = id === key || alsoRight.includes(id)}
+    {@const mark = isRight ? m.question_mark_key() : id === picked && !onpick ? m.question_mark_yours() : ''}
     <li>
       <Stamp
         title={face.title}
         detail={face.detail}
         label={[letter, faceWords(face), mark && `(${mark})`].filter(Boolean).join(' ')}
-        class={{ key: id === key, picked: id === picked, lettered }}
+        class={{ key: isRight, picked: id === picked, lettered }}
         pressed={onpick && (isDiscussed || picked !== null) ? id === picked : undefined}
         aria-disabled={onpick === undefined}
         data-option={id}
@@ -52,7 +55,7 @@
       >
         {#if face.notebook}<div aria-hidden="true"><Notebook lines={face.notebook} /></div>{/if}
         {#if lettered}<span class="letter heading-3">{letter}</span>{/if}
-        {#if key !== undefined && mark !== ''}<Icon name={id === key ? 'check' : 'close'} />{/if}
+        {#if key !== undefined && mark !== ''}<Icon name={isRight ? 'check' : 'close'} />{/if}
       </Stamp>
       {@render below?.(id)}
     </li>

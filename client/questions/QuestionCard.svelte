@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ClassQuestion, PosedClassQuestion } from '../../shared/class/class-question.ts';
+  import { rightOptions, type ClassQuestion, type PosedClassQuestion } from '../../shared/class/class-question.ts';
   import { m } from '../i18n/generated/messages.js';
   import { explanationWords, faceWords, misconceptionWords, optionFaces } from './words.ts';
   import OptionStamps from './OptionStamps.svelte';
@@ -24,6 +24,7 @@
 
   const keyed = $derived(marked && 'key' in question ? question : null);
   const answer = $derived(keyed === null ? null : selected);
+  const rights = $derived(keyed === null || answer === null ? [] : rightOptions(keyed));
   const right = $derived(optionFaces(question).find(({ id }) => id === keyed?.key));
   const misconception = $derived(answer === null ? undefined : keyed?.explanation.misconceptions[answer]);
 
@@ -46,12 +47,13 @@
   <OptionStamps
     {question}
     picked={selected}
-    key={answer === null ? undefined : keyed?.key}
+    key={rights[0]}
+    alsoRight={rights.slice(1)}
     onpick={answer === null ? pick : undefined}
   />
   <div class="result stack-2" role="status" bind:this={result}>
     {#if keyed !== null && right !== undefined && answer !== null}
-      {#if answer === right.id}
+      {#if rights.includes(answer)}
         <p class="bold right">{m.question_right()}</p>
       {:else}
         <p class="bold">{m.question_wrong()} <span class="hidden">{faceWords(right)}</span></p>

@@ -1,4 +1,5 @@
 /** Corrects the key of an instructor's question in an exit ticket, and marks everybody's answers to it again. */
+import { rightOptions, type KeyedOwn } from './class-question.ts';
 import { done, refuse, type ClassDecision } from './decision.ts';
 import type { Student } from './events.ts';
 import { scopeKey, workIn, type Evidence } from './evidence.ts';
@@ -12,6 +13,8 @@ interface Correction {
   readonly meeting: number;
   readonly question: number;
   readonly key: string;
+  /** The answers that were right until now stay right. */
+  readonly keep?: boolean;
 }
 
 export type CorrectKey = Correction & { readonly type: 'correct-key' };
@@ -22,12 +25,20 @@ export type KeyCorrected = Correction & {
   readonly understanding?: Readonly<Record<Student, number>>;
 };
 
+/** The options that count as right after a correction, beginning with the key. */
+export function correctedOptions(
+  question: KeyedOwn,
+  { key, keep }: Pick<Correction, 'key' | 'keep'>,
+): readonly string[] {
+  return [...new Set([key, ...(keep ? rightOptions(question) : [])])];
+}
+
 /** `recalled`: the class with that meeting's answers, if they have been shelved. */
 export function correctKey(state: ClassState, command: CorrectKey, recalled = state): ClassDecision {
   const { meeting, question: index, key } = command;
   const question = state.term.ticketQuestions[meeting]?.[index];
   if (question?.options.some(({ id }) => id === key) !== true) return refuse('not-offered');
-  if (question.key === key) return done();
+  if (correctedOptions(question, command).join() === rightOptions(question).join()) return done();
   const event = { ...command, type: 'key-corrected' } as const;
   if (meeting === state.meeting) return done(event);
   const { portfolio } = state.shelves.has(scopeKey({ meeting })) ? recalled : state;
@@ -44,7 +55,8 @@ export function evolveKeys(state: ClassState, event: KeyCorrected): ClassState {
   const questions = term.ticketQuestions[meeting] ?? [];
   const question = questions[index];
   if (question === undefined) return state;
-  const rekeyed = { ...question, key, corrections: (question.corrections ?? 0) + 1 };
+  const alsoRight = correctedOptions(question, event).slice(1);
+  const rekeyed = { ...question, key, alsoRight, corrections: (question.corrections ?? 0) + 1 };
   const ticketQuestions = { ...term.ticketQuestions, [meeting]: questions.with(index, rekeyed) };
   const ended = term.ended.map((one, i) => {
     if (i + 1 !== meeting) return one;
@@ -86,8 +98,9 @@ export function correctionsIn({ ticketQuestions }: Term): Readonly<Record<number
 export function withCurrentKeys(state: ClassState, meeting: number): ClassState {
   const questions = state.term.ticketQuestions[meeting];
   if (questions === undefined) return state;
+  const rights = questions.map(rightOptions);
   const marked = (one: Evidence): Evidence =>
-    one.source.kind === 'own' ? { ...one, right: one.source.option === questions[one.source.index]?.key } : one;
+    one.source.kind === 'own' ? { ...one, right: rights[one.source.index]?.includes(one.source.option) === true } : one;
   const work = [...workIn(state.portfolio, { meeting })].map(
     ([who, own]) => [who, { ...own, evidence: own.evidence.map(marked) }] as const,
   );

@@ -15,6 +15,8 @@ export interface PosedOwn {
 
 export interface KeyedOwn extends PosedOwn {
   readonly key: string;
+  /** Earlier keys that still count as right. */
+  readonly alsoRight?: readonly string[];
   /** How often the key has been corrected since the exit ticket began. */
   readonly corrections?: number;
   /** `text` may be empty. No misconception is known for a wrong option. */
@@ -34,6 +36,11 @@ export function keyedOwn({ text, options, answer, explanation = '', concept }: O
     key: idOf(answer),
     explanation: { text: explanation, misconceptions: {} },
   };
+}
+
+/** The ids of the options that count as right, beginning with the key. */
+export function rightOptions({ key, alsoRight = [] }: Pick<KeyedOwn, 'key' | 'alsoRight'>): readonly string[] {
+  return [key, ...alsoRight];
 }
 
 export function isOwn(question: PosedClassQuestion): question is PosedOwn {

@@ -7,7 +7,13 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { conceptsOf, type Concept, type Misconception } from '../questions/concepts.ts';
 import { generateQuestion, type Question } from '../questions/question.ts';
 import { blueprint } from './blueprint.ts';
-import { withoutKey, type ClassQuestion, type KeyedOwn, type PosedClassQuestion } from './class-question.ts';
+import {
+  rightOptions,
+  withoutKey,
+  type ClassQuestion,
+  type KeyedOwn,
+  type PosedClassQuestion,
+} from './class-question.ts';
 import type { ClassDecision } from './decision.ts';
 import type { ClassEvent, Student } from './events.ts';
 import { answerEvidence, isUnanswered, workIn, type Evidence, type Scope } from './evidence.ts';
@@ -172,7 +178,7 @@ function evidenceFor(quiz: Quiz, asked: Posed, option: string): Evidence | null 
   if (question?.options.some(({ id }) => id === option) !== true) return null;
   if ('seed' in asked) return answerEvidence(questionOf(asked), asked.concept, asked.seed, option);
   const source = { kind: 'own', index: asked.own, option } as const;
-  return { concept: question.concept, right: option === question.key, helped: false, source };
+  return { concept: question.concept, right: rightOptions(question).includes(option), helped: false, source };
 }
 
 export function evolveQuizzes(quizzes: Quizzes, event: QuizEvent): Quizzes {

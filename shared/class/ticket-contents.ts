@@ -41,6 +41,11 @@ export function ownResults(questions: readonly KeyedOwn[], evidence: readonly Ev
   });
 }
 
+/** How many students picked one of these options. */
+export function pickedAmong(tally: OwnResult['tally'], options: readonly string[]): number {
+  return options.reduce((sum, id) => sum + (tally[id] ?? 0), 0);
+}
+
 /** A meeting has one ticket, however many steps open it. It asks the questions of them all, each once. */
 function plannedTicket(steps: readonly StoredStep[], named: Named): TicketContents {
   const tickets = steps.filter((step) => step.kind === 'ticket');

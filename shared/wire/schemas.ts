@@ -176,7 +176,13 @@ const classCommand: v.GenericSchema<unknown, ClassCommand> = v.variant('type', [
   v.strictObject({ type: v.picklist(['remove', 'dismiss']), student }),
   v.strictObject({ type: v.literal('close'), room: code }),
   v.strictObject({ type: v.literal('grade-by'), mark: v.picklist(MARK_KINDS) }),
-  v.strictObject({ type: v.literal('correct-key'), meeting: number, question: numberOrNone, key: shortId }),
+  v.strictObject({
+    type: v.literal('correct-key'),
+    meeting: number,
+    question: numberOrNone,
+    key: shortId,
+    keep: v.exactOptional(v.boolean()),
+  }),
   v.strictObject({ type: v.literal('keep-lesson'), lesson: soundLesson }),
   v.strictObject({ type: v.literal('drop-lesson'), lesson: lessonId }),
   v.strictObject({

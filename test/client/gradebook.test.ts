@@ -123,8 +123,11 @@ test('a meeting’s column shows the instructor’s own questions, whose keys ca
   await press('Meeting 2');
   await screen.findByText('1 of 4 right');
   await tick('two');
+  await screen.findByText('3 students gain this question’s point, and 1 loses it.');
+  await tick('Also accept the earlier answer');
+  await screen.findByText('3 students gain this question’s point, and nobody loses it.');
   await fireEvent.click(screen.getByText('Mark everyone again'));
-  expect(taught).toEqual([{ type: 'correct-key', meeting: 2, question: 0, key: 'b' }]);
+  expect(taught).toEqual([{ type: 'correct-key', meeting: 2, question: 0, key: 'b', keep: true }]);
 });
 
 test('namesakes are told apart, and homework that a student wasn’t given says so', async () => {

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { afterEach, expect, test } from 'vitest';
 import EvidenceList from '../../client/class/EvidenceList.svelte';
 import OwnMarks from '../../client/class/OwnMarks.svelte';
-import OwnResults from '../../client/questions/OwnResults.svelte';
+import OwnResults from '../../client/class/OwnResults.svelte';
 import { BLANK_QUESTION } from '../../client/questions/question-draft.ts';
 import QuestionForm from '../../client/questions/QuestionForm.svelte';
 import { splitText } from '../../client/questions/words.ts';

@@ -26,8 +26,8 @@
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import DeadlineField from '../DeadlineField.svelte';
-  import CorrectKey from '../../questions/CorrectKey.svelte';
-  import { Fetched } from '../fetched.svelte.ts';
+  import CorrectKey from '../../class/CorrectKey.svelte';
+  import { Fetched } from '../../net/fetched.svelte.ts';
   import { scopeOf } from './column-details.ts';
   import { cellWordsInFull, columnWords } from '../../words/gradebook.ts';
 
@@ -193,7 +193,7 @@
       {#if concept === undefined && graded !== undefined && graded.size > 0}<p>{m.book_graded(graded)}</p>{/if}
       <EvidenceList evidence={all.filter((one) => concept === undefined || one.concept === concept)}>
         {#snippet belowOwn(question, index)}
-          {#if 'meeting' in column}<CorrectKey meeting={column.meeting} {index} {question} teach={model.teach} />{/if}
+          {#if 'meeting' in column}<CorrectKey meeting={column.meeting} {index} {question} {model} />{/if}
         {/snippet}
       </EvidenceList>
     {/if}

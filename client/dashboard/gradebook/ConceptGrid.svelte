@@ -4,19 +4,19 @@
   import { ALL_CONCEPTS, type Concept } from '../../../shared/questions/concepts.ts';
   import type { ClassModel } from '../../class/class-model.svelte.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import OwnResults from '../../questions/OwnResults.svelte';
+  import OwnResults from '../../class/OwnResults.svelte';
   import { conceptWords } from '../../questions/words.ts';
   import { markWords } from '../../words/marks.ts';
   import { refusalWords } from '../../words/refusals.ts';
   import { marksFor, scopeOf } from './column-details.ts';
-  import { Fetched } from '../fetched.svelte.ts';
+  import { Fetched } from '../../net/fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
   import { columnWords } from '../../words/gradebook.ts';
 
   /** One column of the gradebook: both marks, and the results by concept. */
   interface Props {
-    model: Pick<ClassModel, 'request' | 'teach'>;
+    model: Pick<ClassModel, 'request' | 'teach' | 'view'>;
     book: Gradebook;
     column: GradebookColumn;
     /** The rows that pass the filter. */
@@ -50,7 +50,7 @@
 
 {#if fetched.refusal !== null}<p class="fault-text" role="alert">{refusalWords(fetched.refusal)}</p>{/if}
 {#if 'meeting' in column && fetched.answer?.own}
-  <OwnResults ticket={{ own: fetched.answer.own, fixed: true }} meeting={column.meeting} teach={model.teach} />
+  <OwnResults ticket={{ own: fetched.answer.own, fixed: true }} meeting={column.meeting} {model} />
 {/if}
 <MarksGrid label={m.assign_about({ what: m.grades_heading(), title: columnWords(column) })} {rows} {onstudent}>
   {#snippet headings()}

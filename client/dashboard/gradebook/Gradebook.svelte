@@ -17,7 +17,7 @@
   import { scopeOf } from './column-details.ts';
   import ConceptGrid from './ConceptGrid.svelte';
   import ExportDialog from './ExportDialog.svelte';
-  import { Fetched } from '../fetched.svelte.ts';
+  import { Fetched } from '../../net/fetched.svelte.ts';
   import MarkCell from './MarkCell.svelte';
   import MarksGrid from './MarksGrid.svelte';
   import { columnDetail, columnWords } from '../../words/gradebook.ts';

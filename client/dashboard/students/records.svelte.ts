@@ -2,7 +2,7 @@
 import type { RecordCommand, RecordView } from '../../../shared/class/records.ts';
 import type { ClassModel } from '../../class/class-model.svelte.ts';
 import { withRetry, type Refusal } from '../../net/retry-when-busy.ts';
-import { Fetched } from '../fetched.svelte.ts';
+import { Fetched } from '../../net/fetched.svelte.ts';
 
 /** Every arrival changes the records, and a whole class arrives at once. */
 const PAUSE_MS = 1000;

@@ -6,7 +6,7 @@
   import Later from '../../parts/Later.svelte';
   import { conceptWords, misconceptionWords } from '../../questions/words.ts';
   import { refusalWords } from '../../words/refusals.ts';
-  import { Fetched } from '../fetched.svelte.ts';
+  import { Fetched } from '../../net/fetched.svelte.ts';
 
   /** The concepts that the most students missed in a meeting or a homework, with practice for those students. */
   let { model, view, scope }: { model: ClassModel; view: DeskView; scope: Scope } = $props();

@@ -240,7 +240,8 @@ describe('the exit ticket', () => {
         async () => (await store.names(shelfStream(instructor.code, 'meeting 1'))).size > 0,
         'the shelf',
       );
-    const correct = (key: string) => instructor.teach({ type: 'correct-key', meeting: 1, question: 0, key });
+    const correct = (key: string, keep = false) =>
+      instructor.teach({ type: 'correct-key', meeting: 1, question: 0, key, keep });
     const marks = async () => {
       const reply = await instructor.request('gradebook', {});
       const works = [await evidenceOf('s1'), await evidenceOf('s2')];
@@ -256,8 +257,10 @@ describe('the exit ticket', () => {
     expect(await correct('c')).toMatchObject({ code: 'not-offered' });
     await bo.enterClass(instructor.code, bo.token);
     expect(bo.desk.corrections).toEqual({});
-    expect(await correct('b')).toEqual({ ok: true });
+    expect(await correct('b', true)).toEqual({ ok: true });
     await bo.until(() => bo.desk.corrections[1] === 1, 'word of the correction');
+    expect((await marks()).flat()).toEqual([100, 'right', 100, 'right']);
+    expect(await correct('b')).toEqual({ ok: true });
     expect(await marks()).toEqual([
       [78, 'wrong'],
       [100, 'right'],

@@ -1,17 +1,19 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
+  import { rightOptions } from '../../shared/class/class-question.ts';
   import type { TicketView } from '../../shared/class/quiz.ts';
+  import { pickedAmong } from '../../shared/class/ticket-contents.ts';
   import { m } from '../i18n/generated/messages.js';
   import CorrectKey from './CorrectKey.svelte';
-  import OptionStamps from './OptionStamps.svelte';
-  import { questionSummary } from './words.ts';
+  import OptionStamps from '../questions/OptionStamps.svelte';
+  import { questionSummary } from '../questions/words.ts';
 
   /** How the class has answered the instructor's questions in the ticket. Keys are folded away from passing students. */
   let {
     ticket,
     meeting,
-    teach,
-  }: { ticket: Pick<TicketView, 'own' | 'fixed'> } & Pick<ComponentProps<typeof CorrectKey>, 'meeting' | 'teach'> =
+    model,
+  }: { ticket: Pick<TicketView, 'own' | 'fixed'> } & Pick<ComponentProps<typeof CorrectKey>, 'meeting' | 'model'> =
     $props();
 </script>
 
@@ -20,16 +22,16 @@
     <h3 class="heading-4">{m.own_question_results()}</h3>
     {#if ticket.fixed}<p class="small muted">{m.own_question_results_hint()}</p>{/if}
     {#each ticket.own as { question, tally }, i (i)}
-      {@const answered = Object.values(tally).reduce((sum, count) => sum + count, 0)}
+      {@const answered = pickedAmong(tally, Object.keys(tally))}
       <details>
         <summary class="breaks">
           {questionSummary(question)}
-          <b>{m.own_question_score({ right: tally[question.key] ?? 0, answered })}</b>
+          <b>{m.own_question_score({ right: pickedAmong(tally, rightOptions(question)), answered })}</b>
         </summary>
-        <OptionStamps {question} key={question.key}>
+        <OptionStamps {question} key={question.key} alsoRight={question.alsoRight}>
           {#snippet below(id)}<p class="muted small">{m.own_question_picked({ count: tally[id] ?? 0 })}</p>{/snippet}
         </OptionStamps>
-        {#if ticket.fixed}<CorrectKey {meeting} index={i} {question} {teach} />{/if}
+        {#if ticket.fixed}<CorrectKey {meeting} index={i} {question} {model} />{/if}
       </details>
     {/each}
   </section>

@@ -1,6 +1,6 @@
 /** An answer of the server that stays current while the component that created it is mounted and the page is visible. */
 import { untrack } from 'svelte';
-import { withRetry, type Refusal } from '../net/retry-when-busy.ts';
+import { withRetry, type Refusal } from './retry-when-busy.ts';
 
 interface Timing<Answer> {
   /** The least time from one automatic request to the next, in milliseconds. */
