@@ -69,7 +69,11 @@
   </g>
   {#if layout.height >= ROOMY}
     <g transform="translate({from.x + march.x} {from.y + march.y}) scale({size})">
-      <g class={['troops', `a${army}`, { fallen: repelled }]} style:--x="{-march.x / size}px" style:--y="{-march.y / size}px">
+      <g
+        class={['troops', `a${army}`, { fallen: repelled }]}
+        style:--x="{-march.x / size}px"
+        style:--y="{-march.y / size}px"
+      >
         {#each RANKS as [x, y] (x)}
           <g transform="translate({x} {y})">
             <path class="soldier" d="M-5 8l2 -12h6l2 12zM0 -12a3.6 3.6 0 1 0 0.1 0zM7 8v-24" />

@@ -13,6 +13,12 @@ export interface Ending extends Battle {
 /** Milliseconds. The night lasts long enough for the last letter to arrive. */
 const [NIGHT, CHARGE, CLASH] = [700, 950, 650];
 
+const hoursOf = (orders: Ending['orders']): readonly string[] =>
+  orders
+    .map(({ hour = '' }) => hour)
+    .filter((hour, index, all) => all.indexOf(hour) === index)
+    .toSorted();
+
 /** Create it during component initialisation. With reduced motion, it shows only its last frame. */
 export class Dawn {
   /** Undefined while it is still night. */
@@ -26,7 +32,7 @@ export class Dawn {
     let reached = $state(0);
     const { won = false, orders = [] } = $derived(endingOf() ?? ({} as Partial<Ending>));
     const attacks = $derived(orders.filter(({ fate }) => fate !== 'stays'));
-    const hours = $derived([...new Set(attacks.map(({ hour = '' }) => hour))].toSorted());
+    const hours = $derived(hoursOf(attacks));
     const last = $derived(endingOf() === undefined ? 0 : 2 * hours.length + 1);
     const step = $derived(prefersReducedMotion.current ? last : Math.min(last, reached));
 
