@@ -1,5 +1,5 @@
 <script lang="ts" generics="T extends Types">
-  import { untrack, type Snippet } from 'svelte';
+  import { tick, untrack, type Snippet } from 'svelte';
   import { prefersReducedMotion } from 'svelte/motion';
   import type { Types } from '../../shared/puzzles/part.ts';
   import { m } from '../i18n/generated/messages.js';
@@ -36,6 +36,8 @@
     /** The text and the controls after the last move. */
     verdict: Snippet;
     onward: Snippet;
+    /** Lesser controls, under the verdict. */
+    more?: Snippet;
   }
   let {
     kit,
@@ -51,6 +53,7 @@
     intro,
     verdict,
     onward,
+    more,
   }: Props = $props();
 
   /** A stop at the last position is the film's end, so that dawn follows. */
@@ -59,6 +62,7 @@
   let frame = $derived(stop !== undefined && (opensAtStop || prefersReducedMotion.current) ? stop : from);
   let isPlaying = $state(!prefersReducedMotion.current && !untrack(() => opensAtStop));
   let screen = $state<ReturnType<typeof Screen>>();
+  let text = $state<HTMLElement>();
   const isOver = $derived(frame >= positions.length);
   const isStopped = $derived(frame === stop);
   const shown = $derived(positions.slice(0, frame + 1));
@@ -82,8 +86,8 @@
   });
 
   $effect(() => {
-    void [isOver, isStopped];
     screen?.focus();
+    if (isOver || isStopped) void tick().then(() => text && screen?.reveal(text));
   });
 
   function step(to: number): void {
@@ -113,7 +117,7 @@
   code={{ plan: kit.planOf(setup), added, active }}
 >
   {#snippet status()}<kit.Status {position} />{/snippet}
-  <div class="stack-1" aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
+  <div class="stack-1" bind:this={text} aria-live={isPlaying && !isOver ? 'off' : 'polite'}>
     {#if isStopped}<p class="bold">{kit.highlight(setup, shown) ?? kit.turnWords(setup, shown)}</p>{/if}
     {#if isOver || isStopped}{@render verdict()}
     {:else if frame === from}<p>{intro}</p>
@@ -123,6 +127,7 @@
         {kit.turnWords(setup, shown)}
       </p>{/if}
   </div>
+  {#if isOver || isStopped}{@render more?.()}{/if}
   {#snippet actions()}
     {#if isOver}
       <button class="button square" aria-label={m.puzzle_film_again()} onclick={() => step(0)}>

@@ -138,7 +138,8 @@
     outline-offset: -3px;
   }
   .choices {
-    padding: 0 var(--s-2) var(--s-2) var(--s-4);
+    padding: var(--s-2) var(--s-2) var(--s-2) var(--s-4);
+    background: var(--raised);
   }
   .choice {
     justify-content: space-between;

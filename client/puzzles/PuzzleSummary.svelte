@@ -22,11 +22,13 @@
   });
 </script>
 
-{#snippet verdict()}
-  <Note tone="good">{words.takeaway}</Note>
+{#snippet verdict()}<Note tone="good">{words.takeaway}</Note>{/snippet}
+{#snippet again()}<button class="button" onclick={() => run.begin()}>{m.puzzle_again()}</button>{/snippet}
+
+{#snippet more()}
   {#if !run.isPreview}
     <p class="wrap-2">
-      <button class="button" onclick={() => run.begin()}>{m.puzzle_again()}</button>
+      {#if run.hasJustPicked}{@render again()}{/if}
       {#if puzzle.flaw !== null}
         <button class="button" onclick={() => (run.stage = 'choose')}>{m.puzzle_other_repairs()}</button>
       {/if}
@@ -36,6 +38,7 @@
 {/snippet}
 
 {#snippet onward()}
+  {#if !run.isPreview && !run.hasJustPicked}{@render again()}{/if}
   {#if run.isPreview}
     <a class="button primary" href="/puzzles/{id}">{m.puzzle_play()}</a>
   {:else if run.Interlude !== undefined}
@@ -63,6 +66,7 @@
     dawn
     intro={puzzle.flaw === null ? kit.goalWords(puzzle) : m.puzzle_rematch_intro()}
     {verdict}
+    {more}
     {onward}
   />
 {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, type ComponentProps, type Snippet } from 'svelte';
+  import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
   import { m } from '../i18n/generated/messages.js';
   import { castHere } from '../parts/cast.ts';
@@ -24,6 +25,7 @@
   const sideways = new MediaQuery('(max-height: 500px) and (min-width: 36rem) and (max-width: 59.99rem)');
   const folded = $derived(board !== undefined && !wide.current);
   let title = $state<HTMLElement>();
+  let bar = $state<HTMLElement>();
 
   const cast = castHere();
   /** The charge in words, for a screen reader. */
@@ -36,6 +38,12 @@
   /** The control that led here is gone, so the focus starts again at the heading. */
   export function focus(): void {
     if (document.activeElement === document.body) title?.focus({ preventScroll: true });
+  }
+
+  /** On a short screen, scrolls just far enough that the buttons don't cover this text. */
+  export function reveal(text: HTMLElement): void {
+    const covered = text.getBoundingClientRect().bottom - (bar?.getBoundingClientRect().top ?? Infinity);
+    if (covered > 0) scrollBy({ top: covered, behavior: prefersReducedMotion.current ? 'auto' : 'smooth' });
   }
 
   onMount(() => {
@@ -61,7 +69,7 @@
       <PlanCard {...code} {folded} active={folded ? (code.active ?? []).slice(-1) : (code.active ?? [])} />
     </div>
   {/if}
-  <div class="actions">{@render actions()}</div>
+  <div class="actions" bind:this={bar}>{@render actions()}</div>
 </div>
 
 <style>
@@ -124,6 +132,24 @@
     margin-top: auto;
     padding: var(--s-1) 0;
     background: var(--paper);
+  }
+  /* The link to the next item joins the row, and the offer of a scene takes a row of its own. */
+  .actions:has(> :global(.next)) {
+    flex-wrap: wrap;
+    row-gap: var(--s-1);
+  }
+  .actions > :global(.next.next) {
+    display: contents;
+  }
+  .actions > :global(.next > .button) {
+    flex: 9 1 0;
+    min-height: var(--touch);
+    padding: 0 var(--s-2);
+    font: 600 1em / 1.15 var(--font-body);
+  }
+  .actions > :global(.next > .button + .button) {
+    flex-basis: 100%;
+    font-size: var(--text-1);
   }
   .actions > :global(.button) {
     flex: 1 1 auto;
