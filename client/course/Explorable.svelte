@@ -64,6 +64,10 @@
     .caption {
       min-height: 9.75rem;
     }
+    /* The board needs the whole width to name its generals. */
+    .picture {
+      margin-inline: calc(-1 * var(--s-4));
+    }
   }
   @media (min-width: 900px) {
     article {
