@@ -34,7 +34,7 @@
   const LONG = 24;
 
   const { kit, challenge, position, positions, moves, isWon } = $derived(attempt);
-  const plan = $derived(kit.planOf(challenge));
+  const plan = $derived(kit.planOf(challenge, positions));
   let screen = $state<ReturnType<typeof Screen>>();
 
   const search = new Search(untrack(() => kit));

@@ -114,7 +114,7 @@
     ending: hasDawn ? kit.endingOf(setup, position) : undefined,
     tripMs: isPlaying && duration === QUICK ? QUICK : undefined,
   }}
-  code={{ plan: kit.planOf(setup), added, active }}
+  code={{ plan: kit.planOf(setup, shown), added, active }}
 >
   {#snippet status()}<kit.Status {position} />{/snippet}
   <div class="stack-1" bind:this={text} aria-live={isPlaying && !isOver ? 'off' : 'polite'}>

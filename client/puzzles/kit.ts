@@ -33,7 +33,8 @@ export interface Kit<T extends Types = Types> {
   /** A few words beside the heading on how things stand. */
   readonly Status: Component<{ position: T['position'] }>;
 
-  readonly planOf: (challenge: T['challenge']) => readonly PlanSection[];
+  /** A plan may leave a line out until one of the game's `positions` has run it. */
+  readonly planOf: (challenge: T['challenge'], positions?: readonly T['position'][]) => readonly PlanSection[];
   /** The lines of the plan that the last move ran. The last one matters most. */
   readonly linesRun: (challenge: T['challenge'], position: T['position']) => readonly string[];
   /** A few words on the last move, if it matters enough for a film to dwell on it. */

@@ -8,7 +8,7 @@ import { startOf } from '../../shared/paxos/puzzles/challenge.ts';
 import { positionsOf } from '../../shared/paxos/puzzles/position.ts';
 import { PUZZLES, repaired } from '../../shared/paxos/puzzles/puzzles.ts';
 import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
-import { analyse } from '../../shared/puzzles/search.ts';
+import { analyse, search } from '../../shared/puzzles/search.ts';
 import { PUZZLES as COMMIT_PUZZLES } from '../../shared/two-phase-commit/puzzles/model.ts';
 import { finish, movesIn, randomGameOf, randomMoves, shortestWin } from '../support/puzzles.ts';
 import { seedsFrom } from '../support/seeds.ts';
@@ -65,7 +65,6 @@ describe.each(Object.entries(COMMIT_PUZZLES))('%s', (_, puzzle) => {
 
   test.each([null, ...repairs])('with the repair %s, every move, hint and loss is told', (repair) => {
     const challenge = repair === null ? puzzle : game.repaired(puzzle, repair);
-    const lines = planOf(challenge).flatMap((section) => section.lines.map(({ id }) => id));
     for (const seed of seedsFrom(1, 40)) {
       const positions = game.positionsOf(challenge, randomGameOf(game, challenge, seed, seed * 3));
       const told = positions.slice(1).map((__, index) => commitKit.turnWords(challenge, positions.slice(0, index + 2)));
@@ -73,7 +72,54 @@ describe.each(Object.entries(COMMIT_PUZZLES))('%s', (_, puzzle) => {
       if (undo !== null) told.push(commitKit.lossWords(challenge, positions.slice(0, 4 - undo)));
       if (found.kind === 'win') told.push(...hints(challenge, positions[2], found.moves, line).map(({ text }) => text));
       for (const sentence of told) expect(sentence).toMatch(SENTENCE);
+      const lines = planOf(challenge, positions).flatMap((section) => section.lines.map(({ id }) => id));
       expect(lines).toEqual(expect.arrayContaining(positions.flatMap((position) => linesOf(challenge, position))));
     }
   });
+});
+
+describe('the rules of two-phase commit', () => {
+  const { model: game, planOf, sceneOf } = commitKit;
+  const first = COMMIT_PUZZLES['majority-commit'];
+
+  test.each([
+    ['majority-commit', '', 'prepare commit vote'],
+    ['majority-commit', 'd3 v3', 'prepare commit abort vote'],
+    ['majority-commit', 'd1 d2 v1 v2 d1 t3', 'prepare commit vote follow unvoted'],
+    ['leave-after-yes', '', 'prepare commit vote follow ask doubt'],
+    ['leave-after-yes', 'd1 t1', 'prepare commit give-up vote follow ask doubt'],
+  ] as const)('%s, after the moves “%s”, shows only the lines %s', (id, moves, expected) => {
+    const puzzle = COMMIT_PUZZLES[id];
+    const positions = [game.opening(puzzle)];
+    for (const move of moves.split(' ').filter(Boolean)) {
+      positions.push(game.play(puzzle, positions.at(-1), game.legalMove(puzzle, positions.at(-1), move)));
+    }
+    const lines = planOf(puzzle, positions).flatMap((section) => section.lines.map((line) => line.id));
+    expect(lines.join(' ')).toBe(expected);
+  });
+
+  test.each([null, ...first.flaw.repairs])(
+    'with the repair %s, the first puzzle holds time-outs back, but always offers the move that a hint names',
+    (repair) => {
+      const challenge = repair === null ? first : game.repaired(first, repair);
+      const offeredIn = (position): readonly string[] => {
+        const { generals, officers, campOf, stops } = sceneOf(challenge, [position]);
+        const powers = [...officers, ...generals].flatMap((seat) => campOf(seat).powers ?? []);
+        return [...powers, ...stops.flatMap(({ letter, power }) => [letter, power])].flatMap((one) => one?.id ?? []);
+      };
+      const opening = game.opening(challenge);
+      expect(offeredIn(opening).join(' ')).toBe(repair === 'quiet_majority' ? 't0 d1 d2 d3' : 'd1 d2 d3');
+
+      const reached = new Map([[game.keyOf(challenge, opening), opening]]);
+      for (const position of reached.values()) {
+        const found = finish(search(game, challenge, position));
+        if (found.kind !== 'win' || found.moves.length === 0) continue;
+        expect(offeredIn(position)).toContain(game.moveId(found.moves[0]));
+        for (const id of offeredIn(position)) {
+          const next = game.play(challenge, position, game.legalMove(challenge, position, id));
+          reached.set(game.keyOf(challenge, next), next);
+        }
+      }
+    },
+  );
 });

@@ -13,7 +13,7 @@ import { m } from '../../i18n/generated/messages.js';
 import type { Action, Camp, Line, Scene, Stop } from '../../puzzles/scene.ts';
 import { capitalised } from '../../words/text.ts';
 import { stateWords } from '../words.ts';
-import { moveWords } from './words.ts';
+import { isAboutDoubt, moveWords } from './words.ts';
 
 /** A vote waits near its general, and the officer's letter near the officer. */
 const voteFrom = (camp: number): Stop => ({ from: seatAt(camp), to: seatAt(0), row: 0 });
@@ -46,7 +46,7 @@ export function sceneOf(challenge: Challenge, positions: readonly Position[]): S
     room: 2,
     kept: 'notebook',
     powers: [
-      ...offered({ kind: 'time-out', camp }, m.tpc_puzzle_time_out()),
+      ...(needsTimeOut(challenge, position, camp) ? offered({ kind: 'time-out', camp }, m.tpc_puzzle_time_out()) : []),
       ...offered({ kind: 'raid', camp }, m.puzzle_raid()),
     ],
   });
@@ -67,6 +67,16 @@ export function sceneOf(challenge: Challenge, positions: readonly Position[]): S
     used: delivered ? [delivered] : [],
     delivered,
   };
+}
+
+/**
+ * The first puzzle offers a time-out only where a win may depend on it: to an officer whose plan mentions one, and to a
+ * general whose prepare the commit has replaced.
+ */
+function needsTimeOut(challenge: Challenge, position: Position, camp: number): boolean {
+  if (isAboutDoubt(challenge)) return true;
+  if (camp === 0) return challenge.plan.commit === 'quiet-majority';
+  return campIn(position, 0).state === 'committed' && campIn(position, camp).state === 'working';
 }
 
 function standingOf({ ready }: Challenge, position: Position, camp: number): Line {

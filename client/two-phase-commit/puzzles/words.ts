@@ -30,8 +30,18 @@ const DOUBT = {
   wait: m.tpc_puzzle_plan_doubt_wait,
 };
 
-export function planOf({ plan }: Challenge): readonly PlanSection[] {
-  const line = (id: LineId, text: string, term = ''): PlanSection['lines'][number] => ({ id, text, term });
+/** The lines that the puzzle is about, and any other once a move of the game has run it. */
+export function planOf(challenge: Challenge, positions: readonly Position[] = []): readonly PlanSection[] {
+  const { plan } = challenge;
+  const shown = new Set<LineId>([
+    'prepare',
+    'commit',
+    'vote',
+    ...(isAboutDoubt(challenge) ? (['follow', 'ask', 'doubt'] as const) : []),
+    ...positions.flatMap((position) => linesRun(challenge, position)),
+  ]);
+  const line = (id: LineId, text: string, term = ''): PlanSection['lines'] =>
+    shown.has(id) ? [{ id, text, term }] : [];
   return [
     {
       name: m.tpc_puzzle_plan_officer(),
@@ -40,7 +50,8 @@ export function planOf({ plan }: Challenge): readonly PlanSection[] {
         line('prepare', m.tpc_puzzle_plan_prepare(), m.tpc_puzzle_plan_term_first()),
         line('commit', COMMIT[plan.commit](), m.tpc_puzzle_plan_term_second()),
         line('abort', m.tpc_puzzle_plan_abort(), m.tpc_puzzle_plan_term_second()),
-      ],
+        line('give-up', m.tpc_puzzle_plan_give_up()),
+      ].flat(),
     },
     {
       name: m.tpc_puzzle_plan_general(),
@@ -51,10 +62,13 @@ export function planOf({ plan }: Challenge): readonly PlanSection[] {
         line('unvoted', m.tpc_puzzle_plan_unvoted()),
         line('ask', m.tpc_puzzle_plan_ask()),
         line('doubt', DOUBT[plan.doubt](), m.tpc_puzzle_plan_term_doubt()),
-      ],
+      ].flat(),
     },
   ];
 }
+
+/** Only a raid can leave a general with nobody to tell it the decision. */
+export const isAboutDoubt = ({ powers }: Challenge): boolean => powers.raid > 0;
 
 /** The camp that told a general the decision when it asked around, if one did. */
 function informant({ acts }: Position): string | null {
@@ -67,9 +81,13 @@ export function linesRun(_: Challenge, position: Position): readonly LineId[] {
   if (move === null) return ['prepare'];
   if (move.kind === 'raid') return [];
   if (move.kind === 'deliver') return [acts.some(({ type }) => type === 'answered') ? 'vote' : 'follow'];
-  if (move.kind !== 'time-out' || move.camp === 0)
-    return [campIn(position, 0).state === 'aborted' ? 'abort' : 'commit'];
+  const hasAborted = campIn(position, 0).state === 'aborted';
+  if (move.kind !== 'time-out') return [hasAborted ? 'abort' : 'commit'];
+  if (move.camp === 0) return [hasAborted ? 'give-up' : 'commit'];
   if (!campIn(position, move.camp).hasPromised) return ['unvoted'];
+  // A camp that was still free to abort has done so on being asked.
+  const asked = acts.flatMap((act) => (act.type === 'wrote' && act.by !== seatAt(move.camp) ? [act.by] : []));
+  if (asked.length > 0) return ['ask', asked.includes(seatAt(0)) ? 'give-up' : 'unvoted'];
   return informant(position) === null ? ['ask', 'doubt'] : ['ask'];
 }
 

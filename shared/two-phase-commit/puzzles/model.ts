@@ -8,7 +8,7 @@ import { campIn, GAME, isSplit, type Challenge, type Move, type Plan, type Posit
 export type PuzzleId = (typeof outline.puzzles)[number];
 
 /** The lines of a plan's pseudocode, in reading order. */
-export type LineId = 'prepare' | 'commit' | 'abort' | 'vote' | 'follow' | 'unvoted' | 'ask' | 'doubt';
+export type LineId = 'prepare' | 'commit' | 'abort' | 'give-up' | 'vote' | 'follow' | 'unvoted' | 'ask' | 'doubt';
 
 export interface Types {
   readonly challenge: Challenge;
