@@ -7,19 +7,13 @@ import { loadTextbook, textbook, type Locale, type Wording } from './catalogues.
 
 class Terms {
   #chosen = $state(recall('terms') === 'textbook');
-  #forced = $state(false);
   #loaded = $state(false);
   /** True if the textbook's words could not be fetched. */
   lost = $state(false);
 
   /** True while the page shows the textbook's words alone. */
   get textbook(): boolean {
-    return (this.#chosen || this.#forced) && (this.#loaded || textbook.en !== undefined);
-  }
-
-  /** True while a page overrules the reader's choice. */
-  get forced(): boolean {
-    return this.#forced;
+    return this.#chosen && (this.#loaded || textbook.en !== undefined);
   }
 
   /** The texts that replace the story's, if any do. */
@@ -29,7 +23,7 @@ class Terms {
 
   /** Fetches the textbook's words if they are wanted. It never rejects: on failure, the page keeps the story's. */
   async load(): Promise<void> {
-    if (this.textbook || !(this.#chosen || this.#forced)) return;
+    if (this.textbook || !this.#chosen) return;
     this.lost = false;
     await loadTextbook().then(
       () => (this.#loaded = true),
@@ -41,13 +35,6 @@ class Terms {
     this.#chosen = alone;
     remember('terms', alone ? 'textbook' : 'story');
     void this.load();
-  }
-
-  /** Shows the textbook's words until the returned function is called: `onMount(() => terms.force())`. */
-  force(): () => void {
-    this.#forced = true;
-    void this.load();
-    return () => (this.#forced = false);
   }
 }
 

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { addressOf, after, STORY } from '../../shared/course/course.ts';
+  import { searchOf } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from './progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';
@@ -21,7 +22,9 @@
   <a class={['button', primary && 'primary main-button']} href={next === null ? '/lessons' : addressOf(next)}>
     {next === null ? m.course_back() : m.course_next({ title: itemTitle(next) })}<Icon name="forward" />
   </a>
-  {#if scene !== null}
+  {#if searchOf('from') === 'exam'}
+    <a class="button" href="/course/exam">{m.exam_back()}</a>
+  {:else if scene !== null}
     <a class="button" href={addressOf(scene)}>
       {m.course_scene_offer({ number: STORY.indexOf(scene) + 1, title: itemTitle(scene) })}
     </a>

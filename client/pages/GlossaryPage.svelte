@@ -30,7 +30,12 @@
   <div class="glossary page-body stack-4">
     <h1 class="heading-6">{m.glossary_title()}</h1>
     <p class="large muted screen-only">{m.glossary_words()}</p>
-    <p class="screen-only"><PrintButton /></p>
+    <p class="wrap-2 screen-only">
+      <PrintButton />
+      <a class="button" href="https://lamport.azurewebsites.net/pubs/paxos-simple.pdf" target="_blank" rel="noreferrer">
+        {m.glossary_paper()}
+      </a>
+    </p>
     <section class="card stack-4 pad-4-5" aria-labelledby="terms-heading">
       <h2 class="heading-5" id="terms-heading">{m.glossary_terms()}</h2>
       <p class="columns muted screen-only" aria-hidden="true">

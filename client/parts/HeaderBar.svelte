@@ -25,8 +25,7 @@
     class="button plain terms"
     title={m.terms_switch_hint()}
     aria-pressed={terms.textbook}
-    aria-disabled={terms.forced}
-    onclick={() => terms.forced || terms.choose(!terms.textbook)}
+    onclick={() => terms.choose(!terms.textbook)}
   >
     <Icon name="cap" /><span class:hidden={bar && !seat}>{m.terms_switch()}</span>
   </button>

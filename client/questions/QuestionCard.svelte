@@ -12,17 +12,15 @@
     question: PosedClassQuestion | ClassQuestion;
     /** The id of the option that was picked. */
     answer: string | null;
-    /** False in an exam, where an answer is only a selection that the student may change. */
-    marked?: boolean;
     /** The position is from the game on screen. */
     own?: boolean;
     onanswer: (id: string) => void;
   }
-  let { question, answer: selected, marked = true, own = false, onanswer }: Props = $props();
+  let { question, answer: selected, own = false, onanswer }: Props = $props();
 
   let result = $state<HTMLElement>();
 
-  const keyed = $derived(marked && 'key' in question ? question : null);
+  const keyed = $derived('key' in question ? question : null);
   const answer = $derived(keyed === null ? null : selected);
   const rights = $derived(keyed === null || answer === null ? [] : rightOptions(keyed));
   const right = $derived(optionFaces(question).find(({ id }) => id === keyed?.key));
@@ -53,15 +51,14 @@
   />
   <div class="result stack-2" role="status" bind:this={result}>
     {#if keyed !== null && right !== undefined && answer !== null}
-      {#if rights.includes(answer)}
-        <p class="bold right">{m.question_right()}</p>
-      {:else}
-        <p class="bold">{m.question_wrong()} <span class="hidden">{faceWords(right)}</span></p>
-      {/if}
+      {#if rights.includes(answer)}<p class="bold right">{m.question_right()}</p>{/if}
+      <p class="breaks">{explanationWords(keyed)}</p>
       {#if misconception !== undefined}
         <p class="muted">{m.question_belief({ belief: misconceptionWords(misconception) })}</p>
       {/if}
-      <p class="breaks">{explanationWords(keyed)}</p>
+      {#if !rights.includes(answer)}
+        <p class="bold">{m.question_wrong()} <span class="hidden">{faceWords(right)}</span></p>
+      {/if}
       {#if 'corrections' in keyed}<p class="muted">{m.own_question_was_corrected()}</p>{/if}
     {/if}
   </div>

@@ -3,8 +3,6 @@ import { cleanup, fireEvent, render, screen, within } from '@testing-library/sve
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import Assemble from '../../client/paxos/course/Assemble.svelte';
 import { fits, PARTS, tilesOf, wordsOf } from '../../client/paxos/course/assembly.ts';
-import Exam from '../../client/paxos/course/Exam.svelte';
-import { attemptIn, questionsOf, revisitFor } from '../../client/paxos/course/exam.ts';
 import {
   CHOSEN,
   GENERALS,
@@ -18,14 +16,11 @@ import {
   type Row,
 } from '../../client/paxos/course/induction.ts';
 import WhyHighest from '../../client/paxos/course/WhyHighest.svelte';
-import { recall } from '../../client/browser/storage.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import { planLines } from '../../client/paxos/words/plan.ts';
-import { itemWith } from '../../shared/course/course.ts';
 import { castVote, grant, newAcceptorState } from '../../shared/paxos/acceptor-state.ts';
 import { allowedBy, allows } from '../../shared/paxos/safe-values.ts';
 import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
-import { CONCEPTS } from '../../shared/paxos/questions/concepts.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -134,56 +129,5 @@ describe('why the highest report', () => {
     expect([status(), canContinue()]).toEqual([expect.stringContaining('only by luck'), false]);
     await press('#4, 06:00');
     expect(status()).toContain('#4 never reached a majority');
-  });
-});
-
-describe('the exam', () => {
-  const stored = () => attemptIn(recall('exam'));
-  const option = (id: string | undefined): Element => document.querySelector(`[data-option="${id}"]`) ?? document.body;
-
-  test('asks about every concept, and has a course item to revisit for each question', () => {
-    const exams = ['1', '2', '3', '4', '5', '6'].map(questionsOf);
-    for (const questions of exams) expect(questions.map(({ concept }) => concept)).toEqual(CONCEPTS);
-    expect(exams.flat().filter((question) => itemWith(revisitFor(question)) === null)).toEqual([]);
-  });
-
-  test.each([null, 'null', '{', '{"seed":1,"answers":[]}', '{"seed":"1","answers":["no such option"]}'])(
-    'ignores the stored attempt %s',
-    (text) => {
-      expect(attemptIn(text)).toBeNull();
-    },
-  );
-
-  test('says nothing until the end, survives reloads, records each answer once, and starts afresh', async () => {
-    const reload = (): void => {
-      cleanup();
-      render(Exam);
-    };
-    render(Exam);
-    await press('Start the exam', 'Next question');
-    expect(screen.getByRole('img', { name: 'Step 1 of 9' })).toBeTruthy();
-    const seed = stored()?.seed ?? '';
-    for (const [at, { concept, key, options }] of questionsOf(seed).entries()) {
-      await fireEvent.click(option(options.find(({ id }) => id !== key)?.id));
-      if (concept !== 'promising') await fireEvent.click(option(key));
-      expect([status(), progress.kept.concepts]).toEqual(['', undefined]);
-      if (at === 3) reload();
-      else await press(/Next question|Submit answers/);
-    }
-    reload();
-    expect(screen.getByText('You got 8 of 9 right.')).toBeTruthy();
-    const [missed] = within(screen.getByRole('list', { name: 'Results by concept' })).getAllByRole('listitem');
-    expect(missed?.textContent).toMatch(/Wrong\s+Promising\s+You may be thinking that/);
-    expect([...(missed?.querySelectorAll('a') ?? [])].map((link) => link.getAttribute('href'))).toEqual([
-      expect.stringMatching(/\/puzzles\/no-promise$/),
-      expect.stringMatching(/\/practice\?concept=promising$/),
-    ]);
-    expect(progress.kept.concepts).toEqual(
-      Object.fromEntries(CONCEPTS.map((concept) => [concept, { asked: 1, recent: [concept !== 'promising'] }])),
-    );
-    expect(progress.finished('exam')).toEqual({ best: 8, goals: 9 });
-    await press('Take a new exam');
-    expect(stored()?.answers).toEqual([]);
-    expect(stored()?.seed).not.toBe(seed);
   });
 });

@@ -47,16 +47,6 @@ describe('the switch', () => {
     expect(m.term_general()).toBe('general');
   });
 
-  test('is overruled while a page forces the textbook’s terms, and the reader’s choice comes back', async () => {
-    render(HeaderBar);
-    const release = terms.force();
-    await tick();
-    await tap(toggle());
-    expect(m.lobby_officer()).toBe('proposer');
-    release();
-    expect(m.lobby_officer()).toBe('officer');
-  });
-
   test('reports a failed download, keeps the story’s words, and tries again at the next press', async () => {
     const saved = { ...textbook };
     delete textbook.en;

@@ -1,5 +1,6 @@
 /** The four pages that end the course, from the first to the last, by keyboard alone. */
 import type { Locator, Page } from '@playwright/test';
+import { examQuestions } from '../../client/paxos/course/exam-questions.ts';
 import { expect, test } from './fixtures.ts';
 import { check, PHONE } from './table/look.ts';
 
@@ -41,13 +42,20 @@ test('a student assembles Paxos, completes the proof and takes the exam', async 
   await press(/^#5/, 'Continue', /^Its highest report/, 'Continue');
 
   await page.goto('/course/exam');
-  await press('Start the exam');
-  await expect(page.getByRole('main')).toContainText(/acceptors/);
-  for (let question = 0; question < 9; question += 1) {
-    await activate(page, page.locator('[data-option]').first());
-    await press(/Next question|Submit answers/);
+  const { seed } = await page
+    .waitForFunction(() => localStorage.getItem('exam'))
+    .then(async (stored) => JSON.parse((await stored.jsonValue()) ?? '') as { seed: string });
+  for (const [at, { key, options }] of examQuestions(seed).entries()) {
+    await expect(page.getByRole('img', { name: `Step ${at + 1} of 6` })).toBeVisible();
+    const answer = at === 1 ? options.find(({ id }) => id !== key)?.id : key;
+    await activate(page, page.locator(`[data-option="${answer}"]`));
+    if (answer !== key) await press('Next question');
   }
-  await expect(page.getByRole('heading', { name: 'You’ve finished the exam' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'One idea is worth another look' })).toBeFocused();
+  await activate(page, page.getByRole('link', { name: /^See why in/ }));
+  await expect(page).toHaveURL(/\/puzzles\/no-promise/);
+  await activate(page, page.getByRole('link', { name: 'Back to your result' }));
+  await expect(page.getByText('You got 5 of 6 right.')).toBeVisible();
   await check(page, 'the results');
 
   const stored = await page.evaluate(() => localStorage.getItem('progress'));

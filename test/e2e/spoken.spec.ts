@@ -54,9 +54,9 @@ test('a lesson: what to do next, a warning, each letter that comes, a question, 
   await officer.move(officer.stamp('Announce 06:00'));
   await ear.hears(/^(→ )?Order your army to attack at 06:00/);
   await officer.move(officer.stamp('Attack at 06:00'));
-  await ear.hears(/^→ .*promised your #\d+\?$|^→ How many more oks/);
+  await ear.hears(/^→ .*promised your #\d+\?$|^→ How many more promises/);
   await optionsOn(page).first().click();
-  await ear.hears(/^(Correct|Not quite)\./);
+  await ear.hears(/^Correct\.|Not quite\./);
   await button('Continue').click();
   await ear.hears(VERDICT);
 });

@@ -60,7 +60,7 @@ export const lecture: Lecture = {
       [m.term_officer, m.term_officer_paxos],
       [m.term_general, m.term_general_paxos],
       [m.term_time, m.term_time_paxos],
-      [m.term_number, m.terms_ballot],
+      [m.term_number, m.term_number_paxos],
       [m.term_majority, m.term_majority_paxos],
       [m.term_notebook, m.term_notebook_paxos],
       [m.term_prepare, m.term_prepare_paxos],

@@ -1,133 +1,88 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { CONCEPTS } from '../../../shared/paxos/questions/concepts.ts';
   import { onStored, recall, remember } from '../../browser/storage.ts';
   import { m } from '../../i18n/generated/messages.js';
-  import { terms } from '../../i18n/terms.svelte.ts';
   import { progress } from '../../lessons/progress.svelte.ts';
+  import Later from '../../parts/Later.svelte';
   import { loadPresenter } from '../../questions/load.ts';
-  import QuestionCard from '../../questions/QuestionCard.svelte';
-  import { questionWords } from '../../questions/words.ts';
-  import { attemptIn, questionsOf, type Attempt } from './exam.ts';
+  import { questionWords } from '../questions/words.ts';
+  import { attemptIn, newAttempt, questionsOf, type Attempt } from './exam.ts';
+  import ExamQuestion from './ExamQuestion.svelte';
   import ExamResult from './ExamResult.svelte';
   import Step from './Step.svelte';
 
   const KEY = 'exam';
-  const WORDS = [
-    [m.term_officer, m.term_officer_paxos],
-    [m.term_general, m.term_general_paxos],
-    [m.term_number, m.term_number_paxos],
-    [m.term_time, m.term_time_paxos],
-    [m.term_majority, m.term_majority_paxos],
-    [m.term_notebook, m.term_notebook_paxos],
-  ] as const;
+  /** How long a right answer stays on screen. It also keeps a double tap from answering the next question. */
+  const RIGHT_MS = 900;
 
-  const stored = attemptIn(recall(KEY));
-  let attempt = $state.raw(stored);
-  // The questions' words load while the student reads the rules.
-  void Promise.allSettled([loadPresenter({})]);
+  const first = attemptIn(recall(KEY)) ?? newAttempt();
+  let attempt = $state.raw(first);
+  /** The question on screen. The result comes after the last. */
+  let index = $state(first.answers.length);
 
-  let index = $state(Math.min(stored?.answers.length ?? 0, CONCEPTS.length - 1));
-
-  const seed = $derived(attempt?.seed);
-  const questions = $derived(seed === undefined ? [] : questionsOf(seed));
+  const { seed, short } = $derived(attempt);
+  const questions = $derived(questionsOf(seed, short));
   const question = $derived(questions[index]);
-  const isLast = $derived(index === questions.length - 1);
+  const answer = $derived(attempt.answers[index] ?? null);
 
-  onMount(() => terms.force());
-  // Follows another tab, so that this one doesn't overwrite its answers.
-  onMount(() =>
-    onStored(KEY, () => {
-      attempt = attemptIn(recall(KEY));
-      index = Math.min(index, attempt?.answers.length ?? 0);
-    }),
-  );
+  onMount(() => {
+    save(first);
+    // Follows another tab, so that this one doesn't overwrite its answers.
+    return onStored(KEY, () => {
+      attempt = attemptIn(recall(KEY)) ?? newAttempt();
+      index = attempt.answers.length;
+    });
+  });
 
+  $effect(() => {
+    if (answer === null || answer !== question?.key) return undefined;
+    const timer = setTimeout(() => (index += 1), RIGHT_MS);
+    return () => clearTimeout(timer);
+  });
+
+  /** A complete attempt counts towards the student's progress, once. */
   function save(changed: Attempt): void {
     attempt = changed;
-    remember(KEY, JSON.stringify(changed));
+    if (!changed.submitted && changed.answers.length === questions.length) {
+      const results = questions.map(({ concept, key }, at) => ({ concept, right: changed.answers[at] === key }));
+      for (const { concept, right } of results) progress.answered(concept, right);
+      progress.finish('exam', { best: results.filter(({ right }) => right).length, goals: results.length });
+      attempt = { ...changed, submitted: true };
+    }
+    remember(KEY, JSON.stringify(attempt));
   }
 
-  function start(): void {
+  function restart(): void {
     index = 0;
-    save({ seed: String(Math.random()), answers: [], submitted: false });
-  }
-
-  function answer(current: Attempt, id: string): void {
-    save({ ...current, answers: [...current.answers.slice(0, index), id, ...current.answers.slice(index + 1)] });
-  }
-
-  function submit(current: Attempt): void {
-    const results = questions.map(({ concept, key }, at) => ({ concept, right: current.answers[at] === key }));
-    for (const { concept, right } of results) progress.answered(concept, right);
-    progress.finish('exam', { best: results.filter(({ right }) => right).length, goals: results.length });
-    save({ ...current, submitted: true });
+    save(newAttempt());
   }
 </script>
 
-{#if attempt === null || question === undefined}
-  <Step index={-1} count={CONCEPTS.length} heading={m.exam_heading()}>
-    {#snippet picture()}
-      <dl class="card">
-        {#each WORDS as [story, book] (story)}
-          <div>
-            <dt class="muted">{story()}</dt>
-            <dd class="bold">{book()}</dd>
-          </div>
-        {/each}
-      </dl>
-    {/snippet}
-    <p>{m.exam_words()}</p>
-    <p>{m.exam_rules({ count: CONCEPTS.length })}</p>
-    <button class="button primary main-button" onclick={start}>{m.exam_start()}</button>
-  </Step>
-{:else if attempt.submitted}
-  <ExamResult {questions} answers={attempt.answers} onagain={start} />
-{:else}
-  {@const current = attempt}
-  {@const picked = current.answers[index] ?? null}
-  <Step {index} count={questions.length} heading={questionWords(question)}>
-    <QuestionCard {question} answer={picked} marked={false} onanswer={(id: string) => answer(current, id)} />
-    <div class="row-2">
-      {#if index > 0}<button class="button" onclick={() => (index -= 1)}>{m.exam_back()}</button>{/if}
-      <button
-        class="button primary forward"
-        aria-disabled={picked === null}
-        onclick={() => {
-          if (picked === null) return;
-          if (isLast) submit(current);
-          else index += 1;
-        }}
-      >
-        {isLast ? m.exam_submit() : m.practice_next()}
-      </button>
-    </div>
-  </Step>
-{/if}
+<Later part={() => loadPresenter({})}>
+  {#if question === undefined}
+    <ExamResult {questions} answers={attempt.answers} onagain={restart} />
+  {:else}
+    <Step {index} count={questions.length} heading={questionWords(question)}>
+      <ExamQuestion {question} {answer} onanswer={(id) => save({ ...attempt, answers: [...attempt.answers, id] })}>
+        {#if answer === question.key}
+          <p class="right bold" role="alert">{m.question_right()}</p>
+        {:else if answer !== null}
+          <button class="button primary main-button" onclick={() => (index += 1)}>
+            {index === questions.length - 1 ? m.practice_finish() : m.practice_next()}
+          </button>
+        {:else if index === 0}
+          <p class="muted">{m.exam_rules({ count: questions.length })}</p>
+        {/if}
+      </ExamQuestion>
+    </Step>
+  {/if}
+</Later>
 
 <style>
-  dl {
-    padding: var(--s-1) var(--s-3);
+  p {
+    text-align: center;
   }
-  dl div {
-    display: grid;
-    grid-template-columns: 1fr 1.5rem 1.5fr;
-    padding-block: var(--s-2);
-  }
-  dl div + div {
-    border-top: 1px solid var(--edge);
-  }
-  dl div::before {
-    content: '→' / '';
-    grid-area: 1 / 2;
-  }
-  dt {
-    grid-area: 1 / 1;
-  }
-  dd {
-    grid-area: 1 / 3;
-  }
-  .forward {
-    flex: 1;
+  .right {
+    color: var(--army-3);
   }
 </style>

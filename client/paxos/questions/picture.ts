@@ -10,6 +10,7 @@ import type { Line } from '../../board/Notebook.svelte';
 import { m } from '../../i18n/generated/messages.js';
 import type { Entry, OptionFace, Picture } from '../../questions/presenter.ts';
 import { seatLabel } from '../../words/judge.ts';
+import type { Face } from '../../words/protocol-words.ts';
 import { ballotLabel, faceOf, kindWords, pairSign } from '../words/letters.ts';
 
 type Form = Prompt['form'];
@@ -21,25 +22,35 @@ const ON_KNOWLEDGE: ReadonlySet<Form> = new Set(['is-chosen', 'is-open', 'has-ac
 /** These use the word "chosen" without testing its definition, so the definition gives nothing away. */
 const definesChosen = (form: Form): boolean => form.startsWith('is-') || form.startsWith('duel-');
 
-export function pictureOf({ prompt, position }: PosedQuestion): Picture | null {
+/** Other words than a desk's, for the letters and for the sentence that names the seat. */
+interface Wording {
+  readonly face?: (letter: Letter) => Face;
+  readonly you?: string | undefined;
+}
+
+export function pictureOf({ prompt, position }: PosedQuestion, wording?: Wording): Picture | null {
   if (prompt.form === 'two-generals') return null;
-  const picture = pictureOfPosition(position, prompt.form);
+  const picture = pictureOfPosition(position, prompt.form, wording);
   const wish = prompt.form === 'allowed-times' ? [m.question_wish(prompt)] : [];
   const definition = definesChosen(prompt.form) ? [m.question_chosen_means()] : [];
   return { ...picture, setting: [...picture.setting, ...wish, ...definition] };
 }
 
 /** Shows as much of a position as a question of this form needs. */
-export function pictureOfPosition({ armies, seat, letters, votes, notebook }: Position, form: Form): Picture {
-  const whole = storyOf(seat, letters, form);
+export function pictureOfPosition(
+  { armies, seat, letters, votes, notebook }: Position,
+  form: Form,
+  { face = faceOf, you }: Wording = {},
+): Picture {
+  const whole = storyOf(seat, letters, form, face);
   const isLong = ON_KNOWLEDGE.has(form) && whole.length > MANY_CARDS;
   const telling = letters.filter(({ kind }) => kind !== 'prepare' && kind !== 'reject');
   const isAnswering = form === 'report' || (notebook !== null && !ON_KNOWLEDGE.has(form));
   return {
     seat,
     far: isAcceptor(seat) ? proposersOf(armies) : acceptorsOf(armies),
-    setting: [m.question_you({ who: seatLabel(seat), armies })],
-    story: isLong ? storyOf(seat, telling, form) : whole,
+    setting: [you ?? m.question_you({ who: seatLabel(seat), armies })],
+    story: isLong ? storyOf(seat, telling, form, face) : whole,
     partial: isLong || isAnswering,
     aside: (isAcceptor(seat) ? [] : (votes ?? [])).map((vote) => ({
       caption: m.question_own_vote(),
@@ -73,10 +84,10 @@ function letterIn(move: PlayerCommand, answered: Letter | undefined): Letter | n
 }
 
 /** The same letter sent to several seats is one entry. */
-function storyOf(seat: Seat, letters: readonly Letter[], form: Form): readonly Entry[] {
+function storyOf(seat: Seat, letters: readonly Letter[], form: Form, cardOf: typeof faceOf): readonly Entry[] {
   const story: Entry[] = [];
   for (const letter of letters) {
-    const { title, detail } = faceOf(letter);
+    const { title, detail } = cardOf(letter);
     // When the question asks for a report, earlier promises must not show it.
     const face = form === 'report' && letter.kind === 'promise' ? { title } : { title, detail };
     const last = story.at(-1);

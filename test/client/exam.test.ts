@@ -1,0 +1,221 @@
+/** The course's exam: what it may ask, and its page. */
+import { createHash } from 'node:crypto';
+import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { tick } from 'svelte';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { recall, remember } from '../../client/browser/storage.ts';
+import { progress } from '../../client/lessons/progress.svelte.ts';
+import { examQuestions, itemTeaching, TAUGHT } from '../../client/paxos/course/exam-questions.ts';
+import Exam from '../../client/paxos/course/Exam.svelte';
+import { attemptIn, questionsOf } from '../../client/paxos/course/exam.ts';
+import { explanationWords, questionWords } from '../../client/paxos/questions/words.ts';
+import { ITEMS } from '../../shared/course/course.ts';
+import type { Letter } from '../../shared/paxos/letters.ts';
+import type { Question } from '../../shared/paxos/questions/question.ts';
+import { seedsFrom } from '../support/seeds.ts';
+
+const IDS: readonly string[] = ITEMS.map(({ id }) => id);
+
+describe('the questions', () => {
+  const exams = seedsFrom(1, 1000).map((seed) => examQuestions(String(seed)));
+  const all = exams.flat();
+  const withForm = (form: string): readonly Question[] => all.filter(({ prompt }) => prompt.form === form);
+  const keyOf = ({ options, key }: Question) => options.find(({ id }) => id === key);
+  const lettersOf = <Kind extends Letter['kind']>({ position }: Question, kind: Kind) =>
+    position.letters.filter((letter): letter is Extract<Letter, { kind: Kind }> => letter.kind === kind);
+  const reportsOf = (question: Question) => lettersOf(question, 'promise').flatMap(({ accepted }) => accepted ?? []);
+
+  test('every form that comes up is taught by a core item before the exam', () => {
+    expect(new Set(all.map((question) => `${question.prompt.form}: ${itemTeaching(question)}`))).toEqual(
+      new Set([
+        'promises-needed: one-reply',
+        'overlap: one-reply',
+        'must-reject: no-promise',
+        'answer-accept: no-promise',
+        'allowed-times: first-report',
+        'proven-time: same-number',
+        'is-chosen: who-knows',
+        'notebook-before-promise: memory-only',
+      ]),
+    );
+    const before = ITEMS.slice(0, IDS.indexOf('exam')).flatMap(({ id, core }) => (core ? [id] : []));
+    for (const [form, { item, draw }] of Object.entries(TAUGHT)) {
+      expect(withForm(form).length > 0, form).toBe(draw !== null);
+      expect(draw === null ? [...IDS, null] : before, form).toContain(item);
+    }
+  });
+
+  test('every exam covers six ideas, and offers at least three options for each', () => {
+    expect(new Set(exams.map((exam) => exam.map(itemTeaching).join(' ')))).toEqual(
+      new Set(['one-reply no-promise first-report same-number who-knows memory-only']),
+    );
+    expect(all.filter(({ options }) => options.length < 3)).toEqual([]);
+  });
+
+  test('no position has five generals, a copy, a refusal or a letter of an old round', () => {
+    for (const { position } of all) {
+      const { armies, letters } = position;
+      expect(armies).toBe(3);
+      expect(new Set(letters.map(({ id }) => id)).size).toBe(letters.length);
+      expect(letters.filter(({ kind }) => kind === 'reject' || kind === 'announce')).toEqual([]);
+      expect(new Set(letters.map((letter) => 'n' in letter && letter.n)).size).toBeLessThanOrEqual(1);
+    }
+  });
+
+  test('no general accepts above its promise, in a position or in an option', () => {
+    for (const question of all) {
+      const promisers = lettersOf(question, 'promise').map(({ from }) => from);
+      for (const { from } of lettersOf(question, 'accepted')) expect(promisers).toContain(from);
+      const { notebook } = question.position;
+      if (notebook === null) continue;
+      for (const { n } of lettersOf(question, 'accept')) expect(n).toBeLessThanOrEqual(notebook.promised);
+      for (const option of question.options) {
+        if (option.kind === 'request' && option.value !== null) expect(option.n).toBeLessThanOrEqual(notebook.promised);
+        if ('notebook' in option) expect(option.notebook.accepted?.n ?? 0).toBeLessThanOrEqual(notebook.promised);
+      }
+    }
+  });
+
+  test('the promise is asked about a lower accept, and the reply alone decides the answer', () => {
+    for (const question of withForm('must-reject')) {
+      expect(keyOf(question)).toMatchObject({ value: expect.any(String) });
+    }
+    for (const { options, key } of withForm('answer-accept')) {
+      const refusals = options.filter((option) => option.kind === 'move' && option.reply.kind === 'reject');
+      expect(refusals.map(({ id }) => id)).toEqual([key]);
+    }
+  });
+
+  test('two reports disagree, or agree under different numbers, where that is the point', () => {
+    for (const question of withForm('allowed-times')) {
+      const [lower, higher] = reportsOf(question).toSorted((a, b) => a.n - b.n);
+      expect(lower?.value).not.toBe(higher?.value);
+      expect(keyOf(question)).toMatchObject({ value: higher?.value });
+    }
+    for (const question of withForm('proven-time')) {
+      const reports = reportsOf(question);
+      expect([new Set(reports.map(({ value }) => value)).size, new Set(reports.map(({ n }) => n)).size]).toEqual([
+        2, 3,
+      ]);
+      expect(question.key).toBe('no-time');
+    }
+  });
+
+  test('a general can’t tell that a time is chosen, and an officer with two acceptances can', () => {
+    const cases = withForm('is-chosen').map(
+      (question) => `${question.position.seat[0]} ${lettersOf(question, 'accepted').length} ${question.key}`,
+    );
+    expect(new Set(cases)).toEqual(new Set(['A 1 unknown', 'P 2 yes']));
+  });
+
+  test('the generator still gives classes and longer attempts the questions that it gave in a release', () => {
+    const text = JSON.stringify(['1', '2', '3', '4', '5', '6', '7', '8'].map((seed) => questionsOf(seed, false)));
+    expect(createHash('sha256').update(text).digest('hex').slice(0, 16)).toBe('a462389e066ccd79');
+  });
+});
+
+describe('the page', () => {
+  beforeEach(() => {
+    localStorage.clear();
+    progress.clear();
+  });
+  afterEach(() => {
+    cleanup();
+    vi.useRealTimers();
+  });
+
+  const stored = () => attemptIn(recall('exam'));
+  const text = (): string => document.body.textContent;
+  const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
+  const pick = (id?: string) => fireEvent.click(document.querySelector(`[data-option="${id}"]`) ?? document.body);
+  const wrongIn = ({ options, key }: Question) => options.find(({ id }) => id !== key)?.id;
+  const links = () => [...document.querySelectorAll('li a')].map((link) => link.getAttribute('href'));
+
+  async function open(): Promise<void> {
+    cleanup();
+    vi.useRealTimers();
+    render(Exam);
+    await screen.findByRole('heading', { level: 1 });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  }
+
+  async function answerRight({ key }: Question): Promise<void> {
+    await pick(key);
+    vi.runOnlyPendingTimers();
+    await tick();
+  }
+
+  test.each([null, 'null', '{', '{"seed":1,"answers":[]}', '{"seed":"1","answers":["no such option"]}'])(
+    'ignores the stored attempt %s',
+    (given) => {
+      expect(attemptIn(given)).toBeNull();
+    },
+  );
+
+  test('takes one press for each right answer, in the puzzles’ words, and starts afresh', async () => {
+    await open();
+    const seed = stored()?.seed ?? '';
+    for (const question of examQuestions(seed)) {
+      expect(screen.getByRole('heading').textContent).toBe(questionWords(question));
+      expect(text()).toMatch(/You are (officer \d \(proposer\)|general \d \(acceptor\))/);
+      expect(`${text()} ${explanationWords(question)}`).not.toMatch(/\boks?\b|reject/i);
+      await answerRight(question);
+    }
+    expect(text()).toContain('You got 6 of 6 right.');
+    expect([...document.querySelectorAll('a')].at(-1)?.getAttribute('href')).toMatch(/\/puzzles\/|\/course\//);
+    await press('Take a new exam');
+    expect(stored()).toMatchObject({ answers: [], submitted: false });
+    expect(stored()?.seed).not.toBe(seed);
+  });
+
+  test('explains each miss before the mark, links to its moment, and counts once however often it reopens', async () => {
+    await open();
+    const questions = examQuestions(stored()?.seed ?? '');
+    for (const [at, question] of questions.entries()) {
+      if (question.concept !== 'promising' && question.concept !== 'knowing') await answerRight(question);
+      else {
+        await pick(wrongIn(question));
+        await pick(question.key);
+        expect(screen.getByRole('status').textContent).toBe(explanationWords(question));
+        await press('Next question');
+      }
+      if (at === 2) await open();
+    }
+    await open();
+    expect(text()).toMatch(/2 ideas are worth another look.*You promised #.*You got 4 of 6 right/s);
+    expect(links()).toEqual(['/puzzles/no-promise?at=summary&from=exam', '/course/who-knows?from=exam']);
+    expect(progress.kept.concepts).toMatchObject({
+      promising: { asked: 1, recent: [false] },
+      chosen: { asked: 1, recent: [true] },
+    });
+    expect(progress.finished('exam')).toEqual({ best: 4, goals: 6 });
+  });
+
+  describe('an attempt of nine questions from a release', () => {
+    const questions = questionsOf('0.25', false);
+    const store = (answers: readonly unknown[], submitted: boolean) =>
+      remember('exam', JSON.stringify({ seed: '0.25', answers, submitted }));
+
+    test('shows its result, and a better share of a shorter exam replaces its score', async () => {
+      store([...questions.slice(0, 2).map(wrongIn), ...questions.slice(2).map(({ key }) => key)], true);
+      progress.finish('exam', { best: 7, goals: 9 });
+      await open();
+      expect([text(), links().length]).toEqual([expect.stringContaining('You got 7 of 9 right.'), 2]);
+      expect(progress.kept.concepts).toBeUndefined();
+      await press('Take a new exam');
+      for (const question of examQuestions(stored()?.seed ?? '')) await answerRight(question);
+      expect(progress.finished('exam')).toEqual({ best: 6, goals: 6 });
+    });
+
+    test.each([0, 6, 9])('can be finished after %i answers', async (count) => {
+      store(
+        questions.slice(0, count).map(({ key }) => key),
+        false,
+      );
+      await open();
+      for (const question of questions.slice(count)) await answerRight(question);
+      expect(text()).toContain('You got 9 of 9 right.');
+      expect(progress.finished('exam')).toEqual({ best: 9, goals: 9 });
+    });
+  });
+});
