@@ -7,6 +7,7 @@ import { textbook } from '../../client/i18n/catalogues.ts';
 import { m } from '../../client/i18n/generated/messages.js';
 import { language } from '../../client/i18n/language.svelte.ts';
 import { terms } from '../../client/i18n/terms.svelte.ts';
+import { TERMS } from '../../client/lessons/glossary.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import HeaderBar from '../../client/parts/HeaderBar.svelte';
 import { localized } from '../../client/words/lesson-texts.ts';
@@ -69,6 +70,12 @@ describe('the switch', () => {
     await tick();
     expect(page()).not.toMatch(/general|officer|letter|notebook/i);
   });
+});
+
+test('the glossary never translates a word of the game with the same word', () => {
+  const wordsOf = (text: string): readonly string[] => text.match(/\w{3,}/g) ?? [];
+  const repeated = TERMS.flatMap(({ army, paxos }) => wordsOf(army()).filter((word) => wordsOf(paxos()).includes(word)));
+  expect(repeated).toEqual([]);
 });
 
 describe('pseudocode at the table', () => {
