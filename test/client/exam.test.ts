@@ -176,7 +176,7 @@ describe('the page', () => {
       else {
         await pick(wrongIn(question));
         await pick(question.key);
-        expect(screen.getByRole('status').textContent).toBe(explanationWords(question));
+        expect(screen.getByRole('status').textContent).toContain(explanationWords(question));
         await press('Next question');
       }
       if (at === 2) await open();

@@ -6,8 +6,9 @@
   import { progress } from '../../lessons/progress.svelte.ts';
   import { conceptWords } from '../../questions/words.ts';
   import { itemTitle } from '../../words/course.ts';
-  import { explanationWords, questionWords } from '../questions/words.ts';
+  import { questionWords } from '../questions/words.ts';
   import { itemTeaching } from './exam-questions.ts';
+  import { feedbackWords } from './exam-words.ts';
   import ExamQuestion from './ExamQuestion.svelte';
 
   /** What each miss should have taught, then the score, then the way to the workshop. */
@@ -39,12 +40,12 @@
 
   {#if missed.length > 0}
     <ul class="stack-2">
-      {#each missed as { question } (question.concept)}
+      {#each missed as { question, answer } (question.concept)}
         {@const { concept } = question}
         {@const item = itemWith(itemTeaching(question))}
         <li class="card">
           <h2 class="heading-3">{questionWords(question)}</h2>
-          <p>{explanationWords(question)}</p>
+          <p>{feedbackWords(question, answer)}</p>
           <p class="wrap-0-3">
             {#if item !== null}
               <a class="tap-line bold" href="{addressOf(item)}?{item.kind === 'puzzle' ? 'at=summary&' : ''}from=exam">

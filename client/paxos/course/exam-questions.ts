@@ -11,7 +11,7 @@ import {
   promisesNeeded,
   provenTime,
 } from '../../../shared/paxos/questions/officer-forms.ts';
-import type { Position, Prompt, Question } from '../../../shared/paxos/questions/question.ts';
+import type { Option, Position, Prompt, Question } from '../../../shared/paxos/questions/question.ts';
 
 /** The exam has one question on each of these core items, in this order. */
 const EXAMINED = {
@@ -112,6 +112,8 @@ function sendersOf({ letters }: Position, kind: 'promise' | 'accepted'): readonl
   return letters.flatMap((letter) => (letter.kind === kind ? [letter.from] : [])).sort();
 }
 
+const countIn = (option: Option): number => (option.kind === 'count' ? option.count : 0);
+
 /** The core path's board never has more. */
 const GENERALS = 3;
 
@@ -125,7 +127,8 @@ export function examQuestions(seed: string): readonly Question[] {
     const candidates = draft.candidates.filter(
       ({ right, misconception }) => right || (misconception !== null && refutes.includes(misconception)),
     );
-    return questionOf(concept, { ...draft, candidates }, dice);
+    const question = questionOf(concept, { ...draft, candidates }, dice);
+    return { ...question, options: question.options.toSorted((a, b) => countIn(a) - countIn(b)) };
   });
 }
 

@@ -10,7 +10,6 @@ import type { Line } from '../../board/Notebook.svelte';
 import { m } from '../../i18n/generated/messages.js';
 import type { Entry, OptionFace, Picture } from '../../questions/presenter.ts';
 import { seatLabel } from '../../words/judge.ts';
-import type { Face } from '../../words/protocol-words.ts';
 import { ballotLabel, faceOf, kindWords, pairSign } from '../words/letters.ts';
 
 type Form = Prompt['form'];
@@ -22,15 +21,9 @@ const ON_KNOWLEDGE: ReadonlySet<Form> = new Set(['is-chosen', 'is-open', 'has-ac
 /** These use the word "chosen" without testing its definition, so the definition gives nothing away. */
 const definesChosen = (form: Form): boolean => form.startsWith('is-') || form.startsWith('duel-');
 
-/** Other words than a desk's, for the letters and for the sentence that names the seat. */
-interface Wording {
-  readonly face?: (letter: Letter) => Face;
-  readonly you?: string | undefined;
-}
-
-export function pictureOf({ prompt, position }: PosedQuestion, wording?: Wording): Picture | null {
+export function pictureOf({ prompt, position }: PosedQuestion, cardOf = faceOf): Picture | null {
   if (prompt.form === 'two-generals') return null;
-  const picture = pictureOfPosition(position, prompt.form, wording);
+  const picture = pictureOfPosition(position, prompt.form, cardOf);
   const wish = prompt.form === 'allowed-times' ? [m.question_wish(prompt)] : [];
   const definition = definesChosen(prompt.form) ? [m.question_chosen_means()] : [];
   return { ...picture, setting: [...picture.setting, ...wish, ...definition] };
@@ -40,17 +33,17 @@ export function pictureOf({ prompt, position }: PosedQuestion, wording?: Wording
 export function pictureOfPosition(
   { armies, seat, letters, votes, notebook }: Position,
   form: Form,
-  { face = faceOf, you }: Wording = {},
+  cardOf = faceOf,
 ): Picture {
-  const whole = storyOf(seat, letters, form, face);
+  const whole = storyOf(seat, letters, form, cardOf);
   const isLong = ON_KNOWLEDGE.has(form) && whole.length > MANY_CARDS;
   const telling = letters.filter(({ kind }) => kind !== 'prepare' && kind !== 'reject');
   const isAnswering = form === 'report' || (notebook !== null && !ON_KNOWLEDGE.has(form));
   return {
     seat,
     far: isAcceptor(seat) ? proposersOf(armies) : acceptorsOf(armies),
-    setting: [you ?? m.question_you({ who: seatLabel(seat), armies })],
-    story: isLong ? storyOf(seat, telling, form, face) : whole,
+    setting: [m.question_you({ who: seatLabel(seat), armies })],
+    story: isLong ? storyOf(seat, telling, form, cardOf) : whole,
     partial: isLong || isAnswering,
     aside: (isAcceptor(seat) ? [] : (votes ?? [])).map((vote) => ({
       caption: m.question_own_vote(),

@@ -3,7 +3,7 @@ import { puzzles, type PuzzleId, type RepairId, type Types } from '../../../shar
 import { m } from '../../i18n/generated/messages.js';
 import type { Kit, PuzzleWords } from '../../puzzles/kit.ts';
 import { endingOf, highlight } from './film.ts';
-import { sceneOf } from './scene.ts';
+import { remark, sceneOf } from './scene.ts';
 import Standing from './Standing.svelte';
 import { hints, linesRun, lossWords, planOf, turnWords } from './words.ts';
 
@@ -49,6 +49,7 @@ const kit: Kit<Types> = {
   powerWords: ({ powers }) => (powers.copy > 0 ? m.puzzle_power_copy({ count: powers.copy }) : m.tpc_puzzle_power()),
   turnWords,
   lossWords,
+  remark,
 };
 
 export default kit;

@@ -79,6 +79,12 @@ function needsTimeOut(challenge: Challenge, position: Position, camp: number): b
   return campIn(position, 0).state === 'committed' && campIn(position, camp).state === 'working';
 }
 
+/** Gives the rule for a general's time-out when the first puzzle first offers one. */
+export function remark(challenge: Challenge, position: Position): string | null {
+  const isOffered = generalsIn(position).some((general) => needsTimeOut(challenge, position, general));
+  return isOffered && !isAboutDoubt(challenge) ? m.tpc_puzzle_new_time_out() : null;
+}
+
 function standingOf({ ready }: Challenge, position: Position, camp: number): Line {
   if (campIn(position, camp).isDown) return { entry: m.tpc_puzzle_down(), look: 'alarm' };
   if (camp > 0) return ready[camp - 1] ? { label: m.tpc_puzzle_ready() } : { entry: m.tpc_puzzle_unready() };
