@@ -49,7 +49,12 @@ export const allOrNone: Lesson = {
       {
         ...DECIDE,
         open: true,
-        say: { P1: text('No more messengers are coming, and dawn is near.', '不会再有通信兵来了，天也快亮了。') },
+        say: {
+          P1: text(
+            'No more messengers are coming. Write your decision down, so that you can’t forget it, and then send it.',
+            '不会再有通信兵来了。先把决定记下来，免得忘记，再送出去。',
+          ),
+        },
       },
       TELL,
       ask('unanimity'),
