@@ -74,7 +74,9 @@ describe('the switch', () => {
 
 test('the glossary never translates a word of the game with the same word', () => {
   const wordsOf = (text: string): readonly string[] => text.match(/\w{3,}/g) ?? [];
-  const repeated = TERMS.flatMap(({ army, paxos }) => wordsOf(army()).filter((word) => wordsOf(paxos()).includes(word)));
+  const repeated = TERMS.flatMap(({ army, paxos }) =>
+    wordsOf(army()).filter((word) => wordsOf(paxos()).includes(word)),
+  );
   expect(repeated).toEqual([]);
 });
 
