@@ -73,6 +73,8 @@
   const captions = $derived(
     positions.map((_, index) => {
       if (index <= from || index < (stopAt ?? 0)) return index === from ? intro : null;
+      // The verdict replaces the introduction here, so its reading time must be over.
+      if (index === stop) return '';
       return index === attackEnds + 1 ? m.puzzle_film_open() : kit.highlight(setup, positions.slice(0, index + 1));
     }),
   );
