@@ -125,6 +125,8 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await press('Repair the plan');
   await check(page, 'the choice of a repair');
   await press('Use the latest time');
+  await expect(page.getByText('Officer 1 adopts 07:00.')).toBeVisible();
+  await press('Show me');
   await press('Skip to the result');
   await expect(page.getByText('This repair fails.')).toBeVisible();
   await press('Try another repair');
