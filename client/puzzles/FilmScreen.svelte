@@ -78,6 +78,8 @@
       return index === attackEnds + 1 ? m.puzzle_film_open() : kit.highlight(setup, positions.slice(0, index + 1));
     }),
   );
+  /** The frame whose caption and plan line are shown. Nobody could read them if they changed with every move. */
+  const told = $derived(isPlaying ? captions.slice(0, frame + 1).findLastIndex((caption) => caption !== null) : frame);
   const duration = $derived(paceOf(captions)[frame]);
 
   $effect(() => {
@@ -104,7 +106,7 @@
 
   const active = $derived.by(() => {
     if (isStopped && added.length > 0) return added.slice(-1);
-    return !isStopped && (frame === from || isOver) ? added : kit.linesRun(setup, position);
+    return !isStopped && (told === from || isOver) ? added : kit.linesRun(setup, positions[told] ?? position);
   });
 </script>
 
@@ -123,7 +125,7 @@
     {#if isStopped}<p class="bold">{kit.highlight(setup, shown) ?? kit.turnWords(setup, shown)}</p>{/if}
     {#if isOver || isStopped}{@render verdict()}
     {:else if frame === from}<p>{intro}</p>
-    {:else if isPlaying}<p>{captions.slice(0, frame + 1).findLast((caption) => caption !== null)}</p>
+    {:else if isPlaying}<p>{captions[told]}</p>
     {:else}<p>
         {#if frame > attackEnds}<b>{m.puzzle_film_open()}</b>{/if}
         {kit.turnWords(setup, shown)}
