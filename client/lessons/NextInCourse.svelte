@@ -1,6 +1,5 @@
 <script lang="ts">
   import { addressOf, after, STORY } from '../../shared/course/course.ts';
-  import { searchOf } from '../browser/navigation.ts';
   import { m } from '../i18n/generated/messages.js';
   import { progress } from './progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';
@@ -16,13 +15,14 @@
   let { after: id, primary = true }: Props = $props();
 
   const { next, scene } = $derived(after(id, (other) => progress.isDone(other)));
+  const isFromExam = new URLSearchParams(location.search).get('from') === 'exam';
 </script>
 
 <div class="next screen-only">
   <a class={['button', primary && 'primary main-button']} href={next === null ? '/lessons' : addressOf(next)}>
     {next === null ? m.course_back() : m.course_next({ title: itemTitle(next) })}<Icon name="forward" />
   </a>
-  {#if searchOf('from') === 'exam'}
+  {#if isFromExam}
     <a class="button" href="/course/exam">{m.exam_back()}</a>
   {:else if scene !== null}
     <a class="button" href={addressOf(scene)}>
