@@ -18,6 +18,7 @@
     lesson: { icon: 'letters', name: m.course_kind_lesson },
     puzzle: { icon: 'duel', name: m.course_kind_puzzle },
     page: { icon: 'notes', name: m.course_kind_page },
+    workshop: { icon: 'attack', name: m.course_kind_challenge },
     sandbox: { icon: 'fork', name: m.course_kind_sandbox },
   } as const;
 

@@ -12,18 +12,23 @@
   const BODIES: Readonly<Record<PageId, () => Promise<{ readonly default: Component }>>> = {
     replicas: () => import('../course/Opening.svelte'),
     'who-knows': () => import('../paxos/course/WhoKnows.svelte'),
-    assemble: () => import('../paxos/course/Assemble.svelte'),
     'why-highest': () => import('../paxos/course/WhyHighest.svelte'),
     'replicated-log': () => import('../paxos/course/ReplicatedLog.svelte'),
     exam: () => import('../paxos/course/Exam.svelte'),
     'side-by-side': () => import('../course/OneRaid.svelte'),
   };
 
+  const workshop = () => import('../paxos/workshop/Workshop.svelte');
+
   const item = $derived(itemWith(route.params.id ?? ''));
   const body = $derived(item?.kind === 'page' ? BODIES[item.id] : undefined);
 </script>
 
-{#if item === null || body === undefined}
+{#if item?.kind === 'workshop'}
+  {#key item}
+    <Later part={workshop}>{#snippet children(Workshop)}<Workshop id={item.id} />{/snippet}</Later>
+  {/key}
+{:else if item === null || body === undefined}
   <NotFoundPage />
 {:else}
   <Page title={itemTitle(item)} footer={false}>

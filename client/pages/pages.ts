@@ -36,7 +36,7 @@ export const PAGES: Pages = {
     prefetchParts({}, 'puzzles');
     return comes(() => import('./PuzzlePage.svelte'));
   },
-  '/sandbox': () => comes(() => import('../paxos/puzzles/SandboxPage.svelte')),
+  '/sandbox': () => comes(() => import('../paxos/workshop/SandboxPage.svelte')),
   '/glossary': () => comes(() => import('./GlossaryPage.svelte')),
   '/practice': () => {
     prefetchParts({}, 'questions');

@@ -144,7 +144,18 @@
         />{/each}
       {#if scene.red}<text x={layout.width * redAt} y="50%" dy={layout.height / 8 + 12}>{scene.red}</text>{/if}
     {/snippet}
-    {#snippet letter({ from, letter, power, trace, text }: Piece)}
+    {#snippet letter({ from, letter, straggler, power, trace, text }: Piece)}
+      {#if straggler}
+        <button
+          class={['straggler', { hinted: straggler.id === hinted, narrow: scene.generals.length > 3 }]}
+          data-move={straggler.id}
+          aria-label={labelOf(straggler)}
+          disabled={!onmove}
+          onclick={() => void press(straggler.id, from)}
+        >
+          <span>{straggler.title}</span><b>{straggler.detail}</b>
+        </button>
+      {/if}
       {#if letter}
         {#key `${letter.title} ${letter.detail}`}
           <div
@@ -267,6 +278,35 @@
     color: var(--on-valley);
     font: var(--slanted) var(--text-2) var(--font-display);
   }
+  /* It leans against the newer letter, on the side where no badge is. */
+  .straggler {
+    position: absolute;
+    z-index: 1;
+    top: 50%;
+    left: calc(50% + 2.6 * var(--size));
+    display: grid;
+    min-height: 2rem;
+    padding: 0 2px;
+    border: 1px dashed var(--on-bright);
+    border-radius: var(--r-paper);
+    background: #e3d6b8;
+    color: var(--on-bright);
+    font-size: calc(0.8 * var(--size));
+    line-height: 1.1;
+    place-content: center;
+    translate: 0 -50%;
+    rotate: 6deg;
+  }
+  .straggler:enabled {
+    cursor: pointer;
+  }
+  .narrow {
+    left: calc(50% + 1.6 * var(--size));
+    min-width: 1.5rem;
+  }
+  .narrow span {
+    display: none;
+  }
   .sent {
     animation: sent 280ms var(--ease) backwards;
   }
@@ -329,6 +369,7 @@
     position: absolute;
     inset: -0.4rem 0;
   }
+  .straggler.hinted,
   :is(.envelope, .powers) :global(.hinted) {
     box-shadow: 0 0 0 6px var(--violation);
   }

@@ -48,6 +48,8 @@ interface Letter extends Action {
 export interface Stop extends Road {
   readonly row: number;
   readonly letter?: Letter | undefined;
+  /** An older letter on the same road. */
+  readonly straggler?: Action | undefined;
   readonly power?: Action | undefined;
   /** What became of the last letter. */
   readonly trace?: { readonly icon: IconName; readonly isChosen: boolean };

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { addressOf, ITEMS } from '../../shared/course/course.ts';
+import { addressOf, FORMER_IDS, ITEMS } from '../../shared/course/course.ts';
 import { loadAllLessons } from '../../shared/lessons/built-in.ts';
 import { PAGE_ADDRESSES } from '../../shared/wire/page-addresses.ts';
 import { built } from '../system/package-root.ts';
@@ -21,6 +21,7 @@ const pageAt = (html: string, address: string): string =>
 const WRITTEN = [
   ...PAGE_ADDRESSES.filter((address) => address !== '/' && !address.includes(':')),
   ...ITEMS.map(addressOf),
+  ...Object.values(FORMER_IDS).map((id) => `/course/${id}`),
   ...(await loadAllLessons()).map(({ id }) => `/lessons/${id}`),
 ];
 

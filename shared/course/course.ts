@@ -5,13 +5,16 @@
 import { outlineOf, type LessonId } from './lesson-outlines.ts';
 import type { PuzzleId } from '../puzzles/puzzles.ts';
 
-export type PageId = 'replicas' | 'who-knows' | 'assemble' | 'why-highest' | 'replicated-log' | 'exam' | 'side-by-side';
+export type PageId = 'replicas' | 'who-knows' | 'why-highest' | 'replicated-log' | 'exam' | 'side-by-side';
+/** The finale, and its challenges. */
+export type WorkshopId = 'workshop' | 'one-acceptance' | 'never-raise' | 'trust-first';
 export type ChapterId = 'choosing' | 'promises' | 'knowing' | 'systems' | 'finale' | 'commit';
 
 export type Item = (
   | { readonly kind: 'lesson'; readonly id: LessonId }
   | { readonly kind: 'puzzle'; readonly id: PuzzleId }
   | { readonly kind: 'page'; readonly id: PageId }
+  | { readonly kind: 'workshop'; readonly id: WorkshopId }
   | { readonly kind: 'sandbox'; readonly id: 'sandbox' }
 ) & {
   /** An estimate for a first attempt. */
@@ -27,6 +30,7 @@ export interface Chapter {
 const lesson = (id: LessonId): Item => ({ kind: 'lesson', id, minutes: outlineOf(id).minutes, core: false });
 const puzzle = (id: PuzzleId): Item => ({ kind: 'puzzle', id, minutes: 3, core: false });
 const page = (id: PageId, minutes: number): Item => ({ kind: 'page', id, minutes, core: false });
+const workshop = (id: WorkshopId): Item => ({ kind: 'workshop', id, minutes: 3, core: false });
 const sandbox: Item = { kind: 'sandbox', id: 'sandbox', minutes: 5, core: false };
 const core = (item: Item): Item => ({ ...item, core: true });
 
@@ -91,7 +95,19 @@ export const CHAPTERS: readonly Chapter[] = [
       core(page('exam', 3)),
     ],
   },
-  { id: 'finale', items: [core(page('assemble', 2)), sandbox] },
+  {
+    id: 'finale',
+    items: [
+      core(workshop('workshop')),
+      workshop('one-acceptance'),
+      workshop('never-raise'),
+      workshop('trust-first'),
+      puzzle('late-promise'),
+      puzzle('reused-number'),
+      puzzle('unraised-promise'),
+      sandbox,
+    ],
+  },
   {
     id: 'commit',
     items: [
@@ -111,8 +127,11 @@ export const ITEMS: readonly Item[] = CHAPTERS.flatMap(({ items }) => items);
 /** The boss fight, with which the core path ends. */
 export const FINALE = ITEMS.findLast((item) => item.core);
 
+/** Links and stored progress may know an item by an older id. */
+export const FORMER_IDS: Readonly<Partial<Record<Item['id'], string>>> = { workshop: 'assemble' };
+
 export function itemWith(id: string | null): Item | null {
-  return ITEMS.find((item) => item.id === id) ?? null;
+  return ITEMS.find((item) => item.id === id || FORMER_IDS[item.id] === id) ?? null;
 }
 
 /** Lessons outside the course come last. */
@@ -130,7 +149,8 @@ export function chapterOfLesson(id: string): Chapter | null {
 }
 
 export function addressOf({ kind, id }: Item): string {
-  return { lesson: `/lessons/${id}`, puzzle: `/puzzles/${id}`, page: `/course/${id}`, sandbox: '/sandbox' }[kind];
+  if (kind === 'sandbox') return '/sandbox';
+  return `/${{ lesson: 'lessons', puzzle: 'puzzles', page: 'course', workshop: 'course' }[kind]}/${id}`;
 }
 
 export interface Onward {

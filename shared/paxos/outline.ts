@@ -39,6 +39,9 @@ export const outline = {
     'paxos-stall',
     'memory-only',
     'count-copies',
+    'late-promise',
+    'reused-number',
+    'unraised-promise',
   ],
   classPuzzles: [
     'accept-everything',

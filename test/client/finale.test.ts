@@ -1,8 +1,6 @@
-/** The four pages that end the course. */
+/** The page on why an officer adopts the highest report. */
 import { cleanup, fireEvent, render, screen, within } from '@testing-library/svelte';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import Assemble from '../../client/paxos/course/Assemble.svelte';
-import { fits, PARTS, tilesOf, wordsOf } from '../../client/paxos/course/assembly.ts';
 import {
   CHOSEN,
   GENERALS,
@@ -17,10 +15,8 @@ import {
 } from '../../client/paxos/course/induction.ts';
 import WhyHighest from '../../client/paxos/course/WhyHighest.svelte';
 import { progress } from '../../client/lessons/progress.svelte.ts';
-import { planLines } from '../../client/paxos/words/plan.ts';
 import { castVote, grant, newAcceptorState } from '../../shared/paxos/acceptor-state.ts';
 import { allowedBy, allows } from '../../shared/paxos/safe-values.ts';
-import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
 
 beforeEach(() => {
   localStorage.clear();
@@ -32,39 +28,6 @@ async function press(...names: readonly (string | RegExp)[]): Promise<void> {
   for (const name of names) await fireEvent.click(screen.getAllByRole('button', { name })[0] ?? document.body);
 }
 const status = (): string => screen.getByRole('status').textContent;
-
-describe('assembling the algorithm', () => {
-  test('the parts hold every line of Paxos, and no distractor reads like another tile', () => {
-    expect(PARTS.flatMap(({ lines }) => lines)).toEqual(planLines(PAXOS).map(({ id }) => id));
-    const texts = PARTS.flatMap((part) => tilesOf(part, '').map((tile) => wordsOf(tile)?.text));
-    expect(texts).not.toContain(undefined);
-    expect(new Set(texts).size).toBe(texts.length);
-  });
-
-  test('a tile that fits can be anywhere in the pool', () => {
-    for (const part of PARTS) {
-      const places = Array.from({ length: 60 }, (_, seed) =>
-        tilesOf(part, String(seed)).findIndex((tile) => tile.line === part.lines[0] && fits(part, [], tile)),
-      );
-      expect(new Set(places).size).toBe(part.lines.length + part.distractors.length);
-    }
-  });
-
-  test('a flawed line links to its puzzle, steps need their order, and the acceptor’s rules don’t', async () => {
-    const text = (id: string): string => planLines(PAXOS).find((line) => line.id === id)?.text ?? '';
-    render(Assemble);
-    await press('Wait for one reply');
-    expect(within(screen.getByRole('status')).getByRole('link').getAttribute('href')).toMatch(/\/puzzles\/one-reply$/);
-    await press(text('wait'));
-    expect(status()).toContain('something has to happen first');
-    for (const { lines, ordered } of PARTS) {
-      expect(progress.isDone('assemble')).toBe(false);
-      await press(...(ordered ? lines : [...lines].reverse()).map(text), 'Continue');
-    }
-    for (const phase of ['1a', '1b', '2a', '2b']) expect(screen.getByText(`phase ${phase}`)).toBeTruthy();
-    expect(progress.isDone('assemble')).toBe(true);
-  });
-});
 
 describe('why the highest report', () => {
   const quorums = GENERALS.flatMap((a) => GENERALS.flatMap((b) => GENERALS.map((c) => [a, b, c] as const))).filter(

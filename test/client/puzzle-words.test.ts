@@ -28,9 +28,9 @@ test.each(CHALLENGES)('%s: every move, hint and loss is told', (_, challenge) =>
   for (const hint of hintsFor(challenge, startOf(challenge), shortestWin(challenge), 'accept'))
     expect(hintWords(plan, hint)).toMatch(SENTENCE);
   for (const seed of seedsFrom(1, 20)) {
-    const positions = positionsOf(challenge, randomMoves(challenge, seed, 12));
+    const positions = positionsOf(challenge, randomMoves(challenge, seed, 12), startOf(challenge));
     for (const [index, { last }] of positions.entries()) {
-      if (last === null) continue;
+      if (last === null || index === 0) continue;
       expect(turnWords(challenge, positions.slice(0, index + 1))).toMatch(SENTENCE);
       if (last.move.kind !== 'cut') expect(lines).toContain(linesRun(plan, last).at(-1));
     }

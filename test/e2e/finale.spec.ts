@@ -1,4 +1,4 @@
-/** The four pages that end the course, from the first to the last, by keyboard alone. */
+/** The proof, the exam and the workshop, by keyboard alone. */
 import type { Locator, Page } from '@playwright/test';
 import { examQuestions } from '../../client/paxos/course/exam-questions.ts';
 import { expect, test } from './fixtures.ts';
@@ -18,18 +18,11 @@ async function activate(page: Page, control: Locator): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-test('a student assembles Paxos, completes the proof and takes the exam', async ({ page }) => {
+test('a student completes the proof and takes the exam', async ({ page }) => {
   const press = async (...names: readonly (string | RegExp)[]): Promise<void> => {
     for (const name of names) await activate(page, page.getByRole('button', { name }).first());
   };
   const ask = (...generals: readonly number[]): Promise<void> => press(...generals.map((one) => `Ask general ${one}`));
-
-  await page.goto('/course/assemble');
-  await press('Wait for one reply');
-  await check(page, 'a flawed line');
-  await press(/^Take a number/, /^Send prepare/, /from a majority/, 'Continue');
-  await press(/highest number/, /^Propose it/, /start again/, 'Continue');
-  await press(/^On prepare n, unless/, /^On accept n, unless/, /notebook/, 'Continue', /same number/, 'Continue');
 
   await page.goto('/course/why-highest');
   await press('#3, 06:00', 'Continue');
@@ -60,5 +53,38 @@ test('a student assembles Paxos, completes the proof and takes the exam', async 
 
   const stored = await page.evaluate(() => localStorage.getItem('progress'));
   const { items } = JSON.parse(stored ?? '') as { items: object };
-  expect(Object.keys(items).sort()).toEqual(['assemble', 'exam', 'why-highest']);
+  expect(Object.keys(items).sort()).toEqual(['exam', 'why-highest']);
+});
+
+test('a student repairs the workshop’s design until the red army is beaten', async ({ page }) => {
+  const press = async (...names: readonly (string | RegExp)[]): Promise<void> => {
+    for (const name of names) await activate(page, page.getByRole('button', { name }).first());
+  };
+  await page.goto('/course/assemble');
+  await press('Face the red army', 'Skip to the result');
+  await expect(page.getByText('Two times are chosen.')).toBeVisible();
+  await press('Repair the plan', 'Hint');
+  await expect(page.getByText('At fault:')).toBeVisible();
+  await press(/Use number 1/, /no other officer uses/, /time that you want/);
+  await check(page, 'the workshop');
+  await press(/highest number/);
+
+  await page.reload();
+  await press('Face the red army');
+  await expect(page.getByText('The red army tried every attack')).toBeVisible();
+  await check(page, 'a search that ran out');
+  await press('Now lose a general', 'Skip to the result');
+  await expect(page.getByText('waits forever for a reply')).toBeVisible();
+  await press('Repair the plan', /from all the generals/, /from a majority of generals/);
+  await press(
+    /^Accept n unless/,
+    /exactly n/,
+    'Face the red army',
+    'Now lose a general',
+    'Skip to the result',
+    'Claim victory',
+  );
+  await expect(page.getByText('a Paxos of your own')).toBeVisible();
+  const { items } = JSON.parse((await page.evaluate(() => localStorage.getItem('progress'))) ?? '');
+  expect(items.workshop.stars).toEqual({ solved: true, par: true, unaided: false });
 });

@@ -137,11 +137,12 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
 
 test('the sandbox finds a break, and a position survives as a link', async ({ page, context }) => {
   await page.goto('/sandbox');
-  await button(page, 'Search').click();
-  await expect(page.getByText('There is no break.')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await page.getByLabel('Writes everything down').uncheck();
-  await button(page, 'Attack this plan').click();
+  await button(page, 'Face the red army').click();
+  await expect(page.getByText('The red army tried every attack')).toBeVisible();
+  await button(page, 'Back').click();
+  await page.getByRole('button', { name: /in your notebook/ }).click();
+  await page.getByRole('button', { name: /in your head/ }).click();
+  await button(page, 'Attack by hand').click();
   await move(page, 's10 d11 d12 d11 d12 r01');
   await button(page, 'Share this position').click();
   const link = await page.getByRole('textbox').inputValue();
@@ -151,10 +152,8 @@ test('the sandbox finds a break, and a position survives as a link', async ({ pa
   await friend.goto(link);
   await expect(friend.getByText('You raid general 1, who forgets')).toBeVisible();
   await button(friend, 'Search').click();
-  await expect(friend.getByText('The shortest break takes 5 moves.')).toBeVisible();
-  await button(friend, 'Show me').click();
   await button(friend, 'Skip to the result').click();
-  await expect(friend.getByText('Both 06:00 and 07:00 are chosen')).toBeVisible();
+  await expect(friend.getByText('A raided general forgot')).toBeVisible();
 
   await friend.goto(`${link}.zz`);
   await expect(friend.getByText('Part of this link couldn’t be read')).toBeVisible();
@@ -165,7 +164,7 @@ test('the most crowded board and the longest plan have room', async ({ page }) =
   await expect(page.locator('[data-move=c24]')).toBeVisible();
   await lookAround(page, 'sandbox-board');
   await page.goto('/sandbox');
-  await expect(page.getByRole('checkbox').first()).toBeVisible();
+  await expect(button(page, 'Attack by hand')).toBeVisible();
   await lookAround(page, 'sandbox-rules');
 });
 
@@ -173,6 +172,7 @@ test('no move covers another or needs scrolling, on a phone held either way or o
   for (const query of [
     'off=senders.store&generals=5&moves=s10.d11.d12.d13.s20.d24.d21.s30',
     'off=store&moves=s10.d11.d12.s20.s30',
+    'design=store%3Dmemory,accept%3Dexactly,ask%3D1&moves=s10.d11.s20.d21.s30',
   ]) {
     await page.goto(`/sandbox?${query}`);
     await expect(page.locator('[data-move=r01]')).toBeVisible();

@@ -27,6 +27,9 @@ const SOLVED = {
   'paxos-stall': [14, 'undecided', null],
   'memory-only': [11, 'broken', 'G2'],
   'count-copies': [10, 'broken', 'O1'],
+  'late-promise': [5, 'broken', 'O2'],
+  'reused-number': [5, 'broken', 'O5'],
+  'unraised-promise': [8, 'broken', 'G9'],
 } as const;
 
 /** The length of the shortest win, by a search that merges no mirror images and skips no move. */
@@ -38,8 +41,8 @@ function plainSearch(challenge: Challenge): number | null {
     frontier = frontier
       .flatMap((position) => legalMoves(challenge, position).map((move) => play(challenge, position, move)))
       .filter((position) => {
-        const officers = position.officers.map(({ n, value, heard, held, acceptedBy, refused }) => [
-          [n, value ?? heard, held, acceptedBy.toSorted((a, b) => a - b)],
+        const officers = position.officers.map(({ n, value, heard, held, stragglers, acceptedBy, refused }) => [
+          [n, value ?? heard, held, stragglers, acceptedBy.toSorted((a, b) => a - b)],
           challenge.plan.refused && refused,
         ]);
         const spoiled = challenge.goal.kind === 'stall' && position.spoiled;
@@ -53,6 +56,7 @@ function plainSearch(challenge: Challenge): number | null {
 describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
   const puzzle = PUZZLES[id as PuzzleId];
   const { repairs = [], right = 'promise' } = puzzle.flaw ?? {};
+  const { prologue = [] } = puzzle;
   const solution = shortestWin(puzzle);
 
   test(`the par is ${par}`, () => {
@@ -64,7 +68,7 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
   });
 
   test('the solution is the record in examples/puzzles/, and the referee agrees with the board', async () => {
-    const record = recordOf(puzzle, solution, id);
+    const record = recordOf(puzzle, [...prologue, ...solution], id);
     const text = writeRecord(record);
     expect(readRecord(text)).toEqual({ ok: true, record });
     const verdict = judgeRecord(record);
@@ -75,7 +79,7 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
 
   test('the right repair defeats every attack, and the armies then agree', () => {
     for (const attack of [solution, ...seedsFrom(1, 100).map((seed) => randomWin(puzzle, seed))]) {
-      const { isBroken, positions } = rematch(puzzle, attack, repaired(puzzle, right));
+      const { isBroken, positions } = rematch(puzzle, [...prologue, ...attack], repaired(puzzle, right));
       expect(isBroken).toBe(false);
       expect(positions.map(timesChosen).at(-1)).toHaveLength(1);
     }
@@ -89,7 +93,7 @@ describe.each(Object.entries(SOLVED))('%s', (id, [par, outcome, blamed]) => {
 
   test('after any opening, undoing as advised and following the last hint wins', () => {
     for (const seed of seedsFrom(1, 20)) {
-      const positions = positionsOf(puzzle, randomMoves(puzzle, seed, 8));
+      const positions = positionsOf(puzzle, randomMoves(puzzle, seed, 8), startOf(puzzle));
       const { undo } = finish(analyse(model, puzzle, positions));
       let position = positions.at(-1 - (undo ?? 0)) ?? startOf(puzzle);
       if (undo !== null) expect(solve(puzzle, positions.at(-undo)).kind).toBe('none');

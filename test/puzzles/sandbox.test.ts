@@ -2,28 +2,24 @@ import { describe, expect, test } from 'vitest';
 import { readRecord } from '../../shared/paxos/play/record.ts';
 import { writeRecord } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
+import { SANDBOX_CHOICES } from '../../shared/paxos/puzzles/design.ts';
 import { PAXOS } from '../../shared/paxos/puzzles/plan.ts';
 import { PUZZLES, repaired } from '../../shared/paxos/puzzles/puzzles.ts';
 import { recordOf } from '../../shared/paxos/puzzles/record.ts';
-import {
-  challengeOf,
-  DEFAULT_SANDBOX,
-  queryOf,
-  readQuery,
-  SANDBOX_RULES,
-  underPaxos,
-} from '../../shared/paxos/puzzles/sandbox.ts';
+import { challengeOf, DEFAULT_SANDBOX, queryOf, readQuery } from '../../shared/paxos/puzzles/sandbox.ts';
+import { prngOf } from '../support/prng.ts';
 import { endOf, randomMoves, shortestWin, solve } from '../support/puzzles.ts';
 import { seedsFrom } from '../support/seeds.ts';
 
-/** A different combination of rules and armies for each seed. */
-const sandboxOf = (seed: number) => ({
-  off: SANDBOX_RULES.filter((_, bit) => ((seed * 389) >> bit) & 1),
-  generals: seed % 3 === 0 ? 5 : 3,
-  officers: seed % 5 === 0 ? 2 : 3,
-});
-
 const read = (query: string) => readQuery((name) => new URLSearchParams(query).get(name));
+
+/** A different design and cast for each seed. */
+function sandboxOf(seed: number) {
+  const random = prngOf(seed);
+  const lines = Object.entries(SANDBOX_CHOICES).map(([line, choices]) => [line, random.pickFrom(choices)]);
+  const design = { ...Object.fromEntries(lines), quorum: '2' };
+  return { design, generals: seed % 3 === 0 ? 5 : 3, officers: seed % 5 === 0 ? 2 : 3 };
+}
 
 test('with every rule on, there is no break', () => {
   expect(solve(challengeOf(DEFAULT_SANDBOX)).kind).toBe('none');
@@ -41,7 +37,7 @@ test.each([
   ['refuse', 'G3'],
   ['store', 'G8'],
 ] as const)('without the rule "%s" there is a break, in which the referee sees %s', (rule, broken) => {
-  const challenge = challengeOf({ ...DEFAULT_SANDBOX, off: [rule] });
+  const challenge = challengeOf(read(`off=${rule}`).sandbox);
   const { outcome, violations } = judgeRecord(recordOf(challenge, shortestWin(challenge), rule));
   expect(outcome).toBe('broken');
   expect(violations.map((one) => one.rule)).toContain(broken);
@@ -91,6 +87,7 @@ describe('a link', () => {
   test.each([
     'off=promise.nonsense',
     'off=constructor',
+    'design=ask%3D9',
     'generals=4',
     'officers=1e9',
     'moves=d11',
@@ -101,17 +98,9 @@ describe('a link', () => {
   });
 
   test('that is cut short keeps what it can', () => {
-    expect(read('off=promise&moves=s10.d11.d')).toMatchObject({ sandbox: { off: ['promise'] }, moves: [{}, {}] });
+    expect(read('off=promise&moves=s10.d11.d')).toMatchObject({
+      sandbox: { design: { promise: 'no' } },
+      moves: [{}, {}],
+    });
   });
 });
-
-test.each(SANDBOX_RULES)(
-  'without the rule “%s”, the shortest break has a move that Paxos would have answered differently',
-  (rule) => {
-    const challenge = challengeOf({ ...DEFAULT_SANDBOX, off: [rule] });
-    const win = shortestWin(challenge);
-    const sound = underPaxos(challenge, win);
-    expect(sound?.positions.at(-1)?.last?.move).toEqual(win[(sound?.positions.length ?? 0) - 2]);
-    expect(sound?.positions.length).toBeGreaterThan(1);
-  },
-);

@@ -4,7 +4,7 @@ import { generalIn, timesChosen, type Position, type Setup } from '../../../shar
 import { m } from '../../i18n/generated/messages.js';
 import type { Ending } from '../../puzzles/dawn.svelte.ts';
 import { ballotLabel } from '../words/letters.ts';
-import { proposalLabel, turnWords } from './words.ts';
+import { lateWords, proposalLabel, turnWords } from './words.ts';
 
 export function highlight(setup: Setup, positions: readonly Position[]): string | null {
   const position = positions.at(-1);
@@ -12,8 +12,11 @@ export function highlight(setup: Setup, positions: readonly Position[]): string 
   const { move, request, reply, proposed, chose } = position.last;
   const { officer = 0, general = 0 } = move;
   if (chose) return (timesChosen(position).length > 1 ? m.puzzle_short_chosen_too : m.puzzle_turn_chosen)(chose);
-  if (move.kind === 'start') return null;
-  if (move.kind === 'raid') return m.puzzle_short_raid({ general });
+  const before = positions.at(-2) ?? position;
+  if (move.kind === 'start')
+    return before.powers.timeout === position.powers.timeout ? null : m.puzzle_short_timeout({ officer });
+  if (move.kind === 'late') return lateWords(before, move);
+  if (move.kind === 'raid' && general > 0) return m.puzzle_short_raid({ general });
   if (move.kind === 'copy') return m.puzzle_turn_copy({ general });
   if (move.kind !== 'deliver') return turnWords(setup, positions);
   if (reply?.kind === 'reject' && request) {

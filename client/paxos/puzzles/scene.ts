@@ -10,7 +10,7 @@ import {
   officerIn,
   opening,
   repliesNeeded,
-  wishOf,
+  timesOut,
   type Move,
   type Position,
   type Setup,
@@ -29,7 +29,7 @@ interface Game extends Setup {
 
 export function sceneOf(setup: Setup, positions: readonly Position[]): Scene {
   const game = { ...setup, positions, position: positions.at(-1) ?? opening(setup) };
-  const { generals, officers, powers: { raid = 0, cut = 0 } = {} } = setup.cast;
+  const { generals, officers, powers: { raid = 0, cut = 0, timeout = 0, restart = 0 } = {} } = setup.cast;
   const { move, request, reply } = game.position.last ?? {};
   const stop = move?.officer && move.general ? stopOf(game, move.officer, move.general) : undefined;
   return {
@@ -38,7 +38,7 @@ export function sceneOf(setup: Setup, positions: readonly Position[]): Scene {
     officers: armiesOf(officers).map(proposerOf),
     campOf: (seat) => (isAcceptor(seat) ? generalCamp : officerCamp)(game, armyOf(seat)),
     active: move?.general === undefined ? undefined : acceptorOf(move.general),
-    targets: cut > 0 ? 'all' : raid > 0 ? 'generals' : undefined,
+    targets: cut + timeout + restart > 0 ? 'all' : raid > 0 ? 'generals' : undefined,
     rows: officers,
     stops: armiesOf(officers).flatMap((officer) => armiesOf(generals).map((general) => stopOf(game, officer, general))),
     used: stop ? [stop] : [],
@@ -87,8 +87,12 @@ function generalCamp(game: Game, general: number): Camp {
 
 function officerCamp(game: Game, officer: number): Camp {
   const who = seatLabel(proposerOf(officer));
-  const [wish, n] = [m.puzzle_wants({ value: wishOf(officer) }), nextNumber(game, game.position, officer)];
-  const [start] = offered(
+  const [wish, n] = [
+    m.puzzle_wants({ value: officerIn(game.position, officer).wish }),
+    nextNumber(game, game.position, officer),
+  ];
+  const isTimeout = timesOut(game.position, officer);
+  const starts = offered(
     game,
     { kind: 'start', officer },
     officerIn(game.position, officer).n === 0
@@ -96,10 +100,15 @@ function officerCamp(game: Game, officer: number): Camp {
       : { title: m.puzzle_retry({ n }), label: m.puzzle_retry_label({ who, n }) },
   );
   return {
-    lines: officerLines(game, officer, start ? wish : m.puzzle_late()),
+    lines: officerLines(game, officer, starts.length > 0 ? wish : m.puzzle_late()),
     room: Math.max(3, 1 + repliesNeeded(game)),
-    start,
-    powers: offered(game, { kind: 'cut', officer }, { title: m.puzzle_cut(), label: m.puzzle_cut_label({ who }) }),
+    // A time-out is possible throughout a round, so it must not hide the officer's lines.
+    start: isTimeout ? undefined : starts[0],
+    powers: [
+      ...(isTimeout ? starts : []),
+      ...offered(game, { kind: 'raid', officer }, { title: m.puzzle_raid(), label: m.puzzle_raid_label({ who }) }),
+      ...offered(game, { kind: 'cut', officer }, { title: m.puzzle_cut(), label: m.puzzle_cut_label({ who }) }),
+    ],
   };
 }
 
@@ -121,9 +130,20 @@ function officerLines(game: Game, officer: number, idle: string): readonly Line[
   ];
 }
 
+function stragglerOf(game: Game, officer: number, general: number): Action | undefined {
+  const letter = officerIn(game.position, officer).stragglers.find((one) => one.general === general);
+  if (letter === undefined) return undefined;
+  const [title, detail] = [kindWords(letter.kind), ballotLabel(letter.n)];
+  const ends = [seatLabel(proposerOf(officer)), seatLabel(acceptorOf(general))];
+  const [from = '', to = ''] = letter.kind === 'prepare' ? ends : ends.toReversed();
+  const label = m.puzzle_late_label({ letter: `${title} ${detail}`, from, to });
+  return offered(game, { kind: 'late', officer, general }, { title, detail, label })[0];
+}
+
 function stopOf(game: Game, officer: number, general: number): Stop {
   const { n, value, held, acceptedBy } = officerIn(game.position, officer);
-  const stop = { from: proposerOf(officer), to: acceptorOf(general), row: officer - 1 };
+  const straggler = stragglerOf(game, officer, general);
+  const stop = { from: proposerOf(officer), to: acceptorOf(general), row: officer - 1, straggler };
   const seats = { officer: seatLabel(stop.from), general: seatLabel(stop.to) };
   const title = kindWords(value === null ? 'prepare' : 'accept');
   const detail = value === null ? ballotLabel(n) : proposalLabel(game.plan, { n, value });

@@ -83,6 +83,27 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
     earned: m.puzzle_count_copies_earned,
     takeaway: m.puzzle_count_copies_takeaway,
   },
+  'late-promise': {
+    brief: m.puzzle_late_promise_brief,
+    why: m.puzzle_late_promise_why,
+    question: m.puzzle_late_promise_question,
+    earned: m.puzzle_late_promise_earned,
+    takeaway: m.puzzle_late_promise_takeaway,
+  },
+  'reused-number': {
+    brief: m.puzzle_reused_number_brief,
+    why: m.puzzle_reused_number_why,
+    question: m.puzzle_reused_number_question,
+    earned: m.puzzle_reused_number_earned,
+    takeaway: m.puzzle_reused_number_takeaway,
+  },
+  'unraised-promise': {
+    brief: m.puzzle_unraised_promise_brief,
+    why: m.puzzle_unraised_promise_why,
+    question: m.puzzle_unraised_promise_question,
+    earned: m.puzzle_unraised_promise_earned,
+    takeaway: m.puzzle_unraised_promise_takeaway,
+  },
 };
 
 /** Why each wrong repair fails. */
@@ -104,6 +125,8 @@ const FAILURES: Readonly<Partial<Record<RepairId, Message>>> = {
   pause: m.puzzle_fix_pause_verdict,
   store_vote: m.puzzle_fix_store_vote_verdict,
   store_promise: m.puzzle_fix_store_promise_verdict,
+  count_letters: m.workshop_why_letters,
+  one_number: m.workshop_why_shared,
   three_letters: m.puzzle_fix_three_letters_verdict,
 };
 

@@ -4,7 +4,14 @@ import type { Pair } from '../../../shared/paxos/letters.ts';
 import { acceptorOf, proposerOf } from '../../../shared/game/seats.ts';
 import { obstaclesIn, type Hint, type Obstacle } from '../../../shared/paxos/puzzles/advice.ts';
 import type { Challenge, Goal } from '../../../shared/paxos/puzzles/challenge.ts';
-import { hasNumbers, hasPhaseOne, hasPromises, type LineId, type Plan } from '../../../shared/paxos/puzzles/plan.ts';
+import {
+  hasNumbers,
+  hasPhaseOne,
+  hasPromises,
+  isSpelledOut,
+  type LineId,
+  type Plan,
+} from '../../../shared/paxos/puzzles/plan.ts';
 import {
   generalIn,
   officerIn,
@@ -42,11 +49,13 @@ const seatOf = ({ officer, general }: Move): string =>
 /** The lines of the plan that a move ran. The last one matters most. */
 export function linesRun(plan: Plan, turn: Turn | null): readonly LineId[] {
   if (turn === null || turn.move.kind === 'cut') return [];
-  if (turn.move.kind === 'raid') return ['store'];
+  if (turn.move.kind === 'raid') return turn.move.general === undefined ? ['number'] : ['store'];
   if (turn.move.kind === 'start') return hasPhaseOne(plan) ? ['number', 'prepare'] : ['number', 'pick', 'propose'];
-  if (turn.move.kind === 'copy') return ['wait'];
-  if (turn.request?.value !== null) return turn.chose === undefined ? ['accept'] : ['accept', 'chosen'];
-  return turn.proposed === undefined ? ['promise'] : ['promise', 'wait', 'pick'];
+  const spelled = (line: LineId): LineId[] => (isSpelledOut(plan) && turn.reply?.kind !== 'reject' ? [line] : []);
+  if (turn.request === undefined) return ['wait', ...spelled('count')];
+  if (turn.request.value !== null)
+    return turn.chose === undefined ? [...spelled('raise'), 'accept'] : ['accept', 'chosen'];
+  return turn.proposed === undefined ? ['promise', ...spelled('report')] : ['promise', 'wait', 'pick'];
 }
 
 /** Tells the last move of a game. */
@@ -56,6 +65,7 @@ export function turnWords(setup: Setup, positions: readonly Position[]): string 
   if (after.last === null) return '';
   const { move, request, reply, chose } = after.last;
   if (move.kind === 'raid') {
+    if (move.general === undefined) return m.puzzle_turn_restart({ ...officerIn(after, move.officer), ...move });
     const left = generalIn(after, move.general);
     const { promised, accepted } = generalIn(before, move.general);
     const isIntact = left.promised === promised && left.accepted === accepted;
@@ -64,13 +74,16 @@ export function turnWords(setup: Setup, positions: readonly Position[]): string 
   if (move.kind === 'cut') return capitalised(m.puzzle_turn_cut({ who: seatOf(move) }));
   const { officer, general } = move as Move & { readonly officer: number };
   const { n, value } = officerIn(after, officer);
-  const proposal = value === null ? ballotLabel(n) : proposalLabel(plan, { n, value });
+  const isPrepare = value === null || request?.value === null;
+  const proposal = isPrepare ? ballotLabel(n) : proposalLabel(plan, { n, value });
   if (general === undefined) return (value === null ? m.puzzle_turn_ask : m.puzzle_turn_propose)({ officer, proposal });
   const mind = generalIn(before, general);
   if (reply?.kind === 'reject') return m.puzzle_turn_refuse({ general, proposal, reason: refusalWords(plan, mind) });
   if (reply?.kind === 'promise') {
-    const answer =
-      request === undefined ? m.puzzle_turn_copy({ general }) : reportWords(plan, general, n, reply.accepted);
+    const report = reportWords(plan, general, n, reply.accepted);
+    const again = move.kind === 'late' ? lateWords(before, move) : m.puzzle_turn_copy({ general });
+    if (move.kind === 'late' && request !== undefined) return m.puzzle_sentences({ first: again, second: report });
+    const answer = request === undefined ? again : report;
     const second = reactionWords(before, after, officer);
     return second === null ? answer : m.puzzle_sentences({ first: answer, second });
   }
@@ -83,7 +96,16 @@ export function turnWords(setup: Setup, positions: readonly Position[]): string 
   return m.puzzle_sentences({ first: vote, second });
 }
 
+/** Tells the arrival of a straggler, from the position in which it was still on its road. */
+export function lateWords(before: Position, { officer = 0, general = 0 }: Move): string {
+  const { kind, n = 0 } = officerIn(before, officer).stragglers.find((one) => one.general === general) ?? {};
+  return (kind === 'prepare' ? m.puzzle_turn_late_prepare : m.puzzle_turn_late_promise)({ general, n });
+}
+
 function refusalWords(plan: Plan, { promised, accepted, hasSwitched }: General): string {
+  if (plan.accept === 'first' && accepted !== null)
+    return m.puzzle_because_holds({ proposal: proposalLabel(plan, accepted) });
+  if (promised === 0 && plan.accept === 'promised') return m.puzzle_because_unpromised();
   if (hasSwitched) return m.puzzle_because_switched();
   if (hasPromises(plan) || accepted === null) return m.puzzle_because_promised({ n: promised });
   return m.puzzle_because_holds({ proposal: proposalLabel(plan, accepted) });
@@ -112,6 +134,7 @@ export function goalWords(goal: Goal, position?: Position): string {
     case 'split':
       return m.puzzle_goal_split();
     case 'deadlock':
+    case 'outage':
       return m.puzzle_goal_deadlock();
     case 'stall':
       return m.puzzle_goal_stall({ count: goal.rounds, done: position?.spoiled ?? 0 });
@@ -143,6 +166,7 @@ export function lossWords(challenge: Challenge, positions: readonly Position[]):
   const [choice] = after.chosen;
   if (challenge.goal.kind !== 'split' && choice !== undefined) return m.puzzle_loss_chosen(choice);
   const move = after.last?.move;
+  if (move?.kind === 'raid' && move.general === undefined) return m.puzzle_loss_restart();
   if (move?.kind === 'raid' || move?.kind === 'copy')
     return (move.kind === 'raid' ? m.puzzle_loss_raid : m.puzzle_loss_copy)();
   if (move?.kind === 'cut') return m.puzzle_loss_cut({ who: seatOf(move) });
@@ -203,8 +227,10 @@ function moveWords(move: Move): string {
       return m.puzzle_move_deliver(move);
     case 'copy':
       return m.puzzle_move_copy(move);
+    case 'late':
+      return m.puzzle_move_late(move);
     case 'raid':
-      return m.puzzle_move_raid(move);
+      return m.puzzle_move_raid({ who: seatOf(move) });
     case 'cut':
       return m.puzzle_move_cut({ who: seatOf(move) });
   }

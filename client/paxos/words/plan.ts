@@ -1,5 +1,12 @@
 /** A plan as pseudocode, in the reader's language. */
-import { hasNumbers, hasPhaseOne, hasPromises, type LineId, type Plan } from '../../../shared/paxos/puzzles/plan.ts';
+import {
+  hasNumbers,
+  hasPhaseOne,
+  hasPromises,
+  isSpelledOut,
+  type LineId,
+  type Plan,
+} from '../../../shared/paxos/puzzles/plan.ts';
 import { m } from '../../i18n/generated/messages.js';
 import { terms } from '../../i18n/terms.svelte.ts';
 import type { PlanSection } from '../../parts/plan-sections.ts';
@@ -14,14 +21,24 @@ export interface PlanLine {
   readonly term: string;
 }
 
-type Words<Field extends keyof Plan> = Readonly<Record<NonNullable<Plan[Field]>, () => string>>;
+type Words<Field extends Exclude<keyof Plan, 'raise'>> = Readonly<Record<NonNullable<Plan[Field]>, () => string>>;
 
+const NUMBER: Words<'numbers'> = {
+  own: m.pseudocode_number,
+  shared: m.pseudocode_number_shared,
+  forgotten: m.pseudocode_number_forgotten,
+};
 const WAIT: Words<'wait'> = {
-  nobody: () => '',
+  nobody: m.pseudocode_wait_nobody,
   one: m.pseudocode_wait_one,
   'first-general': m.pseudocode_wait_first_general,
   majority: m.pseudocode_wait_majority,
   all: m.pseudocode_wait_all,
+};
+const COUNT: Words<'count'> = {
+  generals: m.pseudocode_count_generals,
+  letters: m.pseudocode_count_letters,
+  'any-round': m.pseudocode_count_any_round,
 };
 const PICK: Words<'pick'> = {
   own: m.pseudocode_pick_own,
@@ -44,6 +61,11 @@ const PROMISE: Words<'promise'> = {
   any: m.pseudocode_promise_any,
   higher: m.pseudocode_promise,
 };
+const REPORT: Words<'report'> = {
+  accepted: m.pseudocode_report_accepted,
+  promised: m.pseudocode_report_promised,
+  nothing: m.pseudocode_report_nothing,
+};
 const ACCEPT: Words<'accept'> = {
   all: m.pseudocode_accept_all,
   first: m.pseudocode_accept_first,
@@ -51,7 +73,7 @@ const ACCEPT: Words<'accept'> = {
   'earlier-time': m.pseudocode_accept_earlier,
   'same-time': m.pseudocode_accept_same,
   once: m.pseudocode_accept_once,
-  unraised: m.pseudocode_accept_unraised,
+  promised: m.pseudocode_accept_promised,
   higher: m.pseudocode_accept_higher,
 };
 const STORE: Words<'storage'> = {
@@ -65,17 +87,26 @@ export function planLines(plan: Plan): readonly PlanLine[] {
   const [numbered, asks, promises] = [hasNumbers(plan), hasPhaseOne(plan), hasPromises(plan)];
   const line = (id: LineId, role: PlanRole, text: string | false | undefined, term: string | false): PlanLine[] =>
     typeof text === 'string' ? [{ id, role, text, term: term === false ? '' : term }] : [];
-  const number = plan.numbers === 'own' ? m.pseudocode_number : m.pseudocode_number_shared;
+  const spelled = isSpelledOut(plan);
+  const raise = plan.raise === false ? m.pseudocode_raise_no : m.pseudocode_raise;
   const propose = numbered ? m.pseudocode_propose : m.pseudocode_propose_plain;
   return [
-    line('number', 'proposer', numbered && number(), m.pseudocode_term_ballot()),
+    line('number', 'proposer', numbered && NUMBER[plan.numbers](), m.pseudocode_term_ballot()),
     line('prepare', 'proposer', asks && m.pseudocode_prepare(), m.pseudocode_term_1a()),
-    line('wait', 'proposer', asks && waitWords(plan), plan.wait === 'majority' && m.pseudocode_term_quorum()),
+    line(
+      'wait',
+      'proposer',
+      (asks || spelled) && waitWords(plan),
+      plan.wait === 'majority' && m.pseudocode_term_quorum(),
+    ),
+    line('count', 'proposer', asks && spelled && COUNT[plan.count](), false),
     line('pick', 'proposer', PICK[asks ? plan.pick : 'own'](), m.pseudocode_term_value()),
     line('propose', 'proposer', propose(), asks && m.pseudocode_term_2a()),
     line('retry', 'proposer', plan.refused && RETRY[plan.refused](), false),
-    line('promise', 'acceptor', asks && PROMISE[plan.promise](), m.pseudocode_term_1b()),
+    line('promise', 'acceptor', asks && promiseWords(plan), m.pseudocode_term_1b()),
+    line('report', 'acceptor', asks && plan.report && REPORT[plan.report](), false),
     line('accept', 'acceptor', acceptWords(plan, promises), asks && m.pseudocode_term_2b()),
+    line('raise', 'acceptor', numbered && spelled && raise(), false),
     line(
       'store',
       'acceptor',
@@ -86,17 +117,26 @@ export function planLines(plan: Plan): readonly PlanLine[] {
   ].flat();
 }
 
-function waitWords({ wait, count }: Plan): string {
-  if (count === 'generals' || (wait !== 'majority' && wait !== 'all')) return WAIT[wait]();
+function waitWords(plan: Plan): string {
+  const { wait, count } = plan;
+  if (count === 'generals' || isSpelledOut(plan) || (wait !== 'majority' && wait !== 'all')) return WAIT[wait]();
   return wait === 'all' ? m.pseudocode_wait_all_letters() : m.pseudocode_wait_letters();
 }
 
-function acceptWords({ accept, promise }: Plan, promises: boolean): string {
+function promiseWords(plan: Plan): string {
+  if (!isSpelledOut(plan)) return PROMISE[plan.promise]();
+  return plan.promise === 'none' ? m.pseudocode_promise_never() : m.pseudocode_promise_alone();
+}
+
+function acceptWords(plan: Plan, promises: boolean): string {
+  const { accept, promise } = plan;
+  if (accept === 'higher' && isSpelledOut(plan)) return m.pseudocode_accept_at_least();
   if (promise === 'first') return m.pseudocode_accept_locked();
   return promises && accept === 'higher' ? m.pseudocode_accept() : ACCEPT[accept]();
 }
 
 function chosenWords({ chosen }: Plan, numbered: boolean): string {
+  if (chosen === 'one') return m.pseudocode_chosen_one();
   if (chosen === 'all') return m.pseudocode_chosen_all();
   return numbered ? m.pseudocode_chosen() : m.pseudocode_chosen_plain();
 }

@@ -12,7 +12,6 @@ import {
   repliesNeeded,
   startRound,
   votesNeeded,
-  wishOf,
   type Choice,
   type Move,
   type Position,
@@ -78,8 +77,8 @@ export function obstaclesIn(setup: Setup, position: Position): readonly Obstacle
 
 function obstacleOf(setup: Setup, before: Position, officer: number): Obstacle | null {
   const position = officerIn(before, officer).n > 0 ? before : startRound(setup, before, officer);
-  const { n, value, heard, held, acceptedBy } = officerIn(position, officer);
-  const adopted = heard.some(({ accepted }) => accepted?.value === value) && value !== wishOf(officer);
+  const { n, wish, value, heard, held, acceptedBy } = officerIn(position, officer);
+  const adopted = heard.some(({ accepted }) => accepted?.value === value) && value !== wish;
   if (value !== null && adopted) return { kind: 'adopted', officer, value };
 
   const granted = value === null ? heard.map(({ general }) => general) : acceptedBy;
@@ -89,7 +88,7 @@ function obstacleOf(setup: Setup, before: Position, officer: number): Obstacle |
     return { kind: 'refused', officer, n, value, generals };
   }
   const [only, ...others] = value === null ? new Set(proposalsAfter(setup, position, officer)) : [];
-  const isBound = only !== undefined && others.length === 0 && only !== wishOf(officer);
+  const isBound = only !== undefined && others.length === 0 && only !== wish;
   return isBound ? { kind: 'will-adopt', officer, value: only } : null;
 }
 

@@ -2,6 +2,7 @@
 import { armiesOf } from '../../game/seats.ts';
 import {
   generalIn,
+  higherNumber,
   officerIn,
   opening,
   play,
@@ -18,6 +19,8 @@ export type Goal =
   | { readonly kind: 'split' }
   /** No time can ever be chosen, even if every letter now gets through. */
   | { readonly kind: 'deadlock' }
+  /** A fresh round gets no time chosen, when this many generals are down and the old letters are lost. */
+  | { readonly kind: 'outage'; readonly down: 0 | 1 }
   /** Proposals are refused in this many rounds while nothing is chosen. */
   | { readonly kind: 'stall'; readonly rounds: number }
   /** This time is the first to be chosen. */
@@ -40,6 +43,8 @@ export function isWon(challenge: Challenge, position: Position): boolean {
       return position.chosen.length > 1 && timesChosen(position).length > 1;
     case 'deadlock':
       return wayToAgree(challenge, position) === null;
+    case 'outage':
+      return freshRounds(challenge, position, goal.down).some((round) => round.at(-1)?.chosen.length === 0);
     case 'stall':
       return position.chosen.length === 0 && position.spoiled >= goal.rounds;
     case 'choose':
@@ -57,24 +62,45 @@ export function wayToAgree(setup: Setup, position: Position): readonly Position[
   // An officer who hasn't started may need two new rounds, because its first number is low.
   for (const newRounds of [0, 1, 2]) {
     for (const officer of active) {
-      const way = runAlone(setup, position, officer, newRounds);
-      if (way !== null) return way;
+      let way: readonly Position[] = [];
+      for (let round = 0; round < newRounds; round += 1) way = [...way, begin(setup, way.at(-1) ?? position, officer)];
+      way = [...way, ...runAlone(setup, way.at(-1) ?? position, officer)];
+      if ((way.at(-1) ?? position).chosen.length > 0) return way;
     }
   }
   return null;
 }
 
-function runAlone(setup: Setup, from: Position, officer: number, newRounds: number): readonly Position[] | null {
+/** For each general that could be down, the positions of a round in which officer 1 has the highest number yet. */
+export function freshRounds(setup: Setup, position: Position, down: 0 | 1): readonly (readonly Position[])[] {
+  const cuts = armiesOf(setup.cast.generals).map((general) => [play(setup, position, { kind: 'cut', general })]);
+  const n = position.officers.some((one) => one.n > 0) ? higherNumber(setup, position, 1) : 1;
+  return (down === 0 ? [[]] : cuts.toReversed()).map((cut) => {
+    const started = begin(setup, withoutLetters(cut[0] ?? position), 1, n);
+    return [...cut, started, ...runAlone(setup, started, 1)];
+  });
+}
+
+function withoutLetters(position: Position): Position {
+  return { ...position, officers: position.officers.map((one) => ({ ...one, held: [], stragglers: [] })) };
+}
+
+function begin(setup: Setup, position: Position, officer: number, n?: number): Position {
+  return startRound(setup, { ...position, last: { move: { kind: 'start', officer } } }, officer, n);
+}
+
+/** Each general gets the officer's prepare, and then its accept, until a time is chosen. */
+function runAlone(setup: Setup, from: Position, officer: number): readonly Position[] {
   const way: Position[] = [];
-  const end = (): Position => way.at(-1) ?? from;
-  for (let round = 0; round < newRounds; round += 1) {
-    way.push(startRound(setup, { ...end(), last: { move: { kind: 'start', officer } } }, officer));
-  }
-  // Each general gets a prepare, and then an accept.
+  let position = from;
   for (const general of [...armiesOf(setup.cast.generals), ...armiesOf(setup.cast.generals)]) {
-    if (!officerIn(end(), officer).held.includes(general) || generalIn(end(), general).isCut) continue;
-    way.push(play(setup, end(), { kind: 'deliver', officer, general }));
-    if (end().chosen.length > 0) return way;
+    for (const kind of ['late', 'deliver'] as const) {
+      const { held, stragglers } = officerIn(position, officer);
+      const isAwaited = stragglers.some((one) => one.kind === 'prepare' && one.general === general);
+      if (!(kind === 'late' ? isAwaited : held.includes(general)) || generalIn(position, general).isCut) continue;
+      way.push((position = play(setup, position, { kind, officer, general })));
+      if (position.chosen.length > 0) return way;
+    }
   }
-  return null;
+  return way;
 }

@@ -2,7 +2,7 @@
 import type { Model } from '../../puzzles/part.ts';
 import type { Pair } from '../letters.ts';
 import { isWon, type Challenge } from './challenge.ts';
-import { GAME, timesChosen, type Move, type Position } from './position.ts';
+import { GAME, timesChosen, type Move, type Officer, type Position } from './position.ts';
 import { PUZZLES, repaired, type PuzzleId, type RepairId } from './puzzles.ts';
 import { recordOf } from './record.ts';
 import { rematch } from './rematch.ts';
@@ -32,7 +32,7 @@ function isHopeless({ goal }: Challenge, { chosen }: Position): boolean {
 
 /** Unless it leads to a retry, a refusal only uses up a letter, so holding that letter back is at least as good. */
 function isWasted({ plan, goal }: Challenge, { last }: Position): boolean {
-  return goal.kind === 'split' && plan.refused === undefined && last?.reply?.kind === 'reject';
+  return goal.kind !== 'deadlock' && plan.refused === undefined && last?.reply?.kind === 'reject';
 }
 
 /** Positions with the same key have the same future. Generals are interchangeable, unless the plan names one. */
@@ -40,18 +40,26 @@ function keyOf({ plan, goal }: Challenge, position: Position): string {
   const { officers, powers } = position;
   const rank = plan.refused === undefined ? Number : rankIn(position);
   const voteKey = (vote: Pair | null): string => (vote === null ? '-' : `${rank(vote.n)}@${vote.value}`);
+  // What an officer has heard matters while it is asking, and if a later round could count it again.
+  const listens = ({ value }: Officer): boolean => value === null || (powers.timeout ?? 0) + (powers.restart ?? 0) > 0;
   const columns = position.generals.map(({ promised, accepted, hasSwitched, isCut }, index) => {
+    const army = index + 1;
     let column = `${rank(promised)},${voteKey(accepted)}${hasSwitched ? 's' : ''}${isCut ? 'x' : ''}`;
-    for (const { value, held, heard, acceptedBy } of officers) {
-      column += held.includes(index + 1) ? 'h' : acceptedBy.includes(index + 1) ? 'a' : '-';
-      if (value === null) column += heard.findIndex(({ general }) => general === index + 1) + 1;
+    for (const officer of officers) {
+      const { held, stragglers, heard, acceptedBy, forgotten } = officer;
+      column += held.includes(army) ? 'h' : acceptedBy.includes(army) ? 'a' : '-';
+      if (listens(officer)) column += heard.findIndex(({ general }) => general === army) + 1;
+      if (forgotten?.by.includes(army) === true) column += `f${voteKey(forgotten)}`;
+      const late = stragglers.find(({ general }) => general === army);
+      if (late !== undefined) column += late.kind === 'prepare' ? 'p' : `l${voteKey(late.accepted)}`;
     }
     return column;
   });
   if (plan.wait !== 'first-general') columns.sort();
-  const rounds = officers.map(({ n, value, heard, refused, isCut }) => {
-    const state = value ?? heard.map(({ accepted }) => voteKey(accepted)).join();
-    return `${rank(n)},${state}${refused ?? ''}${isCut ? 'x' : ''}`;
+  const rounds = officers.map((officer) => {
+    const { n, wish, value, heard, refused, isCut } = officer;
+    const reports = listens(officer) ? heard.map(({ accepted }) => voteKey(accepted)).join() : '';
+    return `${rank(n)},${value ?? `?${wish}`},${reports}${refused ?? ''}${isCut ? 'x' : ''}`;
   });
   const spoiled = goal.kind === 'stall' ? position.spoiled : 0;
   return [...columns, ...rounds, ...timesChosen(position), spoiled, ...Object.values(powers)].join('|');

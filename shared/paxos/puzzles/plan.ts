@@ -1,26 +1,33 @@
-/** A plan is the protocol that a puzzle's bots follow. A flaw or a repair is a different value in one of its fields. */
+/**
+ * A plan is the protocol that the bots follow in a puzzle, the workshop or the sandbox. A flaw or a repair is a different
+ * value in one of its fields.
+ */
 export interface Plan {
-  /** With `shared`, every officer uses the same number. */
-  readonly numbers: 'own' | 'shared';
+  /** With `shared`, every officer uses the same number. With `forgotten`, a raided officer uses its first one again. */
+  readonly numbers: 'own' | 'shared' | 'forgotten';
   /** Whose replies an officer needs before it proposes. With `nobody`, there is no phase 1. */
   readonly wait: 'nobody' | 'one' | 'first-general' | 'majority' | 'all';
-  /** With `letters`, a copy of a reply counts again. */
-  readonly count: 'generals' | 'letters';
+  /** With `letters`, a copy of a reply counts again. With `any-round`, so does a promise from an earlier round. */
+  readonly count: 'generals' | 'letters' | 'any-round';
   /** Which reported time an officer adopts. With `own`, it ignores the reports. */
   readonly pick: 'own' | 'first' | 'last' | 'commonest' | 'latest' | 'outranking' | 'highest';
   /** What a refused officer does. `leap` retries with a far higher number. Left out, each officer tries only once. */
   readonly refused?: 'retry' | 'pause' | 'leap' | 'leader-retries';
   /** What a general promises when asked. With `first`, it serves only the first officer who asks. */
   readonly promise: 'none' | 'first' | 'any' | 'higher';
+  /** The number that a general reports with its time: the one that it accepted, or the one that it had promised. */
+  readonly report?: 'accepted' | 'promised' | 'nothing';
   /**
-   * Which proposals a general accepts. `higher` is the rule of Paxos: any number that isn't below one that it has
-   * promised or accepted. `unraised` looks at promises alone, and `once` allows a single change of mind.
+   * Which proposals a general accepts. `higher` is the rule of Paxos: any number that isn't below its promise.
+   * `promised` takes only the promised number itself, and `once` allows a single change of mind.
    */
-  readonly accept: 'all' | 'first' | 'same-time' | 'later-time' | 'earlier-time' | 'once' | 'unraised' | 'higher';
+  readonly accept: 'all' | 'first' | 'same-time' | 'later-time' | 'earlier-time' | 'once' | 'promised' | 'higher';
+  /** Whether accepting a number also promises it. Left out, it does. */
+  readonly raise?: boolean;
   /** What survives a raid. Left out of a plan that has never met one, and then everything survives. */
   readonly storage?: 'nothing' | 'promise' | 'vote' | 'both';
   /** How many generals must accept a proposal for its time to be chosen. */
-  readonly chosen: 'majority' | 'all';
+  readonly chosen: 'one' | 'majority' | 'all';
 }
 
 export const PAXOS: Plan = {
@@ -40,11 +47,14 @@ export type LineId =
   | 'number'
   | 'prepare'
   | 'wait'
+  | 'count'
   | 'pick'
   | 'propose'
   | 'retry'
   | 'promise'
+  | 'report'
   | 'accept'
+  | 'raise'
   | 'store'
   | 'chosen';
 
@@ -54,6 +64,19 @@ export function hasPhaseOne({ wait }: Plan): boolean {
 
 export function hasPromises(plan: Plan): boolean {
   return hasPhaseOne(plan) && plan.promise !== 'none';
+}
+
+/** A design gives counting, reporting and raising a line each, where a puzzle's plan folds them into other lines. */
+export function isSpelledOut({ report }: Plan): boolean {
+  return report !== undefined;
+}
+
+/**
+ * Whether a prepare can help the red army after its officer has proposed. Under any other plan, it could only make the
+ * general refuse more.
+ */
+export function heedsLatePrepares({ accept, report }: Plan): boolean {
+  return accept === 'promised' || report === 'promised';
 }
 
 /** Every letter in a record has a number, but the earliest plans never look at it. */

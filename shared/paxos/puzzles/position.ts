@@ -1,14 +1,14 @@
 /**
- * The turn-based game behind puzzles. Bots follow a plan, and the red army decides which letter arrives next. A reply
- * returns at once. Each road between an officer and a general holds at most one letter: when an officer sends new
- * letters, its older ones are captured.
+ * The turn-based game behind puzzles and the workshop. Bots follow a plan, and the red army decides which letter arrives
+ * next. A reply returns at once. When an officer sends new letters, its older ones are captured, unless the plan could
+ * be fooled by one. Each road therefore holds one letter, and at most one straggler.
  */
 import type { ReplyDraft } from '../answer.ts';
 import { samePair, type Pair } from '../letters.ts';
 import { EMPTY_NOTEBOOK, type Notebook } from '../notebook.ts';
 import { armiesOf, quorumOf } from '../../game/seats.ts';
 import { gameOf } from '../../puzzles/part.ts';
-import { hasPhaseOne, type Plan } from './plan.ts';
+import { hasPhaseOne, heedsLatePrepares, type Plan } from './plan.ts';
 
 /** Who takes part, and what the red army may do besides holding letters back. */
 export interface Cast {
@@ -20,8 +20,11 @@ export interface Cast {
   readonly powers?: Powers;
 }
 
-/** `raid` wipes a general's memory, `copy` delivers a reply again, and `cut` isolates a general or an officer for good. */
-export type Power = 'raid' | 'copy' | 'cut';
+/**
+ * `raid` wipes a general's memory, `copy` delivers a reply again, and `cut` isolates a general or an officer for good.
+ * `timeout` makes an officer begin a new round, and so does `restart`, which is a raid on it.
+ */
+export type Power = 'raid' | 'copy' | 'cut' | 'timeout' | 'restart';
 type Powers = Readonly<Partial<Record<Power, number>>>;
 
 export interface Setup {
@@ -32,9 +35,9 @@ export interface Setup {
 /** Officers and generals are named by their army's number, from 1. */
 export type Move =
   | { readonly kind: 'start'; readonly officer: number; readonly general?: never }
-  | { readonly kind: 'deliver' | 'copy'; readonly officer: number; readonly general: number }
+  | { readonly kind: 'deliver' | 'copy' | 'late'; readonly officer: number; readonly general: number }
   | { readonly kind: 'raid' | 'cut'; readonly officer?: never; readonly general: number }
-  | { readonly kind: 'cut'; readonly officer: number; readonly general?: never };
+  | { readonly kind: 'raid' | 'cut'; readonly officer: number; readonly general?: never };
 
 /** What a general has in mind. `storedOf` gives the part that it has written down. */
 export interface General extends Notebook {
@@ -47,16 +50,27 @@ export interface Report {
   readonly accepted: Pair | null;
 }
 
+/** A prepare that arrives after its officer has proposed, or a promise that arrives in the round after its own. */
+export type Straggler = { readonly n: number } & (
+  | { readonly kind: 'prepare'; readonly general: number }
+  | ({ readonly kind: 'promise' } & Report)
+);
+
 /** An officer in its current round. */
 export interface Officer {
   /** 0 until it starts. */
   readonly n: number;
+  /** The time that it proposes if it adopts none. */
+  readonly wish: string;
   /** The time that it proposes, or null while it is still asking. */
   readonly value: string | null;
   readonly heard: readonly Report[];
   /** The generals whose letters are still held in the valley. */
   readonly held: readonly number[];
+  readonly stragglers: readonly Straggler[];
   readonly acceptedBy: readonly number[];
+  /** The proposal that it made before a raid, and the generals who accepted that. */
+  readonly forgotten: Choice | null;
   /** The letter that was refused in this round. An accept outweighs a prepare. */
   readonly refused: 'prepare' | 'accept' | null;
   readonly isCut: boolean;
@@ -90,20 +104,24 @@ export interface Position {
 
 const IDLE: Officer = {
   n: 0,
+  wish: '',
   value: null,
   heard: [],
   held: [],
+  stragglers: [],
   acceptedBy: [],
+  forgotten: null,
   refused: null,
   isCut: false,
 };
 const FRESH: General = { ...EMPTY_NOTEBOOK, hasSwitched: false, isCut: false };
 const LEAP = 100;
+const WISH_AFTER_RAID = '09:00';
 
 export function opening({ cast }: Setup): Position {
   return {
     generals: armiesOf(cast.generals).map(() => FRESH),
-    officers: armiesOf(cast.officers).map(() => IDLE),
+    officers: armiesOf(cast.officers).map((officer) => ({ ...IDLE, wish: wishOf(officer) })),
     chosen: [],
     spoiled: 0,
     powers: cast.powers ?? {},
@@ -119,7 +137,7 @@ export function generalIn({ generals }: Position, general: number): General {
   return generals[general - 1] ?? FRESH;
 }
 
-/** The time that an officer proposes if it adopts none: 06:00, 07:00 or 08:00. */
+/** The time that an officer wants at first: 06:00, 07:00 or 08:00. */
 export function wishOf(officer: number): string {
   return `0${5 + officer}:00`;
 }
@@ -135,7 +153,7 @@ export function repliesNeeded({ plan, cast }: Setup): number {
 }
 
 export function votesNeeded({ plan, cast }: Setup): number {
-  return plan.chosen === 'all' ? cast.generals : quorumOf(cast.generals);
+  return { one: 1, majority: quorumOf(cast.generals), all: cast.generals }[plan.chosen];
 }
 
 export function storedOf({ storage = 'both' }: Plan, { promised, accepted }: Notebook): Notebook {
@@ -147,7 +165,7 @@ export function storedOf({ storage = 'both' }: Plan, { promised, accepted }: Not
   }[storage];
 }
 
-const INITIALS = { start: 's', deliver: 'd', copy: 'c', raid: 'r', cut: 'x' } as const;
+const INITIALS = { start: 's', deliver: 'd', copy: 'c', late: 'l', raid: 'r', cut: 'x' } as const;
 
 /** A short name for a move, as links spell it: `d12` delivers the letter of officer 1 to general 2. */
 export function moveId({ kind, officer = 0, general = 0 }: Move): string {
@@ -156,14 +174,16 @@ export function moveId({ kind, officer = 0, general = 0 }: Move): string {
 
 /** The moves are listed officer by officer, so the first of several shortest solutions is the easiest to follow. */
 export function legalMoves(setup: Setup, position: Position): readonly Move[] {
-  const { raid = 0, copy = 0, cut = 0 } = position.powers;
+  const { raid = 0, copy = 0, cut = 0, restart: restarts = 0 } = position.powers;
   const isReachable = (general: number): boolean => !generalIn(position, general).isCut;
   const moves: Move[] = [];
   for (const officer of armiesOf(setup.cast.officers)) {
-    const { held, heard, value, isCut } = officerIn(position, officer);
+    const { n, held, stragglers, heard, value, isCut } = officerIn(position, officer);
     if (isCut) continue;
     if (mayStart(setup, position, officer)) moves.push({ kind: 'start', officer });
     for (const general of held) if (isReachable(general)) moves.push({ kind: 'deliver', officer, general });
+    for (const { general } of stragglers) if (isReachable(general)) moves.push({ kind: 'late', officer, general });
+    if (restarts > 0 && n > 0) moves.push({ kind: 'raid', officer });
     if (copy > 0 && value === null) {
       for (const general of new Set(heard.map((one) => one.general))) moves.push({ kind: 'copy', officer, general });
     }
@@ -182,9 +202,14 @@ export const { positionsOf, legalMove, movesNamed } = GAME;
 function mayStart({ plan, cast }: Setup, position: Position, officer: number): boolean {
   const { n, refused } = officerIn(position, officer);
   if (n === 0) return cast.late !== true || officer === 1 || position.chosen.length > 0;
+  if (timesOut(position, officer)) return true;
   if (refused === null) return false;
   if (plan.refused === 'leader-retries') return officer === 1;
   return plan.refused !== undefined;
+}
+
+export function timesOut(position: Position, officer: number): boolean {
+  return (position.powers.timeout ?? 0) > 0 && officerIn(position, officer).n > 0;
 }
 
 /** The position after a legal move. */
@@ -192,7 +217,10 @@ export function play(setup: Setup, before: Position, move: Move): Position {
   const position: Position = { ...before, last: { move } };
   switch (move.kind) {
     case 'start':
+      if (timesOut(position, move.officer)) return startAgain(setup, used(position, 'timeout'), move.officer);
       return startRound(setup, position, move.officer);
+    case 'late':
+      return straggle(setup, position, move.officer, move.general);
     case 'deliver':
       return deliver(setup, position, move.officer, move.general);
     case 'copy': {
@@ -202,6 +230,7 @@ export function play(setup: Setup, before: Position, move: Move): Position {
       return hear(setup, copied, move.officer, { general: move.general, accepted });
     }
     case 'raid':
+      if (move.general === undefined) return restart(setup, used(position, 'restart'), move.officer);
       return withGeneral(used(position, 'raid'), move.general, storedOf(setup.plan, generalIn(position, move.general)));
     case 'cut':
       return move.general === undefined
@@ -210,22 +239,52 @@ export function play(setup: Setup, before: Position, move: Move): Position {
   }
 }
 
-/** An officer's first number is its army's. After that, it takes its next own number above all that are in use. */
-export function nextNumber({ plan, cast }: Setup, position: Position, officer: number): number {
-  if (officerIn(position, officer).n === 0) return plan.numbers === 'shared' ? 1 : officer;
+/** An officer's first number is its army's. */
+export function nextNumber(setup: Setup, position: Position, officer: number): number {
+  if (officerIn(position, officer).n > 0) return higherNumber(setup, position, officer);
+  return setup.plan.numbers === 'shared' ? 1 : officer;
+}
+
+/** An officer's next own number above all that are in use. */
+export function higherNumber({ plan, cast }: Setup, position: Position, officer: number): number {
   const above = Math.max(cast.officers, ...position.officers.map(({ n }) => n)) + (plan.refused === 'leap' ? LEAP : 0);
   return officer + Math.ceil((above + 1 - officer) / cast.officers) * cast.officers;
 }
 
-export function startRound(setup: Setup, position: Position, officer: number): Position {
-  const n = nextNumber(setup, position, officer);
-  const started = withOfficer(position, officer, { ...IDLE, n, held: armiesOf(setup.cast.generals) });
+export function startRound(
+  setup: Setup,
+  position: Position,
+  officer: number,
+  n = nextNumber(setup, position, officer),
+): Position {
+  const { wish } = officerIn(position, officer);
+  const started = withOfficer(position, officer, { ...IDLE, wish, n, held: armiesOf(setup.cast.generals) });
   return hasPhaseOne(setup.plan) ? started : propose(setup, started, officer, undefined);
 }
 
-function propose({ cast }: Setup, position: Position, officer: number, adopted: Report | undefined): Position {
-  const value = adopted?.accepted?.value ?? wishOf(officer);
-  const proposing = withOfficer(position, officer, { value, held: armiesOf(cast.generals) });
+/** Starts a round in which the promises of the officer's last round can arrive once more. */
+function startAgain(setup: Setup, position: Position, officer: number, number?: number): Position {
+  const { n, heard } = officerIn(position, officer);
+  const stragglers = armiesOf(setup.cast.generals)
+    .flatMap((army) => heard.find(({ general }) => general === army) ?? [])
+    .map((report): Straggler => ({ ...report, kind: 'promise', n }));
+  return withOfficer(startRound(setup, position, officer, number), officer, { stragglers });
+}
+
+/** A raided officer starts again with a new wish. If it has forgotten its number, it takes its first one. */
+function restart(setup: Setup, position: Position, officer: number): Position {
+  const { n, value, acceptedBy: by } = officerIn(position, officer);
+  const raided = withOfficer(position, officer, { wish: WISH_AFTER_RAID });
+  const started = startAgain(setup, raided, officer, setup.plan.numbers === 'forgotten' ? officer : undefined);
+  return withOfficer(started, officer, { forgotten: value === null ? null : { n, value, by } });
+}
+
+function propose({ plan, cast }: Setup, position: Position, officer: number, adopted: Report | undefined): Position {
+  const { n, wish, held } = officerIn(position, officer);
+  const value = adopted?.accepted?.value ?? wish;
+  const unasked = hasPhaseOne(plan) && heedsLatePrepares(plan) ? held : [];
+  const stragglers = unasked.map((general): Straggler => ({ kind: 'prepare', n, general }));
+  const proposing = withOfficer(position, officer, { value, held: armiesOf(cast.generals), stragglers });
   return noted(proposing, { proposed: { value, from: adopted?.general ?? null } });
 }
 
@@ -247,7 +306,8 @@ export function refuses(plan: Plan, general: General, n: number, value: string |
       return accepted !== null && value !== accepted.value;
     case 'once':
       return n < promised || general.hasSwitched;
-    case 'unraised':
+    case 'promised':
+      return n !== promised;
     case 'higher':
       return n < promised;
   }
@@ -262,9 +322,35 @@ function deliver(setup: Setup, before: Position, officer: number, general: numbe
   const position = withOfficer(arrived, officer, { held: held.filter((one) => one !== general) });
   if (isRefused) return refuse(position, officer, mind.promised);
   if (value !== null) return accept(setup, position, officer, general, { n, value });
-  const promised = plan.promise === 'none' ? position : withGeneral(position, general, { promised: n });
-  const { accepted } = mind;
-  return hear(setup, noted(promised, { reply: { kind: 'promise', accepted } }), officer, { general, accepted });
+  return hear(setup, promise(plan, position, general, n), officer, { general, accepted: reportOf(plan, mind) });
+}
+
+function straggle(setup: Setup, before: Position, officer: number, general: number): Position {
+  const { stragglers } = officerIn(before, officer);
+  const letter = stragglers.find((one) => one.general === general);
+  if (letter === undefined) return before;
+  const position = withOfficer(before, officer, { stragglers: stragglers.filter((one) => one !== letter) });
+  if (letter.kind === 'promise') {
+    const { n, accepted } = letter;
+    const arrived = noted(position, { reply: { kind: 'promise', accepted } });
+    const counts = setup.plan.count === 'any-round' || n === officerIn(position, officer).n;
+    return counts ? hear(setup, arrived, officer, { general, accepted }) : arrived;
+  }
+  // The officer has proposed, and takes no notice of the answer.
+  const arrived = noted(position, { request: { n: letter.n, value: null } });
+  const mind = generalIn(position, general);
+  if (!refuses(setup.plan, mind, letter.n, null)) return promise(setup.plan, arrived, general, letter.n);
+  return noted(arrived, { reply: { kind: 'reject', promised: mind.promised } });
+}
+
+function promise(plan: Plan, position: Position, general: number, n: number): Position {
+  const reply = { kind: 'promise', accepted: reportOf(plan, generalIn(position, general)) } as const;
+  return noted(plan.promise === 'none' ? position : withGeneral(position, general, { promised: n }), { reply });
+}
+
+function reportOf({ report }: Plan, { promised, accepted }: General): Pair | null {
+  if (accepted === null || report === 'nothing') return null;
+  return report === 'promised' ? { n: promised, value: accepted.value } : accepted;
 }
 
 function refuse(position: Position, officer: number, promised: number): Position {
@@ -279,14 +365,17 @@ function accept(setup: Setup, before: Position, officer: number, general: number
   const { plan } = setup;
   const mind = generalIn(before, general);
   const voted = withGeneral(noted(before, { reply: { kind: 'accepted' } }), general, {
-    promised: plan.accept === 'unraised' ? mind.promised : Math.max(mind.promised, pair.n),
+    promised: plan.raise === false ? mind.promised : Math.max(mind.promised, pair.n),
     accepted: pair,
     hasSwitched: plan.accept === 'once' && mind.accepted !== null,
   });
   const position = withOfficer(voted, officer, { acceptedBy: [...officerIn(voted, officer).acceptedBy, general] });
-  // Officers who share a number may make the same proposal, and then their votes add up.
-  const backers = position.officers.filter(({ n, value }) => n === pair.n && value === pair.value);
-  const by = armiesOf(setup.cast.generals).filter((one) => backers.some(({ acceptedBy }) => acceptedBy.includes(one)));
+  // A number that is used twice may carry the same time twice, and then the votes add up.
+  const votes = position.officers.flatMap(({ n, value, acceptedBy, forgotten }) => [
+    ...(n === pair.n && value === pair.value ? acceptedBy : []),
+    ...(forgotten !== null && samePair(forgotten, pair) ? forgotten.by : []),
+  ]);
+  const by = armiesOf(setup.cast.generals).filter((one) => votes.includes(one));
   if (by.length < votesNeeded(setup) || position.chosen.some((choice) => samePair(choice, pair))) return position;
   const chose = { ...pair, by };
   return noted({ ...position, chosen: [...position.chosen, chose] }, { chose });
@@ -295,7 +384,7 @@ function accept(setup: Setup, before: Position, officer: number, general: number
 function hear(setup: Setup, before: Position, officer: number, report: Report): Position {
   const { plan } = setup;
   const earlier = officerIn(before, officer).heard;
-  const isRepeat = plan.count === 'generals' && earlier.some(({ general }) => general === report.general);
+  const isRepeat = plan.count !== 'letters' && earlier.some(({ general }) => general === report.general);
   if (isRepeat || (plan.wait === 'first-general' && report.general !== 1)) return before;
   const heard = [...earlier, report];
   const position = withOfficer(before, officer, { heard });

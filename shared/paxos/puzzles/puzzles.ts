@@ -5,6 +5,7 @@
 import type { Flaw } from '../../puzzles/part.ts';
 import { outline } from '../outline.ts';
 import type { Challenge, Goal } from './challenge.ts';
+import { planOf, TEXTBOOK } from './design.ts';
 import type { LineId, Plan } from './plan.ts';
 import type { Cast, Move } from './position.ts';
 
@@ -52,6 +53,10 @@ const REPAIRS = {
   store_promise: { plan: { storage: 'promise' } },
   three_letters: { plan: { wait: 'all' }, cast: { powers: { copy: 2 } } },
   count_generals: { plan: { count: 'generals' } },
+  count_letters: { plan: { count: 'letters' }, cast: { powers: { timeout: 1, copy: 1 } } },
+  keep_number: { plan: { numbers: 'own' } },
+  one_number: { plan: { numbers: 'shared' }, cast: { officers: 2 } },
+  raise: { plan: { raise: true } },
 } as const satisfies Readonly<Record<string, Change>>;
 export type RepairId = keyof typeof REPAIRS;
 
@@ -164,6 +169,27 @@ export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {
     cast: { ...TWO, powers: { copy: 1 } },
     goal: SPLIT,
     flaw: { line: 'wait', repairs: ['count_generals', 'three_letters'], right: 'count_generals' },
+  },
+  'late-promise': {
+    plan: planOf({ ...TEXTBOOK, count: 'any-round' }),
+    cast: { ...TWO, powers: { timeout: 1 } },
+    goal: SPLIT,
+    prologue: [...round(1, 1), ...round(2, 1, 2, 1, 2)],
+    flaw: { line: 'count', repairs: ['count_generals', 'count_letters'], right: 'count_generals' },
+  },
+  'reused-number': {
+    plan: planOf({ ...TEXTBOOK, numbers: 'forgotten' }),
+    cast: { generals: 3, officers: 1, powers: { restart: 1 } },
+    goal: SPLIT,
+    prologue: round(1, 1, 2, 1, 2),
+    flaw: { line: 'number', repairs: ['keep_number', 'one_number'], right: 'keep_number' },
+  },
+  'unraised-promise': {
+    plan: planOf({ ...TEXTBOOK, raise: 'no' }),
+    cast: THREE,
+    goal: SPLIT,
+    prologue: [...round(1, 1, 2), ...round(2, 1, 2)],
+    flaw: { line: 'raise', repairs: ['raise'], right: 'raise' },
   },
 };
 

@@ -2,7 +2,7 @@
 import type { Crashed, Recovered, Unstamped } from '../../game/events.ts';
 import { RECORD_FORMAT } from '../../game/header.ts';
 import type { SessionRecord } from '../play/record.ts';
-import { toReply } from '../answer.ts';
+import { toReply, type ReplyDraft } from '../answer.ts';
 import type { ProtocolAct } from '../events.ts';
 import type { Request } from '../letters.ts';
 import { acceptorOf, proposerOf } from '../../game/seats.ts';
@@ -10,20 +10,32 @@ import { generalIn, officerIn, positionsOf, storedOf, type Move, type Position, 
 
 const MS_PER_EVENT = 500;
 
+/** A general who has promised nothing may report its time under #0. Numbers in a record begin at 1. */
+function recordable(draft: ReplyDraft): ReplyDraft {
+  if (draft.kind !== 'promise' || draft.accepted?.n !== 0) return draft;
+  return { ...draft, accepted: { ...draft.accepted, n: 1 } };
+}
+
 export function recordOf(setup: Setup, moves: readonly Move[], id: string): SessionRecord {
   const acts: (ProtocolAct | Unstamped<Crashed | Recovered>)[] = [];
-  /** The letter that waits on each road, and the id of the last reply that came back along it. */
+  /** For each road: the letter that waits there, a late prepare, and the id of the last promise that was counted. */
   const held = new Map<string, Request>();
-  const replies = new Map<string, string>();
+  const late = new Map<string, Request>();
+  const promises = new Map<string, string>();
   const roadOf = (officer: number, general: number): string => `${officer}-${general}`;
   let letters = 0;
   const nextId = (): string => `L${(letters += 1)}`;
 
   function send(position: Position, officer: number): void {
-    const { n, value, held: generals } = officerIn(position, officer);
+    const { n, value, held: generals, stragglers } = officerIn(position, officer);
     for (const general of generals) {
-      const older = held.get(roadOf(officer, general));
-      if (older !== undefined) acts.push({ type: 'captured', letter: older.id });
+      const road = roadOf(officer, general);
+      const [older, oldest] = [held.get(road), late.get(road)];
+      if (oldest !== undefined) acts.push({ type: 'captured', letter: oldest.id });
+      late.delete(road);
+      if (older === undefined) continue;
+      if (stragglers.some((one) => one.kind === 'prepare' && one.general === general)) late.set(road, older);
+      else acts.push({ type: 'captured', letter: older.id });
     }
     for (const general of generals) {
       const envelope = { id: nextId(), from: proposerOf(officer), to: acceptorOf(general) };
@@ -36,27 +48,31 @@ export function recordOf(setup: Setup, moves: readonly Move[], id: string): Sess
 
   for (const position of positionsOf(setup, moves)) {
     if (position.last === null) continue;
-    const { move, reply: draft, proposed } = position.last;
+    const { move, request: arrived, reply: draft, proposed } = position.last;
     const road = roadOf(move.officer ?? 0, move.general ?? 0);
-    const request = held.get(road);
-    if (move.kind === 'deliver' && request !== undefined && draft !== undefined) {
-      const reply = toReply(draft, request, nextId());
+    const waiting = move.kind === 'late' ? late : held;
+    const request = waiting.get(road);
+    if (move.general !== undefined && arrived !== undefined && request !== undefined && draft !== undefined) {
+      const reply = toReply(recordable(draft), request, nextId());
       const notebook = storedOf(setup.plan, generalIn(position, move.general));
       acts.push(
         { type: 'delivered', letter: request.id },
         { type: 'answered', by: request.to, re: request.id, notebook, reply },
         { type: 'delivered', letter: reply.id },
       );
-      replies.set(road, reply.id);
-      held.delete(road);
+      if (move.kind === 'deliver' && reply.kind === 'promise') promises.set(road, reply.id);
+      waiting.delete(road);
+    } else if (move.kind === 'copy' || move.kind === 'late') {
+      acts.push({ type: 'delivered', letter: promises.get(road) ?? '' });
     }
-    if (move.kind === 'copy') acts.push({ type: 'delivered', letter: replies.get(road) ?? '' });
     if (move.kind === 'raid' || move.kind === 'cut') {
       const seat = move.general === undefined ? proposerOf(move.officer) : acceptorOf(move.general);
       acts.push({ type: 'crashed', seat });
       if (move.kind === 'raid') acts.push({ type: 'recovered', seat });
     }
-    if (move.officer !== undefined && (move.kind === 'start' || proposed !== undefined)) send(position, move.officer);
+    if (move.officer !== undefined && (move.kind === 'start' || move.kind === 'raid' || proposed !== undefined)) {
+      send(position, move.officer);
+    }
   }
   acts.push({ type: 'ended' });
   return {

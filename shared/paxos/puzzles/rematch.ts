@@ -51,8 +51,9 @@ export function rematch(original: Challenge, attack: readonly Move[], repaired: 
   return { positions, isBroken, attackEnds, turnsAt: turnsAt ?? positions.length - 1 };
 }
 
-/** Whether the last move has turned out differently: a proposal gets the other answer, or carries another time. */
+/** Whether the last move has turned out differently: a proposal isn't made, gets the other answer, or carries another time. */
 function differs(before: Position, { last }: Position): boolean {
+  if (last?.move.kind === 'late' && before.last?.proposed !== undefined) return last.proposed === undefined;
   if (last?.proposed !== undefined) {
     const { value } = officerIn(before, last.move.officer ?? 0);
     return value !== null && value !== last.proposed.value;

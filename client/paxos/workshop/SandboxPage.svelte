@@ -1,0 +1,158 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { SANDBOX_CHOICES } from '../../../shared/paxos/puzzles/design.ts';
+  import type { Types } from '../../../shared/paxos/puzzles/model.ts';
+  import {
+    challengeOf,
+    GENERALS,
+    OFFICERS,
+    queryOf,
+    readQuery,
+    type Sandbox,
+  } from '../../../shared/paxos/puzzles/sandbox.ts';
+  import { BASE } from '../../browser/base.ts';
+  import { Copying } from '../../browser/clipboard.svelte.ts';
+  import { searchOf, showInSandbox } from '../../browser/navigation.ts';
+  import { m } from '../../i18n/generated/messages.js';
+  import NextInCourse from '../../lessons/NextInCourse.svelte';
+  import { progress } from '../../lessons/progress.svelte.ts';
+  import Choice from '../../parts/Choice.svelte';
+  import Dialog from '../../parts/Dialog.svelte';
+  import Icon from '../../parts/Icon.svelte';
+  import AttackScreen from '../../puzzles/AttackScreen.svelte';
+  import { Attempt } from '../../puzzles/attempt.svelte.ts';
+  import Note from '../../puzzles/Note.svelte';
+  import PuzzleFrame from '../../puzzles/PuzzleFrame.svelte';
+  import ReplayLink from '../../puzzles/ReplayLink.svelte';
+  import Screen from '../../puzzles/Screen.svelte';
+  import kit from '../puzzles/kit.ts';
+  import Battle from './Battle.svelte';
+  import DesignEditor from './DesignEditor.svelte';
+  import { faultOf } from './faults.ts';
+
+  const linked = readQuery(searchOf);
+  let sandbox = $state.raw(linked.sandbox);
+  let attempt = $state.raw(new Attempt(kit, challengeOf(linked.sandbox), linked.moves));
+  let stage = $state<'rules' | 'attack'>(linked.moves.length > 0 && linked.isWhole ? 'attack' : 'rules');
+  let isSearching = $state(false);
+  let isSharing = $state(false);
+  let field = $state<HTMLInputElement>();
+  const copying = new Copying();
+
+  const query = $derived(queryOf(sandbox, attempt.moves));
+  const link = $derived(`${location.origin}${BASE}/sandbox?${String(new URLSearchParams(query))}`);
+
+  $effect(() => {
+    const shown = query;
+    void untrack(() => showInSandbox(shown));
+  });
+  $effect(() => {
+    if (attempt.isWon || isSearching) progress.finish('sandbox');
+  });
+
+  function change(changes: Partial<Sandbox>): void {
+    sandbox = { ...sandbox, ...changes };
+    attempt = new Attempt(kit, challengeOf(sandbox));
+  }
+
+  const counts = (name: 'generals' | 'officers', allowed: readonly number[]) =>
+    allowed.map((count) => ({
+      label: String(count),
+      hint: null,
+      chosen: sandbox[name] === count,
+      choose: () => change({ [name]: count }),
+    }));
+
+  function share(): void {
+    copying.done = null;
+    isSharing = true;
+  }
+
+  function keep(shown: Attempt<Types>): void {
+    [attempt, stage, isSearching] = [shown, 'attack', false];
+  }
+</script>
+
+{#snippet rulesButton()}<button class="button" onclick={() => (stage = 'rules')}>{m.sandbox_rules()}</button>{/snippet}
+{#snippet backButton()}<button class="button primary" onclick={() => (isSearching = false)}>
+    {m.sandbox_back()}
+  </button>{/snippet}
+{#snippet shareButton()}
+  <button class="button square" aria-label={m.sandbox_share()} onclick={share}><Icon name="share" /></button>
+{/snippet}
+
+<PuzzleFrame
+  title={m.sandbox_title()}
+  score={stage === 'attack' && !isSearching ? m.puzzle_moves({ count: attempt.moves.length }) : ''}
+>
+  {#if isSearching}
+    <Battle
+      design={sandbox.design}
+      attack={attempt.challenge}
+      played={stage === 'attack' ? attempt.moves : []}
+      down={1}
+      won={backButton}
+      onleave={() => (isSearching = false)}
+    >
+      {#snippet lost(_, split)}
+        {#if split !== null}<button class="button" onclick={() => keep(split)}>{m.sandbox_keep()}</button>{/if}
+        {@render backButton()}
+      {/snippet}
+    </Battle>
+  {:else if stage === 'rules'}
+    <Screen heading={m.sandbox_heading()}>
+      {#if !linked.isWhole && sandbox === linked.sandbox}<Note tone="bad">{m.sandbox_link_damaged()}</Note>{/if}
+      <p>{m.sandbox_words()}</p>
+      <DesignEditor
+        design={sandbox.design}
+        choices={SANDBOX_CHOICES}
+        seed="sandbox"
+        onchange={(design) => change({ design })}
+      />
+      <div class="wrap-2-4">
+        <Choice legend={m.sandbox_generals()} options={counts('generals', GENERALS)} />
+        <Choice legend={m.sandbox_officers()} options={counts('officers', OFFICERS)} />
+      </div>
+      {#if progress.isDone('sandbox')}<NextInCourse after="sandbox" primary={false} />{/if}
+      {#snippet actions()}
+        {@render shareButton()}
+        <button class="button" onclick={() => (stage = 'attack')}>{m.sandbox_by_hand()}</button>
+        <button class="button primary" onclick={() => (isSearching = true)}>{m.workshop_face()}</button>
+      {/snippet}
+    </Screen>
+  {:else}
+    <AttackScreen
+      {attempt}
+      intro={m.puzzle_how()}
+      won={{
+        heading: m.puzzle_won({ count: attempt.moves.length }),
+        words: attempt.isWon ? faultOf(sandbox.design, attempt.challenge, attempt.moves).words : '',
+      }}
+    >
+      {#snippet unaided()}
+        {@render rulesButton()}
+        <button class="button" onclick={() => (isSearching = true)}>{m.sandbox_search()}</button>
+        {@render shareButton()}
+      {/snippet}
+      {#snippet onward()}
+        <button class="button" onclick={() => attempt.undo()}>{m.puzzle_undo()}</button>
+        <ReplayLink {attempt} id="sandbox" title={m.sandbox_title()} />
+        {@render rulesButton()}{@render shareButton()}
+      {/snippet}
+    </AttackScreen>
+  {/if}
+
+  {#if isSharing}
+    <Dialog title={m.sandbox_share()} close={m.sandbox_close()} onclose={() => (isSharing = false)} low>
+      <label class="stack-1">
+        {m.sandbox_share_words()}<input class="link-text" readonly value={link} bind:this={field} />
+      </label>
+      <button class="button primary" onclick={() => void copying.copy(link, () => field)}>
+        <Icon name="copy" />{m.room_copy()}
+      </button>
+      <p class="no-gap" role="status">
+        {#if copying.done === 'yes'}{m.share_copied()}{:else if copying.done === 'no'}{m.room_copy_by_hand()}{/if}
+      </p>
+    </Dialog>
+  {/if}
+</PuzzleFrame>

@@ -1,0 +1,40 @@
+/** What the red army exploited, in the reader's language. */
+import type { Challenge } from '../../../shared/paxos/puzzles/challenge.ts';
+import { lineAtFault, type Design, type Line } from '../../../shared/paxos/puzzles/design.ts';
+import type { Move } from '../../../shared/paxos/puzzles/position.ts';
+import { m } from '../../i18n/generated/messages.js';
+
+type Reasons = { readonly [L in Line]?: Partial<Record<Design[L], () => string>> };
+
+const SPLITS: Reasons = {
+  numbers: { shared: m.workshop_why_shared, forgotten: m.workshop_why_forgotten },
+  ask: { 0: m.workshop_why_ask_nobody, 1: m.workshop_why_ask_one },
+  count: { letters: m.workshop_why_letters, 'any-round': m.workshop_why_any_round },
+  value: { first: m.workshop_why_first, own: m.workshop_why_own },
+  promise: { no: m.workshop_why_no_promise },
+  report: { 'promised-number': m.workshop_why_promised_number, nothing: m.workshop_why_no_report },
+  accept: { always: m.workshop_why_broken_promise, once: m.workshop_why_broken_promise },
+  raise: { no: m.workshop_why_unraised },
+  store: { memory: m.workshop_why_memory },
+  quorum: { 1: m.workshop_why_quorum_one },
+};
+const OUTAGES: Reasons = {
+  ask: { 3: m.workshop_why_ask_all },
+  promise: { no: m.workshop_why_never_promised },
+  accept: { once: m.workshop_why_once },
+  quorum: { 3: m.workshop_why_quorum_all },
+};
+
+export interface Fault {
+  readonly line: Line | undefined;
+  readonly words: string;
+}
+
+export function faultOf(design: Design, challenge: Challenge, win: readonly Move[]): Fault {
+  const line = lineAtFault(design, challenge, win);
+  if (line === undefined) return { line, words: '' };
+  const reasons: Partial<Record<string, () => string>> | undefined = (
+    challenge.goal.kind === 'split' ? SPLITS : OUTAGES
+  )[line];
+  return { line, words: reasons?.[design[line]]?.() ?? '' };
+}

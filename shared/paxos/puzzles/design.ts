@@ -1,0 +1,146 @@
+/** A design is a plan in the words of the workshop, of links and of `explore --design`: one choice for each line. */
+import { isWon, type Challenge } from './challenge.ts';
+import type { LineId, Plan } from './plan.ts';
+import { moveId, movesNamed, positionsOf, type Move } from './position.ts';
+
+/** The workshop's lines. The first choice of each is textbook Paxos. `ask` and `quorum` count out of three generals. */
+export const CHOICES = {
+  numbers: ['unique', 'shared', 'forgotten'],
+  ask: ['2', '1', '3'],
+  count: ['generals', 'letters', 'any-round'],
+  value: ['highest', 'first', 'own'],
+  report: ['accepted', 'promised-number', 'nothing'],
+  accept: ['at-least', 'exactly', 'always', 'once'],
+  raise: ['yes', 'no'],
+  store: ['disk', 'memory'],
+  quorum: ['2', '1', '3'],
+} as const;
+
+/** The sandbox can also do without phase 1, or without the promise. */
+export const SANDBOX_CHOICES = { ...CHOICES, ask: [...CHOICES.ask, '0'], promise: ['yes', 'no'] } as const;
+
+export type Line = keyof typeof SANDBOX_CHOICES;
+export type Design = { readonly [L in Line]: (typeof SANDBOX_CHOICES)[L][number] };
+export type Choices = { readonly [L in Line]?: readonly Design[L][] };
+
+export const TEXTBOOK: Design = {
+  numbers: 'unique',
+  ask: '2',
+  count: 'generals',
+  value: 'highest',
+  promise: 'yes',
+  report: 'accepted',
+  accept: 'at-least',
+  raise: 'yes',
+  store: 'disk',
+  quorum: '2',
+};
+export const LINES = Object.keys(TEXTBOOK) as readonly Line[];
+
+/** Where each line stands in the pseudocode. */
+export const LINE_IDS: Readonly<Record<Line, LineId>> = {
+  numbers: 'number',
+  ask: 'wait',
+  count: 'count',
+  value: 'pick',
+  promise: 'promise',
+  report: 'report',
+  accept: 'accept',
+  raise: 'raise',
+  store: 'store',
+  quorum: 'chosen',
+};
+
+export function planOf({ numbers, ask, count, value, promise, report, accept, raise, store, quorum }: Design): Plan {
+  const sizes = { 0: 'nobody', 1: 'one', 2: 'majority', 3: 'all' } as const;
+  return {
+    numbers: numbers === 'unique' ? 'own' : numbers,
+    wait: sizes[ask],
+    count,
+    pick: value,
+    promise: promise === 'yes' ? 'higher' : 'none',
+    report: report === 'promised-number' ? 'promised' : report,
+    accept: ({ 'at-least': 'higher', exactly: 'promised', always: 'all', once: 'first' } as const)[accept],
+    raise: raise === 'yes',
+    storage: store === 'disk' ? 'both' : 'nothing',
+    chosen: sizes[quorum],
+  };
+}
+
+/** The most rounds that an attack needs. With four or five generals, some designs would need more. */
+export const BALLOTS = 3;
+
+/**
+ * The challenge of getting two times chosen. The red army has a power only where the plan could be hurt by it. By
+ * default each ballot has its own officer, unless one officer may need to hold two. Raids break any plan in two ballots,
+ * and a third would only slow the search down.
+ */
+export function attackOn(design: Design, generals = 3, officers?: number): Challenge {
+  const restart = Number(design.numbers === 'forgotten');
+  const timeout = Number(design.count === 'any-round' && restart === 0);
+  const raid = design.store === 'memory' ? Infinity : 0;
+  const copy = design.count === 'letters' ? Infinity : 0;
+  const cast = {
+    generals,
+    officers: officers ?? (restart + timeout + raid > 0 ? BALLOTS - 1 : BALLOTS),
+    powers: { raid, copy, timeout, restart },
+  };
+  return { plan: planOf(design), cast, goal: { kind: 'split' } };
+}
+
+/**
+ * The challenge of reaching a position from which a fresh round gets nothing chosen. Only a vote can make a general
+ * refuse that round, and the red army needs no power to get a vote cast.
+ */
+export function outageOf({ plan, cast }: Challenge, down: 0 | 1): Challenge {
+  return { plan, cast: { ...cast, powers: {} }, goal: { kind: 'outage', down } };
+}
+
+/** The choices that can stop the armies from choosing, and those that can never make them disagree. */
+const BLOCKING: Choices = { ask: ['3'], promise: ['no'], accept: ['once'], quorum: ['3'] };
+const STRICTER: Choices = { ask: ['3'], accept: ['exactly'], quorum: ['3'] };
+
+function has(choices: Choices, line: Line, choice: string): boolean {
+  return choices[line]?.some((one) => one === choice) === true;
+}
+
+export function changedLines(design: Design): readonly Line[] {
+  return LINES.filter((line) => design[line] !== TEXTBOOK[line]);
+}
+
+/**
+ * The line that a win of the red army depends on: the first at which the textbook's choice would have stopped it. If
+ * it takes more than one repair to stop it, the first line that needs one.
+ */
+export function lineAtFault(design: Design, challenge: Challenge, win: readonly Move[]): Line | undefined {
+  const suspects = changedLines(design).filter((line) =>
+    challenge.goal.kind === 'split' ? !has(STRICTER, line, design[line]) : has(BLOCKING, line, design[line]),
+  );
+  const stops = (line: Line): boolean => {
+    const repaired = { ...challenge, plan: planOf({ ...design, [line]: TEXTBOOK[line] }) };
+    const end = positionsOf(repaired, movesNamed(repaired, win.map(moveId))).at(-1);
+    return end === undefined || !isWon(repaired, end);
+  };
+  return suspects.find(stops) ?? suspects[0];
+}
+
+/** The lines that differ from Paxos, as in `ask=3,quorum=1`. */
+export function writeDesign(design: Design): string {
+  return changedLines(design)
+    .map((line) => `${line}=${design[line]}`)
+    .join();
+}
+
+/** `faults` are the parts that name no choice, or a line for the second time. The rest is used. */
+export function readDesign(text: string, choices: Choices): { design: Design; faults: readonly string[] } {
+  const read = new Map<string, string>();
+  const faults: string[] = [];
+  for (const part of text.split(',').filter((one) => one.trim() !== '')) {
+    const [name, choice = '', ...rest] = part.split('=').map((word) => word.trim());
+    const line = LINES.find((one) => one === name);
+    if (line === undefined || rest.length > 0 || read.has(line) || !has(choices, line, choice))
+      faults.push(part.trim());
+    else read.set(line, choice);
+  }
+  return { design: { ...TEXTBOOK, ...Object.fromEntries(read) }, faults };
+}
