@@ -409,10 +409,10 @@ function pick(plan: Plan, position: Position, officer: number): Report | undefin
       return reports.find((one) =>
         reports.every((other) => other.accepted?.value === one.accepted?.value || backing(other) < backing(one)),
       );
-    case 'latest':
-      return reports
-        .filter(({ accepted }) => (accepted?.value ?? '') > wishOf(officer))
-        .sort((a, b) => (b.accepted?.value ?? '').localeCompare(a.accepted?.value ?? ''))[0];
+    case 'latest': {
+      const times = [wishOf(officer), ...reports.map(({ accepted }) => accepted?.value ?? '')];
+      return reports.find(({ accepted }) => times.every((time) => time <= (accepted?.value ?? '')));
+    }
     case 'outranking':
       return reports.find(({ accepted }) => (accepted?.n ?? 0) > n);
     case 'highest':

@@ -168,7 +168,7 @@ export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {
     plan: { ...INVENTED, count: 'letters' },
     cast: { ...TWO, powers: { copy: 1 } },
     goal: SPLIT,
-    flaw: { line: 'wait', repairs: ['count_generals', 'three_letters'], right: 'count_generals' },
+    flaw: { line: 'wait', repairs: ['count_generals', 'three_letters', 'ask_first_general'], right: 'count_generals' },
   },
   'late-promise': {
     plan: planOf({ ...TEXTBOOK, count: 'any-round' }),
