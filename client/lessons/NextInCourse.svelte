@@ -1,6 +1,7 @@
 <script lang="ts">
   import { addressOf, after, STORY } from '../../shared/course/course.ts';
   import { m } from '../i18n/generated/messages.js';
+  import { isFromExam } from './from-exam.ts';
   import { progress } from './progress.svelte.ts';
   import Icon from '../parts/Icon.svelte';
   import { itemTitle } from '../words/course.ts';
@@ -15,16 +16,17 @@
   let { after: id, primary = true }: Props = $props();
 
   const { next, scene } = $derived(after(id, (other) => progress.isDone(other)));
-  const isFromExam = new URLSearchParams(location.search).get('from') === 'exam';
 </script>
 
 <div class="next screen-only">
-  <a class={['button', primary && 'primary main-button']} href={next === null ? '/lessons' : addressOf(next)}>
-    {next === null ? m.course_back() : m.course_next({ title: itemTitle(next) })}<Icon name="forward" />
-  </a>
-  {#if isFromExam}
-    <a class="button" href="/course/exam">{m.exam_back()}</a>
-  {:else if scene !== null}
+  {#if isFromExam()}
+    <a class="button primary" href="/course/exam">{m.exam_back()}</a>
+  {:else}
+    <a class={['button', primary && 'primary main-button']} href={next === null ? '/lessons' : addressOf(next)}>
+      {next === null ? m.course_back() : m.course_next({ title: itemTitle(next) })}<Icon name="forward" />
+    </a>
+  {/if}
+  {#if scene !== null && !isFromExam()}
     <a class="button" href={addressOf(scene)}>
       {m.course_scene_offer({ number: STORY.indexOf(scene) + 1, title: itemTitle(scene) })}
     </a>

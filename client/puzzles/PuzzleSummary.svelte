@@ -1,5 +1,6 @@
 <script lang="ts">
   import { m } from '../i18n/generated/messages.js';
+  import { isFromExam } from '../lessons/from-exam.ts';
   import NextInCourse from '../lessons/NextInCourse.svelte';
   import { puzzleTitle } from '../words/puzzles.ts';
   import FilmScreen from './FilmScreen.svelte';
@@ -39,7 +40,9 @@
 
 {#snippet onward()}
   {#if !run.isPreview && !run.hasJustPicked}{@render again()}{/if}
-  {#if run.isPreview}
+  {#if isFromExam()}
+    <NextInCourse after={id} />
+  {:else if run.isPreview}
     <a class="button primary" href="/puzzles/{id}">{m.puzzle_play()}</a>
   {:else if run.Interlude !== undefined}
     <button class="button primary" onclick={() => (run.stage = 'interlude')}>{m.puzzle_continue()}</button>
