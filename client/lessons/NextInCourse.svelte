@@ -28,7 +28,7 @@
   {/if}
   {#if scene !== null && !isFromExam()}
     <a class="button" href={addressOf(scene)}>
-      {m.course_scene_offer({ number: STORY.indexOf(scene) + 1, title: itemTitle(scene) })}
+      {m.course_scene_offer({ number: STORY.indexOf(scene) + 1 })}
     </a>
   {/if}
 </div>
