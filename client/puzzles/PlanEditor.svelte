@@ -43,6 +43,10 @@
     elementOf(line)?.parentElement?.scrollIntoView({ block: 'nearest' });
   }
 
+  $effect(() => {
+    if (!isSingle && faulty[0] !== undefined) elementOf(faulty[0])?.parentElement?.scrollIntoView({ block: 'nearest' });
+  });
+
   /** The choices go, so the focus returns to their line. */
   function close(): void {
     if (open !== null) elementOf(open)?.focus();
@@ -61,7 +65,7 @@
 
 {#snippet control(line: PlanLine, words: Snippet<[PlanLine]>)}
   {@const id = `${uid}-${line.id}`}
-  <div class="control" class:ruled={!isSingle}>
+  <div class="control">
     {#if isSingle}
       <p {id} class="line">{@render words(line)}</p>
     {:else}
@@ -97,7 +101,7 @@
   </div>
 {/snippet}
 
-<div class="editor">
+<div class="editor" class:many={!isSingle}>
   <PlanCard plan={shown} {faulty} {added} {unlocked} {control} />
   {#if canFold}
     <button class="button plain small" aria-expanded={isWhole} onclick={() => (isWhole = !isWhole)}>
@@ -114,8 +118,27 @@
   .control {
     scroll-margin-block: 4rem;
   }
-  .ruled {
+  .many :global(li) {
     border-top: 1px solid var(--edge);
+  }
+  .many :global(:is(li.locked, .role)) {
+    padding-block: var(--s-1);
+  }
+  .many .line {
+    min-height: 2.75rem;
+    padding-block: 2px;
+  }
+  /* The officer's lines stand beside the general's, so that the whole plan is in view. */
+  @media (min-width: 60rem) {
+    .many :global(.whole) {
+      display: grid;
+      grid-template: auto auto auto 1fr / 1fr 1fr;
+      grid-auto-flow: column;
+      column-gap: var(--s-4);
+    }
+    .many :global(ol:first-of-type) {
+      grid-row: span 3;
+    }
   }
   .line {
     display: flex;

@@ -283,9 +283,10 @@
     position: absolute;
     z-index: 1;
     top: 50%;
-    left: calc(50% + 2.6 * var(--size));
+    left: calc(50% + 2.4 * var(--size));
     display: grid;
-    min-height: 2rem;
+    min-width: 1.75rem;
+    min-height: 2.25rem;
     padding: 0 2px;
     border: 1px dashed var(--on-bright);
     border-radius: var(--r-paper);
@@ -301,8 +302,10 @@
     cursor: pointer;
   }
   .narrow {
-    left: calc(50% + 1.6 * var(--size));
+    top: 20%;
+    left: calc(50% + 1.1 * var(--size));
     min-width: 1.5rem;
+    min-height: 1.5rem;
   }
   .narrow span {
     display: none;

@@ -15,11 +15,13 @@
     status?: Snippet;
     /** Left out for a picture that needs the room. */
     code?: Omit<ComponentProps<typeof PlanCard>, 'folded'>;
+    /** For content with two columns. */
+    isWide?: boolean;
     board?: ComponentProps<typeof PuzzleBoard>;
     children: Snippet;
     actions: Snippet;
   }
-  let { heading, status, code, board, children, actions }: Props = $props();
+  let { heading, status, code, board, isWide = false, children, actions }: Props = $props();
 
   const wide = new MediaQuery('min-width: 60rem');
   const sideways = new MediaQuery('(max-height: 500px) and (min-width: 36rem) and (max-width: 59.99rem)');
@@ -52,7 +54,7 @@
   });
 </script>
 
-<div class="screen" class:playing={board} class:planned={code} class:sideways={board && sideways.current}>
+<div class="screen" class:wide={isWide} class:playing={board} class:planned={code} class:sideways={board && sideways.current}>
   <div class="head">
     <h2 class="no-outline" class:heading-4={!board} tabindex="-1" bind:this={title}>{heading}</h2>
     {@render status?.()}
@@ -191,6 +193,9 @@
       min-height: 0;
       padding-top: var(--s-4);
       font-size: var(--text-3);
+    }
+    .wide {
+      max-width: 64rem;
     }
     .planned {
       display: grid;

@@ -133,11 +133,11 @@ function officerLines(game: Game, officer: number, idle: string): readonly Line[
 function stragglerOf(game: Game, officer: number, general: number): Action | undefined {
   const letter = officerIn(game.position, officer).stragglers.find((one) => one.general === general);
   if (letter === undefined) return undefined;
-  const [title, detail] = [kindWords(letter.kind), ballotLabel(letter.n)];
+  const detail = ballotLabel(letter.n);
   const ends = [seatLabel(proposerOf(officer)), seatLabel(acceptorOf(general))];
   const [from = '', to = ''] = letter.kind === 'prepare' ? ends : ends.toReversed();
-  const label = m.puzzle_late_label({ letter: `${title} ${detail}`, from, to });
-  return offered(game, { kind: 'late', officer, general }, { title, detail, label })[0];
+  const label = m.puzzle_late_label({ letter: `${kindWords(letter.kind)} ${detail}`, from, to });
+  return offered(game, { kind: 'late', officer, general }, { title: m.puzzle_old(), detail, label })[0];
 }
 
 function stopOf(game: Game, officer: number, general: number): Stop {

@@ -100,7 +100,7 @@
       {/snippet}
     </Battle>
   {:else if stage === 'rules'}
-    <Screen heading={m.sandbox_heading()}>
+    <Screen heading={m.sandbox_heading()} isWide>
       {#if !linked.isWhole && sandbox === linked.sandbox}<Note tone="bad">{m.sandbox_link_damaged()}</Note>{/if}
       <p>{m.sandbox_words()}</p>
       <DesignEditor

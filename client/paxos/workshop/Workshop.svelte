@@ -5,7 +5,6 @@
   import { m } from '../../i18n/generated/messages.js';
   import NextInCourse from '../../lessons/NextInCourse.svelte';
   import { progress } from '../../lessons/progress.svelte.ts';
-  import Icon from '../../parts/Icon.svelte';
   import Note from '../../puzzles/Note.svelte';
   import PuzzleFrame from '../../puzzles/PuzzleFrame.svelte';
   import ReplayLink from '../../puzzles/ReplayLink.svelte';
@@ -88,7 +87,7 @@
       {#snippet actions()}<NextInCourse after={id} />{/snippet}
     </Screen>
   {:else}
-    <Screen heading={task.down === 1 ? m.workshop_goal_down() : m.workshop_goal()}>
+    <Screen heading={m.workshop_goal()} isWide>
       {#if fault === null}<p>{bench.battles === 0 || task.lock ? task.brief() : m.workshop_ready()}</p>
       {:else}<Note tone="bad">{fault.words} {m.workshop_which_line()}</Note>{/if}
       <DesignEditor
@@ -98,10 +97,8 @@
         faulty={marked}
         onchange={(design) => ([bench.design, marked] = [design, undefined])}
       />
+      {#if bench.battles > 0}<p><button class="button plain" onclick={again}>{m.workshop_again()}</button></p>{/if}
       {#snippet actions()}
-        {#if bench.battles > 0}
-          <button class="button square" aria-label={m.workshop_again()} onclick={again}><Icon name="first" /></button>
-        {/if}
         {#if fault !== null && bench.isUnchanged}<button class="button" onclick={hint}>{m.puzzle_hint()}</button>{/if}
         <button class="button primary" onclick={face}>{m.workshop_face()}</button>
       {/snippet}
