@@ -5,6 +5,7 @@
   import { goBack } from '../browser/navigation.ts';
   import Icon from '../parts/Icon.svelte';
   import { m } from '../i18n/generated/messages.js';
+  import { progress } from '../lessons/progress.svelte.ts';
   import Later from '../parts/Later.svelte';
   import Page from '../parts/Page.svelte';
   import { placeIn } from '../replay/address.ts';
@@ -46,7 +47,9 @@
 
   const { TryAgain, besideParent } = game.part;
   const lesson = $derived(session.kind === 'record' ? session.record.header['lesson'] : undefined);
-  const next = $derived(typeof lesson === 'string' && !inClass ? after(lesson).next : null);
+  const next = $derived(
+    typeof lesson === 'string' && !inClass ? after(lesson, (id) => progress.isDone(id)).next : null,
+  );
 
   const puzzle = $derived(
     ALL_PUZZLES.find((one) => session.kind === 'record' && session.record.header.id === `puzzle-${one}`),
