@@ -54,7 +54,13 @@
   });
 </script>
 
-<div class="screen" class:wide={isWide} class:playing={board} class:planned={code} class:sideways={board && sideways.current}>
+<div
+  class="screen"
+  class:wide={isWide}
+  class:playing={board}
+  class:planned={code}
+  class:sideways={board && sideways.current}
+>
   <div class="head">
     <h2 class="no-outline" class:heading-4={!board} tabindex="-1" bind:this={title}>{heading}</h2>
     {@render status?.()}

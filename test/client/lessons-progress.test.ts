@@ -274,6 +274,13 @@ describe('puzzles and course pages', () => {
   });
 });
 
+test('a finished `assemble` from an earlier release counts for the workshop', () => {
+  const here = new LearnerProgress();
+  here.clear();
+  here.add(JSON.stringify({ ...NO_PROGRESS, items: { assemble: {} } }));
+  expect([here.isDone('workshop'), here.kept.items]).toEqual([true, { workshop: {} }]);
+});
+
 describe('what comes next', () => {
   test('the rule that was broken most is practised, in the first lesson that is about it', () => {
     expect(toPractise({})).toBeNull();

@@ -10,6 +10,7 @@ import { choicesIn, TASKS } from '../../client/paxos/workshop/tasks.ts';
 import { progress } from '../../client/lessons/progress.svelte.ts';
 import { attackOn, LINE_IDS, outageOf, planOf, SANDBOX_CHOICES, TEXTBOOK } from '../../shared/paxos/puzzles/design.ts';
 import { legalMoves, moveId, positionsOf } from '../../shared/paxos/puzzles/position.ts';
+import { challengeOf } from '../../shared/paxos/puzzles/sandbox.ts';
 import { prngOf } from '../support/prng.ts';
 import { randomMoves, solve } from '../support/puzzles.ts';
 import { seedsFrom } from '../support/seeds.ts';
@@ -66,7 +67,7 @@ test('under any design, every move is told and every legal move is on the board'
   for (const seed of seedsFrom(1, 1000)) {
     const random = prngOf(seed);
     const lines = Object.entries(SANDBOX_CHOICES).map(([line, choices]) => [line, random.pickFrom(choices)]);
-    const attack = attackOn(Object.fromEntries(lines));
+    const attack = challengeOf({ design: Object.fromEntries(lines), generals: 3, officers: 2 });
     const ids = planLines(attack.plan).map(({ id }) => id);
     const positions = positionsOf(attack, randomMoves(attack, seed, 20));
     for (const [index, position] of [...positions.entries()].slice(1)) {

@@ -14,6 +14,7 @@ import {
   writeDesign,
 } from '../../shared/paxos/puzzles/design.ts';
 import { recordOf } from '../../shared/paxos/puzzles/record.ts';
+import { challengeOf } from '../../shared/paxos/puzzles/sandbox.ts';
 import { isSafe, survivesOneDown } from '../support/design-oracle.ts';
 import { prngOf } from '../support/prng.ts';
 import { endOf, randomMoves, shortestWin, solve } from '../support/puzzles.ts';
@@ -77,7 +78,7 @@ test('any game under any design with a majority is a valid record, and the refer
   const pairs = (chosen) => chosen.map(({ n, value }) => [n, value]);
   for (const seed of seedsFrom(1, 4000)) {
     const design = { ...TEXTBOOK, ...prngOf(seed).pickFrom(ALL), quorum: '2' } as const;
-    const attack = attackOn(design);
+    const attack = challengeOf({ design, generals: 3, officers: 2 });
     const moves = randomMoves(attack, seed, 50);
     expect(pairs(judged(attack, moves).chosen), `seed ${seed}`).toEqual(pairs(endOf(attack, moves).chosen));
   }

@@ -87,6 +87,7 @@ export function planLines(plan: Plan): readonly PlanLine[] {
   const [numbered, asks, promises] = [hasNumbers(plan), hasPhaseOne(plan), hasPromises(plan)];
   const line = (id: LineId, role: PlanRole, text: string | false | undefined, term: string | false): PlanLine[] =>
     typeof text === 'string' ? [{ id, role, text, term: term === false ? '' : term }] : [];
+  // In a design, a term that came and went with the choice would give the textbook's away.
   const spelled = isSpelledOut(plan);
   const raise = plan.raise === false ? m.pseudocode_raise_no : m.pseudocode_raise;
   const propose = numbered ? m.pseudocode_propose : m.pseudocode_propose_plain;
@@ -97,7 +98,7 @@ export function planLines(plan: Plan): readonly PlanLine[] {
       'wait',
       'proposer',
       (asks || spelled) && waitWords(plan),
-      plan.wait === 'majority' && m.pseudocode_term_quorum(),
+      (spelled || plan.wait === 'majority') && m.pseudocode_term_quorum(),
     ),
     line('count', 'proposer', asks && spelled && COUNT[plan.count](), false),
     line('pick', 'proposer', PICK[asks ? plan.pick : 'own'](), m.pseudocode_term_value()),
@@ -111,9 +112,14 @@ export function planLines(plan: Plan): readonly PlanLine[] {
       'store',
       'acceptor',
       plan.storage && STORE[plan.storage](),
-      plan.storage !== 'nothing' && m.pseudocode_term_storage(),
+      (spelled || plan.storage !== 'nothing') && m.pseudocode_term_storage(),
     ),
-    line('chosen', 'learner', chosenWords(plan, numbered), plan.chosen === 'majority' && m.pseudocode_term_quorum()),
+    line(
+      'chosen',
+      'learner',
+      chosenWords(plan, numbered),
+      (spelled || plan.chosen === 'majority') && m.pseudocode_term_quorum(),
+    ),
   ].flat();
 }
 

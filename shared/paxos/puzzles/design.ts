@@ -1,7 +1,7 @@
 /** A design is a plan in the words of the workshop, of links and of `explore --design`: one choice for each line. */
 import { isWon, type Challenge } from './challenge.ts';
 import type { LineId, Plan } from './plan.ts';
-import { moveId, movesNamed, positionsOf, type Move } from './position.ts';
+import { moveId, movesNamed, positionsOf, type Move, type Power } from './position.ts';
 
 /** The workshop's lines. The first choice of each is textbook Paxos. `ask` and `quorum` count out of three generals. */
 export const CHOICES = {
@@ -70,22 +70,23 @@ export function planOf({ numbers, ask, count, value, promise, report, accept, ra
 /** The most rounds that an attack needs. With four or five generals, some designs would need more. */
 export const BALLOTS = 3;
 
-/**
- * The challenge of getting two times chosen. The red army has a power only where the plan could be hurt by it. By
- * default each ballot has its own officer, unless one officer may need to hold two. Raids break any plan in two ballots,
- * and a third would only slow the search down.
- */
-export function attackOn(design: Design, generals = 3, officers?: number): Challenge {
-  const restart = Number(design.numbers === 'forgotten');
-  const timeout = Number(design.count === 'any-round' && restart === 0);
-  const raid = design.store === 'memory' ? Infinity : 0;
-  const copy = design.count === 'letters' ? Infinity : 0;
-  const cast = {
-    generals,
-    officers: officers ?? (restart + timeout + raid > 0 ? BALLOTS - 1 : BALLOTS),
-    powers: { raid, copy, timeout, restart },
+/** The red army has a power only where the design could be hurt by it. */
+export function powersAgainst({ numbers, count, store }: Design): Readonly<Record<Exclude<Power, 'cut'>, number>> {
+  return {
+    raid: store === 'memory' ? Infinity : 0,
+    copy: count === 'letters' ? Infinity : 0,
+    restart: Number(numbers === 'forgotten'),
+    timeout: Number(count === 'any-round' && numbers !== 'forgotten'),
   };
-  return { plan: planOf(design), cast, goal: { kind: 'split' } };
+}
+
+/** The challenge of getting two times chosen. Each ballot has its own officer, unless one may have to start again. */
+export function attackOn(design: Design): Challenge {
+  const { raid, copy, restart, timeout } = powersAgainst(design);
+  // Raids break any design in two ballots, and a reused number needs no copies. More would only slow the search down.
+  const powers = raid > 0 ? { raid } : restart > 0 ? { restart } : { copy, timeout };
+  const officers = raid + restart + timeout > 0 ? BALLOTS - 1 : BALLOTS;
+  return { plan: planOf(design), cast: { generals: 3, officers, powers }, goal: { kind: 'split' } };
 }
 
 /**

@@ -51,7 +51,9 @@ function keyOf({ plan, goal }: Challenge, position: Position): string {
       if (listens(officer)) column += heard.findIndex(({ general }) => general === army) + 1;
       if (forgotten?.by.includes(army) === true) column += `f${voteKey(forgotten)}`;
       const late = stragglers.find(({ general }) => general === army);
-      if (late !== undefined) column += late.kind === 'prepare' ? 'p' : `l${voteKey(late.accepted)}`;
+      if (late?.kind === 'promise') column += `l${voteKey(late.accepted)}`;
+      // A late prepare does nothing unless it can still raise a promise.
+      else if (late !== undefined && (late.n > promised || (powers.raid ?? 0) > 0)) column += 'p';
     }
     return column;
   });

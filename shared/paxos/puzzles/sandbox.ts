@@ -1,6 +1,6 @@
 /** The sandbox: any design with a cast of the student's choosing, and a position in it as the query of a link. */
 import type { Challenge } from './challenge.ts';
-import { attackOn, readDesign, SANDBOX_CHOICES, TEXTBOOK, writeDesign, type Design } from './design.ts';
+import { planOf, powersAgainst, readDesign, SANDBOX_CHOICES, TEXTBOOK, writeDesign, type Design } from './design.ts';
 import { moveId, movesNamed, type Move } from './position.ts';
 
 /** A link may name rules to switch `off`. Where two change the same line, the later one wins, because it removes more. */
@@ -29,7 +29,7 @@ export interface Sandbox {
 export const DEFAULT_SANDBOX: Sandbox = { design: TEXTBOOK, generals: 3, officers: 3 };
 
 export function challengeOf({ design, generals, officers }: Sandbox): Challenge {
-  return attackOn(design, generals, officers);
+  return { plan: planOf(design), cast: { generals, officers, powers: powersAgainst(design) }, goal: { kind: 'split' } };
 }
 
 export function queryOf(
