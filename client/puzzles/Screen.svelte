@@ -150,7 +150,7 @@
     display: contents;
   }
   .actions > :global(.next > .button) {
-    flex: 9 1 0;
+    flex: 9 1 11rem;
     min-height: var(--touch);
     padding: 0 var(--s-2);
     font: 600 1em / 1.15 var(--font-body);

@@ -46,7 +46,7 @@ unwatched(
         await move(page, 's10 d11 d12 d11 d12');
         await expect(page.getByText('will hear of 06:00 and adopt it')).toBeVisible();
         await button(page, 'I’m convinced').click();
-        await expect(page.getByText('There is no break.')).toBeVisible();
+        await expect(page.getByText('The red army tried every attack')).toBeVisible();
         continue;
       }
       if (puzzle.repeats) await button(page, 'Skip to the result').click();
