@@ -3,7 +3,7 @@
  * written to it.
  */
 import { untrack } from 'svelte';
-import { itemWith } from '../../shared/course/course.ts';
+import { FORMER_IDS, itemWith } from '../../shared/course/course.ts';
 import type { RuleId } from '../../shared/protocols.ts';
 import type { Concept } from '../../shared/questions/concepts.ts';
 import { saveText } from '../browser/save-file.ts';
@@ -61,7 +61,7 @@ export class LearnerProgress {
 
   /** The best result of a puzzle or course page, or null if the learner hasn't finished it. */
   finished(id: string): Finished | null {
-    return this.#kept.items?.[id] ?? null;
+    return this.#kept.items?.[id] ?? this.#kept.items?.[FORMER_IDS.get(id) ?? id] ?? null;
   }
 
   /** True if the learner has finished this course item. A lesson takes half its goals, so one slip needs no replay. */

@@ -2,7 +2,7 @@
  * The format of a learner's progress, in storage and in files. It holds no name and no account. Parsing keeps only
  * valid data, from storage or from an imported file.
  */
-import { FORMER_IDS, ITEMS, type Item } from '../../shared/course/course.ts';
+import { FORMER_IDS, ITEMS } from '../../shared/course/course.ts';
 import { OUTLINES, type RuleId } from '../../shared/protocols.ts';
 import { ALL_CONCEPTS, type Concept } from '../../shared/questions/concepts.ts';
 
@@ -109,8 +109,7 @@ export function progressIn(text: string): Progress | null {
         }),
     ),
     ...itemsOf((id) => {
-      const items = objectIn(given['items']);
-      const finished = items[id] ?? items[FORMER_IDS[id] ?? id];
+      const finished = objectIn(given['items'])[id];
       return typeof finished === 'object' && finished !== null ? bestOf(finished) : undefined;
     }),
     mistakes: countsIn(given['mistakes'], RULE_IDS),
@@ -148,9 +147,10 @@ export function merged(one: Progress, other: Progress): Progress {
   };
 }
 
-function itemsOf(resultOf: (id: Item['id']) => Finished | undefined): Pick<Progress, 'items'> {
-  const entries = ITEMS.flatMap(({ id, kind }) => {
-    const result = kind === 'lesson' ? undefined : resultOf(id);
+function itemsOf(resultOf: (id: string) => Finished | undefined): Pick<Progress, 'items'> {
+  const ids = ITEMS.flatMap(({ id, kind }) => (kind === 'lesson' ? [] : [id]));
+  const entries = [...ids, ...FORMER_IDS.values()].flatMap((id) => {
+    const result = resultOf(id);
     return result === undefined ? [] : [[id, result] as const];
   });
   return entries.length === 0 ? {} : { items: Object.fromEntries(entries) };

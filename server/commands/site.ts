@@ -21,7 +21,7 @@ const pageAt = (html: string, address: string): string =>
 const WRITTEN = [
   ...PAGE_ADDRESSES.filter((address) => address !== '/' && !address.includes(':')),
   ...ITEMS.map(addressOf),
-  ...Object.values(FORMER_IDS).map((id) => `/course/${id}`),
+  ...[...FORMER_IDS.values()].map((id) => `/course/${id}`),
   ...(await loadAllLessons()).map(({ id }) => `/lessons/${id}`),
 ];
 

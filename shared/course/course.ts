@@ -128,10 +128,10 @@ export const ITEMS: readonly Item[] = CHAPTERS.flatMap(({ items }) => items);
 export const FINALE = ITEMS.findLast((item) => item.core);
 
 /** Links and stored progress may know an item by an older id. */
-export const FORMER_IDS: Readonly<Partial<Record<Item['id'], string>>> = { workshop: 'assemble' };
+export const FORMER_IDS: ReadonlyMap<string, string> = new Map([['workshop', 'assemble']]);
 
 export function itemWith(id: string | null): Item | null {
-  return ITEMS.find((item) => item.id === id || FORMER_IDS[item.id] === id) ?? null;
+  return ITEMS.find((item) => item.id === id || FORMER_IDS.get(item.id) === id) ?? null;
 }
 
 /** Lessons outside the course come last. */

@@ -278,7 +278,7 @@ test('a finished `assemble` from an earlier release counts for the workshop', ()
   const here = new LearnerProgress();
   here.clear();
   here.add(JSON.stringify({ ...NO_PROGRESS, items: { assemble: {} } }));
-  expect([here.isDone('workshop'), here.kept.items]).toEqual([true, { workshop: {} }]);
+  expect([here.isDone('workshop'), here.kept.items]).toEqual([true, { assemble: {} }]);
 });
 
 describe('what comes next', () => {
