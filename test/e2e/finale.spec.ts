@@ -82,7 +82,7 @@ test('a student repairs the workshop’s design until the red army is beaten', a
     'Face the red army',
     'Now lose a general',
     'Skip to the result',
-    'Claim victory',
+    'Take the victory',
   );
   await expect(page.getByText('a Paxos of your own')).toBeVisible();
   const { items } = JSON.parse((await page.evaluate(() => localStorage.getItem('progress'))) ?? '');

@@ -71,7 +71,7 @@
         <button class="button primary" onclick={() => repair(shown)}>{m.puzzle_repair()}</button>
       {/snippet}
       {#snippet won()}<button class="button primary" onclick={() => (stage = 'won')}>
-          {m.workshop_claim()}
+          {m.workshop_victory()}
         </button>{/snippet}
     </Battle>
   {:else if stage === 'won'}
