@@ -86,6 +86,7 @@
           <button
             class="choice button"
             aria-current={isCurrent || undefined}
+            data-choice={choice.id}
             onclick={() => pick(line.id, choice.id)}
             onkeydown={closeOnEscape}
           >

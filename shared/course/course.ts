@@ -2,6 +2,8 @@
  * The course: chapters of lessons, puzzles and pages, in teaching order. On the core path, which is complete in itself,
  * the student breaks and repairs plans, and finally builds one. Every other item is optional.
  */
+import { CORE_COUNTS } from './core-counts.ts';
+import { minutesFor } from './duration.ts';
 import { outlineOf, type LessonId } from './lesson-outlines.ts';
 import type { PuzzleId } from '../puzzles/puzzles.ts';
 
@@ -17,7 +19,7 @@ export type Item = (
   | { readonly kind: 'workshop'; readonly id: WorkshopId }
   | { readonly kind: 'sandbox'; readonly id: 'sandbox' }
 ) & {
-  /** An estimate for a first attempt. */
+  /** For a first attempt. A core item's are computed from its counts, and the others' are a guess. */
   readonly minutes: number;
   readonly core: boolean;
 };
@@ -28,11 +30,16 @@ export interface Chapter {
 }
 
 const lesson = (id: LessonId): Item => ({ kind: 'lesson', id, minutes: outlineOf(id).minutes, core: false });
-const puzzle = (id: PuzzleId): Item => ({ kind: 'puzzle', id, minutes: 3, core: false });
-const page = (id: PageId, minutes: number): Item => ({ kind: 'page', id, minutes, core: false });
+const puzzle = (id: PuzzleId): Item => ({ kind: 'puzzle', id, minutes: 4, core: false });
+const page = (id: PageId): Item => ({ kind: 'page', id, minutes: 4, core: false });
 const workshop = (id: WorkshopId): Item => ({ kind: 'workshop', id, minutes: 3, core: false });
 const sandbox: Item = { kind: 'sandbox', id: 'sandbox', minutes: 5, core: false };
-const core = (item: Item): Item => ({ ...item, core: true });
+
+/** A new core item keeps its guess until the benchmark has walked it. */
+function core(item: Item): Item {
+  const counts = CORE_COUNTS[item.id];
+  return { ...item, minutes: counts === undefined ? item.minutes : minutesFor(counts), core: true };
+}
 
 /** The two halves of one lesson: the same raid under each protocol. The page `side-by-side` compares their replays. */
 export const ONE_RAID = ['one-raid', 'same-raid'] as const satisfies readonly LessonId[];
@@ -46,7 +53,7 @@ export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'choosing',
     items: [
-      core(page('replicas', 1)),
+      core(page('replicas')),
       lesson('two-armies'),
       core(puzzle('accept-everything')),
       core(puzzle('first-order-wins')),
@@ -65,14 +72,14 @@ export const CHAPTERS: readonly Chapter[] = [
       SECOND_SCENE,
       lesson('stubborn-officer'),
       puzzle('paxos'),
-      page('why-highest', 2),
+      page('why-highest'),
     ],
   },
   {
     id: 'knowing',
     items: [
       core(puzzle('same-number')),
-      core(page('who-knows', 2)),
+      core(page('who-knows')),
       lesson('no-general-knows'),
       lesson('retry'),
       lesson('vanished'),
@@ -91,8 +98,8 @@ export const CHAPTERS: readonly Chapter[] = [
       lesson('duel'),
       lesson('five-armies'),
       lesson('red-army'),
-      core(page('replicated-log', 2)),
-      core(page('exam', 3)),
+      core(page('replicated-log')),
+      core(page('exam')),
     ],
   },
   {
@@ -117,7 +124,7 @@ export const CHAPTERS: readonly Chapter[] = [
       lesson('yes-is-a-promise'),
       lesson('the-notebook'),
       ...ONE_RAID.map(lesson),
-      page('side-by-side', 2),
+      page('side-by-side'),
     ],
   },
 ];

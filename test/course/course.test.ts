@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { after, chapterOfLesson, ITEMS, standingOf, type Item } from '../../shared/course/course.ts';
+import { CORE_COUNTS } from '../../shared/course/core-counts.ts';
+import { minutesFor } from '../../shared/course/duration.ts';
+import { after, chapterOfLesson, CHAPTERS, ITEMS, standingOf, type Item } from '../../shared/course/course.ts';
 import { ALL_LESSONS } from '../support/built-in-lessons.ts';
 import { roleInLesson } from '../../shared/course/lesson-outlines.ts';
 import { ALL_PUZZLES } from '../../shared/puzzles/puzzles.ts';
@@ -28,6 +31,31 @@ describe('the course', () => {
       undefined,
       undefined,
     ]);
+  });
+});
+
+describe('the minutes', () => {
+  test('of every core item come from its counts', () => {
+    const computed = Object.entries(CORE_COUNTS).map(([id, counts]) => [id, counts && minutesFor(counts)]);
+    expect(CORE.map(({ id, minutes }) => [id, minutes])).toEqual(computed);
+  });
+
+  test('allow for reading, thinking, films and wrong turns', () => {
+    expect(minutesFor({ presses: 264, words: 5300, filmSeconds: 0 })).toBe(61);
+    expect(minutesFor({ presses: 0, words: 0, filmSeconds: 240 })).toBe(5);
+  });
+
+  test('are the same in the docs', () => {
+    const { minutesLeft } = standingOf(() => false);
+    const commit = CHAPTERS.at(-1)?.items.reduce((sum, { minutes }) => sum + minutes, 0);
+    for (const [file, words] of [
+      ['README.md', `core path of about ${minutesLeft} minutes`],
+      ['README.zh.md', `主线约 ${minutesLeft} 分钟`],
+      ['docs/course.md', `core path takes about ${minutesLeft} minutes`],
+      ['docs/course.md', `an estimated ${commit} minutes`],
+    ] as const) {
+      expect(readFileSync(file, 'utf8').includes(words), `${file} says "${words}"`).toBe(true);
+    }
   });
 });
 

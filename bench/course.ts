@@ -1,0 +1,63 @@
+/**
+ * npm run --silent bench -- course [--write] [--text]
+ *
+ * Walks the course's core path, and counts the presses, words and seconds of film in each item. Prints a table, then one
+ * line of JSON. `--write` stores the counts and updates the minutes in the docs. `--text` first lists what was read.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { chromium } from '@playwright/test';
+import { minutesFor } from '../shared/course/duration.ts';
+import { BUILT_SERVER, buildIfStale } from '../tools/build.ts';
+import { chromiumPath } from '../tools/chromium.ts';
+import { PHONE, walkCourse } from './support/course-walk.ts';
+import { ServerProcess } from './support/server-process.ts';
+
+const { values: options } = parseArgs({ options: { write: { type: 'boolean' }, text: { type: 'boolean' } } });
+
+const executablePath = chromiumPath();
+if (executablePath === null) {
+  console.error('This bench needs Chromium: install it, or set CHROMIUM_PATH to one.');
+  process.exit(1);
+}
+await buildIfStale();
+const server = await ServerProcess.start({
+  name: 'three-armies',
+  command: [BUILT_SERVER],
+  env: { DATA: ':memory:', LOG_LEVEL: 'warn' },
+});
+const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
+const visits = await walkCourse(await browser.newPage(PHONE), `http://127.0.0.1:${server.port}/`);
+await browser.close();
+await server.stop();
+
+const rows = [...visits].map(([id, { read, ...counts }]) => {
+  if (options.text === true) console.log(`\n# ${id}\n${read.join('\n')}`);
+  return [id, { ...counts, minutes: minutesFor(counts) }] as const;
+});
+const sum = (column: keyof (typeof rows)[number][1]): number => rows.reduce((all, [, row]) => all + row[column], 0);
+const total = {
+  presses: sum('presses'),
+  words: sum('words'),
+  filmSeconds: sum('filmSeconds'),
+  minutes: sum('minutes'),
+};
+
+function rewrite(file: string, part: RegExp, text: string): void {
+  writeFileSync(file, readFileSync(file, 'utf8').replace(part, text));
+}
+
+if (options.write === true) {
+  const lines = rows.map(([id, { presses, words, filmSeconds }]) => {
+    const key = id.includes('-') ? `'${id}'` : id;
+    return `  ${key}: { presses: ${presses}, words: ${words}, filmSeconds: ${filmSeconds} },\n`;
+  });
+  rewrite('shared/course/core-counts.ts', /(?<= = \{\n)[^]*(?=^\})/m, lines.join(''));
+  for (const file of ['README.md', 'README.zh.md', 'docs/course.md']) {
+    rewrite(file, /(?<=core path (?:of|takes) about |主线约 )\d+/, String(total.minutes));
+  }
+}
+
+const figures = { ...Object.fromEntries(rows), total };
+console.table(figures);
+console.log(JSON.stringify(figures));

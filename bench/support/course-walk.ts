@@ -1,0 +1,118 @@
+/** The course's core path, as a student who makes no mistakes takes it on a phone. */
+import type { Page } from '@playwright/test';
+import { examQuestions } from '../../client/paxos/course/exam-questions.ts';
+import { addressOf, ITEMS, type Item } from '../../shared/course/course.ts';
+import type { Challenge } from '../../shared/paxos/puzzles/challenge.ts';
+import {
+  attackOn,
+  CHOICES,
+  LINE_IDS,
+  lineAtFault,
+  outageOf,
+  readDesign,
+  TEXTBOOK,
+  type Design,
+  type Line,
+} from '../../shared/paxos/puzzles/design.ts';
+import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
+import { moveId, type Move } from '../../shared/paxos/puzzles/position.ts';
+import { finish, search } from '../../shared/puzzles/search.ts';
+import { Reader, type Visit } from './reader.ts';
+
+export const PHONE = { viewport: { width: 390, height: 664 }, locale: 'en-US' };
+
+const START = '.start a.primary:not([inert] *)';
+const NEXT = '.next a.primary';
+const ONWARD = '.actions button.primary';
+/** The exam's questions are generated, so the walk always takes the same ones. */
+const EXAM = { seed: 'walk', short: true, answers: [] };
+/** More than any item needs. */
+const MOST_PRESSES = 40;
+
+function shortestWin(challenge: Challenge): readonly Move[] | null {
+  const found = finish(search(model, challenge));
+  return found.kind === 'win' ? found.moves : null;
+}
+
+/** Presses the last of these controls, again and again, until `goal` is on the page. */
+async function pressUntil(reader: Reader, controls: string, goal: string): Promise<void> {
+  const { page } = reader;
+  for (let presses = 0; presses < MOST_PRESSES; presses += 1) {
+    await reader.watch(page.locator(`${controls}, ${goal}`));
+    if ((await page.locator(goal).count()) > 0) return;
+    await reader.click(page.locator(controls).last());
+  }
+  throw new Error(`${page.url()} never shows ${goal}`);
+}
+
+async function solvePuzzle(reader: Reader, puzzle: ReturnType<typeof model.puzzle>): Promise<void> {
+  const { page } = reader;
+  const moves = puzzle.repeats === undefined ? (shortestWin(puzzle) ?? []) : [];
+  for (const move of moves) await reader.press(page.locator(`[data-move=${moveId(move)}]`));
+  if (puzzle.flaw !== null) {
+    await reader.press(page.locator(ONWARD));
+    await reader.press(page.locator(`[data-choice="${puzzle.flaw.right}"]`));
+  }
+  await pressUntil(reader, ONWARD, NEXT);
+  // The picture of two majorities has its Next link from the start, but asks for a majority of five first.
+  const generals = await page.locator('.picture button[aria-pressed]').all();
+  for (const general of generals.slice(-3).toReversed()) await reader.press(general);
+}
+
+async function takeExam(reader: Reader): Promise<void> {
+  const { page } = reader;
+  for (const { key } of examQuestions(EXAM.seed)) await reader.press(page.locator(`[data-option="${key}"]`));
+}
+
+/** The line that the next battle shows to be at fault, if the design loses it. */
+function faultIn(design: Design): Line | undefined {
+  const attack = attackOn(design);
+  for (const challenge of [attack, outageOf(attack, 1)]) {
+    const win = shortestWin(challenge);
+    if (win !== null) return lineAtFault(design, challenge, win);
+  }
+  return undefined;
+}
+
+/** Fights one battle for each fault, and then the winning one. */
+async function repairDesign(reader: Reader): Promise<void> {
+  const { page } = reader;
+  await page.locator('.editor').waitFor();
+  const stored = await page.evaluate<string>("localStorage.getItem('workshop:workshop')");
+  let { design } = readDesign(stored.split(' ').at(-1) ?? '', CHOICES);
+  for (;;) {
+    await reader.press(page.locator(ONWARD));
+    const line = faultIn(design);
+    await pressUntil(reader, ONWARD, line === undefined ? NEXT : '.editor');
+    if (line === undefined) return;
+    await reader.press(page.locator(`.editor button[id$=-${LINE_IDS[line]}]`));
+    await reader.press(page.locator(`[data-choice="${TEXTBOOK[line]}"]`));
+    design = { ...design, [line]: TEXTBOOK[line] };
+  }
+}
+
+function complete(reader: Reader, item: Item): Promise<void> {
+  if (item.kind === 'puzzle') return solvePuzzle(reader, model.puzzle(item.id));
+  if (item.kind === 'workshop') return repairDesign(reader);
+  if (item.id === 'exam') return takeExam(reader);
+  return pressUntil(reader, 'main article button:enabled', NEXT);
+}
+
+/** `page` is a new visitor's. A press that leads to an item counts towards that item. */
+export async function walkCourse(page: Page, home: string): Promise<ReadonlyMap<string, Visit>> {
+  await page.addInitScript(`localStorage.setItem('exam', ${JSON.stringify(JSON.stringify(EXAM))})`);
+  const reader = await Reader.at(page, home, START);
+  const visits = new Map<string, Visit>();
+  for (const item of ITEMS.filter(({ core }) => core)) {
+    const link = page.locator(visits.size === 0 ? START : NEXT);
+    const address = await link.getAttribute('href');
+    if (address !== addressOf(item)) throw new Error(`The way to ${item.id} leads to ${address}`);
+    await reader.click(link);
+    await page.locator(`a.primary[href="${address}"]`).waitFor({ state: 'detached' });
+    if (visits.size === 0) await reader.startReading();
+    await complete(reader, item);
+    await reader.watch(page.locator(NEXT));
+    visits.set(item.id, reader.finishItem());
+  }
+  return visits;
+}

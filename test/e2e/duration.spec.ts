@@ -1,0 +1,17 @@
+/** The advertised minutes rest on stored counts. If this fails, run `npm run bench -- course --write`. */
+import { PHONE, walkCourse } from '../../bench/support/course-walk.ts';
+import { CORE_COUNTS } from '../../shared/course/core-counts.ts';
+import { expect, test } from './fixtures.ts';
+
+test.use(PHONE);
+
+test('the core path still takes the presses, words and films that its minutes come from @long', async ({ page }) => {
+  for (const [id, visit] of await walkCourse(page, '/')) {
+    for (const count of ['presses', 'words', 'filmSeconds'] as const) {
+      const stored = CORE_COUNTS[id]?.[count] ?? 0;
+      const message = `${id} has ${visit[count]} ${count}, and ${stored} are stored`;
+      // Seconds are rounded, so even a small count may be one out.
+      expect.soft(Math.abs(visit[count] - stored), message).toBeLessThanOrEqual(Math.max(1, stored / 10));
+    }
+  }
+});
