@@ -52,7 +52,7 @@ unwatched(
       if (puzzle.repeats) await button(page, 'Skip to the result').click();
       else {
         await move(page, solutionOf(id));
-        await expect(page.getByRole('heading', { name: 'You did it in the fewest moves!' })).toBeVisible();
+        await expect(page.getByRole('heading', { name: 'Perfectly played!' })).toBeVisible();
       }
       if (id === 'first-report') {
         await button(page, 'Replay').click();
