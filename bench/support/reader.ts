@@ -24,8 +24,8 @@ const WATCH = `{
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
       let block = walker.currentNode.parentElement;
-      // Text for screen readers and keyboards isn't shown, and a search's running total depends on the machine.
-      if (block.closest('.hidden, .skip, label:has(progress)')) continue;
+      // The first three aren't drawn, and a search's running total depends on the machine.
+      if (block.closest('.hidden, .skip, symbol, label:has(progress)')) continue;
       while (getComputedStyle(block).display === 'contents') block = block.parentElement;
       if (!block.checkVisibility({ visibilityProperty: true })) continue;
       while (block instanceof HTMLElement && getComputedStyle(block).display === 'inline') block = block.parentElement;
@@ -110,7 +110,7 @@ export class Reader {
     const read = [...this.#read.values()];
     const words = read.reduce((sum, text) => sum + wordsIn(text), 0);
     const visit = { presses: this.#presses, words, filmSeconds: Math.round(this.#playedMs / 1000), read };
-    [this.#read, this.#presses, this.#playedMs] = [new Map(), 0, 0];
+    [this.#read, this.#presses, this.#playedMs] = [new Map<string, string>(), 0, 0];
     return visit;
   }
 
@@ -121,7 +121,7 @@ export class Reader {
       for (const text of block
         .replaceAll(/\s+/g, ' ')
         .trim()
-        .split(/(?<=[.?!]) /)) {
+        .split(/(?<=[.?!])(?: |(?=[A-Z]))/)) {
         if (wordsIn(text) === 0 || (isPlan && this.#planLines.has(text))) continue;
         if (isPlan) this.#planLines.add(text);
         this.#read.set(place === 'board' ? text.replaceAll(/\d+/g, '0') : text, text);
