@@ -278,12 +278,12 @@
     color: var(--on-valley);
     font: var(--slanted) var(--text-2) var(--font-display);
   }
-  /* It leans against the newer letter, on the side where no badge is. */
+  /* It stands beside the newer letter, which moves over. Five generals leave no room, so there it covers a corner. */
   .straggler {
     position: absolute;
     z-index: 1;
     top: 50%;
-    left: calc(50% + 2.4 * var(--size));
+    left: calc(50% + 1.7 * var(--size));
     display: grid;
     min-width: 1.75rem;
     min-height: 2.25rem;
@@ -296,7 +296,9 @@
     line-height: 1.1;
     place-content: center;
     translate: 0 -50%;
-    rotate: 6deg;
+  }
+  .straggler:not(.narrow) + .envelope {
+    left: -1.2em;
   }
   .straggler:enabled {
     cursor: pointer;

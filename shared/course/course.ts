@@ -132,7 +132,7 @@ export const CHAPTERS: readonly Chapter[] = [
 export const ITEMS: readonly Item[] = CHAPTERS.flatMap(({ items }) => items);
 
 /** The boss fight, with which the core path ends. */
-export const FINALE = ITEMS.findLast((item) => item.core);
+export const FINALE = ITEMS.find((item) => item.core && item.kind === 'workshop');
 
 /** Links and stored progress may know an item by an older id. */
 export const FORMER_IDS: ReadonlyMap<string, string> = new Map([['workshop', 'assemble']]);

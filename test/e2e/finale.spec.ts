@@ -65,7 +65,7 @@ test('a student repairs the workshop’s design until the red army is beaten', a
   await expect(page.getByText('Two times are chosen.')).toBeVisible();
   await press('Repair the plan', 'Hint');
   await expect(page.getByText('At fault:')).toBeVisible();
-  await press(/Use number 1/, /no other officer uses/, /time that you want/);
+  await press(/Use number 1/, /nobody has used/, /time that you want/);
   await check(page, 'the workshop');
   await press(/highest number/);
 

@@ -164,7 +164,7 @@ test('the most crowded board and the longest plan have room', async ({ page }) =
   await expect(page.locator('[data-move=c24]')).toBeVisible();
   await lookAround(page, 'sandbox-board');
   await page.goto('/sandbox');
-  await expect(button(page, 'Attack by hand')).toBeVisible();
+  await expect(page.locator('.editor')).toBeVisible();
   await lookAround(page, 'sandbox-rules');
 });
 

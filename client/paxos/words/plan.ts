@@ -89,10 +89,11 @@ export function planLines(plan: Plan): readonly PlanLine[] {
     typeof text === 'string' ? [{ id, role, text, term: term === false ? '' : term }] : [];
   // In a design, a term that came and went with the choice would give the textbook's away.
   const spelled = isSpelledOut(plan);
+  const number = spelled && plan.numbers === 'own' ? m.pseudocode_number_fresh : NUMBER[plan.numbers];
   const raise = plan.raise === false ? m.pseudocode_raise_no : m.pseudocode_raise;
   const propose = numbered ? m.pseudocode_propose : m.pseudocode_propose_plain;
   return [
-    line('number', 'proposer', numbered && NUMBER[plan.numbers](), m.pseudocode_term_ballot()),
+    line('number', 'proposer', numbered && number(), m.pseudocode_term_ballot()),
     line('prepare', 'proposer', asks && m.pseudocode_prepare(), m.pseudocode_term_1a()),
     line(
       'wait',

@@ -2,6 +2,8 @@
   import { untrack } from 'svelte';
   import { itemWith, standingOf, type WorkshopId } from '../../../shared/course/course.ts';
   import { attackOn, changedLines, LINE_IDS, planOf, type Line } from '../../../shared/paxos/puzzles/design.ts';
+  import NetworkPicture from '../../course/NetworkPicture.svelte';
+  import { broadcast } from '../../course/opening-messages.ts';
   import { m } from '../../i18n/generated/messages.js';
   import NextInCourse from '../../lessons/NextInCourse.svelte';
   import { progress } from '../../lessons/progress.svelte.ts';
@@ -82,7 +84,11 @@
     >
       <Stars earned={bench.stars} labels={{ par: m.workshop_star_par({ par: task.par }) }} />
       <p>{task.takeaway(bench.design)}</p>
-      {#if id === 'workshop'}<Note tone="good">{isCourseDone ? m.workshop_course_done() : m.workshop_more()}</Note>{/if}
+      {#if id === 'workshop'}
+        <div class="replicas"><NetworkPicture messages={broadcast(1, '06:00', () => 'delivered')} /></div>
+        <p>{m.workshop_replicas()}</p>
+        <Note tone="good">{isCourseDone ? m.workshop_course_done() : m.workshop_more()}</Note>
+      {/if}
       <p><button class="button" onclick={again}>{m.workshop_again()}</button></p>
       {#snippet actions()}<NextInCourse after={id} />{/snippet}
     </Screen>
@@ -105,3 +111,12 @@
     </Screen>
   {/if}
 </PuzzleFrame>
+
+<style>
+  .replicas {
+    display: grid;
+    justify-self: center;
+    width: min(100%, 15rem);
+    aspect-ratio: 9 / 8;
+  }
+</style>

@@ -334,6 +334,7 @@ test('I5: a student is sent what a student may see, whatever happens at the desk
     'marks',
     ...['activity', 'step', 'warmUp', 'quiz', 'discussion', 'homework'],
     'collecting',
+    'corrections',
     'handedIn',
     'ask',
     'stalled',
