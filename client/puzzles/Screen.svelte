@@ -191,6 +191,11 @@
     --s-2: var(--s-1);
     flex-wrap: wrap;
   }
+  @media (max-width: 24rem) {
+    .actions {
+      --s-2: var(--s-1);
+    }
+  }
   @media (min-width: 60rem) {
     .screen {
       --board-size: 0.9375rem;
