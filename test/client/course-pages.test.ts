@@ -47,13 +47,13 @@ describe('who knows', () => {
   test('the page explains an empty report, and is finished when everyone knows', async () => {
     render(WhoKnows);
     await press(/to general 3$/, /to general 1$/);
-    expect(caption()).toContain('nothing changed in general 3’s notebook');
+    expect(caption()).toMatch(/^Help officer 1.*no general can tell/);
     await press(/from general 1/, /from general 3/, /to general 2$/);
-    expect(caption()).toContain('General 2 has nothing to report');
+    expect(caption()).toMatch(/^Now help officer 2.*General 2 has nothing to report/);
     await press(/to general 1$/, /to general 3$/, /to general 1$/, /to general 2$/);
     expect(progress.isDone('who-knows')).toBe(false);
     await press(/to general 3$/);
-    expect(caption()).toContain('Anyone else must ask or be told');
+    expect(caption()).toContain('or else be told');
     expect(progress.isDone('who-knows')).toBe(true);
   });
 });
@@ -77,16 +77,22 @@ describe('the replicated log', () => {
     expect([stale.map(chosenIn)[1], stale[1]?.learned]).toEqual([null, [null, null, null]]);
   });
 
-  test('the page counts round trips, and recovers the interrupted page before the new leader’s order', async () => {
+  test('the page counts round trips, stalls in a duel, and recovers the interrupted page before the new leader’s order', async () => {
     const row = (general: number): string =>
       screen.getAllByRole('row')[general]?.textContent.replaceAll(/chosen|\s/g, '') ?? '';
     const trips = (): number => screen.getAllByRole('img', { name: 'One round trip' }).length;
     render(ReplicatedLog);
-    await press('Scout', 'March');
-    expect(trips()).toBe(4);
-    await press('Prepare every page at once', 'Camp');
-    expect(trips()).toBe(6);
-    await press('Raid the leader', 'Take over with #2');
+    await press('Scout');
+    expect(trips()).toBe(2);
+    for (const [at, name] of ['March', 'Let officer 1 outbid', 'Let officer 2 outbid'].entries()) {
+      await press(name);
+      for (const general of REPLICAS) expect(row(general)).toContain(`Scout#${at + 2}promisedempty`);
+    }
+    await press('Let officer 1 prepare every page');
+    const before = trips();
+    await press('Camp');
+    expect(trips()).toBe(before + 1);
+    await press('Raid the leader', 'Take over with #6');
     expect(row(1)).not.toContain('Attack');
     await press('Put Rest on page 4');
     expect(caption()).toContain('It may be chosen already');

@@ -40,7 +40,7 @@ test('the home page addresses three visitors, and the opening works by keyboard 
   await expect(page.getByRole('progressbar')).toHaveAttribute('value', '1');
 });
 
-test('who knows and the log each take ten presses, by keyboard without scrolling', async ({ page }) => {
+test('who knows and the log work by keyboard without scrolling', async ({ page }) => {
   const next = page.getByRole('link', { name: /^Next: / });
   await page.goto('/course/who-knows');
   await press(page, /to general 1/, /to general 2/, /from general 1/, /from general 2/, /to general 1/, /to general 2/);
@@ -49,7 +49,8 @@ test('who knows and the log each take ten presses, by keyboard without scrolling
   await expect(next).toHaveAttribute('href', '/puzzles/memory-only');
 
   await page.goto('/course/replicated-log');
-  await press(page, 'March', 'Scout', 'Prepare every page', 'Camp', 'Raid the leader', 'Take over');
+  await press(page, 'March', 'Scout', 'officer 1 outbid', 'officer 2 outbid');
+  await press(page, 'prepare every page', 'Camp', 'Raid the leader', 'Take over');
   expect(await violations(page)).toEqual([]);
   await press(page, 'Put Rest on page 5', 'Let the letters through', 'Leave the valley');
   await expect(next).toHaveAttribute('href', '/course/exam');

@@ -173,11 +173,11 @@
   }
   .trips {
     display: flex;
+    flex-wrap: wrap;
     justify-content: center;
     gap: 1px;
   }
   .trip {
-    min-width: 0;
     height: 1.5em;
     border-radius: var(--r-paper);
     background: var(--action);
@@ -187,6 +187,10 @@
     stroke-linecap: round;
     stroke-linejoin: round;
     animation: trip var(--t-seal) var(--ease);
+  }
+  /* A duel's round trips fit in two rows. */
+  .trips:has(> :nth-child(2)) .trip {
+    height: 0.9em;
   }
   @keyframes trip {
     from {

@@ -6,10 +6,12 @@
   import { accept, commit, EMPTY_LOG, firstOpen, prepare, REPLICAS, reportedIn, type Proposer } from './log.ts';
   import LogTable from './LogTable.svelte';
 
-  /** From one chosen time to Multi-Paxos: the student fills a log, elects a leader, raids it and takes over. */
+  /** From one chosen time to Multi-Paxos: the student fills a log, ends a duel with a leader, raids it and takes over. */
   const CAPTIONS = {
     first: { heading: m.log_first_heading, words: m.log_first },
     second: { heading: m.log_second_heading, words: m.log_second },
+    rival: { heading: m.log_rival_heading, words: m.log_rival },
+    duel: { heading: m.log_duel_heading, words: m.log_duel },
     elect: { heading: m.log_elect_heading, words: m.log_elect },
     lead: { heading: m.log_lead_heading, words: m.log_lead },
     raid: { heading: m.log_raid_heading, words: m.log_raid },
@@ -38,22 +40,43 @@
   };
   const nameOf = (order: string): string => ORDERS[order]?.() ?? order;
 
-  const LEADER: Proposer = { n: 1, reach: REPLICAS };
-  const SUCCESSOR: Proposer = { n: 2, reach: [2, 3] };
+  /** Officer 1 has the odd numbers, and officer 2 the even ones. */
+  const bid = (n: number): Proposer => ({ n, reach: REPLICAS });
+  const LEADER = bid(5);
+  const SUCCESSOR: Proposer = { n: 6, reach: [2, 3] };
 
   let step = $state<keyof typeof CAPTIONS>('first');
   let log = $state.raw(EMPTY_LOG);
+  /** The order that the duel holds up. */
+  let delayed = '';
 
   const open = $derived(firstOpen(log));
   const isRecovering = $derived(step === 'recover' || step === 'taken');
 
   function send(order: string): void {
-    log = commit(step === 'lead' ? log : prepare(log, LEADER, open, open), LEADER, open, order);
-    step = step === 'first' ? 'second' : step === 'second' ? 'elect' : 'raid';
+    if (step === 'lead') {
+      log = commit(log, LEADER, open, order);
+      step = 'raid';
+      return;
+    }
+    log = prepare(log, bid(1), open, open);
+    if (step === 'first') {
+      log = commit(log, bid(1), open, order);
+      step = 'second';
+    } else {
+      delayed = order;
+      outbid(2, 'rival');
+    }
+  }
+
+  /** The prepare for `n` arrives just before the other officer's accept, which is therefore refused. */
+  function outbid(n: number, next: typeof step): void {
+    log = accept(prepare(log, bid(n), open, open), bid(n - 1), open, delayed);
+    step = next;
   }
 
   function elect(): void {
-    log = prepare(log, LEADER, open);
+    log = commit(prepare(log, LEADER, open), LEADER, open, delayed);
     step = 'lead';
   }
 
@@ -110,9 +133,11 @@
       <div class="orders" role="group" aria-label={m.log_orders()}>
         {#each ['march', 'scout', 'camp'] as order (order)}{@render button(nameOf(order), () => send(order))}{/each}
       </div>
+    {:else if step === 'rival'}{@render button(m.log_outbid_button({ officer: 1 }), () => outbid(3, 'duel'))}
+    {:else if step === 'duel'}{@render button(m.log_outbid_button({ officer: 2 }), () => outbid(4, 'elect'))}
     {:else if step === 'elect'}{@render button(m.log_elect_button(), elect)}
     {:else if step === 'raid'}{@render button(m.log_raid_button(), raid)}
-    {:else if step === 'succeed'}{@render button(m.log_succeed_button(), succeed)}
+    {:else if step === 'succeed'}{@render button(m.log_succeed_button(SUCCESSOR), succeed)}
     {:else if step === 'return'}{@render button(m.log_return_button(), overwrite)}
     {:else if step === 'safe'}{@render button(m.log_safe_button(), leave)}
     {:else if step === 'systems'}<NextInCourse after="replicated-log" />{/if}

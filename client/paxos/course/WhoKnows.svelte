@@ -20,7 +20,7 @@
   const words = $derived.by(() => {
     if (kind === null) return m.knows_done();
     const general = delivered[kind].at(-1);
-    if (general === undefined) return CAPTIONS[kind].first({ ...PROPOSAL, general: delivered.accept[0] ?? 0 });
+    if (general === undefined) return CAPTIONS[kind].first(PROPOSAL);
     if (kind === 'prepare' && !delivered.accept.includes(general)) return m.knows_ask_empty({ general });
     return CAPTIONS[kind].more({ ...PROPOSAL, general });
   });
