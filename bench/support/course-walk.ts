@@ -16,6 +16,7 @@ import {
 } from '../../shared/paxos/puzzles/design.ts';
 import { puzzles as model } from '../../shared/paxos/puzzles/model.ts';
 import { moveId, type Move } from '../../shared/paxos/puzzles/position.ts';
+import { HEAD_STARTS } from '../../shared/paxos/puzzles/puzzles.ts';
 import { finish, search } from '../../shared/puzzles/search.ts';
 import { Reader, type Visit } from './reader.ts';
 
@@ -24,6 +25,8 @@ export const PHONE = { viewport: { width: 390, height: 664 }, locale: 'en-US' };
 const START = '.start a.primary:not([inert] *)';
 const NEXT = '.next a.primary';
 const ONWARD = '.actions button.primary';
+/** A general in the grid of numbers. */
+const ASK = 'td button[aria-pressed]';
 /** The exam's questions are generated, so the walk always takes the same ones. */
 const EXAM = { seed: 'walk', short: true, answers: [] };
 /** More than any item needs. */
@@ -45,15 +48,21 @@ async function pressUntil(reader: Reader, controls: string, goal: string): Promi
   throw new Error(`${page.url()} never shows ${goal}`);
 }
 
-async function solvePuzzle(reader: Reader, puzzle: ReturnType<typeof model.puzzle>): Promise<void> {
+async function solvePuzzle(reader: Reader, id: string): Promise<void> {
   const { page } = reader;
+  const puzzle = model.puzzle(id);
   const moves = puzzle.repeats === undefined ? (shortestWin(puzzle) ?? []) : [];
-  for (const move of moves) await reader.press(page.locator(`[data-move=${moveId(move)}]`));
+  for (const move of moves.slice(HEAD_STARTS[id]?.length))
+    await reader.press(page.locator(`[data-move=${moveId(move)}]`));
   if (puzzle.flaw !== null) {
     await reader.press(page.locator(ONWARD));
     await reader.press(page.locator(`[data-choice="${puzzle.flaw.right}"]`));
   }
-  await pressUntil(reader, ONWARD, NEXT);
+  await pressUntil(reader, ONWARD, `${NEXT}, ${ASK}`);
+  while ((await page.locator(NEXT).count()) === 0) {
+    for (const general of [0, 1]) await reader.press(page.locator(ASK).nth(general));
+    if ((await page.locator(NEXT).count()) === 0) await reader.press(page.locator(ONWARD));
+  }
   // The picture of two majorities has its Next link from the start, but asks for a majority of five first.
   const generals = await page.locator('.picture button[aria-pressed]').all();
   for (const general of generals.slice(-3).toReversed()) await reader.press(general);
@@ -92,7 +101,7 @@ async function repairDesign(reader: Reader): Promise<void> {
 }
 
 function complete(reader: Reader, item: Item): Promise<void> {
-  if (item.kind === 'puzzle') return solvePuzzle(reader, model.puzzle(item.id));
+  if (item.kind === 'puzzle') return solvePuzzle(reader, item.id);
   if (item.kind === 'workshop') return repairDesign(reader);
   if (item.id === 'exam') return takeExam(reader);
   return pressUntil(reader, 'main article button:enabled', NEXT);

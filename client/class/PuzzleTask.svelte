@@ -60,6 +60,7 @@
   <AttackScreen
     {attempt}
     intro={kit.howWords()}
+    firstHint={words.hint}
     won={{
       heading: scoreWords(attempt.spent, search.win?.length),
       stars: attempt.stars(search.win?.length),

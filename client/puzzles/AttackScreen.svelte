@@ -4,6 +4,7 @@
   import { m } from '../i18n/generated/messages.js';
   import type { Earned } from '../lessons/stored-progress.ts';
   import type { Attempt } from './attempt.svelte.ts';
+  import type { Hint } from './kit.ts';
   import Note from './Note.svelte';
   import Screen from './Screen.svelte';
   import { Search } from './search.svelte.ts';
@@ -12,6 +13,8 @@
     attempt: Attempt<T>;
     /** Shown before the first move. */
     intro: string;
+    /** Comes before the hints that the search finds, and points at the faulty line. */
+    firstHint?: string;
     /**
      * For a plan that may have no break. Its controls replace the hints, and the student is told which rules are in the
      * way.
@@ -28,12 +31,12 @@
     /** Leaves the game without winning it. */
     onleave?: () => void;
   }
-  let { attempt, intro, unaided, won, onward, onleave }: Props = $props();
+  let { attempt, intro, firstHint, unaided, won, onward, onleave }: Props = $props();
 
   /** After this many moves a hint is suggested anyway, because some lost games never run out. */
   const LONG = 24;
 
-  const { kit, challenge, position, positions, moves, isWon } = $derived(attempt);
+  const { kit, challenge, position, positions, moves, isWon, isAtStart } = $derived(attempt);
   const plan = $derived(kit.planOf(challenge, positions));
   let screen = $state<ReturnType<typeof Screen>>();
 
@@ -43,7 +46,11 @@
   /** How many hints the student has asked for. The latest is shown until the next move. */
   let asked = $state(0);
   let askedAfter = $state.raw<readonly T['move'][] | null>(null);
-  const hints = $derived(search.win === null || isWon ? [] : kit.hints(challenge, position, search.win, won.faulty));
+  const hints = $derived.by((): readonly Hint<T>[] => {
+    if (search.win === null || isWon) return [];
+    const found = kit.hints(challenge, position, search.win);
+    return firstHint === undefined ? found : [{ text: firstHint, line: won.faulty }, ...found];
+  });
   const hint = $derived(askedAfter === moves ? hints[Math.min(asked, hints.length) - 1] : undefined);
 
   /** In a lost position, the hint is how many moves to go back. Until it is asked for, nothing gives the loss away. */
@@ -110,7 +117,7 @@
       <Note>{hint.text}</Note>
     {:else if search.failed && askedAfter === moves}
       <Note tone="bad">{m.puzzle_search_failed()}</Note>
-    {:else if moves.length === 0}
+    {:else if isAtStart}
       <p>{intro}</p>
     {:else if undoneTo === moves && won.stars !== undefined}
       <p>{m.puzzle_undo_counts()}</p>
@@ -125,13 +132,13 @@
     {#if isWon}
       {@render onward()}
     {:else}
-      <button class="button" aria-disabled={moves.length === 0} onclick={takeBack}>
+      <button class="button" aria-disabled={isAtStart} onclick={takeBack}>
         {m.puzzle_undo()}
       </button>
-      {#if onleave && moves.length === 0}
+      {#if onleave && isAtStart}
         <button class="button" onclick={onleave}>{m.sandbox_back()}</button>
       {:else}
-        <button class="button" aria-disabled={moves.length === 0} onclick={() => attempt.undo(moves.length)}>
+        <button class="button" aria-disabled={isAtStart} onclick={() => attempt.undo(moves.length)}>
           {m.puzzle_restart()}
         </button>
       {/if}

@@ -36,8 +36,6 @@
     /** The text and the controls after the last move. */
     verdict: Snippet;
     onward: Snippet;
-    /** Lesser controls, under the verdict. */
-    more?: Snippet;
   }
   let {
     kit,
@@ -53,7 +51,6 @@
     intro,
     verdict,
     onward,
-    more,
   }: Props = $props();
 
   /** A stop at the last position is the film's end, so that dawn follows. */
@@ -113,6 +110,7 @@
 <Screen
   bind:this={screen}
   {heading}
+  isFitted={stop !== undefined && frame >= stop}
   board={{
     scene: kit.sceneOf(setup, shown),
     ending: hasDawn ? kit.endingOf(setup, position) : undefined,
@@ -131,7 +129,6 @@
         {kit.turnWords(setup, shown)}
       </p>{/if}
   </div>
-  {#if isOver || isStopped}{@render more?.()}{/if}
   {#snippet actions()}
     {#if isOver}
       <button class="button square" aria-label={m.puzzle_film_again()} onclick={() => step(0)}>

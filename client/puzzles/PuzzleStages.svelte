@@ -20,6 +20,7 @@
   const { kit, id, puzzle, attempt, stage } = $derived(run);
   const { flaw } = $derived(puzzle);
   const words = $derived(kit.puzzleWords(id));
+  const brief = $derived(words.headStart ?? words.brief);
   const knowsMoves = $derived(
     ALL_PUZZLES.some((one) => progress.isDone(one) && protocolOfPuzzle(one).protocol === protocolOfPuzzle(id).protocol),
   );
@@ -56,7 +57,8 @@
 {:else if stage === 'attack'}
   <AttackScreen
     {attempt}
-    intro={knowsMoves ? words.brief : m.puzzle_sentences({ first: words.brief, second: kit.howWords() })}
+    intro={knowsMoves ? brief : m.puzzle_sentences({ first: brief, second: kit.howWords() })}
+    firstHint={words.hint}
     unaided={puzzle.isImpossible ? giveUp : undefined}
     won={{
       heading: scoreWords(attempt.spent, search.win?.length),

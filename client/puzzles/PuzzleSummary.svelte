@@ -14,6 +14,7 @@
   /** What a puzzle teaches: the attack, stopped where the repair defeats it, and the takeaway. */
   let { run, search }: { run: PuzzleRun; search: Search } = $props();
 
+  const uid = $props.id();
   const { kit, id, puzzle, attempt } = $derived(run);
   const words = $derived(kit.puzzleWords(id));
   const film = $derived.by(() => {
@@ -24,22 +25,18 @@
 </script>
 
 {#snippet verdict()}<Note tone="good">{words.takeaway}</Note>{/snippet}
-{#snippet again()}<button class="button" onclick={() => run.begin()}>{m.puzzle_again()}</button>{/snippet}
 
-{#snippet more()}
+{#snippet onward()}
   {#if !run.isPreview}
-    <p class="wrap-2">
-      {#if run.hasJustPicked}{@render again()}{/if}
+    <button class="button square" popovertarget="{uid}-more" aria-label={m.puzzle_more()}>•••</button>
+    <div class="more floating" id="{uid}-more" popover>
+      <button class="button" onclick={() => run.begin()}>{m.puzzle_again()}</button>
       {#if puzzle.flaw !== null}
         <button class="button" onclick={() => (run.stage = 'choose')}>{m.puzzle_other_repairs()}</button>
       {/if}
       {#if attempt.isWon}<ReplayLink {attempt} id="puzzle-{id}" title={puzzleTitle(id)} />{/if}
-    </p>
+    </div>
   {/if}
-{/snippet}
-
-{#snippet onward()}
-  {#if !run.isPreview && !run.hasJustPicked}{@render again()}{/if}
   {#if isFromExam()}
     <NextInCourse after={id} />
   {:else if run.isPreview}
@@ -69,7 +66,19 @@
     dawn
     intro={puzzle.flaw === null ? kit.goalWords(puzzle) : m.puzzle_rematch_intro()}
     {verdict}
-    {more}
     {onward}
   />
 {/if}
+
+<style>
+  .more {
+    position: fixed;
+    inset: auto auto 4rem 50%;
+    translate: -50%;
+    display: grid;
+    gap: var(--s-2);
+    width: 16rem;
+    margin: 0;
+    padding: var(--s-3);
+  }
+</style>

@@ -17,11 +17,13 @@
     code?: Omit<ComponentProps<typeof PlanCard>, 'folded'>;
     /** For content with two columns. */
     isWide?: boolean;
+    /** The board takes only the room that the text and the controls leave. Not for a board with moves on it. */
+    isFitted?: boolean;
     board?: ComponentProps<typeof PuzzleBoard>;
     children: Snippet;
     actions: Snippet;
   }
-  let { heading, status, code, board, isWide = false, children, actions }: Props = $props();
+  let { heading, status, code, board, isWide = false, isFitted = false, children, actions }: Props = $props();
 
   const wide = new MediaQuery('min-width: 60rem');
   const sideways = new MediaQuery('(max-height: 500px) and (min-width: 36rem) and (max-width: 59.99rem)');
@@ -57,6 +59,7 @@
 <div
   class="screen"
   class:wide={isWide}
+  class:fitted={isFitted && folded && !sideways.current}
   class:playing={board}
   class:planned={code}
   class:sideways={board && sideways.current}
@@ -112,6 +115,11 @@
     display: grid;
     min-height: min(100dvh - 19rem, 33rem);
     margin: 0 calc(-1 * var(--s-3));
+  }
+  .fitted .board {
+    flex: 1 1 0;
+    min-height: auto;
+    max-height: 33rem;
   }
   .playing .say,
   .playing .say :global(:lang(zh)) {

@@ -9,7 +9,7 @@ export class Attempt<T extends Types = Types> {
   readonly kit: Kit<T>;
   readonly challenge: T['challenge'];
   moves = $state.raw<readonly T['move'][]>([]);
-  /** Moves that were taken back since the board was last empty. They count against par. */
+  /** Moves that were taken back since the attack last started. They count against par. */
   undone = $state(0);
   /** The student has had help. Starting again doesn't make them forget it, unless they have won. */
   isAided = $state(false);
@@ -17,6 +17,8 @@ export class Attempt<T extends Types = Types> {
   readonly positions: readonly T['position'][];
   readonly position: T['position'];
   readonly isWon: boolean;
+  /** Moves that are made for the student at every start. Unlike a prologue, they are stored and count towards par. */
+  #headStart: readonly T['move'][] = [];
 
   constructor(kit: Kit<T>, challenge: T['challenge'], moves: readonly T['move'][] = []) {
     const { model } = kit;
@@ -29,8 +31,11 @@ export class Attempt<T extends Types = Types> {
   }
 
   /** Continues from the parts of `saved`, as far as its moves are legal. */
-  static after(kit: Kit, challenge: object, ids: readonly string[]): Attempt {
-    const attempt = new Attempt(kit, challenge, kit.model.movesNamed(challenge, ids, startIn(kit.model, challenge)));
+  static after(kit: Kit, challenge: object, ids: readonly string[], headStart: readonly string[] = []): Attempt {
+    const named = (some: readonly string[]) => kit.model.movesNamed(challenge, some, startIn(kit.model, challenge));
+    const attempt = new Attempt(kit, challenge, named(ids));
+    attempt.#headStart = named(headStart);
+    if (attempt.moves.length === 0) attempt.moves = attempt.#headStart;
     const undone = Number(ids.find((id) => id.startsWith(UNDONE))?.slice(UNDONE.length));
     attempt.undone = Number.isSafeInteger(undone) && undone > 0 ? undone : 0;
     attempt.isAided = ids.includes(AIDED);
@@ -41,6 +46,18 @@ export class Attempt<T extends Types = Types> {
   get saved(): string {
     const notes = [...(this.undone > 0 ? [UNDONE + this.undone] : []), ...(this.isAided ? [AIDED] : [])];
     return [...this.moveIds, ...notes].join('.');
+  }
+
+  /** How many moves can't be undone. A stored game may have begun without the head start. */
+  get #fixed(): number {
+    const { moveIds } = this;
+    return this.#headStart.every((move, index) => this.kit.model.moveId(move) === moveIds[index])
+      ? this.#headStart.length
+      : 0;
+  }
+
+  get isAtStart(): boolean {
+    return this.moves.length === this.#fixed;
   }
 
   /** Every move made, including those that were undone. */
@@ -68,9 +85,10 @@ export class Attempt<T extends Types = Types> {
   }
 
   undo(count = 1): void {
-    const left = Math.max(0, this.moves.length - count);
-    if (left === 0 && this.isWon) this.isAided = false;
-    this.undone = left === 0 ? 0 : this.undone + count;
-    this.moves = this.moves.slice(0, left);
+    const left = this.moves.length - count;
+    const restarts = left <= this.#fixed;
+    if (restarts && this.isWon) this.isAided = false;
+    this.undone = restarts ? 0 : this.undone + count;
+    this.moves = restarts ? [...this.#headStart] : this.moves.slice(0, left);
   }
 }

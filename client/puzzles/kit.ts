@@ -14,6 +14,10 @@ export interface Hint<T extends Types> {
 export interface PuzzleWords {
   /** Sets the scene, without giving the attack away. */
   readonly brief: string;
+  /** Replaces the brief after a head start. */
+  readonly headStart?: string | undefined;
+  /** The first hint: what to aim for, without the moves. */
+  readonly hint: string;
   /** What went wrong. It is true of every winning attack. */
   readonly why: string;
   /** Asks how to rewrite the faulty line, and explains any idea that the choices need. */
@@ -45,7 +49,6 @@ export interface Kit<T extends Types = Types> {
     challenge: T['challenge'],
     position: T['position'],
     solution: readonly T['move'][],
-    faulty: string | undefined,
   ) => readonly Hint<T>[];
 
   readonly puzzleWords: (id: string) => PuzzleWords;
@@ -61,6 +64,8 @@ export interface Kit<T extends Types = Types> {
   /** Why a game can't be won. Its last position is the first lost one. */
   readonly lossWords: (challenge: T['challenge'], positions: readonly T['position'][]) => string;
 
+  /** The ids of the opening moves that the course makes for the student. */
+  readonly headStart?: (id: string) => readonly string[] | undefined;
   /** A note under the last move. `unaided`: the student gets no hints. */
   readonly remark?: (challenge: T['challenge'], position: T['position'], unaided: boolean) => string | null;
   /** Whether the goal is to stop the armies from deciding, where by default it is to split them. */

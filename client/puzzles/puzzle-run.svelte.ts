@@ -47,7 +47,7 @@ export class PuzzleRun {
     const isDone = progress.isDone(id);
     const isOver = stage === 'end' || stage === 'interlude';
     this.isPreview = atSummary && !isDone;
-    this.attempt = Attempt.after(kit, this.puzzle, moves.split('.'));
+    this.attempt = Attempt.after(kit, this.puzzle, moves.split('.'), kit.headStart?.(id));
     this.tried = this.puzzle.flaw?.repairs.filter((repair) => tried.split('.').includes(repair)) ?? [];
     // The student has cleared their progress since.
     if (isOver && !isDone) this.begin();

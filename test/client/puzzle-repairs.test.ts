@@ -120,6 +120,57 @@ test.each([
   expect([stage, attack.map(kit.model.moveId).join('.')]).toEqual(['old-attack', replayed]);
 });
 
+const move = async (ids: string) => {
+  for (const id of ids.split(' ')) await tap(document.querySelector(`[data-move=${id}]`));
+};
+
+test('first-report begins half set up, returns there, and can still be won on par', async () => {
+  const { attempt, kit, puzzle } = open('first-report', '');
+  expect(text()).toContain('06:00 has reached only general 1');
+  await press('Undo');
+  expect(attempt.saved).toBe('s10.d11.d12.d11');
+  const rest = 's20 d22 d23 d22 d23 s30 d31 d32 d31 d32'.split(' ');
+  for (const one of kit.model.movesNamed(puzzle, rest, attempt.position)) attempt.play(one);
+  expect(attempt.stars(14)).toEqual({ solved: true, par: true, unaided: true });
+});
+
+test('a game that was stored without the head start goes on, and restarts with it', async () => {
+  const { attempt } = open('first-report', 'attack s20.d21 ');
+  await press('Undo');
+  expect(attempt.moveIds).toEqual(['s20']);
+  await press('Restart');
+  expect(attempt.saved).toBe('s10.d11.d12.d11');
+});
+
+test.each([[[1, 2]], [[1, 3]], [[1, 2, 3]]])('asking generals %j never brings 06:00 back', async (generals) => {
+  progress.finish('first-report');
+  open('first-report', 'end  highest_report');
+  for (const n of [3, 4]) {
+    await press('Continue');
+    expect(screen.queryByRole('link', { name: /^Next: / })).toBeNull();
+    for (const general of generals) await press(`Ask general ${general}`);
+    expect(screen.getAllByRole('button', { pressed: true })).toHaveLength(2);
+    expect(text()).toContain(`#${n} must carry 07:00.`);
+  }
+  expect(screen.getByRole('link', { name: 'See the full proof' }).getAttribute('href')).toBe('/course/why-highest');
+  expect(screen.queryByRole('link', { name: /^Next: / })).not.toBeNull();
+});
+
+test('same-number offers nothing but the retry, and its first hint is a goal', async () => {
+  open('same-number', '');
+  expect([...document.querySelectorAll('[data-move]')].map((one) => one.getAttribute('data-move'))).toEqual(['s20']);
+  await press('Hint');
+  expect(text()).toContain('Keep it from hearing of #3.');
+});
+
+test('the first prepare that a student delivers says that replies come straight back', async () => {
+  open('one-reply', '');
+  await move('s10 d11');
+  expect(text()).toContain('come straight back');
+  await move('d11');
+  expect(text()).not.toContain('come straight back');
+});
+
 test('what an earlier release stored still opens', () => {
   expect(open('accept-everything', `choose ${ATTACK} unanimous.later_time`)).toMatchObject({
     stage: 'choose',

@@ -25,7 +25,7 @@ const CHALLENGES = Object.entries(PUZZLES).flatMap(([id, puzzle]) => [
 test.each(CHALLENGES)('%s: every move, hint and loss is told', (_, challenge) => {
   const { plan } = challenge;
   const lines = planLines(plan).map(({ id }) => id);
-  for (const hint of hintsFor(challenge, startOf(challenge), shortestWin(challenge), 'accept'))
+  for (const hint of hintsFor(challenge, startOf(challenge), shortestWin(challenge)))
     expect(hintWords(plan, hint)).toMatch(SENTENCE);
   for (const seed of seedsFrom(1, 20)) {
     const positions = positionsOf(challenge, randomMoves(challenge, seed, 12), startOf(challenge));
@@ -61,7 +61,7 @@ describe('a lost game is explained by the rule at work', () => {
 
 describe.each(Object.entries(COMMIT_PUZZLES))('%s', (_, puzzle) => {
   const { model: game, hints, linesRun: linesOf, planOf } = commitKit;
-  const { line, repairs } = puzzle.flaw;
+  const { repairs } = puzzle.flaw;
 
   test.each([null, ...repairs])('with the repair %s, every move, hint and loss is told', (repair) => {
     const challenge = repair === null ? puzzle : game.repaired(puzzle, repair);
@@ -70,7 +70,7 @@ describe.each(Object.entries(COMMIT_PUZZLES))('%s', (_, puzzle) => {
       const told = positions.slice(1).map((__, index) => commitKit.turnWords(challenge, positions.slice(0, index + 2)));
       const { found, undo } = finish(analyse(game, challenge, positions.slice(0, 3)));
       if (undo !== null) told.push(commitKit.lossWords(challenge, positions.slice(0, 4 - undo)));
-      if (found.kind === 'win') told.push(...hints(challenge, positions[2], found.moves, line).map(({ text }) => text));
+      if (found.kind === 'win') told.push(...hints(challenge, positions[2], found.moves).map(({ text }) => text));
       for (const sentence of told) expect(sentence).toMatch(SENTENCE);
       const lines = planOf(challenge, positions).flatMap((section) => section.lines.map(({ id }) => id));
       expect(lines).toEqual(expect.arrayContaining(positions.flatMap((position) => linesOf(challenge, position))));

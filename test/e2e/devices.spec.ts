@@ -98,7 +98,7 @@ test('on a landscape phone, nothing covers a class question, the dashboard, a le
   await page.setViewportSize(LANDSCAPE);
   expect(await pinnedIn(page.locator('body'))).toEqual([]);
   await page.goto('/puzzles/first-report');
-  await expect(page.locator('[data-move=s10]')).toBeVisible();
+  await expect(page.locator('[data-move=s20]')).toBeVisible();
   expect(await pinnedIn(page.locator('body'))).toEqual([]);
   await page.goto('/lessons/one-officer');
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();

@@ -2,7 +2,7 @@
 import { test as unwatched, type Page } from '@playwright/test';
 import { Dice } from '../../shared/game/dice.ts';
 import { moveId } from '../../shared/paxos/puzzles/position.ts';
-import { PUZZLE_IDS, PUZZLES, type PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
+import { HEAD_STARTS, PUZZLE_IDS, PUZZLES, type PuzzleId } from '../../shared/paxos/puzzles/puzzles.ts';
 import { shortestWin } from '../support/puzzles.ts';
 import { expect, test } from './fixtures.ts';
 import { check, lookAround } from './table/look.ts';
@@ -10,7 +10,8 @@ import { goOffline, serveSite } from './table/site.ts';
 
 test.use({ locale: 'en-US', viewport: { width: 390, height: 844 }, reducedMotion: 'reduce' });
 
-const solutionOf = (id: PuzzleId): readonly string[] => shortestWin(PUZZLES[id]).map(moveId);
+const solutionOf = (id: PuzzleId): readonly string[] =>
+  shortestWin(PUZZLES[id]).map(moveId).slice(HEAD_STARTS[id]?.length);
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 async function move(page: Page, ids: readonly string[] | string): Promise<void> {
@@ -65,6 +66,13 @@ unwatched(
         await page.locator('.choice').nth(choices.indexOf(puzzle.flaw.right)).click();
       }
       if (id === 'one-reply') await button(page, 'Continue').click();
+      if (id === 'first-report') {
+        for (const n of [3, 4]) {
+          await button(page, 'Continue').click();
+          for (const general of [1, 2]) await button(page, `Ask general ${general}`).click();
+          await expect(page.getByText(`#${n} must carry 07:00.`)).toBeVisible();
+        }
+      }
       await expect(page.getByRole('link', { name: /^Next: / })).toBeVisible();
     }
 
@@ -107,7 +115,7 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await check(page, 'a lost puzzle');
   await press('Go back 1 move');
   await press('Hint');
-  await expect(page.getByText('How can you turn this line against them?')).toBeVisible();
+  await expect(page.getByText('get the lower one chosen first')).toBeVisible();
   await press('Another hint');
   await expect(page.getByText('You can win in 4 more moves.')).toBeVisible();
   await press('Show a move');
@@ -132,7 +140,11 @@ test('a puzzle is solved by keyboard alone, on a short screen, with a mistake, h
   await press('Try another repair');
   await press('Use the first time reported');
   await expect(page.getByRole('heading', { name: 'Ask first, then propose' })).toBeVisible();
+  await expect.poll(fits).toBe(true);
   await check(page, 'the end of a puzzle');
+  await press('More options');
+  await press('Other repairs');
+  await expect(page.getByRole('heading', { name: 'Rewrite one line' })).toBeVisible();
 });
 
 test('the sandbox finds a break, and a position survives as a link', async ({ page, context }) => {

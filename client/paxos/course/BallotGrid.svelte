@@ -10,6 +10,9 @@
   /** Who accepted what: a row for each number and a column for each general. */
   interface Props {
     rows: readonly Row[];
+    generals?: readonly number[];
+    /** The number of the chosen row. */
+    chosenAt?: number;
     /** Marks the chosen row, and the rows that follow from it. */
     marked: boolean;
     /** The generals whom the next ballot asks. Null hides that ballot's row. */
@@ -19,7 +22,7 @@
     /** Lets the student pick whom to ask. */
     onask: ((general: number) => void) | undefined;
   }
-  let { rows, marked, asked, rival, onask }: Props = $props();
+  let { rows, generals = GENERALS, chosenAt = CHOSEN.n, marked, asked, rival, onask }: Props = $props();
 
   const reports = $derived(reportsOf(rows, asked ?? []));
 </script>
@@ -29,20 +32,20 @@
   <thead>
     <tr>
       <th scope="col"><span class="hidden">{m.question_game_number()}</span></th>
-      {#each GENERALS as general (general)}
+      {#each generals as general (general)}
         <th scope="col"><Emblem army={general} /><span class="hidden">{seatLabel(acceptorOf(general))}</span></th>
       {/each}
     </tr>
   </thead>
   <tbody>
     {#each rows as { n, value, accepted } (n)}
-      {@const chosen = marked && n === CHOSEN.n}
-      <tr class:chosen class:bound={marked && n >= CHOSEN.n}>
+      {@const chosen = marked && n === chosenAt}
+      <tr class:chosen class:bound={marked && n >= chosenAt}>
         <th scope="row">
           {ballotLabel(n)}
           {#if chosen}<svg role="img" aria-label={m.question_game_chosen()}><use href="#lozenge" /></svg>{/if}
         </th>
-        {#each GENERALS as general (general)}
+        {#each generals as general (general)}
           {@const reported = reports.get(general)?.n}
           <td class:trail={reported !== undefined && reported < n}>
             {#if accepted.includes(general)}
@@ -59,7 +62,7 @@
         <th scope="row">
           {ballotLabel(rows.length + 1)}{#if rival !== null}<Icon name="warn" />{/if}
         </th>
-        {#each GENERALS as general (general)}
+        {#each generals as general (general)}
           {@const report = reports.get(general) ?? null}
           {@const who = seatLabel(acceptorOf(general))}
           <td>

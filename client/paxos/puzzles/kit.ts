@@ -2,18 +2,24 @@
 import { hintsFor, obstaclesIn, unmatchedVotes } from '../../../shared/paxos/puzzles/advice.ts';
 import type { Challenge } from '../../../shared/paxos/puzzles/challenge.ts';
 import { puzzles, type Types } from '../../../shared/paxos/puzzles/model.ts';
-import { hasPromises, type LineId } from '../../../shared/paxos/puzzles/plan.ts';
+import { hasPromises } from '../../../shared/paxos/puzzles/plan.ts';
 import type { Position } from '../../../shared/paxos/puzzles/position.ts';
-import { type PuzzleId, type RepairId } from '../../../shared/paxos/puzzles/puzzles.ts';
+import { HEAD_STARTS, type PuzzleId, type RepairId } from '../../../shared/paxos/puzzles/puzzles.ts';
 import { m } from '../../i18n/generated/messages.js';
 import type { Kit } from '../../puzzles/kit.ts';
 import { planSections } from '../words/plan.ts';
 import ChosenTimes from './ChosenTimes.svelte';
+import Comeback from './Comeback.svelte';
 import { endingOf, highlight } from './film.ts';
 import Overlap from './Overlap.svelte';
 import { sceneOf } from './scene.ts';
 import { failureWords, puzzleWords } from './texts.ts';
 import { goalWords, hintWords, linesRun, lossWords, obstacleWords, powerWords, turnWords } from './words.ts';
+
+const INTERLUDES: Readonly<Partial<Record<RepairId, typeof Overlap>>> = {
+  ask_majority: Overlap,
+  highest_report: Comeback,
+};
 
 /** Without hints, it says what stops the officer who has just moved, or else the next one to start. */
 function remark(challenge: Challenge, position: Position, unaided: boolean): string | null {
@@ -22,6 +28,10 @@ function remark(challenge: Challenge, position: Position, unaided: boolean): str
   const obstacles = unaided && position.chosen.length > 0 ? obstaclesIn(challenge, position) : [];
   const obstacle = obstacles.find(({ officer }) => mover === undefined || officer === mover);
   if (obstacle !== undefined) return obstacleWords(plan, obstacle);
+  // Students deliver their first prepare under the plan that waits for one reply.
+  const isFirstReply =
+    position.last?.proposed !== undefined && position.officers.flatMap(({ heard }) => heard).length === 1;
+  if (plan.wait === 'one' && isFirstReply) return m.puzzle_reply_returns();
   const unmatched = unmatchedVotes(position);
   if (unmatched === null || goal.kind === 'choose') return null;
   return m.puzzle_unmatched(unmatched[0]);
@@ -36,10 +46,9 @@ const kit: Kit<Types> = {
   linesRun: ({ plan }, { last }) => linesRun(plan, last),
   highlight,
   endingOf,
-  hints: (challenge, position, solution, faulty) =>
-    hintsFor(challenge, position, solution, faulty as LineId | undefined).map((hint) => ({
+  hints: (challenge, position, solution) =>
+    hintsFor(challenge, position, solution).map((hint) => ({
       text: hintWords(challenge.plan, hint),
-      line: hint.kind === 'line' ? hint.line : undefined,
       move: hint.kind === 'move' ? hint.move : undefined,
     })),
   puzzleWords: (id) => puzzleWords(id as PuzzleId),
@@ -49,10 +58,11 @@ const kit: Kit<Types> = {
   powerWords,
   turnWords,
   lossWords,
+  headStart: (id) => HEAD_STARTS[id],
   remark,
   isAboutProgress: ({ goal }) => goal.kind !== 'split',
   hidesReplay: ({ plan }) => !hasPromises(plan),
-  interludeAfter: (repair) => (repair === 'ask_majority' ? Overlap : undefined),
+  interludeAfter: (repair) => INTERLUDES[repair as RepairId],
   hasTried: ({ chosen }) => chosen.length > 0,
 };
 

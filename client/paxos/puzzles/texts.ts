@@ -5,12 +5,13 @@ import type { PuzzleWords } from '../../puzzles/kit.ts';
 
 type Message = () => string;
 
-/** A puzzle without a flaw has no `question`, and one without a win has no `why`. */
+/** A puzzle without a flaw has no `question`, and one without a win has no `hint` or `why`. */
 type PuzzleTexts = Record<'brief' | 'earned' | 'takeaway', Message> & Partial<Record<keyof PuzzleWords, Message>>;
 
 const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   'accept-everything': {
     brief: m.puzzle_accept_everything_brief,
+    hint: m.puzzle_accept_everything_hint,
     why: m.puzzle_accept_everything_why,
     question: m.puzzle_accept_everything_question,
     earned: m.puzzle_accept_everything_earned,
@@ -18,6 +19,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'first-order-wins': {
     brief: m.puzzle_first_order_wins_brief,
+    hint: m.puzzle_first_order_wins_hint,
     why: m.puzzle_first_order_wins_why,
     question: m.puzzle_first_order_wins_question,
     earned: m.puzzle_first_order_wins_earned,
@@ -25,6 +27,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'no-report': {
     brief: m.puzzle_no_report_brief,
+    hint: m.puzzle_no_report_hint,
     why: m.puzzle_no_report_why,
     question: m.puzzle_no_report_question,
     earned: m.puzzle_no_report_earned,
@@ -32,6 +35,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'one-reply': {
     brief: m.puzzle_one_reply_brief,
+    hint: m.puzzle_one_reply_hint,
     why: m.puzzle_one_reply_why,
     question: m.puzzle_one_reply_question,
     earned: m.puzzle_one_reply_earned,
@@ -39,6 +43,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'no-promise': {
     brief: m.puzzle_no_promise_brief,
+    hint: m.puzzle_no_promise_hint,
     why: m.puzzle_no_promise_why,
     question: m.puzzle_no_promise_question,
     earned: m.puzzle_no_promise_earned,
@@ -46,6 +51,8 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'first-report': {
     brief: m.puzzle_first_report_brief,
+    headStart: m.puzzle_first_report_head_start,
+    hint: m.puzzle_first_report_hint,
     why: m.puzzle_first_report_why,
     question: m.puzzle_first_report_question,
     earned: m.puzzle_first_report_earned,
@@ -53,6 +60,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'same-number': {
     brief: m.puzzle_same_number_brief,
+    hint: m.puzzle_same_number_hint,
     why: m.puzzle_same_number_takeaway,
     earned: m.puzzle_same_number_earned,
     takeaway: m.puzzle_same_number_takeaway,
@@ -64,6 +72,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'paxos-stall': {
     brief: m.puzzle_paxos_stall_brief,
+    hint: m.puzzle_paxos_stall_hint,
     why: m.puzzle_paxos_stall_why,
     question: m.puzzle_paxos_stall_question,
     earned: m.puzzle_paxos_stall_earned,
@@ -71,6 +80,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'memory-only': {
     brief: m.puzzle_memory_only_brief,
+    hint: m.puzzle_memory_only_hint,
     why: m.puzzle_memory_only_why,
     question: m.puzzle_memory_only_question,
     earned: m.puzzle_memory_only_earned,
@@ -78,6 +88,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'count-copies': {
     brief: m.puzzle_count_copies_brief,
+    hint: m.puzzle_count_copies_hint,
     why: m.puzzle_count_copies_why,
     question: m.puzzle_count_copies_question,
     earned: m.puzzle_count_copies_earned,
@@ -85,6 +96,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'late-promise': {
     brief: m.puzzle_late_promise_brief,
+    hint: m.puzzle_late_promise_hint,
     why: m.puzzle_late_promise_why,
     question: m.puzzle_late_promise_question,
     earned: m.puzzle_late_promise_earned,
@@ -92,6 +104,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'reused-number': {
     brief: m.puzzle_reused_number_brief,
+    hint: m.puzzle_reused_number_hint,
     why: m.puzzle_reused_number_why,
     question: m.puzzle_reused_number_question,
     earned: m.puzzle_reused_number_earned,
@@ -99,6 +112,7 @@ const PUZZLES: Readonly<Record<PuzzleId, PuzzleTexts>> = {
   },
   'unraised-promise': {
     brief: m.puzzle_unraised_promise_brief,
+    hint: m.puzzle_unraised_promise_hint,
     why: m.puzzle_unraised_promise_why,
     question: m.puzzle_unraised_promise_question,
     earned: m.puzzle_unraised_promise_earned,
@@ -131,8 +145,16 @@ const FAILURES: Readonly<Partial<Record<RepairId, Message>>> = {
 };
 
 export function puzzleWords(id: PuzzleId): PuzzleWords {
-  const { brief, why, question, earned, takeaway } = PUZZLES[id];
-  return { brief: brief(), why: why?.() ?? '', question: question?.() ?? '', earned: earned(), takeaway: takeaway() };
+  const { brief, headStart, hint, why, question, earned, takeaway } = PUZZLES[id];
+  return {
+    brief: brief(),
+    headStart: headStart?.(),
+    hint: hint?.() ?? '',
+    why: why?.() ?? '',
+    question: question?.() ?? '',
+    earned: earned(),
+    takeaway: takeaway(),
+  };
 }
 
 export function failureWords(id: RepairId): string {

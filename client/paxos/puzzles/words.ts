@@ -25,7 +25,6 @@ import {
 import { m } from '../../i18n/generated/messages.js';
 import { seatLabel } from '../../words/judge.ts';
 import { ballotLabel, kindWords } from '../words/letters.ts';
-import { planLines } from '../words/plan.ts';
 import { capitalised, listed } from '../../words/text.ts';
 
 /** "#1 06:00", or the time alone in a plan without numbers. */
@@ -189,8 +188,6 @@ function tooEarlyWords({ plan }: Setup, { last }: Position): string {
 
 export function hintWords(plan: Plan, hint: Hint): string {
   switch (hint.kind) {
-    case 'line':
-      return m.puzzle_hint_line({ line: planLines(plan).find(({ id }) => id === hint.line)?.text ?? '' });
     case 'choices': {
       const choices = hint.choices.map((choice) =>
         m.puzzle_hint_choice({ proposal: proposalLabel(plan, choice), generals: generalsWords(choice.by) }),

@@ -10,6 +10,7 @@ import { hints, linesRun, lossWords, planOf, turnWords } from './words.ts';
 const PUZZLES: Readonly<Record<PuzzleId, () => PuzzleWords>> = {
   'majority-commit': () => ({
     brief: m.tpc_puzzle_majority_commit_brief(),
+    hint: m.tpc_puzzle_majority_commit_hint(),
     why: m.tpc_puzzle_majority_commit_why(),
     question: m.tpc_puzzle_majority_commit_question(),
     earned: m.tpc_puzzle_majority_commit_earned(),
@@ -17,6 +18,7 @@ const PUZZLES: Readonly<Record<PuzzleId, () => PuzzleWords>> = {
   }),
   'leave-after-yes': () => ({
     brief: m.tpc_puzzle_leave_after_yes_brief(),
+    hint: m.tpc_puzzle_leave_after_yes_hint(),
     why: m.tpc_puzzle_leave_after_yes_why(),
     question: m.tpc_puzzle_leave_after_yes_question(),
     earned: m.tpc_puzzle_leave_after_yes_earned(),

@@ -149,19 +149,12 @@ export function moveWords({ kind, camp }: Move, position: Position): string {
   });
 }
 
-export function hints(
-  challenge: Challenge,
-  position: Position,
-  solution: readonly Move[],
-  faulty: string | undefined,
-): readonly Hint<Types>[] {
+export function hints(challenge: Challenge, position: Position, solution: readonly Move[]): readonly Hint<Types>[] {
   const end = GAME.positionsOf(challenge, solution, position).at(-1) ?? position;
   const armyThat = (state: string): number => generalsIn(end).find((army) => campIn(end, army).state === state) ?? 0;
   const ending = m.tpc_puzzle_hint_ending({ attacks: armyThat('committed'), leaves: armyThat('aborted') });
-  const weak = planOf(challenge).flatMap(({ lines }) => lines.filter(({ id }) => id === faulty));
   const later = solution.slice(1).filter(({ kind }) => kind !== 'deliver' && kind !== 'vote');
   return [
-    ...weak.map(({ id, text }) => ({ text: m.puzzle_hint_line({ line: text }), line: id })),
     { text: m.puzzle_hint_ending({ count: solution.length, ending }) },
     ...later.slice(0, 1).map((move) => ({ text: m.puzzle_hint_power({ move: moveWords(move, position) }) })),
     ...solution.slice(0, 1).map((move) => ({ text: m.puzzle_hint_move({ move: moveWords(move, position) }), move })),

@@ -2,7 +2,7 @@
 import type { Pair } from '../letters.ts';
 import { armiesOf, quorumOf } from '../../game/seats.ts';
 import type { Challenge } from './challenge.ts';
-import { hasPhaseOne, type LineId } from './plan.ts';
+import { hasPhaseOne } from './plan.ts';
 import {
   generalIn,
   officerIn,
@@ -20,8 +20,6 @@ import {
 } from './position.ts';
 
 export type Hint =
-  /** Which line of the plan to think about. */
-  | { readonly kind: 'line'; readonly line: LineId }
   /** How the shortest win ends. */
   | { readonly kind: 'choices'; readonly moves: number; readonly choices: readonly Choice[] }
   | { readonly kind: 'stuck'; readonly moves: number; readonly votes: readonly Report[] }
@@ -32,16 +30,11 @@ export type Hint =
   | { readonly kind: 'power' | 'move'; readonly move: Move };
 
 /** Hints that give away more and more of a solution, which must have at least one move. */
-export function hintsFor(
-  challenge: Challenge,
-  from: Position,
-  solution: readonly Move[],
-  weak?: LineId,
-): readonly Hint[] {
+export function hintsFor(challenge: Challenge, from: Position, solution: readonly Move[]): readonly Hint[] {
   const positions = positionsOf(challenge, solution, from).slice(1);
   const end = positions.at(-1) ?? from;
   const moves = solution.length;
-  const hints: Hint[] = weak === undefined ? [] : [{ kind: 'line', line: weak }];
+  const hints: Hint[] = [];
   const power = solution.find(({ kind }) => kind !== 'start' && kind !== 'deliver');
   if (power !== undefined && power !== solution[0]) hints.push({ kind: 'power', move: power });
   const { officer, general } = positions.find(({ spoiled }) => spoiled > from.spoiled)?.last?.move ?? {};

@@ -16,6 +16,8 @@ export interface Cast {
   readonly officers: number;
   /** All officers but the first arrive only once a time is chosen. */
   readonly late?: boolean;
+  /** After the prologue, only this officer acts. The others' letters are lost. */
+  readonly only?: number;
   /** How often the red army may use each power. */
   readonly powers?: Powers;
 }
@@ -179,7 +181,7 @@ export function legalMoves(setup: Setup, position: Position): readonly Move[] {
   const moves: Move[] = [];
   for (const officer of armiesOf(setup.cast.officers)) {
     const { n, held, stragglers, heard, value, isCut } = officerIn(position, officer);
-    if (isCut) continue;
+    if (isCut || officer !== (setup.cast.only ?? officer)) continue;
     if (mayStart(setup, position, officer)) moves.push({ kind: 'start', officer });
     for (const general of held) if (isReachable(general)) moves.push({ kind: 'deliver', officer, general });
     for (const { general } of stragglers) if (isReachable(general)) moves.push({ kind: 'late', officer, general });

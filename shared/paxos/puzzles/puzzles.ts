@@ -132,12 +132,13 @@ const round = (officer: number, ...generals: readonly number[]): readonly Move[]
 /** Two generals hold 06:00 under different numbers. It isn't chosen, and 07:00 can still win. */
 const sameNumber: Puzzle = {
   plan: { ...INVENTED, refused: 'retry' },
-  cast: THREE,
+  cast: { ...THREE, only: 2 },
   goal: { kind: 'choose', value: '07:00' },
   prologue: [
     ...round(1, 1, 2, 1),
     ...round(2, 2, 3, 2),
     ...round(3, 1, 3, 3),
+    { kind: 'deliver', officer: 2, general: 1 },
     { kind: 'deliver', officer: 2, general: 3 },
   ],
   flaw: null,
@@ -191,6 +192,14 @@ export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {
     prologue: [...round(1, 1, 2), ...round(2, 1, 2)],
     flaw: { line: 'raise', repairs: ['raise'], right: 'raise' },
   },
+};
+
+/**
+ * The ids of the moves that the course makes for the student. They begin a shortest win. A prologue wouldn't do, because
+ * classes have stored solutions from the real opening.
+ */
+export const HEAD_STARTS: Readonly<Partial<Record<string, readonly string[]>>> = {
+  'first-report': ['s10', 'd11', 'd12', 'd11'],
 };
 
 /** The challenge of breaking a puzzle's plan after this repair. */
