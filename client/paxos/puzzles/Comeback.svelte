@@ -43,7 +43,7 @@
         <b>{m.puzzle_comeback_forced({ n, value })}</b>
         {isFirst ? m.puzzle_comeback_overlap() : m.puzzle_comeback_induction()}
       </Note>
-      {#if !isFirst}<p><a href="/course/why-highest">{m.puzzle_comeback_proof()}</a></p>{/if}
+      {#if !isFirst}<p><a class="button" href="/course/why-highest">{m.puzzle_comeback_proof()}</a></p>{/if}
     {/if}
   </div>
   {#snippet actions()}
