@@ -77,8 +77,9 @@ unwatched(
     }
 
     await page.goto(`${home}sandbox?off=promise`);
-    await button(page, 'Search').click();
-    await expect(page.getByText('The shortest break takes 10 moves.')).toBeVisible();
+    await button(page, 'Face the red army').click();
+    await button(page, 'Skip to the result').click();
+    await expect(page.getByText('Beaten, one after the other!').first()).toBeAttached();
   },
 );
 
