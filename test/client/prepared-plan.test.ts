@@ -40,7 +40,7 @@ test('the arrival offers to skip to the first missions', async () => {
 });
 
 test.each([
-  ['phase-1', 3, /proposes.*06:00/],
+  ['phase-1', 3, /propose.*06:00/],
   ['phase-2', 2, /06:00 is chosen/],
   ['failure', 3, /general 2.*06:00|06:00.*general 2/i],
 ] as const)('the slide "%s" waits for a click before each move', async (slide, moves, ending) => {
