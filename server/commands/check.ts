@@ -4,11 +4,19 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { writeRecord } from '../../shared/game/record.ts';
-import { brokenRules, check as checkProgram, type Checked } from '../../shared/paxos/programs/check.ts';
+import {
+  AREAS,
+  brokenRules,
+  check as checkProgram,
+  NO_SCORES,
+  type Area,
+  type Checked,
+  type Scores,
+} from '../../shared/paxos/programs/check.ts';
 import { explainFailure, explainRemark } from '../../shared/paxos/programs/explain.ts';
 import { ROLES, type Role } from '../../shared/paxos/programs/games.ts';
-import { cut } from '../../shared/paxos/programs/lines.ts';
-import { ForeignValue, Trial, type Ask } from '../../shared/paxos/programs/trial.ts';
+import { cut, type Input, type Output } from '../../shared/paxos/programs/lines.ts';
+import { ForeignValue, Trial, type Subject } from '../../shared/paxos/programs/trial.ts';
 import { Program, ProgramError } from '../programs/program.ts';
 import { UsageError, type Command } from './command.ts';
 
@@ -16,6 +24,14 @@ const RANDOM_GAMES = 1000;
 const DEFAULT_SEED = '1';
 /** How much of the program's stderr is shown with a failure. */
 const LOG_LINES = 20;
+
+const AREA_NAMES: Readonly<Record<Area, string>> = {
+  basic: 'Basic play',
+  rivals: 'Rivals',
+  network: 'An unreliable network',
+  crashes: 'Crashes',
+  progress: 'Progress',
+};
 
 const options = {
   seed: { type: 'string' },
@@ -31,6 +47,10 @@ interface Summary {
   rules: readonly string[];
   record: string | null;
   error?: string;
+  seed: string;
+  role: Role;
+  remarks: readonly { id: string; text: string }[];
+  scores: Scores;
 }
 
 export const check: Command<typeof options> = {
@@ -54,10 +74,21 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
     if (role === undefined) throw new UsageError('Name the role first: acceptor or proposer.');
     if (!command[0]) throw new UsageError('Give the command that runs your program after --.');
 
-    const summary: Summary = { passed: false, games: 0, rules: [], record: null };
+    const summary: Summary = {
+      passed: false,
+      games: 0,
+      rules: [],
+      record: null,
+      seed,
+      role,
+      remarks: [],
+      scores: NO_SCORES,
+    };
     const run = new Run(command, cwd, verbose === true);
     try {
-      const { games, failed, remarks } = await run.check(role, seed);
+      const checked = await run.check(role, seed);
+      const { games, failed, remarks } = checked;
+      summary.remarks = [...remarks].map((id) => ({ id, text: explainRemark(id) }));
       summary.passed = failed === null;
       if (failed === null) {
         console.log([`Passed ${games} games with seed ${seed}.`, ...[...remarks].map(explainRemark)].join('\n'));
@@ -70,6 +101,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       const record = writeRecord(failed.record(name));
       summary.record = save(record, name, cwd);
       console.log(`Failed with seed ${seed}.\n\n${explainFailure(failed)}\n${run.log}`);
+      console.log(`${scoreLines(checked)}\n`);
       console.log(`The game is saved in ${summary.record}`);
       if (open) await (await import('../programs/show-replay.ts')).showReplay(record);
       else console.log('Add --open to watch its replay in the browser.');
@@ -78,10 +110,21 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       summary.error = error.message;
       throw new ProgramError(`${error.message}\n${run.log}`.trimEnd());
     } finally {
-      if (json) console.log(JSON.stringify({ ...summary, games: run.games }));
+      if (json) console.log(JSON.stringify({ ...summary, games: run.games, scores: run.scores }));
     }
   },
 };
+
+function scoreLines({ failures, scores, interruption }: Checked): string {
+  const lines = AREAS.map((area) => {
+    const trial = failures.get(area);
+    const failure = trial && `failed (${brokenRules(trial).join(', ') || 'no progress'})`;
+    return `  ${AREA_NAMES[area].padEnd(23)}${failure ?? (scores[area] === 1 ? 'passed' : 'not established')}`;
+  });
+  const stopped =
+    interruption === undefined ? [] : [`A later game stopped the check: ${interruption.message.split('\n', 1).join()}`];
+  return ['Scores:', ...lines, ...stopped].join('\n');
+}
 
 /** The name depends on the content, so parallel runs in one folder don't overwrite each other's records. */
 function save(record: string, name: string, cwd: string): string {
@@ -99,9 +142,11 @@ function save(record: string, name: string, cwd: string): string {
 }
 
 /** One run of the program, with its progress and its log. */
-class Run {
+class Run implements Subject {
   games = 0;
-  readonly #program: Program;
+  scores = NO_SCORES;
+  #program: Program;
+  readonly #start: () => Program;
   readonly #isVerbose: boolean;
   #stderr = '';
 
@@ -109,10 +154,19 @@ class Run {
     this.#isVerbose = isVerbose;
     const keep = (text: string): void => void (this.#stderr = (this.#stderr + text).slice(-LOG_LINES * 200));
     const show = (text: string): void => void process.stderr.write(text);
-    this.#program = new Program(
-      command,
-      isVerbose ? { cwd, log: show, trace: (line) => show(`${line}\n`) } : { cwd, log: keep },
-    );
+    this.#start = () =>
+      new Program(command, isVerbose ? { cwd, log: show, trace: (line) => show(`${line}\n`) } : { cwd, log: keep });
+    this.#program = this.#start();
+  }
+
+  ask(input: Input): Promise<Output> {
+    return this.#program.ask(input);
+  }
+
+  restart(): Promise<void> {
+    this.#program.stop();
+    this.#program = this.#start();
+    return Promise.resolve();
   }
 
   /** The end of the program's stderr under a heading, or nothing. After a failure, it is that of the shrunk game. */
@@ -123,27 +177,30 @@ class Run {
   }
 
   async check(role: Role, seed: string): Promise<Checked> {
-    const program = this.#program;
-    const ask: Ask = (input) => program.ask(input);
+    const onFailure = (): Promise<void> => this.#program.confirmLockstep();
     try {
-      const onGame = (played: number, total: number): void => this.#showProgress(played, total);
-      const checked = await checkProgram({ role, seed, randomGames: RANDOM_GAMES, ask, onGame });
-      await program.confirmLockstep();
-      const { failed } = checked;
+      const onGame = (played: number, total: number, earned: Scores): void => {
+        this.scores = earned;
+        this.#showProgress(played, total);
+      };
+      const checked = await checkProgram({ role, seed, randomGames: RANDOM_GAMES, subject: this, onGame, onFailure });
+      const { failed, interruption } = checked;
+      await (interruption === undefined ? this.#program.confirmLockstep() : this.restart());
+      this.scores = checked.scores;
       if (failed !== null && this.#stderr !== '') {
         this.#stderr = '';
-        await Trial.play(failed.setup, ask, () => failed.steps);
-        await program.confirmLockstep();
+        await Trial.play(failed.setup, this, () => failed.steps);
+        await this.#program.confirmLockstep();
       }
       return checked;
     } catch (error) {
       if (!(error instanceof ForeignValue)) throw error;
-      await program.confirmLockstep();
-      throw program.error(
+      await this.#program.confirmLockstep();
+      throw this.#program.error(
         `Expected the value from init, or one that a promise reported, but it sent ${cut(JSON.stringify(error.message), 60)}. Remember that init clears everything except "stored".`,
       );
     } finally {
-      program.stop();
+      this.#program.stop();
       if (this.#isLive) process.stderr.write('\r\x1b[K');
     }
   }

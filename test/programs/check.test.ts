@@ -4,23 +4,12 @@ import { writeRecord } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { brokenRules, check } from '../../shared/paxos/programs/check.ts';
 import { explainFailure, explainRemark } from '../../shared/paxos/programs/explain.ts';
-import { initFor, readOutput } from '../../shared/paxos/programs/lines.ts';
 import { ForeignValue, Trial } from '../../shared/paxos/programs/trial.ts';
-import { paxos } from '../support/programs/paxos.mjs';
+import { sampleOf } from '../support/programs/subject.ts';
 import { shareOf } from '../support/seeds.ts';
 
-/** Runs the sample program in this process, through the same text as over a pipe. */
-function askOf(traits) {
-  const answer = paxos(...traits.split(' '));
-  let init;
-  return (input) => {
-    if (input.type === 'init') init = input;
-    const output = readOutput(JSON.stringify(answer(JSON.parse(JSON.stringify(input)))), init, input);
-    return typeof output === 'string' ? Promise.reject(new Error(output)) : Promise.resolve(output);
-  };
-}
-
-const run = (role, traits, randomGames = 1000, seed = '1') => check({ role, seed, randomGames, ask: askOf(traits) });
+const run = (role, traits, randomGames = 1000, seed = '1') =>
+  check({ role, seed, randomGames, subject: sampleOf(traits) });
 
 describe('a correct program passes', () => {
   test.each([
@@ -88,7 +77,7 @@ describe.each(BUGS)('the %s bug "%s" breaks %s', (role, bug, rules, length) => {
     expect(failed.steps).toHaveLength(length);
     expect(explainFailure(failed)).toMatch(/^Rule \w+ is broken\. \w.*\n\S/);
     for (const dropped of failed.steps.keys()) {
-      const shorter = await Trial.play(failed.setup, askOf(bug), () => failed.steps.filter((_, i) => i !== dropped));
+      const shorter = await Trial.play(failed.setup, sampleOf(bug), () => failed.steps.filter((_, i) => i !== dropped));
       expect(brokenRules(shorter).join(' ')).not.toBe(rules);
     }
     const { violations } = judgeRecord(readRecord(writeRecord(failed.record('test'))).record);

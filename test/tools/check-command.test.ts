@@ -33,7 +33,12 @@ async function check(...args) {
 
 test('a bug gives exit code 1, the rule, the messages and a record', async () => {
   const { code, stdout, summary } = await check('acceptor', '--', ...SAMPLE, 'promise-not-raised', '--help');
-  expect([code, summary]).toEqual([1, { passed: false, games: 33, rules: ['G9'], record: expect.any(String) }]);
+  expect(code).toBe(1);
+  expect(summary).toEqual({
+    ...{ passed: false, games: expect.any(Number), rules: ['G9'], record: expect.any(String) },
+    ...{ seed: '1', role: 'acceptor', remarks: [] },
+    scores: { basic: 1, rivals: 1, network: 0, crashes: 1, progress: 1 },
+  });
   expect(stdout).toMatch(/Rule G9 is broken[^]*← accept\(\d, "\d\d:\d\d"\) from P\d\n {2}→ store \{"promised":0/);
   expect(readRecord(readFileSync(summary.record, 'utf8')).ok).toBe(true);
 });

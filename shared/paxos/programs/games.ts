@@ -102,6 +102,12 @@ function proposerScenes(me: Proposer, armies: number): readonly Steps[] {
   ];
 }
 
+/** One proposer gets a value decided, and nothing goes wrong. */
+export function plainGames(role: Role): readonly Game[] {
+  const setup = { seat: role === 'acceptor' ? 'A1' : 'P1', armies: 3, proposers: 3, values: VALUES } as const;
+  return [{ setup, steps: () => [{ do: 'settle' }] }];
+}
+
 /** Each scene with and without crashes, with three and five acceptors, and with the values in both orders. */
 export function scenes(role: Role): readonly Game[] {
   const variants = [false, true].flatMap((crashes) =>

@@ -13,11 +13,19 @@ import { canProve } from '../knowledge.ts';
 import { isRequest, type Pair, type Reply, type Request } from '../letters.ts';
 import { valueSent } from '../proposer-state.ts';
 import { advance, findings, generalIn, newReferee, officerIn, type Referee } from '../referee.ts';
+import type { RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
 import { acceptorsOf, armyOf, isAcceptor, isProposer, proposerOf, type Proposer, type Seat } from '../../game/seats.ts';
 import { initFor, inputFor, type Input, type Output, type Proposal } from './lines.ts';
 
-export type Ask = (input: Input) => Promise<Output>;
+/** The program under test. */
+export interface Subject {
+  ask(input: Input): Promise<Output>;
+  /** Kills its process and starts a new one. The next input is `init`. */
+  restart(): Promise<void>;
+}
+
+export type Remark = RuleId;
 
 export interface Setup {
   /** The program's seat. */
@@ -27,6 +35,8 @@ export interface Setup {
   readonly proposers: number;
   /** The first is the program's own value. Bots take the others, one after another. */
   readonly values: readonly string[];
+  /** The game begins in a new process, and every crash really restarts it. */
+  readonly restarts?: boolean;
 }
 
 /** The messages of one phase from one seat to another. A rejection belongs to the phase of its request. */
@@ -75,22 +85,22 @@ export class Trial {
   readonly findings: Finding[] = [];
   /** The index of the exchange at which a failed test of progress began. */
   stalledAt: number | null = null;
-  readonly #ask: Ask;
+  readonly #subject: Subject;
   readonly #events: RecordEvent[] = [];
   readonly #knownValues = new Set<string>();
   #stored: unknown = null;
   #hasDecided = false;
   #highest = 0;
 
-  private constructor(setup: Setup, ask: Ask) {
+  private constructor(setup: Setup, subject: Subject) {
     this.setup = setup;
-    this.#ask = ask;
+    this.#subject = subject;
     this.referee = newReferee({ armies: setup.armies, acceptRule: 'textbook', tent: 'separate' });
   }
 
   /** Plays until the steps run out or the program fails. `steps` may read the game so far to choose the next one. */
-  static async play(setup: Setup, ask: Ask, steps: (trial: Trial) => Iterable<Step>): Promise<Trial> {
-    const trial = new Trial(setup, ask);
+  static async play(setup: Setup, subject: Subject, steps: (trial: Trial) => Iterable<Step>): Promise<Trial> {
+    const trial = new Trial(setup, subject);
     await trial.#init();
     for (const step of steps(trial)) {
       if (trial.hasFailed) break;
@@ -101,6 +111,12 @@ export class Trial {
 
   get violations(): readonly Finding[] {
     return this.findings.filter(({ severity }) => severity === 'unsafe' || severity === 'belief');
+  }
+
+  /** What is worth saying about the program's moves, although it doesn't fail them. */
+  get remarks(): ReadonlySet<Remark> {
+    const { violations } = this;
+    return new Set(this.findings.filter((one) => !violations.includes(one)).map(({ rule }) => rule));
   }
 
   get hasFailed(): boolean {
@@ -146,6 +162,7 @@ export class Trial {
     const [value = ''] = values;
     const proposer = isProposer(seat) ? { value, first: armyOf(seat), step: proposers } : undefined;
     this.#knownValues.add(value);
+    if (this.setup.restarts === true) await this.#subject.restart();
     const { notebook } = await this.#tell(initFor(seat, armies, this.#stored, proposer));
     if (isAcceptor(seat) && notebook !== null) this.#move(seat, { type: 'wrote', by: seat, notebook });
   }
@@ -199,7 +216,7 @@ export class Trial {
 
   /** Asks the program, and carries out a proposer's answer. An acceptor's is left to the caller. */
   async #tell(input: Input): Promise<Output> {
-    const output = await this.#ask(input);
+    const output = await this.#subject.ask(input);
     this.exchanges.push({ input, output });
     if ('store' in output) this.#stored = output.store;
     const { seat } = this.setup;
