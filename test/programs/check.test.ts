@@ -4,6 +4,7 @@ import { writeRecord } from '../../shared/game/record.ts';
 import { judgeRecord } from '../../shared/paxos/judge/judge.ts';
 import { brokenRules, check } from '../../shared/paxos/programs/check.ts';
 import { explainFailure, explainRemark } from '../../shared/paxos/programs/explain.ts';
+import { initFor, readOutput } from '../../shared/paxos/programs/lines.ts';
 import { ForeignValue, Trial } from '../../shared/paxos/programs/trial.ts';
 import { sampleOf } from '../support/programs/subject.ts';
 import { shareOf } from '../support/seeds.ts';

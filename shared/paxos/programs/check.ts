@@ -42,6 +42,7 @@ export async function check({ role, seed, randomGames, subject, onGame, onFailur
   /** One bug breaks its rule in many games, so each rule is charged once. */
   const charged = new Set<RuleId>();
   let hasStalled = false;
+  let forgivesStorage = false;
   let games = 0;
 
   const earned = (): Scores => ({ ...NO_SCORES, basic: games >= plain.length && !failures.has('basic') ? 1 : 0 });
@@ -53,12 +54,22 @@ export async function check({ role, seed, randomGames, subject, onGame, onFailur
   };
 
   async function play(game: Game): Promise<void> {
-    const trial: Trial = await Trial.play(game.setup, subject, hasStalled ? withoutSettling(game) : game.steps);
+    const trial: Trial = await Trial.play(
+      { ...game.setup, forgivesStorage },
+      subject,
+      hasStalled ? withoutSettling(game) : game.steps,
+    );
     if (!trial.hasFailed) return trial.remarks.forEach((remark) => remarks.add(remark));
     const isStall = trial.violations.length === 0;
     if (!isStall && brokenRules(trial).every((rule) => charged.has(rule))) return;
     const shrunk = await shrink(trial, subject);
     await onFailure?.();
+    if (!forgivesStorage && repliedWithoutStoring(shrunk)) {
+      // That breaks a rule in every game, but matters only in a crash. The other areas are judged on its replies.
+      failures.set('crashes', shrunk);
+      forgivesStorage = true;
+      return play(game);
+    }
     hasStalled ||= isStall;
     const isNew = isStall || brokenRules(shrunk).some((rule) => !charged.has(rule));
     for (const rule of isStall ? [] : brokenRules(trial)) charged.add(rule);
@@ -79,6 +90,11 @@ export async function check({ role, seed, randomGames, subject, onGame, onFailur
   }
   if (failures.has('basic')) return result(NO_SCORES);
   return result(AREAS.reduce((scores, area) => ({ ...scores, [area]: failures.has(area) ? 0 : 1 }), NO_SCORES));
+}
+
+function repliedWithoutStoring(trial: Trial): boolean {
+  const isUnstored = trial.exchanges.at(-1)?.output.notebook === null;
+  return isUnstored && brokenRules(trial).some((rule) => rule === 'G2' || rule === 'G8');
 }
 
 /** The hardest fault that a shrunk game needs. Without rivals, it can only have needed letters to be lost or late. */

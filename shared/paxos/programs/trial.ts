@@ -11,6 +11,7 @@ import type { ProtocolAct } from '../events.ts';
 import type { Finding } from '../finding.ts';
 import { canProve } from '../knowledge.ts';
 import { isRequest, type Pair, type Reply, type Request } from '../letters.ts';
+import type { Notebook } from '../notebook.ts';
 import { valueSent } from '../proposer-state.ts';
 import { advance, findings, generalIn, newReferee, officerIn, type Referee } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
@@ -37,6 +38,8 @@ export interface Setup {
   readonly values: readonly string[];
   /** The game begins in a new process, and every crash really restarts it. */
   readonly restarts?: boolean;
+  /** An acceptor that replies without storing is judged as if it had stored what it said. */
+  readonly forgivesStorage?: boolean;
 }
 
 /** The messages of one phase from one seat to another. A rejection belongs to the phase of its request. */
@@ -73,6 +76,12 @@ const MS_PER_EVENT = 500;
 
 /** The program has sent a value that it can't have known. The referee has no rule for that. */
 export class ForeignValue extends Error {}
+
+/** The notebook of an acceptor that has granted this request. */
+function granted({ promised, accepted }: Notebook, request: Request): Notebook {
+  const vote = request.kind === 'accept' ? { n: request.n, value: request.value } : accepted;
+  return { promised: Math.max(promised, request.n), accepted: vote };
+}
 
 export class Trial {
   readonly setup: Setup;
@@ -187,7 +196,9 @@ export class Trial {
     if (letter.kind === 'promise' && letter.accepted !== null) this.#knownValues.add(letter.accepted.value);
     const { notebook, reply } = await this.#tell(inputFor(letter));
     if (!isRequest(letter)) return;
-    this.#answer(letter, { notebook: notebook ?? generalIn(this.referee, letter.to).notebook, reply });
+    const before = generalIn(this.referee, letter.to).notebook;
+    const isForgiven = this.setup.forgivesStorage === true && reply !== null && reply.kind !== 'reject';
+    this.#answer(letter, { notebook: notebook ?? (isForgiven ? granted(before, letter) : before), reply });
   }
 
   /** A bot proposes once for each number, as soon as a majority has promised it. */
