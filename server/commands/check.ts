@@ -17,8 +17,9 @@ import { explainFailure, explainRemark } from '../../shared/paxos/programs/expla
 import { ROLES, type Role } from '../../shared/paxos/programs/games.ts';
 import { cut, type Input, type Output } from '../../shared/paxos/programs/lines.ts';
 import { ForeignValue, Trial, type Subject } from '../../shared/paxos/programs/trial.ts';
+import { writeGradescope } from '../programs/gradescope.ts';
 import { Program, ProgramError } from '../programs/program.ts';
-import { UsageError, type Command } from './command.ts';
+import { positiveNumber, UsageError, type Command } from './command.ts';
 
 const RANDOM_GAMES = 1000;
 const DEFAULT_SEED = '1';
@@ -38,6 +39,8 @@ const options = {
   json: { type: 'boolean' },
   open: { type: 'boolean' },
   verbose: { type: 'boolean' },
+  gradescope: { type: 'string' },
+  'time-limit': { type: 'string' },
 } as const;
 
 /** The line that --json prints. */
@@ -65,11 +68,15 @@ Options:
   --open         Show the replay of a failed game in the browser
   --json         End with one line of JSON, for autograders
   --verbose      Show every line that the program reads and writes, and all of its stderr
+  --gradescope FILE
+                 Write the scores to Gradescope's results.json. The other role's scores in that file are kept
+  --time-limit SECONDS
+                 Stop after this long, and keep the scores that are established (default: no limit)
   -h, --help     Show this help
 
 Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it crashed or gave an invalid answer.`,
   options,
-  async run({ seed = DEFAULT_SEED, json, open, verbose }, [named, ...command], { cwd }) {
+  async run({ seed = DEFAULT_SEED, json, open, verbose, ...more }, [named, ...command], { cwd }) {
     const role = ROLES.find((one) => one === named);
     if (role === undefined) throw new UsageError('Name the role first: acceptor or proposer.');
     if (!command[0]) throw new UsageError('Give the command that runs your program after --.');
@@ -84,14 +91,24 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       remarks: [],
       scores: NO_SCORES,
     };
+    const timeLimit = positiveNumber('--time-limit', more['time-limit']) ?? Infinity;
+    const report = reporter(more.gradescope, role, cwd);
+    // If this process is killed, Gradescope still finds a valid file.
+    report(NO_SCORES, 'The check was stopped before it had finished.');
+    let feedback = '';
+    const say = (text: string): void => {
+      feedback += `${text}\n`;
+      console.log(text);
+    };
     const run = new Run(command, cwd, verbose === true);
+    run.timeLimit = timeLimit;
     try {
       const checked = await run.check(role, seed);
       const { games, failed, remarks } = checked;
       summary.remarks = [...remarks].map((id) => ({ id, text: explainRemark(id) }));
       summary.passed = failed === null;
       if (failed === null) {
-        console.log([`Passed ${games} games with seed ${seed}.`, ...[...remarks].map(explainRemark)].join('\n'));
+        say([`Passed ${games} games with seed ${seed}.`, ...[...remarks].map(explainRemark)].join('\n'));
         if (run.log !== '') console.log('The program wrote to stderr. Add --verbose to see it.');
         return;
       }
@@ -100,20 +117,32 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       const name = `${role}-${summary.rules.join('-') || 'stalled'}`;
       const record = writeRecord(failed.record(name));
       summary.record = save(record, name, cwd);
-      console.log(`Failed with seed ${seed}.\n\n${explainFailure(failed)}\n${run.log}`);
-      console.log(`${scoreLines(checked)}\n`);
+      say(`Failed with seed ${seed}.\n\n${explainFailure(failed)}\n${run.log}`);
+      say(`${scoreLines(checked)}\n`);
       console.log(`The game is saved in ${summary.record}`);
       if (open) await (await import('../programs/show-replay.ts')).showReplay(record);
       else console.log('Add --open to watch its replay in the browser.');
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       summary.error = error.message;
-      throw new ProgramError(`${error.message}\n${run.log}`.trimEnd());
+      feedback = `${error.message}\n${run.log}`.trimEnd();
+      throw new ProgramError(feedback);
     } finally {
       if (json) console.log(JSON.stringify({ ...summary, games: run.games, scores: run.scores }));
+      report(run.scores, feedback);
     }
   },
 };
+
+const reporter =
+  (file: string | undefined, role: Role, cwd: string) =>
+  (scores: Scores, feedback: string): void => {
+    try {
+      if (file !== undefined) writeGradescope(path.resolve(cwd, file), role, scores, feedback);
+    } catch (error) {
+      throw new UsageError(`Cannot write the file for --gradescope: ${(error as Error).message}`);
+    }
+  };
 
 function scoreLines({ failures, scores, interruption }: Checked): string {
   const lines = AREAS.map((area) => {
@@ -145,6 +174,8 @@ function save(record: string, name: string, cwd: string): string {
 class Run implements Subject {
   games = 0;
   scores = NO_SCORES;
+  /** In seconds since this process began. */
+  timeLimit = Infinity;
   #program: Program;
   readonly #start: () => Program;
   readonly #isVerbose: boolean;
@@ -160,6 +191,9 @@ class Run implements Subject {
   }
 
   ask(input: Input): Promise<Output> {
+    if (process.uptime() > this.timeLimit) {
+      return Promise.reject(new ProgramError(`The check reached its time limit of ${this.timeLimit} s.`));
+    }
     return this.#program.ask(input);
   }
 
@@ -185,6 +219,7 @@ class Run implements Subject {
       };
       const checked = await checkProgram({ role, seed, randomGames: RANDOM_GAMES, subject: this, onGame, onFailure });
       const { failed, interruption } = checked;
+      this.timeLimit = Infinity;
       await (interruption === undefined ? this.#program.confirmLockstep() : this.restart());
       this.scores = checked.scores;
       if (failed !== null && this.#stderr !== '') {

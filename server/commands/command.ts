@@ -32,6 +32,13 @@ export class CommandError extends Error {}
 /** Wrong arguments. The usage line follows the message, and the exit code is 2. */
 export class UsageError extends CommandError {}
 
+/** The value of a numeric option, if it was given. */
+export function positiveNumber(option: string, text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  if (/^\d{1,6}(\.\d+)?$/.test(text) && Number(text) > 0) return Number(text);
+  throw new UsageError(`${option} needs a number above 0 and below a million, not "${text}".`);
+}
+
 /** Node's strict mode would do these checks, but its messages are written for programmers. */
 function parse<O extends Options>(options: O, args: readonly string[]): { values: Values<O>; operands: string[] } {
   const { values, positionals, tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });

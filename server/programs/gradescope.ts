@@ -1,0 +1,51 @@
+/** Writes Gradescope's results.json: https://gradescope-autograders.readthedocs.io/en/latest/specs/ */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { AREAS, type Area, type Scores } from '../../shared/paxos/programs/check.ts';
+import { ROLES, type Role } from '../../shared/paxos/programs/games.ts';
+
+interface Test {
+  readonly name: string;
+  readonly score: number;
+  readonly max_score: number;
+  readonly status: 'passed' | 'failed';
+  readonly output: string;
+}
+
+const nameOf = (role: Role, area: Area): string => `${role}: ${area}`;
+
+/**
+ * Replaces this role's tests in the file, and keeps the other role's. There is no top-level score, so Gradescope adds
+ * up the tests. The feedback covers all five, and goes with the first that has failed.
+ */
+export function writeGradescope(file: string, role: Role, scores: Scores, feedback: string): void {
+  const explained = AREAS.find((area) => scores[area] === 0) ?? AREAS[0];
+  const own = AREAS.map((area): Test => {
+    const isPassed = scores[area] === 1;
+    const brief = isPassed ? 'Passed.' : `Not passed. See the output of "${nameOf(role, explained)}".`;
+    return {
+      name: nameOf(role, area),
+      score: scores[area],
+      max_score: 1,
+      status: isPassed ? 'passed' : 'failed',
+      output: area === explained ? feedback.trim() : brief,
+    };
+  });
+  const earlier = testsIn(file);
+  const tests = ROLES.flatMap((one) =>
+    one === role ? own : AREAS.flatMap((area) => earlier.find(({ name }) => name === nameOf(one, area)) ?? []),
+  );
+  mkdirSync(path.dirname(file), { recursive: true });
+  // As text, a program's own words can't become markup.
+  writeFileSync(file, `${JSON.stringify({ test_output_format: 'text', tests }, null, 2)}\n`);
+}
+
+function testsIn(file: string): readonly Test[] {
+  try {
+    const { tests } = JSON.parse(readFileSync(file, 'utf8')) as { tests: readonly (Test | null)[] };
+    return tests.filter((test) => test !== null);
+  } catch {
+    // The file is new, or holds no tests.
+    return [];
+  }
+}
