@@ -18,8 +18,9 @@ import { ROLES, type Role } from '../../shared/paxos/programs/games.ts';
 import { cut, type Input, type Output } from '../../shared/paxos/programs/lines.ts';
 import { ForeignValue, Trial, type Subject } from '../../shared/paxos/programs/trial.ts';
 import { writeGradescope } from '../programs/gradescope.ts';
-import { Program, ProgramError } from '../programs/program.ts';
+import { Program, ProgramError, type Patience } from '../programs/program.ts';
 import { positiveNumber, UsageError, type Command } from './command.ts';
+import { PATIENCE_HELP, PATIENCE_OPTIONS, patienceOf } from './patience.ts';
 
 const RANDOM_GAMES = 1000;
 const DEFAULT_SEED = '1';
@@ -39,6 +40,7 @@ const options = {
   json: { type: 'boolean' },
   open: { type: 'boolean' },
   verbose: { type: 'boolean' },
+  ...PATIENCE_OPTIONS,
   gradescope: { type: 'string' },
   'time-limit': { type: 'string' },
 } as const;
@@ -57,22 +59,23 @@ interface Summary {
 }
 
 export const check: Command<typeof options> = {
-  usage: 'acceptor|proposer [--seed SEED] [--open] [--json] [--verbose] -- COMMAND',
+  usage:
+    'acceptor|proposer [--seed SEED] [--open] [--json] [--verbose] [--startup SECONDS] [--per-line SECONDS] -- COMMAND',
   help: ({ name }) => `Tests your own Paxos acceptor or proposer against the game's referee. It needs no server.
 The program reads one JSON object per line on stdin, and answers each with one line on stdout.
 
   ${name} acceptor -- python3 acceptor.py
 
 Options:
-  --seed SEED    Play other random games. The same seed repeats a run (default: ${DEFAULT_SEED})
-  --open         Show the replay of a failed game in the browser
-  --json         End with one line of JSON, for autograders
-  --verbose      Show every line that the program reads and writes, and all of its stderr
-  --gradescope FILE
-                 Write the scores to Gradescope's results.json. The other role's scores in that file are kept
+  --seed SEED          Play other random games. The same seed repeats a run (default: ${DEFAULT_SEED})
+  --open               Show the replay of a failed game in the browser
+  --json               End with one line of JSON, for autograders
+  --verbose            Show every line that the program reads and writes, and all of its stderr
+  --gradescope FILE    Write the scores to Gradescope's results.json. The other role's scores in that file are kept
   --time-limit SECONDS
-                 Stop after this long, and keep the scores that are established (default: no limit)
-  -h, --help     Show this help
+                       Stop after this long, and keep the scores that are established (default: no limit)
+${PATIENCE_HELP}
+  -h, --help           Show this help
 
 Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it crashed or gave an invalid answer.`,
   options,
@@ -100,7 +103,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       feedback += `${text}\n`;
       console.log(text);
     };
-    const run = new Run(command, cwd, verbose === true);
+    const run = new Run(command, cwd, verbose === true, patienceOf(more));
     run.timeLimit = timeLimit;
     try {
       const checked = await run.check(role, seed);
@@ -181,12 +184,16 @@ class Run implements Subject {
   readonly #isVerbose: boolean;
   #stderr = '';
 
-  constructor(command: readonly string[], cwd: string, isVerbose: boolean) {
+  constructor(command: readonly string[], cwd: string, isVerbose: boolean, patience: Patience) {
     this.#isVerbose = isVerbose;
     const keep = (text: string): void => void (this.#stderr = (this.#stderr + text).slice(-LOG_LINES * 200));
     const show = (text: string): void => void process.stderr.write(text);
     this.#start = () =>
-      new Program(command, isVerbose ? { cwd, log: show, trace: (line) => show(`${line}\n`) } : { cwd, log: keep });
+      new Program(command, {
+        cwd,
+        patience,
+        ...(isVerbose ? { log: show, trace: (line) => show(`${line}\n`) } : { log: keep }),
+      });
     this.#program = this.#start();
   }
 

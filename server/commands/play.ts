@@ -6,12 +6,13 @@ import { LivePlay } from '../programs/live-play.ts';
 import { Program } from '../programs/program.ts';
 import { SeatError, type Destination } from '../programs/room-connection.ts';
 import { CommandError, UsageError, type Command } from './command.ts';
+import { PATIENCE_HELP, PATIENCE_OPTIONS, patienceOf } from './patience.ts';
 
-const options = { name: { type: 'string' } } as const;
+const options = { name: { type: 'string' }, ...PATIENCE_OPTIONS } as const;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 export const play: Command<typeof options> = {
-  usage: '[--name NAME] ADDRESS CODE SEAT -- COMMAND',
+  usage: '[--name NAME] [--startup SECONDS] [--per-line SECONDS] ADDRESS CODE SEAT -- COMMAND',
   help: ({ name }) => `Seats your acceptor or proposer in a live room, beside people and bots.
 It plays every game in the room until you press Ctrl+C. The program runs only on this machine.
 
@@ -21,8 +22,9 @@ It plays every game in the room until you press Ctrl+C. The program runs only on
   COMMAND    The command that starts your program
 
 Options:
-  --name NAME   The name that the other players see
-  -h, --help    Show this help
+  --name NAME          The name that the other players see
+${PATIENCE_HELP}
+  -h, --help           Show this help
 
 Example:
   ${name} http://localhost:3000 K7Q4MX A1 -- python3 acceptor.py`,
@@ -31,9 +33,10 @@ Example:
     const command = args.includes('--') ? args.slice(args.indexOf('--') + 1) : operands.slice(3);
     const to = destinationOf(operands.slice(0, operands.length - command.length), values.name);
     if (command.length === 0) throw new UsageError('Name your program after "--", as in "-- python3 acceptor.py".');
+    const patience = patienceOf(values);
     const stop = new AbortController();
     for (const signal of SIGNALS) process.on(signal, () => stop.abort());
-    const program = new Program(command, { cwd, log: (text) => process.stderr.write(text) });
+    const program = new Program(command, { cwd, patience, log: (text) => process.stderr.write(text) });
     try {
       await new LivePlay(to, program, console.log).run(stop.signal);
     } catch (error) {

@@ -1,7 +1,8 @@
 /** A student's program as a child process. It is asked one line at a time, and never outlives this process. */
-import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { cut, readOutput, type Init, type Input, type Output } from '../../shared/paxos/programs/lines.ts';
+import { readOutput, writeInput, type Init, type Input, type Output } from '../../shared/paxos/programs/lines.ts';
+import { launch, type Launched } from './launch.ts';
+import { bannerAdvice, cannotRun, fileFault, printable } from './start-advice.ts';
 
 export interface Patience {
   /** Milliseconds for the first answer, which includes starting the program. */
@@ -11,9 +12,10 @@ export interface Patience {
   readonly grace: number;
 }
 
-const PATIENCE: Patience = { first: 10_000, later: 2000, grace: 300 };
+export const PATIENCE: Patience = { first: 10_000, later: 2000, grace: 300 };
 const LONGEST_LINE = 1 << 20;
-const IS_WINDOWS = process.platform === 'win32';
+/** How long the pipes may stay open after the program has exited. A child that it left behind can hold them for ever. */
+const DRAIN_MS = 1000;
 
 export interface ProgramOptions {
   readonly cwd: string;
@@ -28,8 +30,10 @@ export interface ProgramOptions {
 export class ProgramError extends Error {}
 
 export class Program {
-  readonly #child: ChildProcessWithoutNullStreams;
-  readonly #kill: () => void;
+  readonly #command: readonly string[];
+  readonly #cwd: string;
+  /** Null if the command could not be run. */
+  #process: Launched | null = null;
   readonly #patience: Patience;
   readonly #trace: ProgramOptions['trace'];
   /** Output that hasn't been taken as an answer. */
@@ -39,49 +43,70 @@ export class Program {
   #wake: () => void = () => undefined;
   #init: Init | null = null;
   #lines = 0;
+  #hasAnswered = false;
   #input = '';
   #answer: string | null = null;
 
-  constructor([file = '', ...args]: readonly string[], { cwd, log, trace, patience = PATIENCE }: ProgramOptions) {
+  /** If the command can't be run, `ask` and `confirmRunning` say so. */
+  constructor(command: readonly string[], { cwd, log, trace, patience = PATIENCE }: ProgramOptions) {
+    this.#command = command;
+    this.#cwd = cwd;
     this.#patience = patience;
     this.#trace = trace;
-    const child = spawn(file, args, { cwd, detached: !IS_WINDOWS });
-    this.#child = child;
-    this.#kill = guard(child);
-    // A write fails if the program has exited, which is reported below.
+    try {
+      this.#process = launch(command, cwd);
+      this.#listen(this.#process, log);
+    } catch (error) {
+      this.#failToRun(error as Error);
+    }
+  }
+
+  #listen({ child }: Launched, log: ProgramOptions['log']): void {
+    child.on('error', (error) => this.#failToRun(error));
+    child.on('exit', (code, signal) => setTimeout(() => this.#endWith(exited(code, signal)), DRAIN_MS).unref());
+    child.on('close', (code, signal) => this.#endWith(exited(code, signal)));
+    // A write fails if the program has exited, which is reported above.
     child.stdin.on('error', () => undefined);
     child.stderr.setEncoding('utf8').on('data', log);
-    child.stdout.setEncoding('utf8').on('data', (text: string) => {
-      this.#unread += text;
+    // This decoder drops the byte-order mark that .NET writes on opening stdout, which would count as unasked output.
+    const decoder = new TextDecoder();
+    child.stdout.on('data', (bytes: Buffer) => {
+      this.#unread += decoder.decode(bytes, { stream: true });
       if (this.#unread.length > LONGEST_LINE) child.stdout.pause();
       this.#wake();
     });
-    const end = (reason: string): void => {
-      this.#end ??= reason;
-      this.#wake();
-    };
-    child.on('error', (error) => end(cannotRun(file, error)));
-    // Its own children could hold the pipes open, and `close` waits for those.
-    child.on('exit', this.#kill);
-    child.on('close', (code, signal) => end(exited(code, signal)));
+  }
+
+  #failToRun(error: Error): void {
+    this.#process = null;
+    this.#endWith(cannotRun(this.#command, this.#cwd, error));
+  }
+
+  #endWith(reason: string): void {
+    this.#end ??= reason;
+    this.#wake();
   }
 
   /** Call this once at a time, beginning with `init`. After a `ProgramError`, the program can only be stopped. */
   async ask(input: Input): Promise<Output> {
-    if (this.#unread !== '') throw this.#surplus();
+    if (this.#lines > 0 && this.#unread !== '') throw this.#surplus();
     const init = input.type === 'init' ? input : this.#init;
     if (init === null) throw new TypeError("a program's first input is init");
     this.#init = init;
     this.#lines += 1;
-    this.#input = JSON.stringify(input);
+    this.#input = writeInput(input);
     this.#answer = null;
     this.#trace?.(`← ${this.#input}`);
-    this.#child.stdin.write(`${this.#input}\n`);
+    this.#process?.child.stdin.write(`${this.#input}\n`);
     this.#answer = await this.#nextLine();
+    this.#hasAnswered = true;
     this.#trace?.(`→ ${this.#answer}`);
     const output = readOutput(this.#answer, init, input);
     if (typeof output !== 'string') return output;
-    throw this.error(`${output}${this.#lines > 1 && (await this.#hasSurplus()) ? `\n${LATE}` : ''}`);
+    if (this.#lines > 1) throw this.error((await this.#hasSurplus()) ? `${output}\n${LATE}` : output);
+    // Some banners begin with an empty line.
+    if (this.#answer.trim() === '') await this.#hasSurplus();
+    throw this.#banner(`${this.#answer}\n${this.#unread}`) ?? this.error(output);
   }
 
   /**
@@ -92,11 +117,15 @@ export class Program {
     if (await this.#hasSurplus()) throw this.#surplus();
   }
 
-  /** Throws if the program couldn't start or has exited. Use it while there is nothing to ask. */
+  /** Throws if the program couldn't start, has exited, or has written a banner. Use it while there is nothing to ask. */
   confirmRunning(): void {
+    if (this.#lines === 0 && /\S.*\r?\n/.test(this.#unread)) {
+      const banner = this.#banner(this.#unread);
+      if (banner !== null) throw banner;
+    }
     if (this.#end === null) return;
-    if (this.#child.pid === undefined) throw new ProgramError(this.#end);
-    const expected = 'Expected it to keep reading until stdin closes.';
+    if (this.#process === null) throw new ProgramError(this.#end);
+    const expected = this.#fileFault() ?? 'Expected it to keep reading until stdin closes.';
     const after = this.#lines === 0 ? '' : `\n  Last input line (${this.#lines}): ${this.#input}`;
     throw new ProgramError(`${this.#end}${after}\n${expected}`);
   }
@@ -108,8 +137,26 @@ export class Program {
   }
 
   stop(): void {
-    this.#kill();
-    for (const pipe of [this.#child.stdin, this.#child.stdout, this.#child.stderr]) pipe.destroy();
+    if (this.#process === null) return;
+    const { child, kill } = this.#process;
+    kill();
+    for (const pipe of [child.stdin, child.stdout, child.stderr]) pipe.destroy();
+  }
+
+  #banner(text: string): ProgramError | null {
+    const advice = bannerAdvice(this.#command, text);
+    if (advice === null) return null;
+    const lines = text
+      .trim()
+      .split('\n', 3)
+      .filter((line) => line.trim() !== '');
+    const quoted = lines.map((line) => `  ${printable(line)}`);
+    return new ProgramError(['The output begins with something other than an answer.', ...quoted, advice].join('\n'));
+  }
+
+  /** A program that has answered was started properly, whatever its file looks like. */
+  #fileFault(): string | null {
+    return this.#hasAnswered ? null : fileFault(this.#command, this.#cwd);
   }
 
   async #hasSurplus(): Promise<boolean> {
@@ -139,13 +186,25 @@ export class Program {
     if (partial.length > LONGEST_LINE) {
       return this.error('Expected a newline within 1 MB. Look for a loop that keeps writing.', 'The line never ends.');
     }
-    if (this.#child.pid === undefined) return new ProgramError(this.#end ?? 'Cannot run the program.');
-    if (this.#end !== null) return this.error(`${expected} It must keep reading until stdin closes.`, this.#end);
+    if (this.#process === null) return new ProgramError(this.#end ?? 'Cannot run the program.');
+    if (this.#end !== null) {
+      return this.error(this.#fileFault() ?? `${expected} It must keep reading until stdin closes.`, this.#end);
+    }
     const heading = `The program did not answer within ${limit / 1000} s.`;
-    if (partial !== '') return this.error('Expected a newline after the answer.', heading);
+    if (partial !== '') {
+      const isAnswer = this.#hasAnswered || partial.trimStart().startsWith('{');
+      return this.error(isAnswer ? 'Expected a newline after the answer.' : `${STARTING}\n${ONE_LINE}`, heading);
+    }
     // A program that has buffered its answer writes it out when it exits.
-    this.#child.stdin.end();
-    return this.error(`${expected} ${(await this.#hasSurplus()) ? FLUSH : HANG}`, heading);
+    this.#process.child.stdin.end();
+    if (await this.#hasSurplus()) {
+      // One that was nearly ready answers now too.
+      return this.error(`${expected} ${FLUSH}\n${this.#hasAnswered ? SLOW : SLOW_START}`, heading);
+    }
+    const advice = this.#hasAnswered
+      ? `${expected} ${HANG}\n${SLOW}`
+      : `${STARTING}\nIf it has started, check that it answers init with {} and flushes stdout.`;
+    return this.error(advice, heading);
   }
 
   /** Resolves when the condition holds, the program has ended, or the time is up. */
@@ -169,43 +228,10 @@ const LATE = 'It wrote more lines after this one. Every input line gets exactly 
 const FLUSH =
   'It wrote only when its input was closed. Flush stdout after every line (in Python, print(…, flush=True)), and read one line at a time.';
 const HANG = 'Look for an endless loop, a case that prints nothing, or a missing flush of stdout.';
-
-/** Control characters in a program's output must not reach the terminal. */
-const printable = (text: string): string => cut(text.trimEnd(), 300).replace(/\p{Cc}/gu, '·') || '(an empty line)';
-
-function cannotRun(file: string, { code, message }: NodeJS.ErrnoException): string {
-  const advice: Readonly<Record<string, string>> = {
-    ENOENT: `no such program. Check its name and folder, and don't put the whole command in quotes. A script needs its interpreter, as in "-- python3 acceptor.py".`,
-    EACCES:
-      'it is not executable. Put its interpreter in front, as in "-- python3 acceptor.py", or run chmod +x on it.',
-  };
-  return `Cannot run "${file}": ${advice[code ?? ''] ?? message}`;
-}
+const SLOW = 'If it is only slow, allow more time with --per-line SECONDS.';
+const SLOW_START = 'If it is only slow to start, allow more time with --startup SECONDS.';
+const STARTING =
+  'It may still be compiling or starting. Allow more time with --startup SECONDS, or build it first and run the result, which is faster because a check starts it several times.';
 
 const exited = (code: number | null, signal: string | null): string =>
   `The program ${signal === null ? `exited with code ${code}` : `was ended by ${signal}`} before it answered.`;
-
-/**
- * Returns a function that kills the child and all that it has started. A watchdog does the same if this process dies
- * first, even by SIGKILL, because its pipe closes. Windows ends a process's children by itself.
- */
-function guard(child: ChildProcessWithoutNullStreams): () => void {
-  const { pid } = child;
-  if (pid === undefined || IS_WINDOWS) return () => void child.kill();
-  const watchdog = spawn('/bin/sh', ['-c', `read _; kill -KILL -${pid}`], {
-    detached: true,
-    stdio: ['pipe', 'ignore', 'ignore'],
-  }).on('error', () => undefined);
-  const kill = (): void => {
-    if (!process.listeners('exit').includes(kill)) return;
-    process.off('exit', kill);
-    watchdog.kill('SIGKILL');
-    try {
-      process.kill(-pid, 'SIGKILL');
-    } catch {
-      // The whole group has already exited.
-    }
-  };
-  process.on('exit', kill);
-  return kill;
-}

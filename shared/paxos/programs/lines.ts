@@ -64,6 +64,48 @@ export function inputFor(letter: Request | Reply): Input {
   }
 }
 
+/**
+ * A number beyond 2^53 − 1, as the program wrote it. JavaScript would round it, and then misquote it in a message, or
+ * hand it back changed in `stored`.
+ */
+class HugeNumber {
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
+
+  toJSON(): number {
+    return Number(this.text);
+  }
+}
+
+/** The line for an input, without its newline. */
+export const writeInput = (input: Input): string =>
+  input.type === 'init' ? writeExactly(input) : JSON.stringify(input);
+
+function writeExactly(value: unknown): string {
+  if (value instanceof HugeNumber) return value.text;
+  if (Array.isArray(value)) return `[${value.map(writeExactly).join(',')}]`;
+  if (!isObject(value)) return JSON.stringify(value ?? null);
+  const fields = Object.entries(value).map(([key, field]) => `${JSON.stringify(key)}:${writeExactly(field)}`);
+  return `{${fields.join(',')}}`;
+}
+
+/** Stands in for a huge number while its line is parsed. */
+const HUGE = '\0huge ';
+
+function readExactly(text: string): unknown {
+  const rounded: unknown = JSON.parse(text);
+  if (!/\d{16}|\d[eE]/.test(text)) return rounded;
+  const marked = text.replace(/"(?:[^"\\]+|\\.)*"|-?\d[\d.eE+-]*/g, (token) =>
+    Math.abs(Number(token)) > Number.MAX_SAFE_INTEGER ? JSON.stringify(HUGE + token) : token,
+  );
+  return JSON.parse(marked, (_, value: unknown) =>
+    typeof value === 'string' && value.startsWith(HUGE) ? new HugeNumber(value.slice(HUGE.length)) : value,
+  );
+}
+
 /** Reads the answer to `input` in the life that began with `init`. A string says what was expected instead. */
 export function readOutput(line: string, init: Init, input: Input): Output | string {
   try {
@@ -81,13 +123,15 @@ class Unexpected extends Error {}
 type Json = Readonly<Record<string, unknown>>;
 
 const isObject = (value: unknown): value is Json =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof HugeNumber);
 
 function parse(line: string): Json {
   const text = line.trim();
   try {
-    const value: unknown = JSON.parse(text);
+    const value = readExactly(text);
     if (isObject(value)) return value;
+    // PHP has one type for lists and objects, and writes an empty one as [].
+    if (Array.isArray(value) && value.length === 0) return {};
   } catch {
     // The advice below covers this case too.
   }
@@ -96,34 +140,54 @@ function parse(line: string): Json {
 
 function adviceOnText(text: string): string {
   if (text === '' || text === 'null' || text === 'None') return 'Write {} when there is nothing to say.';
+  if (text.includes('\0')) return 'The line has NUL bytes, as UTF-16 has. Write UTF-8.';
+  if (/^\{".*[:,[]\s*(-?Infinity|NaN)\b/.test(text))
+    return 'JSON has no Infinity or NaN. Use 0 or null for "none yet".';
   if (text === '{') return "Don't indent the JSON, because that spreads it over several lines.";
   if (text.startsWith('[{')) return 'Put a list of messages in the field "send": {"send": [...]}.';
   const log = 'Write debug output to stderr, because stdout is for answers only.';
   return /^\{\s*['\w]/.test(text) ? `Serialise the answer with json.dumps or JSON.stringify. ${log}` : log;
 }
 
-function check<T>(value: unknown, path: string, want: string, holds: (value: unknown) => value is T): T {
+function check<T>(value: unknown, path: string, want: string, holds: (value: unknown) => value is T, advice = ''): T {
   if (holds(value)) return value;
-  const kind = Array.isArray(value) ? 'a list' : isObject(value) ? 'an object' : JSON.stringify(value);
-  throw new Unexpected(`Expected ${path} to be ${want}, but it is ${value === undefined ? 'missing' : cut(kind, 60)}.`);
+  throw new Unexpected(`Expected ${path} to be ${want}, but it is ${describe(value)}. ${advice}`.trimEnd());
+}
+
+function describe(value: unknown): string {
+  if (value === undefined) return 'missing';
+  if (Array.isArray(value)) return value.length === 0 ? 'an empty list' : 'a list';
+  return isObject(value) ? 'an object' : cut(writeExactly(value), 60);
 }
 
 export const cut = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length)}…` : text;
 
-const isInteger =
-  (least: number) =>
-  (value: unknown): value is number =>
-    Number.isSafeInteger(value) && (value as number) >= least;
+function integer(value: unknown, path: string, want: string, least: number): number {
+  const holds = (one: unknown): one is number => Number.isSafeInteger(one) && (one as number) >= least;
+  return holds(value) ? value : check(value, path, want, holds, adviceOnNumber(value));
+}
 
-const ballot = (value: unknown, path: string): number => check(value, path, 'a positive integer', isInteger(1));
-const promised = (value: unknown, path: string): number => check(value, path, 'an integer, 0 or more', isInteger(0));
+function adviceOnNumber(value: unknown): string {
+  if (value instanceof HugeNumber && !value.text.startsWith('-')) {
+    return `The limit is ${Number.MAX_SAFE_INTEGER} (2^53 − 1), because many JSON libraries round larger numbers. Count first, first + step and so on from init, instead of using a clock or a random number.`;
+  }
+  if (typeof value === 'string' && /^\d+$/.test(value)) return 'That is a string. Write the number without quotes.';
+  if (typeof value === 'number' && !Number.isInteger(value)) {
+    return 'Count first, first + step and so on from init, and use integer division (// in Python).';
+  }
+  return '';
+}
+
+const ballot = (value: unknown, path: string): number => integer(value, path, 'a positive integer', 1);
+const promised = (value: unknown, path: string): number => integer(value, path, 'an integer, 0 or more', 0);
 const text = (value: unknown, path: string): string =>
   check(value, path, 'a non-empty string', (one): one is string => typeof one === 'string' && one !== '');
 
 function oneOf<const T>(value: unknown, path: string, options: readonly T[], reason = ''): T {
   const want = `${options.map((option) => JSON.stringify(option)).join(' or ')}${reason && ` (${reason})`}`;
-  return check(value, path, want, (one): one is T => options.includes(one as T));
+  const advice = typeof options[0] === 'number' && typeof value === 'string' ? adviceOnNumber(value) : '';
+  return check(value, path, want, (one): one is T => options.includes(one as T), advice);
 }
 
 function pairOrNull(value: unknown, path: string): Pair | null {
@@ -132,22 +196,23 @@ function pairOrNull(value: unknown, path: string): Pair | null {
   return { n: ballot(pair['n'], `${path}.n`), value: text(pair['value'], `${path}.value`) };
 }
 
-/** Many languages write an unused field as null, so that counts as absent. */
+/** Many languages write an unused field as null, so that counts as absent. Lua writes an empty list as {}. */
 function messagesIn(answer: Json): readonly Json[] {
-  const list = check<unknown[]>(answer['send'] ?? [], 'send', 'a list of messages', Array.isArray);
+  const send = answer['send'] ?? [];
+  if (isObject(send) && Object.keys(send).length === 0) return [];
+  const list = check<unknown[]>(send, 'send', 'a list of messages', Array.isArray);
   return list.map((message, i) => check(message, `send[${i}]`, 'an object', isObject));
 }
-
-const storeIn = (answer: Json): Pick<Output, 'store'> => ('store' in answer ? { store: answer['store'] } : {});
 
 function acceptorOutput(answer: Json, input: Input): Output {
   const [message, second] = messagesIn(answer);
   if (second !== undefined)
     throw new Unexpected('Expected at most one message: an acceptor only replies to the sender.');
   if ((answer['decide'] ?? null) !== null) throw new Unexpected('Expected no "decide": only a proposer decides.');
+  // Go and Jackson write an unset field as null, and an acceptor has no reason to erase its storage.
+  const store = answer['store'] ?? null;
   return {
-    ...storeIn(answer),
-    notebook: 'store' in answer ? notebookIn(answer['store']) : null,
+    ...(store === null ? { notebook: null } : { store, notebook: notebookIn(store) }),
     reply: message === undefined ? null : replyIn(message, input),
     send: [],
     decide: null,
@@ -186,5 +251,5 @@ function proposerOutput(answer: Json, { acceptors }: Init): Output {
     return type === 'prepare' ? { to, type, n } : { to, type, n, value: text(message['value'], `send[${i}].value`) };
   });
   const decide = pairOrNull(answer['decide'] ?? null, 'decide');
-  return { ...storeIn(answer), notebook: null, reply: null, send, decide };
+  return { ...('store' in answer && { store: answer['store'] }), notebook: null, reply: null, send, decide };
 }
