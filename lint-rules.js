@@ -101,7 +101,7 @@ const noProtocol = (protocols = PROTOCOLS) => ({
 
 /** The only files outside Paxos's folders that may import it, besides the registries. ARCHITECTURE.md says why. */
 const KNOW_PAXOS = {
-  server: ['server/commands/check.ts', 'server/programs/**'],
+  server: ['server/commands/check.ts', 'server/commands/grade.ts', 'server/programs/**'],
   client: [
     ...['client/net/alone-host.worker.ts', 'client/judge/judge.worker.ts'],
     ...['client/pages/pages.ts', 'client/pages/CoursePage.svelte', 'client/pages/RetryPage.svelte'],

@@ -1,11 +1,5 @@
-/** Writes CSV text for spreadsheets. Column names are part of the file format, so they are not translated. */
-import Papa from 'papaparse';
-
-/** Without this mark, a spreadsheet decodes Chinese text incorrectly. */
-const BYTE_ORDER_MARK = '\uFEFF';
-
-/** Characters that can start a formula in a cell, including their full-width forms. */
-export const FORMULA = /^[=+\-@\t\r\n＝＋－＠]/;
+/** Writes CSV text in the form that the user's spreadsheet expects. */
+import { writeCsv } from '../../shared/files/csv.ts';
 
 /** `language`: the language of the user who opens the file. */
 export function csvText<Column extends string>(
@@ -14,10 +8,5 @@ export function csvText<Column extends string>(
   language = navigator.language,
 ): string {
   // Locales with a decimal comma (1,5) do not use the comma as the column separator.
-  const isComma = new Intl.NumberFormat(language).format(1.5) === '1,5';
-  const cell = (value: string | number): string | number =>
-    isComma && typeof value === 'number' ? String(value).replace('.', ',') : value;
-  const data = rows.map((row) => columns.map((column) => cell(row[column])));
-  const options = { escapeFormulae: FORMULA, delimiter: isComma ? ';' : ',' };
-  return BYTE_ORDER_MARK + Papa.unparse({ fields: [...columns], data }, options);
+  return writeCsv(columns, rows, new Intl.NumberFormat(language).format(1.5) === '1,5' ? ';' : ',');
 }

@@ -19,6 +19,7 @@ import { cut, type Input, type Output } from '../../shared/paxos/programs/lines.
 import { ForeignValue, Trial, type Subject } from '../../shared/paxos/programs/trial.ts';
 import { writeGradescope } from '../programs/gradescope.ts';
 import { Program, ProgramError, type Patience } from '../programs/program.ts';
+import { TimeLimit } from '../programs/time-limit.ts';
 import { positiveNumber, UsageError, type Command } from './command.ts';
 import { PATIENCE_HELP, PATIENCE_OPTIONS, patienceOf } from './patience.ts';
 
@@ -94,7 +95,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       remarks: [],
       scores: NO_SCORES,
     };
-    const timeLimit = positiveNumber('--time-limit', more['time-limit']) ?? Infinity;
+    const timeLimit = positiveNumber('--time-limit', more['time-limit']);
     const report = reporter(more.gradescope, role, cwd);
     // If this process is killed, Gradescope still finds a valid file.
     report(NO_SCORES, 'The check was stopped before it had finished.');
@@ -104,7 +105,7 @@ Exit code: 0 if it passed, 1 if it broke a rule or made no progress, 2 if it cra
       console.log(text);
     };
     const run = new Run(command, cwd, verbose === true, patienceOf(more));
-    run.timeLimit = timeLimit;
+    run.timeLimit = new TimeLimit(timeLimit);
     try {
       const checked = await run.check(role, seed);
       const { games, failed, remarks } = checked;
@@ -177,8 +178,7 @@ function save(record: string, name: string, cwd: string): string {
 class Run implements Subject {
   games = 0;
   scores = NO_SCORES;
-  /** In seconds since this process began. */
-  timeLimit = Infinity;
+  timeLimit = new TimeLimit();
   #program: Program;
   readonly #start: () => Program;
   readonly #isVerbose: boolean;
@@ -198,10 +198,7 @@ class Run implements Subject {
   }
 
   ask(input: Input): Promise<Output> {
-    if (process.uptime() > this.timeLimit) {
-      return Promise.reject(new ProgramError(`The check reached its time limit of ${this.timeLimit} s.`));
-    }
-    return this.#program.ask(input);
+    return this.timeLimit.within(() => this.#program.ask(input));
   }
 
   restart(): Promise<void> {
@@ -226,7 +223,7 @@ class Run implements Subject {
       };
       const checked = await checkProgram({ role, seed, randomGames: RANDOM_GAMES, subject: this, onGame, onFailure });
       const { failed, interruption } = checked;
-      this.timeLimit = Infinity;
+      this.timeLimit.lift();
       await (interruption === undefined ? this.#program.confirmLockstep() : this.restart());
       this.scores = checked.scores;
       if (failed !== null && this.#stderr !== '') {

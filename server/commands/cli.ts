@@ -16,6 +16,7 @@ const COMMANDS = new Map<string, () => Promise<Command>>([
   ['serve', serve],
   ['judge', async () => (await import('./judge.ts')).judge],
   ['check', async () => (await import('./check.ts')).check],
+  ['grade', async () => (await import('./grade.ts')).grade],
   ['play', async () => (await import('./play.ts')).play],
   ['backup', async () => (await import('./backup.ts')).backup],
   ['restore', async () => (await import('./backup.ts')).restore],

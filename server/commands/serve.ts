@@ -26,6 +26,7 @@ Other commands, each with its own --help:
   three-armies judge FILE...    Judge game records
   three-armies starter python   Write starter files for your own acceptor and proposer
   three-armies check ROLE ...   Test your own acceptor or proposer
+  three-armies grade FOLDER     Check a folder of submissions, and write their scores as CSV
   three-armies play ADDRESS ... Seat your own program in a live room
   three-armies backup FILE      Back up all games and classes
   three-armies restore FILE     Restore a backup
@@ -36,7 +37,7 @@ Other settings are environment variables. See ${path.join(packageRoot(), 'docs',
   async run({ version, ...settings }, [operand], { defaultData }) {
     if (operand !== undefined) {
       throw new UsageError(
-        `Unexpected argument "${operand}". The command comes first: serve, judge, backup, restore or site, or starter, check or play.`,
+        `Unexpected argument "${operand}". The command comes first: serve, judge, backup, restore or site, or starter, check, grade or play.`,
       );
     }
     if (version) {

@@ -7,7 +7,8 @@ import { averageOf, cellOf, type Gradebook, type GradebookRow } from '../../../s
 import { MARK_KINDS } from '../../../shared/class/marks.ts';
 import { identifierKey } from '../../../shared/class/roster.ts';
 import { nameKey } from '../../../shared/room/names.ts';
-import { csvText, FORMULA } from '../csv-text.ts';
+import { FORMULA } from '../../../shared/files/csv.ts';
+import { csvText } from '../csv-text.ts';
 import { byName } from '../by-name.ts';
 import { identifierCells } from './students.ts';
 
