@@ -23,7 +23,7 @@ import { TimeLimit } from '../programs/time-limit.ts';
 import { positiveNumber, UsageError, type Command } from './command.ts';
 import { PATIENCE_HELP, PATIENCE_OPTIONS, patienceOf } from './patience.ts';
 
-const RANDOM_GAMES = 1000;
+const RANDOM_GAMES = 400;
 const DEFAULT_SEED = '1';
 /** How much of the program's stderr is shown with a failure. */
 const LOG_LINES = 20;

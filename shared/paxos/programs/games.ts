@@ -1,4 +1,4 @@
-/** The games that `check` plays: scenes that provoke one rule each, and random games. */
+/** The games that `check` plays: each scene under many conditions, tests of progress, and random games. */
 import {
   acceptorOf,
   acceptorsOf,
@@ -7,11 +7,22 @@ import {
   proposersOf,
   quorumOf,
   type Acceptor,
-  type Proposer,
   type Seat,
 } from '../../game/seats.ts';
 import { Dice } from '../../game/dice.ts';
-import type { Message, Setup, Step, Trial } from './trial.ts';
+import { delivery, insisting, probingMemory, punishingReuse, sentSince } from './adversary.ts';
+import {
+  CRASH,
+  hiddenVote,
+  phase1,
+  reaches,
+  requests,
+  restartScenesFor,
+  scenesFor,
+  timeout,
+  type Steps,
+} from './scenes.ts';
+import { MOST_TIMEOUTS, type Message, type Setup, type Step, type Trial } from './trial.ts';
 
 export const ROLES = ['acceptor', 'proposer'] as const;
 export type Role = (typeof ROLES)[number];
@@ -21,112 +32,132 @@ export interface Game {
   readonly steps: (trial: Trial) => Iterable<Step>;
 }
 
-const VALUES = ['05:30', '06:00', '07:15', '08:45', '09:00'];
-const CRASH: Step = { do: 'crash' };
+const SIZES = [3, 5, 4, 2, 6, 7];
+const TIMES = ['05:30', '06:00', '07:15', '08:45', '09:00'];
+/** Values that a loose comparison takes for false, for nothing or for each other. The record format has no empty value. */
+const LOOKALIKES = ['false', '0', 'null', '00', '0.0'];
+/**
+ * Numbers soon outgrow a digit, a byte, two bytes and a float. They stay far below 2³¹, so any integer type will do, and
+ * so will a loop that counts up to a rival's number.
+ */
+const LOWEST = [9, 99, 255, 65_535, 2 ** 24];
 
-type Steps = readonly Step[];
+const settle = (down: readonly Acceptor[] = []): Step => ({ do: 'settle', down });
 
-const timeout = (seat: Proposer, outbid = true): Step => ({ do: 'timeout', seat, outbid });
-const requests = (from: Proposer, phase: 1 | 2, acceptors: readonly Acceptor[], back = 0): Steps =>
-  acceptors.map((to) => ({ do: 'deliver', from, to, phase, back }));
-const replies = (to: Proposer, phase: 1 | 2, acceptors: readonly Acceptor[], back = 0): Steps =>
-  acceptors.map((from) => ({ do: 'deliver', from, to, phase, back }));
-
-/** A new round, in which the prepare reaches these acceptors and their replies come back in this order. */
-const phase1 = (seat: Proposer, acceptors: readonly Acceptor[], outbid = true): Steps => [
-  timeout(seat, outbid),
-  ...requests(seat, 1, acceptors),
-  ...replies(seat, 1, acceptors),
-];
-const phase2 = (seat: Proposer, acceptors: readonly Acceptor[]): Steps => [
-  ...requests(seat, 2, acceptors),
-  ...replies(seat, 2, acceptors),
-];
-
-/** The simplest scenes come first, so that a bug is met in a game where it breaks only its own rule. */
-function acceptorScenes(me: Acceptor, armies: number): readonly Steps[] {
-  const others = acceptorsOf(armies).filter((one) => one !== me);
-  const vote = (seat: Proposer): Steps => [...phase1(seat, [me, ...others]), ...phase2(seat, [me])];
-  const voteUnprepared = (seat: Proposer): Steps => [...phase1(seat, others), ...phase2(seat, [me])];
-  const prepare = (seat: Proposer): Steps => phase1(seat, [me]);
-  return [
-    // Each promise reports the latest vote.
-    [...vote('P1'), ...prepare('P2'), ...prepare('P3')],
-    [...vote('P1'), ...prepare('P2'), ...replies('P2', 1, others), ...vote('P3'), ...prepare('P1')],
-    // A prepare, and then an accept, arrives after a higher promise.
-    [timeout('P1'), ...prepare('P2'), ...requests('P1', 1, [me])],
-    [...phase1('P1', others), ...prepare('P2'), ...phase2('P1', [me])],
-    // An accept arrives without its prepare, and changes the value.
-    [...vote('P1'), ...voteUnprepared('P2'), ...prepare('P3')],
-    [...phase1('P1', others), ...voteUnprepared('P2'), ...phase2('P1', [me]), ...requests('P1', 1, [me])],
-    // Every request arrives again, before and after a later round.
-    [...vote('P1'), ...requests('P1', 1, [me]), ...phase2('P1', [me]), ...vote('P2'), ...phase2('P1', [me])],
-  ];
+function setupOf(role: Role, armies: number): Setup {
+  return { seat: role === 'acceptor' ? 'A1' : proposerOf(armies), armies, proposers: armies, values: TIMES };
 }
 
-/** The program is the last proposer, so its first number outbids the first number of every rival. */
-function proposerScenes(me: Proposer, armies: number): readonly Steps[] {
-  const all = acceptorsOf(armies);
-  const quorum = quorumOf(armies);
-  const [majority, minority, last] = [all.slice(0, quorum), all.slice(0, quorum - 1), all.slice(-quorum)];
-  const rest = all.slice(quorum - 1);
-  const rival = (seat: Proposer, voters: readonly Acceptor[]): Steps => [
-    ...phase1(seat, last, false),
-    ...requests(seat, 2, voters),
-  ];
-  const round = (acceptors: readonly Acceptor[]): Steps => [...phase1(me, acceptors), ...phase2(me, acceptors)];
-  const copies = all.map((): Acceptor => 'A1');
-  const rotations = [0, 1, 2].map((i) => [...majority.slice(i), ...majority.slice(0, i)]);
-  const lateReport = [...rival('P1', last.slice(-1)), ...phase1(me, majority)];
-  return [
-    round(all),
-    // One reply arrives again and again.
-    [timeout(me), ...requests(me, 1, ['A1']), ...replies(me, 1, copies)],
-    [...phase1(me, all), ...requests(me, 2, ['A1']), ...replies(me, 2, copies)],
-    // Promises report one value, or an older and a newer one, in every order.
-    ...rotations.map((order) => [...rival('P1', ['A1']), ...round(order)]),
-    ...rotations.map((order) => [...rival('P1', minority), ...rival('P2', rest.slice(0, 1)), ...round(order)]),
-    // A report arrives after the value is fixed.
-    [...lateReport, ...requests(me, 1, last), ...replies(me, 1, last.toReversed())],
-    // Promises, and then votes, of an earlier round are at hand or arrive late.
-    [...phase1(me, minority), ...phase1(me, rest)],
-    [timeout(me), ...requests(me, 1, all), timeout(me), ...replies(me, 1, all)],
-    [...phase1(me, all), ...phase2(me, minority), ...phase1(me, all), ...phase2(me, rest)],
-    [...phase1(me, all), ...requests(me, 2, all), ...phase1(me, all), ...replies(me, 2, all)],
-    // A rival gets in first, in either phase.
-    [timeout(me), ...phase1('P1', all), ...requests(me, 1, all), ...replies(me, 1, all), ...round(all)],
-    [...phase1(me, all), ...phase1('P1', all), ...phase2(me, all), ...round(all)],
-    // After a crash, other promises for the same number report another value.
-    [...lateReport, CRASH, ...round(last.toReversed())],
-    [...lateReport, ...requests(me, 1, last), CRASH, ...replies(me, 1, last.toReversed())],
-  ];
+/** A setup that differs from the usual one in all that a program might take for granted. */
+function oddSetupOf(role: Role, armies: number, lowest: number, values = LOOKALIKES): Setup {
+  const seat = role === 'acceptor' ? acceptorOf(armies) : proposerOf(armies);
+  return { ...setupOf(role, armies), seat, values, lowest, step: 10, acceptors: acceptorsOf(armies).toReversed() };
 }
 
 /** One proposer gets a value decided, and nothing goes wrong. */
 export function plainGames(role: Role): readonly Game[] {
-  const setup = { seat: role === 'acceptor' ? 'A1' : 'P1', armies: 3, proposers: 3, values: VALUES } as const;
-  return [{ setup, steps: () => [{ do: 'settle' }] }];
+  const seats: readonly Seat[] = role === 'acceptor' ? ['A1', 'A3'] : ['P1', 'P3'];
+  return seats.map((seat) => ({ setup: { ...setupOf(role, 3), seat }, steps: () => [settle()] }));
 }
 
-/** Each scene with and without crashes, with three and five acceptors, and with the values in both orders. */
+/** The games that are the same for every seed, with the simplest first. */
 export function scenes(role: Role): readonly Game[] {
-  const variants = [false, true].flatMap((crashes) =>
-    [3, 5].flatMap((armies) =>
-      [VALUES, VALUES.toReversed()].map((values, i) => {
-        const seat = role === 'acceptor' ? acceptorOf(i === 0 ? 1 : armies) : proposerOf(armies);
-        const setup = { seat, armies, proposers: armies, values };
-        const plots = isProposer(seat) ? proposerScenes(seat, armies) : acceptorScenes(seat, armies);
-        return plots.map((plot): Game => ({ setup, steps: () => (crashes ? withCrashes(plot, seat) : plot) }));
-      }),
-    ),
-  );
-  return (variants[0] ?? []).flatMap((_, scene) => variants.flatMap((games) => games[scene] ?? []));
+  const [three, four, five] = [setupOf(role, 3), setupOf(role, 4), setupOf(role, 5)];
+  const setups = [
+    ...SIZES.map((armies) => setupOf(role, armies)),
+    oddSetupOf(role, 3, 9),
+    oddSetupOf(role, 5, 99, TIMES.toReversed()),
+    oddSetupOf(role, 3, 2 ** 24),
+  ];
+  const each = (setup: Setup, play: (setup: Setup, scene: Steps) => Game | readonly Game[]): readonly Game[] =>
+    scenesFor(setup).flatMap((scene) => play(setup, scene));
+  // An acceptor is made to act in a few setups only, because every request that it rightly refuses is then repeated.
+  const unhurried = (setup: Setup, scene: Steps): Game => gameOf(setup, scene, role === 'proposer' || setup === five);
+  const crashing = (setup: Setup, scene: Steps): Game => unhurried(setup, withCrashes(scene, setup.seat));
+  return [
+    ...setups.flatMap((setup) => each(setup, unhurried)),
+    ...progressGames(role),
+    ...[three, five, oddSetupOf(role, 5, 9)].flatMap((setup) => each(setup, crashing)),
+    ...[three, four].flatMap((setup) => each(setup, withEachCrash)),
+    ...restartScenesFor(three).map((scene) => gameOf({ ...three, restarts: true }, scene, true)),
+    ...each(three, (setup, scene) => gameOf(setup, [...warmUp(setup), ...scene])),
+  ];
 }
 
-/** A proposer needs an unbroken round to do anything, so it crashes only beforehand. */
-function withCrashes(plot: Steps, seat: Seat): Steps {
-  if (isProposer(seat)) return [timeout(seat), CRASH, ...plot];
-  return plot.flatMap((step) => (step.do === 'deliver' && step.to === seat ? [step, CRASH] : [step]));
+/** A scene in which reuse of a number is punished. If it ends with a crash, the program's memory is then probed. */
+function gameOf(setup: Setup, scene: Steps, insists = false): Game {
+  return { setup, steps: (trial) => playing(trial, scene, insists) };
+}
+
+function playing(trial: Trial, scene: Steps, insists: boolean): Iterable<Step> {
+  function* steps(): Iterable<Step> {
+    yield* scene;
+    if (scene.at(-1) === CRASH) yield* probingMemory(trial);
+  }
+  return punishingReuse(trial, insists ? insisting(trial, steps()) : steps());
+}
+
+/** A proposer needs an unbroken round to show most bugs, so it crashes only beforehand. */
+function withCrashes(scene: Steps, seat: Seat): Steps {
+  if (isProposer(seat)) return [timeout(seat), CRASH, ...scene];
+  return scene.flatMap((step) => (reaches(step, seat) ? [step, CRASH] : [step]));
+}
+
+/**
+ * A crash after each of the program's inputs in turn. The scene then goes on, and a value must still be decided. In a
+ * second game, a proposer's memory is probed at once, while a hidden vote makes any reuse of a number harmful.
+ */
+function withEachCrash(setup: Setup, scene: Steps): readonly Game[] {
+  const { seat, armies } = setup;
+  return scene.flatMap((step, i) => {
+    if (!reaches(step, seat)) return [];
+    const before = [...scene.slice(0, i + 1), CRASH];
+    if (armies === 3) return gameOf(setup, [...before, ...scene.slice(i + 1), settle()]);
+    return gameOf(setup, isProposer(seat) ? [...hiddenVote(seat, armies), ...before] : [...before, ...scene]);
+  });
+}
+
+/** More inputs than a program can get in a test of progress. Nothing is chosen, so any scene can follow. */
+function warmUp({ seat, armies }: Setup): Steps {
+  const round = isProposer(seat)
+    ? phase1(seat, acceptorsOf(armies))
+    : [...phase1('P1', acceptorsOf(armies)), ...requests('P1', 2, [seat])];
+  return Array.from({ length: MOST_TIMEOUTS * 1.3 }, () => round).flat();
+}
+
+/** Every choice of as many acceptors as may be down. To an acceptor they all look alike, so it gets one for each size. */
+function progressGames(role: Role): readonly Game[] {
+  return SIZES.flatMap((armies) => {
+    const setup = setupOf(role, armies);
+    const others = acceptorsOf(armies).filter((one) => one !== setup.seat);
+    const minorities = subsets(others, armies - quorumOf(armies)).slice(role === 'acceptor' ? -1 : 0);
+    return minorities.map((down): Game => ({ setup, steps: () => [settle(down)] }));
+  });
+}
+
+function subsets<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
+  if (size === 0) return [[]];
+  return items.flatMap((item, i) => subsets(items.slice(i + 1), size - 1).map((rest) => [item, ...rest]));
+}
+
+/** A third of the random games are scenes in a random setup, so a program that behaves only at first meets them too. */
+export function randomGame(role: Role, seed: string): Game {
+  const dice = new Dice(seed);
+  const armies = dice.pick([3, 3, 5, ...SIZES]);
+  const setup: Setup = {
+    ...setupOf(role, armies),
+    values: dice.shuffled(dice.pick([TIMES, LOOKALIKES])),
+    acceptors: dice.shuffled(acceptorsOf(armies)),
+    ...(dice.below(2) === 0 && { lowest: dice.pick(LOWEST), step: dice.pick([armies, 10, 100]) }),
+  };
+  if (dice.below(3) === 0) {
+    const scene = dice.pick(scenesFor(setup));
+    const crashAt = dice.below(2 * scene.length);
+    return gameOf(setup, crashAt < scene.length ? scene.toSpliced(crashAt, 0, CRASH) : scene, role === 'proposer');
+  }
+  const proposers = Math.min(armies, dice.pick([2, 3, armies]));
+  const seat = dice.pick<Seat>(role === 'acceptor' ? acceptorsOf(armies) : proposersOf(proposers));
+  return { setup: { ...setup, seat, proposers }, steps: (trial) => punishingReuse(trial, storm(trial, dice)) };
 }
 
 /**
@@ -135,14 +166,14 @@ function withCrashes(plot: Steps, seat: Seat): Steps {
  */
 const MOST_ROUNDS = 16;
 
-/** Each game draws its own rates of faults, in percent, because different bugs need different weather. */
-export function randomGame(role: Role, seed: string): Game {
-  const dice = new Dice(seed);
-  const armies = dice.pick([3, 5]);
-  const proposers = proposersOf(dice.pick([2, 3, armies]));
-  const seat = dice.pick<Seat>(role === 'acceptor' ? acceptorsOf(armies) : proposers);
+/** Faults, a test of progress, and more faults. Each game draws its own rates, in percent, because bugs need different weather. */
+function* storm(trial: Trial, dice: Dice): Iterable<Step> {
+  const { seat, armies } = trial.setup;
+  const proposers = proposersOf(trial.setup.proposers);
   const rates = {
     crash: dice.pick([0, 3, 10]),
+    /** A crash straight after the program has sent something. */
+    ambush: dice.pick([0, 0, 25]),
     copy: dice.pick([0, 10, 25]),
     loss: dice.pick([0, 10, 30]),
     timeout: dice.pick([4, 10]),
@@ -153,43 +184,51 @@ export function randomGame(role: Role, seed: string): Game {
   const restless = isProposer(seat) ? dice.pick([[seat], [seat, ...proposers]]) : proposers;
   const order = dice.shuffled(acceptorsOf(armies));
   const sides = [order, order.toReversed()].map((side) => side.slice(0, quorumOf(armies)));
+  const lost = new Set<Message>();
+  let rounds = 0;
 
   /**
-   * A whole round on one of two sides, which share only one acceptor. That one never gets the accept, so the sides keep
+   * A whole round on one of two sides. The acceptors that they share never get the accept, so the sides keep
    * different values, and their numbers leapfrog. Chance alone would rarely bring that about.
    */
-  function rivalRound(side: number): Steps {
-    const [rival, acceptors = []] = [dice.pick(rivals), sides[side % 2]];
-    return [...phase1(rival, acceptors), ...requests(rival, 2, acceptors.slice(dice.below(acceptors.length - 1), -1))];
+  function rivalRound(): Steps {
+    rounds += 1;
+    const [rival, side = []] = [dice.pick(rivals), sides[rounds % 2]];
+    const unshared = side.slice(0, armies - side.length);
+    return [...phase1(rival, side), ...requests(rival, 2, unshared.slice(dice.below(unshared.length)))];
   }
 
-  function* steps(trial: Trial): Iterable<Step> {
-    const deliver = (message: Message): Step => {
-      const { from, to, phase } = message;
-      return { do: 'deliver', from, to, phase, back: trial.messagesOn(message).toReversed().indexOf(message) };
-    };
-    const lost = new Set<Message>();
-    let rounds = dice.pick([0, 1, 2, 3, 4]);
-    for (let i = 0; i < rounds; i += 1) yield* rivalRound(i);
-    for (let left = dice.pick([5, 15]) * armies; left > 0 && rounds < MOST_ROUNDS; left -= 1) {
-      const underWay = trial.messages.filter((one) => !one.isDelivered && !lost.has(one));
-      let roll = dice.below(100);
-      const happens = (rate: number): boolean => (roll -= rate) < 0;
-      if (happens(rates.crash)) yield CRASH;
-      else if (underWay.length === 0 || happens(rates.timeout)) {
-        rounds += 1;
-        yield timeout(dice.pick(restless), dice.below(3) > 0);
-      } else if (happens(rates.rival)) {
-        rounds += 1;
-        yield* rivalRound(rounds);
-      } else if (happens(rates.copy)) {
-        const own = trial.messages.filter(({ from, to }) => from === seat || to === seat);
-        if (own.length > 0) yield deliver(dice.pick(own.slice(-2 * window)));
-      } else if (happens(rates.loss)) lost.add(dice.pick(underWay));
-      else yield deliver(dice.pick(underWay.slice(-window)));
+  function nextSteps(): Steps {
+    const underWay = trial.messages.filter((one) => !one.isDelivered && !lost.has(one));
+    let roll = dice.below(100);
+    const happens = (rate: number): boolean => (roll -= rate) < 0;
+    if (happens(rates.crash)) return [CRASH];
+    if (underWay.length === 0 || happens(rates.timeout)) {
+      rounds += 1;
+      return [timeout(dice.pick(restless), dice.below(3) > 0)];
     }
-    yield { do: 'settle' };
+    if (happens(rates.rival)) return rivalRound();
+    if (happens(rates.copy)) {
+      const own = trial.messages.filter(({ from, to }) => from === seat || to === seat);
+      return own.length === 0 ? [] : [delivery(trial, dice.pick(own.slice(-2 * window)))];
+    }
+    if (!happens(rates.loss)) return [delivery(trial, dice.pick(underWay.slice(-window)))];
+    lost.add(dice.pick(underWay));
+    return [];
   }
 
-  return { setup: { seat, armies, proposers: proposers.length, values: dice.shuffled(VALUES) }, steps };
+  function* faults(count: number): Iterable<Step> {
+    for (let left = count; left > 0 && rounds < MOST_ROUNDS; left -= 1) {
+      const start = trial.messages.length;
+      yield* nextSteps();
+      if (sentSince(trial, start).length > 0 && dice.below(100) < rates.ambush) yield CRASH;
+    }
+  }
+
+  for (let left = dice.below(5); left > 0; left -= 1) yield* rivalRound();
+  yield* faults(dice.pick([5, 15]) * armies);
+  const others = dice.shuffled(acceptorsOf(armies)).filter((one) => one !== seat);
+  yield settle(others.slice(0, dice.below(armies - quorumOf(armies) + 1)).toSorted());
+  rounds = 0;
+  yield* faults(4 * armies);
 }

@@ -16,7 +16,16 @@ import { valueSent } from '../proposer-state.ts';
 import { advance, findings, generalIn, newReferee, officerIn, type Referee } from '../referee.ts';
 import type { RuleId } from '../rules.ts';
 import { highestReported } from '../safe-values.ts';
-import { acceptorsOf, armyOf, isAcceptor, isProposer, proposerOf, type Proposer, type Seat } from '../../game/seats.ts';
+import {
+  acceptorsOf,
+  armyOf,
+  isAcceptor,
+  isProposer,
+  proposersOf,
+  type Acceptor,
+  type Proposer,
+  type Seat,
+} from '../../game/seats.ts';
 import { initFor, inputFor, type Input, type Output, type Proposal } from './lines.ts';
 
 /** The program under test. */
@@ -36,6 +45,11 @@ export interface Setup {
   readonly proposers: number;
   /** The first is the program's own value. Bots take the others, one after another. */
   readonly values: readonly string[];
+  /** P1's first number, if it is not 1, and the step of every series, if it is more than `proposers`. */
+  readonly lowest?: number;
+  readonly step?: number;
+  /** The acceptors in the order in which `init` lists them, if that is not the usual one. */
+  readonly acceptors?: readonly Acceptor[];
   /** The game begins in a new process, and every crash really restarts it. */
   readonly restarts?: boolean;
   /** An acceptor that replies without storing is judged as if it had stored what it said. */
@@ -56,8 +70,8 @@ export type Step =
   /** Delivers the link's latest message, or the one `back` places before it. Does nothing if there is none. */
   | ({ readonly do: 'deliver'; readonly back: number } & Link)
   | { readonly do: 'crash' }
-  /** The test of progress: rivals fall silent, and every new message is delivered. */
-  | { readonly do: 'settle' };
+  /** The test of progress: rivals fall silent, and every new message is delivered, except to the acceptors that are down. */
+  | { readonly do: 'settle'; readonly down: readonly Acceptor[] };
 
 export interface Message extends Link {
   readonly letter: Request | Reply;
@@ -81,6 +95,20 @@ export class ForeignValue extends Error {}
 function granted({ promised, accepted }: Notebook, request: Request): Notebook {
   const vote = request.kind === 'accept' ? { n: request.n, value: request.value } : accepted;
   return { promised: Math.max(promised, request.n), accepted: vote };
+}
+
+/** A proposer's numbers are first, first + step, and so on. */
+function seriesOf({ proposers, lowest = 1, step = proposers }: Setup, seat: Proposer): { first: number; step: number } {
+  return { first: lowest + armyOf(seat) - 1, step };
+}
+
+/** A number that lies between all the series goes to a bot. */
+function ownerOf(setup: Setup, n: number): Proposer {
+  const owner = proposersOf(setup.proposers).find((seat) => {
+    const { first, step } = seriesOf(setup, seat);
+    return (n - first) % step === 0;
+  });
+  return owner ?? (setup.seat === 'P1' ? 'P2' : 'P1');
 }
 
 export class Trial {
@@ -128,6 +156,10 @@ export class Trial {
     return new Set(this.findings.filter((one) => !violations.includes(one)).map(({ rule }) => rule));
   }
 
+  get hasDecided(): boolean {
+    return this.#hasDecided;
+  }
+
   get hasFailed(): boolean {
     return this.stalledAt !== null || this.violations.length > 0;
   }
@@ -161,26 +193,26 @@ export class Trial {
         await this.#init();
         return true;
       case 'settle':
-        await this.#settle();
+        await this.#settle(step.down);
         return true;
     }
   }
 
   async #init(): Promise<void> {
-    const { seat, armies, proposers, values } = this.setup;
+    const { seat, armies, values, acceptors = acceptorsOf(armies) } = this.setup;
     const [value = ''] = values;
-    const proposer = isProposer(seat) ? { value, first: armyOf(seat), step: proposers } : undefined;
+    const proposer = isProposer(seat) ? { value, ...seriesOf(this.setup, seat) } : undefined;
     this.#knownValues.add(value);
     if (this.setup.restarts === true) await this.#subject.restart();
-    const { notebook } = await this.#tell(initFor(seat, armies, this.#stored, proposer));
+    const { notebook } = await this.#tell({ ...initFor(seat, armies, this.#stored, proposer), acceptors });
     if (isAcceptor(seat) && notebook !== null) this.#move(seat, { type: 'wrote', by: seat, notebook });
   }
 
   async #timeout(seat: Proposer, outbid: boolean): Promise<void> {
     if (seat === this.setup.seat) return void (await this.#tell({ type: 'timeout' }));
-    const [first, step] = [armyOf(seat), this.setup.proposers];
+    const { first, step } = seriesOf(this.setup, seat);
     const above = outbid ? this.#highest : officerIn(this.referee, seat).proposer.highest;
-    const n = first + (Math.floor((above - first) / step) + 1) * step;
+    const n = first + Math.max(0, Math.floor((above - first) / step) + 1) * step;
     if (!Number.isSafeInteger(n)) return;
     for (const to of acceptorsOf(this.setup.armies)) this.#send(seat, { to, type: 'prepare', n });
   }
@@ -244,9 +276,9 @@ export class Trial {
     return output;
   }
 
-  /** If the number is a bot's, that bot uses it first. So the record itself shows O6 to any judge. */
+  /** If the number is not the program's, a bot uses it first. So the record itself shows O6 to any judge. */
   #letOwnerUse({ to, n }: Proposal): void {
-    const owner = proposerOf(((n - 1) % this.setup.proposers) + 1);
+    const owner = ownerOf(this.setup, n);
     if (owner !== this.setup.seat && !this.referee.owners.has(n)) this.#send(owner, { to, type: 'prepare', n });
   }
 
@@ -271,12 +303,10 @@ export class Trial {
     this.#hasDecided = true;
   }
 
-  /** An acceptor gets a bot as its proposer, and so few fellow acceptors that it is needed for a majority. */
-  async #settle(): Promise<void> {
-    const { seat, armies } = this.setup;
+  /** An acceptor gets a bot as its proposer, and must be among those that vote for the decision. */
+  async #settle(down: readonly Seat[]): Promise<void> {
+    const { seat } = this.setup;
     const leader = isProposer(seat) ? seat : 'P1';
-    const others = acceptorsOf(armies).filter((one) => one !== seat);
-    const cutOff: readonly Seat[] = isProposer(seat) ? [] : others.slice(this.referee.quorum - 1);
     const start = this.exchanges.length;
     let next = this.messages.length;
     for (let timeouts = 0; timeouts < MOST_TIMEOUTS; timeouts += 1) {
@@ -285,7 +315,7 @@ export class Trial {
       for (const end = next + DELIVERIES_PER_TIMEOUT; next < end && !this.#isOver(leader); next += 1) {
         const message = this.messages[next];
         if (message === undefined) break;
-        if (!cutOff.includes(message.to)) await this.#deliver(message);
+        if (!down.includes(message.to)) await this.#deliver(message);
       }
       if (this.#isOver(leader)) return;
     }
@@ -297,7 +327,10 @@ export class Trial {
     const { proposer, knowledge } = officerIn(this.referee, leader);
     const n = proposer.highest;
     const value = valueSent(proposer, n);
-    return leader !== this.setup.seat && value !== null && canProve(knowledge, { n, value }, this.referee.quorum);
+    if (leader === this.setup.seat || value === null) return false;
+    const replies = this.messagesOn({ from: this.setup.seat, to: leader, phase: 2 });
+    const hasVoted = replies.some(({ letter }) => letter.kind === 'accepted' && letter.n === n);
+    return hasVoted && canProve(knowledge, { n, value }, this.referee.quorum);
   }
 
   #move(by: Seat, act: ProtocolAct): void {
