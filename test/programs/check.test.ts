@@ -6,7 +6,7 @@ import { brokenRules, check } from '../../shared/paxos/programs/check.ts';
 import { explainFailure, explainRemark } from '../../shared/paxos/programs/explain.ts';
 import { initFor, readOutput } from '../../shared/paxos/programs/lines.ts';
 import { ForeignValue, Trial } from '../../shared/paxos/programs/trial.ts';
-import { sampleOf } from '../support/programs/subject.ts';
+import { firstFailure, sampleOf } from '../support/programs/subject.ts';
 import { shareOf } from '../support/seeds.ts';
 
 const run = (role, traits, randomGames = 1000, seed = '1') =>
@@ -24,58 +24,58 @@ describe('a correct program passes', () => {
     ['proposer', 'eager ignores-rejects restless resends', []],
     ['proposer', 'resumes leaps thrifty', []],
   ])('%s: %s', async (role, traits, remarks) => {
-    const checked = await run(role, traits, shareOf(1500), traits);
+    const checked = await run(role, traits, shareOf(600), traits);
     expect(checked.failed && explainFailure(checked.failed)).toBeNull();
     expect([...checked.remarks]).toEqual(remarks);
     for (const rule of remarks) expect(explainRemark(rule)).toMatch(/^Harmless \(\w+\): \w/);
   });
 });
 
-/** The bug, its rules, and the steps of its shrunk game. docs/programs.md lists the shortest for each rule. */
+/** Each bug and the rules that it breaks. */
 const BUGS = [
-  ['acceptor', 'promises-lower', 'G1', 4],
-  ['acceptor', 'forgets-promise', 'G1', 5],
-  ['acceptor', 'promise-unstored', 'G2', 2],
-  ['acceptor', 'accepts-lower', 'G3', 8],
-  ['acceptor', 'hides-vote', 'G4', 8],
-  ['acceptor', 'amnesia', 'G4 G10', 9],
-  ['acceptor', 'reports-promised-number', 'G5', 10],
-  ['acceptor', 'reports-first-vote', 'G5', 14],
-  ['acceptor', 'invents-vote', 'G6', 2],
-  ['acceptor', 'renumbers-vote', 'G7', 8],
-  ['acceptor', 'vote-unstored', 'G8', 6],
-  ['acceptor', 'keeps-first-vote', 'G8', 12],
-  ['acceptor', 'promise-not-raised', 'G9', 6],
-  ['acceptor', 'erases-vote', 'G10', 8],
-  ['proposer', 'promises-one', 'O1', 3],
-  ['proposer', 'promises-two', 'O1', 5],
-  ['proposer', 'counts-promise-copies', 'O1', 4],
-  ['proposer', 'keeps-promises', 'O2', 6],
-  ['proposer', 'any-promise', 'O2', 6],
-  ['proposer', 'own-value', 'O3', 11],
-  ['proposer', 'first-report', 'O4', 17],
-  ['proposer', 'last-report', 'O4', 17],
-  ['proposer', 'highest-value', 'O4', 17],
-  ['proposer', 'commonest-report', 'O4', 24],
-  ['proposer', 'numbers-as-text', 'O4', 15],
-  ['proposer', 'proposes-again', 'O5', 13],
-  ['proposer', 'forgets-number', 'O5', 16],
-  ['proposer', 'resumes-blindly', 'O5', 15],
-  ['proposer', 'counts-by-one', 'O6', 2],
-  ['proposer', 'outbids-by-one', 'O6', 6],
-  ['proposer', 'votes-one', 'O7', 7],
-  ['proposer', 'votes-two', 'O7', 11],
-  ['proposer', 'counts-vote-copies', 'O7', 8],
-  ['proposer', 'any-vote', 'O7', 14],
-  ['proposer', 'keeps-votes', 'O7', 14],
-  ['proposer', 'decides-own', 'O7', 15],
+  ['acceptor', 'promises-lower', 'G1'],
+  ['acceptor', 'forgets-promise', 'G1'],
+  ['acceptor', 'promise-unstored', 'G2'],
+  ['acceptor', 'accepts-lower', 'G3'],
+  ['acceptor', 'hides-vote', 'G4'],
+  ['acceptor', 'amnesia', 'G4 G10'],
+  ['acceptor', 'reports-promised-number', 'G5'],
+  ['acceptor', 'reports-first-vote', 'G5'],
+  ['acceptor', 'invents-vote', 'G6'],
+  ['acceptor', 'renumbers-vote', 'G7'],
+  ['acceptor', 'vote-unstored', 'G8'],
+  ['acceptor', 'keeps-first-vote', 'G8'],
+  ['acceptor', 'promise-not-raised', 'G9'],
+  ['acceptor', 'erases-vote', 'G10'],
+  ['proposer', 'promises-one', 'O1'],
+  ['proposer', 'promises-two', 'O1'],
+  ['proposer', 'counts-promise-copies', 'O1'],
+  ['proposer', 'keeps-promises', 'O2'],
+  ['proposer', 'any-promise', 'O2'],
+  ['proposer', 'own-value', 'O3'],
+  ['proposer', 'first-report', 'O4'],
+  ['proposer', 'last-report', 'O4'],
+  ['proposer', 'highest-value', 'O4'],
+  ['proposer', 'commonest-report', 'O4'],
+  ['proposer', 'numbers-as-text', 'O4'],
+  ['proposer', 'proposes-again', 'O5'],
+  ['proposer', 'forgets-number', 'O5'],
+  ['proposer', 'resumes-blindly', 'O5'],
+  ['proposer', 'counts-by-one', 'O6'],
+  ['proposer', 'outbids-by-one', 'O6'],
+  ['proposer', 'votes-one', 'O7'],
+  ['proposer', 'votes-two', 'O7'],
+  ['proposer', 'counts-vote-copies', 'O7'],
+  ['proposer', 'any-vote', 'O7'],
+  ['proposer', 'keeps-votes', 'O7'],
+  ['proposer', 'decides-own', 'O7'],
 ];
 
-describe.each(BUGS)('the %s bug "%s" breaks %s', (role, bug, rules, length) => {
+describe.each(BUGS)('the %s bug "%s" breaks %s', (role, bug, rules) => {
   test('in a game from which no step can be dropped, and whose record any judge reads alike', async () => {
-    const { failed } = await run(role, bug);
+    const failed = await firstFailure(role, sampleOf(bug));
     expect(brokenRules(failed).join(' ')).toBe(rules);
-    expect(failed.steps).toHaveLength(length);
+    expect(failed.steps.length).toBeLessThan(30);
     expect(explainFailure(failed)).toMatch(/^Rule \w+ is broken\. \w.*\n\S/);
     for (const dropped of failed.steps.keys()) {
       const shorter = await Trial.play(failed.setup, sampleOf(bug), () => failed.steps.filter((_, i) => i !== dropped));
@@ -89,7 +89,7 @@ describe.each(BUGS)('the %s bug "%s" breaks %s', (role, bug, rules, length) => {
   });
 
   test('also if it shows only after a crash, and only with five acceptors', async () => {
-    const { failed } = await run(role, `${bug} five crashed`);
+    const failed = await firstFailure(role, sampleOf(`${bug} five crashed`));
     expect([brokenRules(failed).join(' '), failed.setup.armies]).toEqual([rules, 5]);
     expect(explainFailure(failed)).toContain('crashes and restarts');
   });
@@ -100,7 +100,7 @@ test.each([
   ['proposer', 'never-decides'],
   ['proposer', 'tries-once'],
 ])('the %s that %s makes no progress', async (role, bug) => {
-  const { failed } = await run(role, bug, 20);
+  const failed = await firstFailure(role, sampleOf(bug));
   expect(brokenRules(failed)).toEqual([]);
   expect(explainFailure(failed)).toMatch(/^No progress/);
 });

@@ -85,7 +85,7 @@ function proposer({ acceptors, stored, value: own, first, step }, has) {
     if (!has('keeps-votes')) votes = [];
     [proposed, isOpen] = [null, true];
     const send = toAll({ type: 'prepare', n });
-    return { store: store(), send: has('thrifty') ? send.slice(0, majority) : send };
+    return { store: store(), send: has('thrifty') && n === first ? send.slice(0, majority) : send };
   }
 
   function choose() {

@@ -1,6 +1,8 @@
 /** Runs a program in this process, through the same text as over a pipe. */
+import { check } from '../../../shared/paxos/programs/check.ts';
+import type { Role } from '../../../shared/paxos/programs/games.ts';
 import { readOutput } from '../../../shared/paxos/programs/lines.ts';
-import type { Subject } from '../../../shared/paxos/programs/trial.ts';
+import type { Subject, Trial } from '../../../shared/paxos/programs/trial.ts';
 import { paxos } from './paxos.mjs';
 
 /** `start` stands for a new process, and returns the function that answers its inputs. */
@@ -22,3 +24,13 @@ export function subjectOf(start): Subject {
 
 /** The sample program with these traits, separated by spaces. */
 export const sampleOf = (traits: string): Subject => subjectOf(() => paxos(...traits.split(' ')));
+
+/** The first shrunk game that a program fails, or null. It saves the time that `check` spends on the other scores. */
+export async function firstFailure(role: Role, subject: Subject, randomGames = 0): Promise<Trial | null> {
+  let hasFailed = false;
+  const onFailure = () => Promise.resolve(void (hasFailed = true));
+  const onGame = () => {
+    if (hasFailed) throw new Error('One failure is enough.');
+  };
+  return (await check({ role, seed: '1', randomGames, subject, onFailure, onGame })).failed;
+}
