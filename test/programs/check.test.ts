@@ -111,8 +111,9 @@ test('a value that the proposer has made up is not a valid answer', async () => 
 
 test('a seed repeats its games, and another seed plays others', async () => {
   const inputsWith = async (seed) => {
-    const [inputs, ask] = [[], askOf('')];
-    await check({ role: 'acceptor', seed, randomGames: 5, ask: (input) => (inputs.push(input), ask(input)) });
+    const [inputs, sample] = [[], sampleOf('')];
+    const subject = { ...sample, ask: (input) => (inputs.push(input), sample.ask(input)) };
+    await check({ role: 'acceptor', seed, randomGames: 5, subject });
     return inputs;
   };
   expect(await inputsWith('a')).toEqual(await inputsWith('a'));

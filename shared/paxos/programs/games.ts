@@ -62,23 +62,24 @@ export function plainGames(role: Role): readonly Game[] {
 
 /** The games that are the same for every seed, with the simplest first. */
 export function scenes(role: Role): readonly Game[] {
-  const [three, four, five] = [setupOf(role, 3), setupOf(role, 4), setupOf(role, 5)];
-  const setups = [
-    ...SIZES.map((armies) => setupOf(role, armies)),
-    oddSetupOf(role, 3, 9),
-    oddSetupOf(role, 5, 99, TIMES.toReversed()),
-    oddSetupOf(role, 3, 2 ** 24),
-  ];
+  const [three, five] = [setupOf(role, 3), setupOf(role, 5)];
+  const reversed = TIMES.toReversed();
+  const odd = [oddSetupOf(role, 3, 9), oddSetupOf(role, 5, 99, reversed), oddSetupOf(role, 3, 2 ** 24)];
   const each = (setup: Setup, play: (setup: Setup, scene: Steps) => Game | readonly Game[]): readonly Game[] =>
     scenesFor(setup).flatMap((scene) => play(setup, scene));
-  // An acceptor is made to act in a few setups only, because every request that it rightly refuses is then repeated.
-  const unhurried = (setup: Setup, scene: Steps): Game => gameOf(setup, scene, role === 'proposer' || setup === five);
+  // An acceptor is made to act with five armies only, because every request that it rightly refuses is then repeated.
+  const unhurried = (setup: Setup, scene: Steps): Game =>
+    gameOf(setup, scene, role === 'proposer' || setup.armies === 5);
   const crashing = (setup: Setup, scene: Steps): Game => unhurried(setup, withCrashes(scene, setup.seat));
+  const variants = [
+    ...[...SIZES.map((armies) => setupOf(role, armies)), ...odd].map((setup) => each(setup, unhurried)),
+    // The round before the crash uses up one step, so the rivals' numbers are 99 and 100.
+    ...[three, five, oddSetupOf(role, 5, 89, reversed)].map((setup) => each(setup, crashing)),
+  ];
   return [
-    ...setups.flatMap((setup) => each(setup, unhurried)),
+    ...scenesFor(three).flatMap((_, scene) => variants.flatMap((games) => games[scene] ?? [])),
     ...progressGames(role),
-    ...[three, five, oddSetupOf(role, 5, 9)].flatMap((setup) => each(setup, crashing)),
-    ...[three, four].flatMap((setup) => each(setup, withEachCrash)),
+    ...[three, five].flatMap((setup) => each(setup, withEachCrash)),
     ...restartScenesFor(three).map((scene) => gameOf({ ...three, restarts: true }, scene, true)),
     ...each(three, (setup, scene) => gameOf(setup, [...warmUp(setup), ...scene])),
   ];

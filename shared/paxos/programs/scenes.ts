@@ -129,7 +129,7 @@ function proposerScenes(me: Proposer, armies: number): readonly Steps[] {
   const [minority, rest, outsiders] = [all.slice(0, quorum - 1), all.slice(quorum - 1), all.slice(0, -quorum)];
   const round = (acceptors: readonly Acceptor[]): Steps => [...phase1(me, acceptors), ...phase2(me, acceptors)];
   const copies = all.map((): Acceptor => 'A1');
-  const rotations = [0, 1, 2].slice(0, quorum).map((i) => [...majority.slice(i), ...majority.slice(0, i)]);
+  const rotations = [0, 1, 2].map((i) => [...majority.slice(i), ...majority.slice(0, i)]);
   const hidden = hiddenVote(me, armies);
   return [
     round(all),

@@ -284,11 +284,11 @@ export class Trial {
 
   #send(from: Proposer, proposal: Proposal): void {
     const { to, n } = proposal;
-    const envelope = { id: this.#nextId(), from, to };
+    const id = this.#nextId();
     const letter: Request =
       proposal.type === 'prepare'
-        ? { ...envelope, kind: 'prepare', n }
-        : { ...envelope, kind: 'accept', n, value: proposal.value };
+        ? { id, from, to, kind: 'prepare', n }
+        : { id, from, to, kind: 'accept', n, value: proposal.value };
     this.#move(from, { type: 'sent', letter });
     this.#highest = Math.max(this.#highest, n);
     this.messages.push({ from, to, phase: letter.kind === 'prepare' ? 1 : 2, letter, isDelivered: false });
@@ -339,7 +339,8 @@ export class Trial {
   }
 
   #apply(act: ProtocolAct): void {
-    const event = { ...this.#stamp(), ...act };
+    const { seq, at } = this.#stamp();
+    const event = { seq, at, ...act };
     this.#events.push(event);
     advance(this.referee, event);
   }
