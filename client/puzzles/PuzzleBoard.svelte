@@ -283,7 +283,7 @@
     position: absolute;
     z-index: 1;
     top: 50%;
-    left: calc(50% + 1.7 * var(--size));
+    left: calc(50% + 2.15 * var(--size));
     display: grid;
     min-width: 1.75rem;
     min-height: 2.25rem;
@@ -298,7 +298,7 @@
     translate: 0 -50%;
   }
   .straggler:not(.narrow) + .envelope {
-    left: -1.2em;
+    left: -0.7em;
   }
   .straggler:enabled {
     cursor: pointer;

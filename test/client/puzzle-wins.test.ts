@@ -58,11 +58,10 @@ describe('at dawn', () => {
     endingOf(challenge, position).orders.map(({ hour, words, fate }) => `${hour ?? words} ${fate}`);
 
   test.each([
-    ['the generals follow the times that they hold', WIN, ['06:00', '07:00', '07:00']],
-    ['a general who holds nothing follows the first time', 's10 d11 d12 s20 d21 d22', ['07:00', '07:00', '06:00']],
-    ['the first time keeps an army when all have switched', `${WIN} d21`, ['06:00', '07:00', '07:00']],
-  ])('%s', (_, ids, hours) => {
-    expect(ordersOf(after(FIRST, ids))).toEqual(hours.map((hour) => `${hour} repelled`));
+    ['the general who chose both times stays', WIN, ['06:00 repelled', 'stays stays', '07:00 repelled']],
+    ['so does one who chose neither', 's10 d11 d12 s20 d21 d22', ['06:00 repelled', '07:00 repelled', 'stays stays']],
+  ])('%s', (_, ids, orders) => {
+    expect(ordersOf(after(FIRST, ids))).toEqual(orders);
   });
 
   test('one chosen time is a victory, and a deadlock moves nobody', () => {
@@ -79,7 +78,7 @@ describe('at dawn', () => {
   test('the armies fall one hour after the other, and then come the stars', () => {
     vi.useFakeTimers();
     attack(after(FIRST, WIN));
-    expect(screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 attacks at 07:00 and army 3/)).toBeTruthy();
+    expect(screen.getByText(/^At dawn, army 1 attacks at 06:00, army 2 stays and army 3 attacks at 07:00/)).toBeTruthy();
     const seen = new Set<string>();
     for (let ms = 0; ms < 4200; ms += 50) {
       wait(50);
@@ -89,9 +88,9 @@ describe('at dawn', () => {
       '0 out, 0 beaten, 0 stars',
       '1 out, 0 beaten, 0 stars',
       '1 out, 1 beaten, 0 stars',
-      '3 out, 1 beaten, 0 stars',
-      '3 out, 3 beaten, 0 stars',
-      '3 out, 3 beaten, 3 stars',
+      '2 out, 1 beaten, 0 stars',
+      '2 out, 2 beaten, 0 stars',
+      '2 out, 2 beaten, 3 stars',
     ]);
   });
 });

@@ -19,6 +19,9 @@ export function highlight(setup: Setup, positions: readonly Position[]): string 
   if (move.kind === 'raid' && general > 0) return m.puzzle_short_raid({ general });
   if (move.kind === 'copy') return m.puzzle_turn_copy({ general });
   if (move.kind !== 'deliver') return turnWords(setup, positions);
+  // Going back to a lower number is what an unraised promise allows, and it is easy to miss on the board.
+  const held = generalIn(before, general).accepted;
+  if (reply?.kind === 'accepted' && request && held && request.n < held.n) return turnWords(setup, positions);
   if (reply?.kind === 'reject' && request) {
     const { n, value } = request;
     const proposal = value === null ? ballotLabel(n) : proposalLabel(setup.plan, { n, value });
@@ -31,22 +34,28 @@ export function highlight(setup: Setup, positions: readonly Position[]): string 
 }
 
 /**
- * With two times chosen, the generals who now hold the second follow it, and the others follow the first. Each time
- * keeps at least one army, even if every general has switched.
+ * With two times chosen, an army follows a time if its general helped to choose that one alone, and the others stay.
+ * So neither time has a majority, which would have won. Each gets an army even if the same generals chose both.
  */
 export function endingOf({ cast }: Setup, position: Position): Ending {
   const [first, second] = timesChosen(position);
   const armies = armiesOf(cast.generals);
   const free = armies.filter((army) => !generalIn(position, army).isCut);
-  const holders = free.filter((army) => generalIn(position, army).accepted?.value === second);
-  const followers = holders.length === 0 ? free.slice(-1) : holders.slice(holders.length === free.length ? 1 : 0);
+  const [early = [], late = []] = [first, second].map(
+    (time) => position.chosen.find(({ value }) => value === time)?.by,
+  );
+  const only = (by: readonly number[], other: readonly number[]): number[] =>
+    by.filter((army) => !other.includes(army));
+  const firsts = only(early, late).length > 0 ? only(early, late) : early.slice(0, 1);
+  const spare = [...late.toReversed(), ...armies].filter((army) => !firsts.includes(army));
+  const seconds = only(late, early).length > 0 ? only(late, early) : spare.slice(0, 1);
   const won = first !== undefined && second === undefined;
   return {
     won,
     words: first === undefined ? m.puzzle_dawn_still() : won ? m.puzzle_dawn_together() : m.puzzle_dawn_split(),
     orders: armies.map((army) => {
       const seat = acceptorOf(army);
-      const hour = followers.includes(army) ? (second ?? first) : first;
+      const hour = won || firsts.includes(army) ? first : seconds.includes(army) ? second : undefined;
       if (hour === undefined || !free.includes(army)) return { seat, words: m.puzzle_dawn_stays(), fate: 'stays' };
       return { seat, hour, words: m.army_attacks({ value: hour }), fate: won ? 'attacks' : 'repelled' };
     }),

@@ -85,7 +85,7 @@
       <Stars earned={bench.stars} labels={{ par: m.workshop_star_par({ par: task.par }) }} />
       <p>{task.takeaway(bench.design)}</p>
       {#if id === 'workshop'}
-        <div class="replicas"><NetworkPicture messages={broadcast(1, '06:00', () => 'delivered')} /></div>
+        <div class="replicas"><NetworkPicture messages={broadcast(2, '07:00', () => 'delivered')} /></div>
         <p>{m.workshop_replicas()}</p>
         <Note tone="good">{isCourseDone ? m.workshop_course_done() : m.workshop_more()}</Note>
       {/if}

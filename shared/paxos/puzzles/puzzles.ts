@@ -200,6 +200,7 @@ export const PUZZLES: Readonly<Record<PuzzleId, Puzzle>> = {
  */
 export const HEAD_STARTS: Readonly<Partial<Record<string, readonly string[]>>> = {
   'first-report': ['s10', 'd11', 'd12', 'd11'],
+  'memory-only': ['s10', 'd11', 'd12', 'd11', 'd12'],
 };
 
 /** The challenge of breaking a puzzle's plan after this repair. */
